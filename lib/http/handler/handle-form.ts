@@ -70,7 +70,7 @@ const cut = (text: string, most: number) => text.slice(0, most).replaceAll('\u00
  * Redirects a browser back to a rejected form with `?draft=`, which restores its values and shows the errors. A
  * rate-limited client gets a page that says so and links back.
  */
-export async function sendBack<P extends Schema, B extends z.ZodType>(
+export async function redirectToForm<P extends Schema, B extends z.ZodType>(
   spec: FormSpec<P> & { body: B },
   params: Out<P>,
   data: unknown,
@@ -131,7 +131,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     if (!done.ok)
       return kind === 'json'
         ? problem(done.failure)
-        : sendBack(spec, params, data, browser, done.failure, cookie === null)
+        : redirectToForm(spec, params, data, browser, done.failure, cookie === null)
     const { to, status = 200, json, cookies: own = [] } = done.value
     const cookies = browser.cookie ? [browser.cookie, ...own] : own
     if (kind === 'json') return reply(status, cookies, null, json)

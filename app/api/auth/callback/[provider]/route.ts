@@ -6,7 +6,7 @@ import { acceptModeratorInvitations } from '#lib/events/moderators/commands'
 import { browserOf } from '#lib/http/browser'
 import { saveRejectedForm } from '#lib/http/handler/drafts'
 import { handle } from '#lib/http/handler/handle'
-import { reply, sendBack } from '#lib/http/handler/handle-form'
+import { redirectToForm, reply } from '#lib/http/handler/handle-form'
 import { limitProviders } from '#lib/http/limits'
 import { log } from '#lib/log'
 import { paths } from '#lib/paths'
@@ -36,7 +36,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   /** Returns to the sign-in form, with the error and the provider's email address. */
   const refuse = async (failure: Failure, email?: unknown) => {
     const form = { name: 'sign-in', body: signInBody, params: undefined, back: () => paths.signIn(to) }
-    const answer = await sendBack(form, undefined, { email }, browser, failure, cookies === null)
+    const answer = await redirectToForm(form, undefined, { email }, browser, failure, cookies === null)
     answer.headers.append('set-cookie', forgetPending())
     return answer
   }
