@@ -10,7 +10,7 @@ export const POST = handleForm(
   {
     name: 'address-change',
     back: (_params, { token = '' }) => paths.addressChange(token),
-    neverKeep: ['token'],
+    neverStore: ['token'],
   },
   async ({ body }) => {
     const done = await answerAddressChange(body)

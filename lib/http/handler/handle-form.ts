@@ -20,7 +20,7 @@ export type FormSpec<P extends Schema> = {
   name: string
   /** The page to return to after a refusal. Gets the raw, unvalidated values, truncated. */
   back: (params: Out<P>, values: Record<string, string>) => string
-  neverKeep?: readonly string[]
+  neverStore?: readonly string[]
   /** The fields with long text, for which drafts have a higher length limit. */
   long?: readonly string[]
 }
@@ -86,7 +86,7 @@ export async function redirectToForm<P extends Schema, B extends z.ZodType>(
   if (!limited.ok) return waitPage(limited.failure, back(), null)
   const kept = Object.fromEntries(
     Object.entries(values)
-      .filter(([key]) => !spec.neverKeep?.includes(key))
+      .filter(([key]) => !spec.neverStore?.includes(key))
       .map(([key, value]) => [key, cut(value, spec.long?.includes(key) ? mostOf.long : mostOf.value)]),
   )
   const draft = await saveRejectedForm(browser.hash, spec.name, { values: kept, failure }, cookieless)

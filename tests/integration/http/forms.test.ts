@@ -23,7 +23,7 @@ const taking = operation({ ...usual, form: true })
 const form = (work: (name: string) => Promise<Result<FormResult>>) =>
   handleForm(
     taking,
-    { name: 'a-form', back: () => '/somewhere#form', neverKeep: ['code'], long: ['topic'] },
+    { name: 'a-form', back: () => '/somewhere#form', neverStore: ['code'], long: ['topic'] },
     ({ body: { name } }) => work(name),
   )
 

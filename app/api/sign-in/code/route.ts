@@ -13,7 +13,7 @@ export const POST = handleForm(
   {
     name: 'sign-in-code',
     back: (_params, { request = '' }) => paths.signInCode(request),
-    neverKeep: ['code'],
+    neverStore: ['code'],
   },
   async ({ body, browser, request }) => {
     const done = await signInByCode(body, browser.hash, request.headers.get('user-agent') ?? '')

@@ -13,7 +13,7 @@ export const POST = handleForm(
   {
     name: 'sign-in-link',
     back: (_params, { token = '' }) => paths.signInLink(token),
-    neverKeep: ['token'],
+    neverStore: ['token'],
   },
   async ({ body, request }) => {
     const done = await signInByLink(body, request.headers.get('user-agent') ?? '')
