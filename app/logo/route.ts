@@ -1,5 +1,5 @@
 import { visitor } from '#lib/auth/actor'
-import { unexpected } from '#lib/http/handler/handle'
+import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { answerWithFile } from '#lib/http/stored-file'
 import { copyPicture } from '#lib/site/pictures/queries'
 import { getLogo } from '#lib/site/queries'
@@ -19,6 +19,6 @@ export async function GET(request: Request): Promise<Response> {
     const kept = searchParams.get('v') === String(logo.version) ? 'forever' : 'asked'
     return answerWithFile(request, { bytes, type, version: `${kind ?? 'logo'}-${logo.version}`, kept })
   } catch (error) {
-    return unexpected(error)
+    return unexpectedErrorResponse(error)
   }
 }

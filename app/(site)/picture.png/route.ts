@@ -2,7 +2,7 @@ import { answerWithPreview } from '#app/draw-preview'
 import { sitePicture } from '#components/events/event-picture.ts'
 import { visitor } from '#lib/auth/actor'
 import { getNextEvent } from '#lib/events/queries'
-import { unexpected } from '#lib/http/handler/handle'
+import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { getSite } from '#lib/site/queries'
 
 /** The preview picture of the site: its name, the next event, and the number of guests. */
@@ -11,6 +11,6 @@ export async function GET(request: Request): Promise<Response> {
     const next = await getNextEvent(visitor)
     return await answerWithPreview(request, sitePicture(await getSite(visitor), next), next)
   } catch (error) {
-    return unexpected(error)
+    return unexpectedErrorResponse(error)
   }
 }

@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { getCoverImage } from '#lib/events/pictures/queries'
-import { unexpected } from '#lib/http/handler/handle'
+import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { answerWithFile } from '#lib/http/stored-file'
 import { noPicture } from '#lib/images/link-preview'
 
@@ -12,6 +12,6 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     const cover = await getCoverImage(visitor, (await params).eventId)
     return cover ? answerWithFile(request, { ...cover, kept: 'asked' }) : noPicture()
   } catch (error) {
-    return unexpected(error)
+    return unexpectedErrorResponse(error)
   }
 }

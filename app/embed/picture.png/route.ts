@@ -2,7 +2,7 @@ import { answerWithPreview } from '#app/draw-preview'
 import { eventPicture, sitePicture } from '#components/events/event-picture.ts'
 import { visitor } from '#lib/auth/actor'
 import { getNextEvent } from '#lib/events/queries'
-import { unexpected } from '#lib/http/handler/handle'
+import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { getSite } from '#lib/site/queries'
 
 /** The picture of the next event for a README, or that of the site if none is planned. */
@@ -18,6 +18,6 @@ export async function GET(request: Request): Promise<Response> {
     if (answer.headers.has('etag')) answer.headers.set('cache-control', 'no-cache')
     return answer
   } catch (error) {
-    return unexpected(error)
+    return unexpectedErrorResponse(error)
   }
 }

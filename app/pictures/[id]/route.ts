@@ -1,6 +1,6 @@
 import { actorOf } from '#lib/auth/session'
 import { getPicture } from '#lib/events/pictures/queries'
-import { unexpected } from '#lib/http/handler/handle'
+import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { answerWithFile } from '#lib/http/stored-file'
 import { noPicture } from '#lib/images/link-preview'
 
@@ -17,6 +17,6 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     const kept = isPublic ? 'forever' : 'privately'
     return answerWithFile(request, { bytes, type: 'image/webp', version: `${id}-${size}`, kept })
   } catch (error) {
-    return unexpected(error)
+    return unexpectedErrorResponse(error)
   }
 }

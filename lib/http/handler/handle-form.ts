@@ -9,7 +9,7 @@ import { type Failure, fail, ok, type Result } from '#lib/result'
 import { bodyKind, readBody } from './body.ts'
 import { saveRejectedForm } from './drafts.ts'
 import { fieldNames } from './fields.ts'
-import { checkOrigin, checkParams, judge, type Out, unexpected } from './handle.ts'
+import { checkOrigin, checkParams, judge, type Out, unexpectedErrorResponse } from './handle.ts'
 import type { Handler, Operation } from './operation.ts'
 import { problem } from './problem.ts'
 
@@ -143,7 +143,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     if (!sent.ok) return readableFor(request, problem(sent.failure))
     const { params, kind, data } = sent.value
     const again = { action: new URL(request.url).pathname, values: textValues(data) }
-    return readableFor(request, await answer(request, params, kind, data).catch(unexpected), again)
+    return readableFor(request, await answer(request, params, kind, data).catch(unexpectedErrorResponse), again)
   }
   return Object.assign(route, { operation: operation as Operation })
 }

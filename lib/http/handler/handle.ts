@@ -99,7 +99,7 @@ async function answer<P extends Schema, Q extends Schema, B extends Schema>(
 }
 
 /** Handles an uncaught error: logs it and answers 500, or 503 with Retry-After if the database is unavailable. */
-export function unexpected(error: unknown): Response {
+export function unexpectedErrorResponse(error: unknown): Response {
   log().error({ err: error }, 'a route failed')
   if (isOutage(error))
     return problem({
@@ -127,6 +127,6 @@ export function handle<P extends Schema = undefined, Q extends Schema = undefine
   if (operation?.form) throw new Error(`${operation.path} accepts forms: use handleForm.`)
   const spec = operation ?? { identify: false }
   const route = async (request: Request, context: { params: Promise<unknown> }) =>
-    readableFor(request, await answer(spec, work, request, context.params).catch(unexpected))
+    readableFor(request, await answer(spec, work, request, context.params).catch(unexpectedErrorResponse))
   return Object.assign(route, { operation: operation as Operation | null })
 }

@@ -1,5 +1,5 @@
 import type { Result } from '#lib/result'
-import { unexpected } from './handle.ts'
+import { unexpectedErrorResponse } from './handle.ts'
 import { problem } from './problem.ts'
 
 /**
@@ -30,7 +30,7 @@ export function withProgress(
     }
     work((progress) => send({ progress }))
       .then((done) => (done.ok ? send({ result: done.value }) : refuse(problem(done.failure))))
-      .catch((error) => refuse(unexpected(error)))
+      .catch((error) => refuse(unexpectedErrorResponse(error)))
       .then(() => writer.close())
       .catch(clientLeft)
   })

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { boardDb, db, type Tx, transaction } from '#lib/db/client'
 import { type RequestContext, withContext } from '#lib/http/context'
-import { unexpected } from '#lib/http/handler/handle'
+import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 import { outagePage } from '#lib/http/server/outage-page'
 import { newId } from '#lib/ids'
@@ -32,7 +32,7 @@ it('says that the disk is full: in a form, in the API, and on a page', async () 
   const context: RequestContext = { response: {} as ServerResponse, address: '', loopback: false, nonce: '' }
   const said = { code: 'unavailable', message: expect.stringContaining('disk is full') }
   expect(await withContext(context, () => runForActor(visitor, write))).toMatchObject({ failure: said })
-  const answer = await write().catch(unexpected)
+  const answer = await write().catch(unexpectedErrorResponse)
   expect([answer.status, await answer.json()]).toMatchObject([503, { code: said.code, detail: said.message }])
   expect(outagePage('', context.diskFull)).toContain('disk is full')
 })

@@ -3,7 +3,7 @@ import { eventPicture } from '#components/events/event-picture.ts'
 import { visitor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
 import { isPast } from '#lib/events/view'
-import { unexpected } from '#lib/http/handler/handle'
+import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { noPicture } from '#lib/images/link-preview'
 import { getSite } from '#lib/site/queries'
 import { slugParams } from '#lib/slugs'
@@ -20,6 +20,6 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     // A picture in a LinkedIn post is never updated, so it leaves out the number of seats.
     return await answerWithPreview(request, isForPost(request) ? { ...facts, count: '' } : facts, event)
   } catch (error) {
-    return unexpected(error)
+    return unexpectedErrorResponse(error)
   }
 }

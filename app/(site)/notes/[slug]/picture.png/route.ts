@@ -2,7 +2,7 @@ import { answerWithPreview } from '#app/draw-preview'
 import { notesPicture } from '#components/events/event-picture.ts'
 import { visitor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
-import { unexpected } from '#lib/http/handler/handle'
+import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { noPicture } from '#lib/images/link-preview'
 import { getNotes } from '#lib/notes/queries'
 import { topicsOf } from '#lib/notes/view'
@@ -21,6 +21,6 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     const facts = notesPicture(event, await getSite(visitor), topicsOf(notes.tree))
     return await answerWithPreview(request, facts, event, notes.extras.photos[0])
   } catch (error) {
-    return unexpected(error)
+    return unexpectedErrorResponse(error)
   }
 }
