@@ -9,7 +9,7 @@ import { type Failure, fail, ok, type Result } from '#lib/result'
 import { bodyKind, readBody } from './body.ts'
 import { saveRejectedForm } from './drafts.ts'
 import { fieldNames } from './fields.ts'
-import { checkOrigin, checkParams, judge, type Out, unexpectedErrorResponse } from './handle.ts'
+import { checkOrigin, checkParams, type Out, parseOptional, unexpectedErrorResponse } from './handle.ts'
 import type { Handler, Operation } from './operation.ts'
 import { problem } from './problem.ts'
 
@@ -123,7 +123,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
   const answer = async (request: Request, params: Out<P>, kind: 'json' | 'form', data: unknown) => {
     const cookie = request.headers.get('cookie')
     const browser = browserOf(cookie)
-    const body = judge(spec.body, data)
+    const body = parseOptional(spec.body, data)
     const { address } = requestContext()
     const done = body.ok
       ? await work({ actor: await actorOf(cookie), request, address, browser, params, body: body.value })

@@ -40,20 +40,20 @@ export function checkOrigin(request: Request): Result<null> {
 
 /** Validates the route's parameters. Invalid ones are answered with 404. */
 export async function checkParams<P extends Schema>(schema: P, given: Promise<unknown>): Promise<Result<Out<P>>> {
-  const parsed = judge(schema, await given)
+  const parsed = parseOptional(schema, await given)
   return parsed.ok ? parsed : fail('not-found', 'not-found', 'We can’t find that page.')
 }
 
 /** Validates data; without a schema the result is undefined. */
-export function judge<S extends Schema>(schema: S, data: unknown): Result<Out<S>> {
+export function parseOptional<S extends Schema>(schema: S, data: unknown): Result<Out<S>> {
   return (schema ? parse(schema, data) : ok(undefined)) as Result<Out<S>>
 }
 
 async function checkBody<B extends Schema>(request: Request, schema: B, maxBytes?: number): Promise<Result<Out<B>>> {
-  if (!schema) return judge(schema, null)
+  if (!schema) return parseOptional(schema, null)
   if (bodyKind(request) !== 'json') return fail('unsupported', 'json-only', 'Please send application/json.')
   const data = await readBody(request, 'json', maxBytes)
-  return data.ok ? judge(schema, data.value) : data
+  return data.ok ? parseOptional(schema, data.value) : data
 }
 
 /** Identifies the caller by their access token, or else by their session. */
@@ -78,7 +78,7 @@ async function answer<P extends Schema, Q extends Schema, B extends Schema>(
   const params = await checkParams(spec.params as P, given)
   if (!params.ok) return problem(params.failure)
   const url = new URL(request.url)
-  const query = judge(spec.query as Q, Object.fromEntries(url.searchParams))
+  const query = parseOptional(spec.query as Q, Object.fromEntries(url.searchParams))
   if (!query.ok) return problem(query.failure)
   const body = await checkBody(request, spec.body as B, spec.maxBytes)
   if (!body.ok) return problem(body.failure)
