@@ -9,7 +9,7 @@ import { type Failure, fail, ok, type Result } from '#lib/result'
 import { bodyKind, readBody } from './body.ts'
 import { saveRejectedForm } from './drafts.ts'
 import { fieldNames } from './fields.ts'
-import { checkOrigin, checkParams, type Out, parseOptional, unexpectedErrorResponse } from './handle.ts'
+import { checkOrigin, checkParams, parseOptional, type SchemaOutput, unexpectedErrorResponse } from './handle.ts'
 import type { Handler, Operation } from './operation.ts'
 import { problem } from './problem.ts'
 
@@ -19,7 +19,7 @@ type Schema = z.ZodType | undefined
 export type FormSpec<P extends Schema> = {
   name: string
   /** The page to return to after a refusal. Gets the raw, unvalidated values, truncated. */
-  back: (params: Out<P>, values: Record<string, string>) => string
+  back: (params: SchemaOutput<P>, values: Record<string, string>) => string
   neverStore?: readonly string[]
   /** The fields with long text, for which drafts have a higher length limit. */
   long?: readonly string[]
@@ -34,8 +34,8 @@ export type FormCall<P extends Schema, B extends z.ZodType> = {
   request: Request
   address: string
   browser: Browser
-  params: Out<P>
-  body: Out<B>
+  params: SchemaOutput<P>
+  body: SchemaOutput<B>
 }
 
 /**
@@ -72,7 +72,7 @@ const cut = (text: string, most: number) => text.slice(0, most).replaceAll('\u00
  */
 export async function redirectToForm<P extends Schema, B extends z.ZodType>(
   spec: FormSpec<P> & { body: B },
-  params: Out<P>,
+  params: SchemaOutput<P>,
   data: unknown,
   browser: Browser,
   failure: Failure,
@@ -120,7 +120,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     return data.ok ? ok({ params: params.value, kind, data: data.value }) : data
   }
 
-  const answer = async (request: Request, params: Out<P>, kind: 'json' | 'form', data: unknown) => {
+  const answer = async (request: Request, params: SchemaOutput<P>, kind: 'json' | 'form', data: unknown) => {
     const cookie = request.headers.get('cookie')
     const browser = browserOf(cookie)
     const body = parseOptional(spec.body, data)

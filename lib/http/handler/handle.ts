@@ -18,16 +18,16 @@ import { problem, problemText, problemType } from './problem.ts'
 type Schema = z.ZodType | undefined
 
 /** The output type of a schema; undefined without one. */
-export type Out<S extends Schema> = S extends z.ZodType ? z.output<S> : undefined
+export type SchemaOutput<S extends Schema> = S extends z.ZodType ? z.output<S> : undefined
 
 /** What a handler gets: the actor, and validated parameters, query and body. */
 export type Call<P extends Schema, Q extends Schema, B extends Schema> = {
   actor: Actor
   request: Request
   address: string
-  params: Out<P>
-  query: Out<Q>
-  body: Out<B>
+  params: SchemaOutput<P>
+  query: SchemaOutput<Q>
+  body: SchemaOutput<B>
 }
 
 /** Refuses state-changing requests from other sites (CSRF), for everything under /api. */
@@ -39,17 +39,24 @@ export function checkOrigin(request: Request): Result<null> {
 }
 
 /** Validates the route's parameters. Invalid ones are answered with 404. */
-export async function checkParams<P extends Schema>(schema: P, given: Promise<unknown>): Promise<Result<Out<P>>> {
+export async function checkParams<P extends Schema>(
+  schema: P,
+  given: Promise<unknown>,
+): Promise<Result<SchemaOutput<P>>> {
   const parsed = parseOptional(schema, await given)
   return parsed.ok ? parsed : fail('not-found', 'not-found', 'We can’t find that page.')
 }
 
 /** Validates data; without a schema the result is undefined. */
-export function parseOptional<S extends Schema>(schema: S, data: unknown): Result<Out<S>> {
-  return (schema ? parse(schema, data) : ok(undefined)) as Result<Out<S>>
+export function parseOptional<S extends Schema>(schema: S, data: unknown): Result<SchemaOutput<S>> {
+  return (schema ? parse(schema, data) : ok(undefined)) as Result<SchemaOutput<S>>
 }
 
-async function checkBody<B extends Schema>(request: Request, schema: B, maxBytes?: number): Promise<Result<Out<B>>> {
+async function checkBody<B extends Schema>(
+  request: Request,
+  schema: B,
+  maxBytes?: number,
+): Promise<Result<SchemaOutput<B>>> {
   if (!schema) return parseOptional(schema, null)
   if (bodyKind(request) !== 'json') return fail('unsupported', 'json-only', 'Please send application/json.')
   const data = await readBody(request, 'json', maxBytes)
