@@ -11,7 +11,7 @@ import * as eventRoles from '#lib/events/roles/api'
 import * as venue from '#lib/events/venue/api'
 import * as exported from '#lib/export/api'
 import { handle } from '#lib/http/handler/handle'
-import { makeDocument } from '#lib/http/handler/openapi'
+import { makeOpenApiDocument } from '#lib/http/handler/openapi'
 import * as imported from '#lib/import/api'
 import * as mail from '#lib/mail/api'
 import * as notes from '#lib/notes/api'
@@ -26,7 +26,7 @@ import { ok } from '#lib/result'
 import * as search from '#lib/search/api'
 import * as site from '#lib/site/api'
 
-const document = makeDocument({
+const document = makeOpenApiDocument({
   ...site,
   ...events,
   ...announcements,

@@ -131,7 +131,7 @@ function entryOf(operationId: string, one: Operation): Json {
 }
 
 /** The OpenAPI 3.1 document of these operations, generated from the schemas that their handlers validate with. */
-export function makeDocument(operations: Readonly<Record<string, unknown>>): Json {
+export function makeOpenApiDocument(operations: Readonly<Record<string, unknown>>): Json {
   const all = Object.entries(operations).filter((pair): pair is [string, Operation] => isOperation(pair[1]))
   const paths: Record<string, Json> = {}
   for (const [name, one] of all)

@@ -7,7 +7,7 @@ import { z } from 'zod'
 import { withContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { makeDocument } from '#lib/http/handler/openapi'
+import { makeOpenApiDocument } from '#lib/http/handler/openapi'
 import { type Handler, operation } from '#lib/http/handler/operation'
 import { ok } from '#lib/result'
 import { GET } from '../../../app/api/openapi.json/route.ts'
@@ -73,7 +73,7 @@ it('includes schemas, examples and codes', () => {
     answers: { 200: z.strictObject({ full: z.boolean() }) },
     refusals: { 409: ['already-full'], 429: ['too-many'] },
   })
-  expect(makeDocument({ fillCup: one, refusals: {} })).toMatchObject({
+  expect(makeOpenApiDocument({ fillCup: one, refusals: {} })).toMatchObject({
     openapi: '3.1.1',
     tags: [{ name: 'cups' }],
     paths: {
@@ -122,7 +122,7 @@ it.each<[string, z.ZodType]>([
   const described = (description: string) => ({
     content: { 'application/json': { schema: { properties: { size: { description } } } } },
   })
-  expect(makeDocument({ fill }).paths).toMatchObject({
+  expect(makeOpenApiDocument({ fill }).paths).toMatchObject({
     '/api/{size}': {
       post: {
         parameters: [{ description: 'The size.' }, { description: 'The size.' }],
