@@ -24,7 +24,7 @@ export function contentSecurityPolicy(nonce: string, options: { dev: boolean; ht
 }
 
 /** The Content-Security-Policy of responses that are not pages. Nothing in them may run or load. */
-export const barePolicy =
+export const nonPagePolicy =
   "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
 /** The policy of `/embed`, the only address that other sites may frame. It has pictures and styles, and no scripts or forms. */
@@ -50,7 +50,7 @@ export function safetyHeaders(https: boolean): [string, string][] {
   return [
     ['X-Content-Type-Options', 'nosniff'],
     ['X-Frame-Options', 'DENY'],
-    ['Content-Security-Policy', barePolicy],
+    ['Content-Security-Policy', nonPagePolicy],
     ['Referrer-Policy', 'strict-origin-when-cross-origin'],
     ['Cross-Origin-Opener-Policy', 'same-origin'],
     ['Permissions-Policy', 'camera=(), display-capture=(), geolocation=(), microphone=(), payment=(), usb=()'],
