@@ -32,7 +32,7 @@ export const embedPolicy =
   "default-src 'none'; img-src 'self'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors *"
 
 /** Whether scripts of any origin may read this path (CORS). True for the public feeds and the list of events. */
-export function isOpenToAll(path: string): boolean {
+export function allowsAnyOrigin(path: string): boolean {
   return [paths.calendar(), paths.atomFeed(), paths.jsonFeed(), '/api/events'].includes(path)
 }
 

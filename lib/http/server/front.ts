@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { env } from '#lib/env'
 import { type RequestContext, withContext } from '#lib/http/context'
-import { contentSecurityPolicy, embedPolicy, isOpenToAll, resourcePolicy, safetyHeaders } from '#lib/http/headers'
+import { allowsAnyOrigin, contentSecurityPolicy, embedPolicy, resourcePolicy, safetyHeaders } from '#lib/http/headers'
 import { insideAddress, markInside, thisMachine } from '#lib/http/inside'
 import { isOwnRequest, ownOrigins } from '#lib/http/origin'
 import { headerOf, isApi, pathOf } from '#lib/http/request'
@@ -57,7 +57,7 @@ export function makeFront(
     const loopback =
       inside === null ? isThisMachine(request.socket, host) && !forwardedBy(request.headers) : inside === thisMachine
     const context: RequestContext = { response, address, loopback, nonce: '' }
-    if (isOpenToAll(pathOf(url))) openToAll(request, response, site)
+    if (allowsAnyOrigin(pathOf(url))) openToAll(request, response, site)
     settleHeaders(request, site, address)
     correctStatus(request, response, context)
     const page = !url.startsWith('/_next/static/') && !files.has(pathOf(url))
