@@ -46,7 +46,7 @@ export function resourcePolicy(path: string): 'same-origin' | 'cross-origin' {
 }
 
 /** Security headers of every response. */
-export function safetyHeaders(https: boolean): [string, string][] {
+export function securityHeaders(https: boolean): [string, string][] {
   return [
     ['X-Content-Type-Options', 'nosniff'],
     ['X-Frame-Options', 'DENY'],

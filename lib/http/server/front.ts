@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { env } from '#lib/env'
 import { type RequestContext, withContext } from '#lib/http/context'
-import { allowsAnyOrigin, contentSecurityPolicy, embedPolicy, resourcePolicy, safetyHeaders } from '#lib/http/headers'
+import { allowsAnyOrigin, contentSecurityPolicy, embedPolicy, resourcePolicy, securityHeaders } from '#lib/http/headers'
 import { insideAddress, markInside, thisMachine } from '#lib/http/inside'
 import { isOwnRequest, ownOrigins } from '#lib/http/origin'
 import { headerOf, isApi, pathOf } from '#lib/http/request'
@@ -37,7 +37,7 @@ export function makeFront(
   const trusted = trustedProxies(trustProxy)
   const watch = watchForProxies({ mode, trustProxy }, (address) => isTrusted(trusted, address))
   const https = siteUrl.startsWith('https:')
-  const headers = safetyHeaders(https)
+  const headers = securityHeaders(https)
   const turns = new Turns()
   return (request, response) => {
     const url = request.url ?? '/'
