@@ -45,7 +45,7 @@ async function readInbound(request: Request): Promise<Result<InboundBody>> {
 }
 
 /** Checks a request to the inbound hook, and hands its body to `receive`. */
-export async function answerInbound<T>(
+export async function handleInbound<T>(
   request: Request,
   receive: (body: InboundBody) => Promise<Result<T>>,
 ): Promise<Result<{ done: T }> | Response> {
