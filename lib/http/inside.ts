@@ -12,7 +12,7 @@ const key = randomBytes(24).toString('base64url')
 export const thisMachine = 'this-machine'
 
 /** The client's address if this process sent the request to itself; else null. */
-export function insideAddress(request: IncomingMessage): string | null {
+export function internalClientAddress(request: IncomingMessage): string | null {
   const value = request.headers[header]
   if (typeof value !== 'string' || value.length < key.length) return null
   const given = Buffer.from(value.slice(0, key.length))

@@ -1,6 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { insideAddress } from '#lib/http/inside'
+import { internalClientAddress } from '#lib/http/inside'
 import { isApi, pathOf } from '#lib/http/request'
 import { meters } from './meters.ts'
 
@@ -17,7 +17,7 @@ function measure(message: unknown): void {
   const { request, response } = message as { request: IncomingMessage; response: ServerResponse }
   const kind = kindOf(request)
   // Skip streams, and internal requests, whose time is already part of the request that caused them.
-  if (kind === 'stream' || insideAddress(request) !== null) return
+  if (kind === 'stream' || internalClientAddress(request) !== null) return
   const stop = meters().requests.startTimer({ kind })
   response.once('finish', () => stop({ status: response.statusCode }))
 }

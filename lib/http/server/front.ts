@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { env } from '#lib/env'
 import { type RequestContext, withContext } from '#lib/http/context'
 import { allowsAnyOrigin, contentSecurityPolicy, embedPolicy, resourcePolicy, securityHeaders } from '#lib/http/headers'
-import { insideAddress, markInside, thisMachine } from '#lib/http/inside'
+import { internalClientAddress, markInside, thisMachine } from '#lib/http/inside'
 import { isOwnRequest, ownOrigins } from '#lib/http/origin'
 import { headerOf, isApi, pathOf } from '#lib/http/request'
 import { correctStatus } from '#lib/http/status'
@@ -46,7 +46,7 @@ export function makeFront(
     watch(request)
     response.setHeader('Cross-Origin-Resource-Policy', resourcePolicy(pathOf(url)))
     if (isStopping()) response.setHeader('Connection', 'close')
-    const inside = insideAddress(request)
+    const inside = internalClientAddress(request)
     const verdict = inside === null ? judgeRequest(request, url, site) : ({ go: true } as const)
     if (!('go' in verdict)) return refuse(request, response, verdict)
     if (request.method === 'OPTIONS') {
