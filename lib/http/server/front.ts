@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { env } from '#lib/env'
 import { type RequestContext, withContext } from '#lib/http/context'
 import { allowsAnyOrigin, contentSecurityPolicy, embedPolicy, resourcePolicy, securityHeaders } from '#lib/http/headers'
-import { internalClientAddress, markInside, thisMachine } from '#lib/http/inside'
+import { internalClientAddress, markInternal, thisMachine } from '#lib/http/inside'
 import { isOwnRequest, ownOrigins } from '#lib/http/origin'
 import { headerOf, isApi, pathOf } from '#lib/http/request'
 import { correctStatus } from '#lib/http/status'
@@ -108,7 +108,7 @@ function settleHeaders(request: IncomingMessage, site: Site, address: string): v
   if (site.mode === 'production') headers.host = new URL(site.siteUrl).host
   if (headers.origin !== undefined && !isApi(request.url ?? '/'))
     headers.origin = site.mode === 'production' ? site.siteUrl : `http://${headers.host}`
-  markInside(request, address)
+  markInternal(request, address)
 }
 
 function refuse(request: IncomingMessage, response: ServerResponse, verdict: Exclude<Verdict, { go: true }>): void {

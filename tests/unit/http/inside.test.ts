@@ -1,13 +1,13 @@
 import type { IncomingMessage } from 'node:http'
 import { expect, it } from 'vitest'
-import { internalClientAddress, markInside } from '#lib/http/inside'
+import { internalClientAddress, markInternal } from '#lib/http/inside'
 
 const asked = (headers: Record<string, string>) => ({ headers }) as unknown as IncomingMessage
 
 it('recognizes only requests that this process sent to itself', () => {
   const request = asked({ 'x-quorum-inside': 'guessed' })
   expect(internalClientAddress(request)).toBeNull()
-  markInside(request, '9.9.9.9')
+  markInternal(request, '9.9.9.9')
   expect(internalClientAddress(request)).toBe('9.9.9.9')
   const mark = String(request.headers['x-quorum-inside'])
   expect(internalClientAddress(asked({}))).toBeNull()
