@@ -22,10 +22,10 @@ export function internalClientAddress(request: IncomingMessage): string | null {
 
 /** Adds the secret header to a request, replacing any value that the client sent. */
 export function markInternal(request: IncomingMessage, address: string): void {
-  Object.assign(request.headers, insideHeaders(address))
+  Object.assign(request.headers, internalHeaders(address))
 }
 
 /** The secret header for a request that this process sends to itself. */
-export function insideHeaders(address: string): Record<string, string> {
+export function internalHeaders(address: string): Record<string, string> {
   return { [header]: `${key}${address}` }
 }

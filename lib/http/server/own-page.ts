@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { get, type IncomingMessage } from 'node:http'
 import { buffer } from 'node:stream/consumers'
-import { insideHeaders, thisMachine } from '#lib/http/inside'
+import { internalHeaders, thisMachine } from '#lib/http/inside'
 import { themeCookie } from '#lib/http/theme'
 import type { PageKey, Rendered } from './page-cache.ts'
 
@@ -15,7 +15,7 @@ const patienceMs = 10_000
  */
 export async function renderOwnPage(origin: string, { path, theme, loopback }: PageKey): Promise<Rendered | null> {
   const [cookie = ''] = theme === 'system' ? [] : themeCookie(theme).split(';')
-  const headers = { ...insideHeaders(loopback ? thisMachine : ''), ...(cookie && { cookie }) }
+  const headers = { ...internalHeaders(loopback ? thisMachine : ''), ...(cookie && { cookie }) }
   // Use a new connection, so that no proxy from the environment applies and none stays open when the server stops.
   const request = get(origin, { path, headers, agent: false, signal: AbortSignal.timeout(patienceMs) })
   const [answer] = (await once(
