@@ -145,7 +145,7 @@ export function limitDrafts(address: string): Promise<Result<null>> {
 }
 
 /** Limits server actions, per person. */
-export function limitActs(personId: string): Promise<Result<null>> {
+export function limitServerActions(personId: string): Promise<Result<null>> {
   return takeById('act', personId)
 }
 

@@ -4,7 +4,7 @@ import { isDiskFull } from '#lib/db/disk'
 import { outageMessage } from '#lib/db/outage'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
-import { limitActs, limitUploads } from './limits.ts'
+import { limitServerActions, limitUploads } from './limits.ts'
 
 /**
  * Runs a server action's command for the signed-in person, with a rate limit. Past the limit, the form shows an error
@@ -12,7 +12,7 @@ import { limitActs, limitUploads } from './limits.ts'
  * with their session cannot block them by using up the limit.
  */
 export async function runAction<T>(command: (actor: Actor) => Promise<Result<T>>): Promise<Result<T>> {
-  return counted(limitActs, command, await currentActor())
+  return counted(limitServerActions, command, await currentActor())
 }
 
 /** As `runAction`, for uploads, which have a lower limit of their own. */
@@ -22,7 +22,7 @@ export async function runActionWithFile<T>(command: (actor: Actor) => Promise<Re
 
 /** Like `runAction`, for API routes, which have already identified the actor. */
 export async function runForActor<T>(actor: Actor, command: (actor: Actor) => Promise<Result<T>>): Promise<Result<T>> {
-  return counted(limitActs, command, actor)
+  return counted(limitServerActions, command, actor)
 }
 
 async function counted<T>(
