@@ -160,7 +160,7 @@ export function limitUploads(personId: string): Promise<Result<null>> {
 }
 
 /** Limits exports of a person's own data, which are expensive to build. */
-export function limitCopies(personId: string): Promise<Result<null>> {
+export function limitDataExports(personId: string): Promise<Result<null>> {
   return takeById('copy', personId)
 }
 

@@ -1,12 +1,12 @@
 import { handle } from '#lib/http/handler/handle'
-import { limitCopies } from '#lib/http/limits'
+import { limitDataExports } from '#lib/http/limits'
 import { readOwnData } from '#lib/privacy/api'
 import { getOwnData } from '#lib/privacy/queries'
 import { ok } from '#lib/result'
 
 /** All data about the signed-in person, as a file. */
 export const GET = handle(readOwnData, async ({ actor }) => {
-  const limited = actor.kind === 'member' ? await limitCopies(actor.id) : ok(null)
+  const limited = actor.kind === 'member' ? await limitDataExports(actor.id) : ok(null)
   if (!limited.ok) return limited
   const data = await getOwnData(actor)
   if (!data.ok) return data

@@ -2,7 +2,7 @@ import { exportSubscribers } from '#lib/export/api'
 import { getSubscribersFile } from '#lib/export/queries'
 import { handle } from '#lib/http/handler/handle'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitCopies, limitMail } from '#lib/http/limits'
+import { limitDataExports, limitMail } from '#lib/http/limits'
 import { paths } from '#lib/paths'
 import { subscribe } from '#lib/people/api'
 import { requestSubscription } from '#lib/people/subscriptions/commands'
@@ -25,7 +25,7 @@ export const POST = handleForm(
 
 /** All subscribers as a CSV file, for organizers. */
 export const GET = handle(exportSubscribers, async ({ actor }) => {
-  const limited = actor.kind === 'member' ? await limitCopies(actor.id) : ok(null)
+  const limited = actor.kind === 'member' ? await limitDataExports(actor.id) : ok(null)
   if (!limited.ok) return limited
   const file = await getSubscribersFile(actor)
   if (!file.ok) return file

@@ -2,12 +2,12 @@ import { exportGuests } from '#lib/export/api'
 import { getGuestsFile, getGuestsWorkbook } from '#lib/export/queries'
 import { excelType } from '#lib/export/schema'
 import { handle } from '#lib/http/handler/handle'
-import { limitCopies } from '#lib/http/limits'
+import { limitDataExports } from '#lib/http/limits'
 import { ok } from '#lib/result'
 
 /** The guest list as a file, for organizers. */
 export const GET = handle(exportGuests, async ({ actor, params: { eventId }, query: { format, columns } }) => {
-  const limited = actor.kind === 'member' ? await limitCopies(actor.id) : ok(null)
+  const limited = actor.kind === 'member' ? await limitDataExports(actor.id) : ok(null)
   if (!limited.ok) return limited
   if (format === 'xlsx') {
     const file = await getGuestsWorkbook(actor, eventId, columns)
