@@ -170,7 +170,7 @@ export function limitFetches(personId: string): Promise<Result<null>> {
 }
 
 /** Limits actions through an RSVP's link, per RSVP. */
-export function limitLink(rsvpId: string): Promise<Result<null>> {
+export function limitRsvpLink(rsvpId: string): Promise<Result<null>> {
   return takeById('link', rsvpId)
 }
 
