@@ -175,7 +175,7 @@ export function limitRsvpLink(rsvpId: string): Promise<Result<null>> {
 }
 
 /** Closes the rate limiters' connections. */
-export async function stopLimits(): Promise<void> {
+export async function closeRateLimiters(): Promise<void> {
   await shared.__quorumLimits?.pool.end()
   delete shared.__quorumLimits
 }

@@ -3,7 +3,7 @@ import { disconnect } from '#lib/db/client'
 import { startEmbedded } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
 import { readEnv, setEnv } from '#lib/env'
-import { stopLimits } from '#lib/http/limits'
+import { closeRateLimiters } from '#lib/http/limits'
 import { installClock } from '#tests/season/clock'
 import { makeSiteFolder, removeSiteFolder } from '#tests/support/site-folder'
 
@@ -25,7 +25,7 @@ export async function openSeasonDatabase(stops: Lifecycle, keep: boolean): Promi
     () => installClock(url),
     async (restoreClock) => {
       restoreClock()
-      await Promise.all([disconnect(), stopLimits()])
+      await Promise.all([disconnect(), closeRateLimiters()])
     },
   )
 }

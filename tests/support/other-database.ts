@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest'
 import { disconnect } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
-import { stopLimits } from '#lib/http/limits'
+import { closeRateLimiters } from '#lib/http/limits'
 import { newId } from '#lib/ids'
 import { databaseUrl } from '#tests/support/database'
 import { rowsOf } from '#tests/support/rows'
@@ -17,10 +17,10 @@ export async function emptyDatabase(template = 'template1'): Promise<string> {
 /** Lets the site's code use another database until the test ends. */
 export async function switchDatabase(url: string): Promise<void> {
   const given = env()
-  await Promise.all([disconnect(), stopLimits()])
+  await Promise.all([disconnect(), closeRateLimiters()])
   setEnv({ ...given, databaseUrl: url, directUrl: url })
   onTestFinished(async () => {
-    await Promise.all([disconnect(), stopLimits()])
+    await Promise.all([disconnect(), closeRateLimiters()])
     setEnv(given)
   })
 }

@@ -7,7 +7,7 @@ import { performance } from 'node:perf_hooks'
 import { setTimeout as wait } from 'node:timers/promises'
 import next from 'next'
 import { env } from '#lib/env'
-import { stopLimits } from '#lib/http/limits'
+import { closeRateLimiters } from '#lib/http/limits'
 import { caughtUp, listen as hear, stopListening } from '#lib/realtime/port'
 import { closeStreams } from '#lib/realtime/streams'
 import { withDirectRoutes } from './direct-routes.ts'
@@ -74,7 +74,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     close: async () => {
       await closeServer(server, waiting)
       await app.close()
-      await Promise.all([stopListening(), stopLimits()])
+      await Promise.all([stopListening(), closeRateLimiters()])
     },
   }
 }

@@ -6,7 +6,7 @@ import { boardDb, db, disconnect } from '#lib/db/client'
 import { keepAliveMs } from '#lib/db/connection'
 import { migrate } from '#lib/db/migrate/migrate'
 import { retryDuringOutage } from '#lib/db/outage'
-import { limitMail, stopLimits } from '#lib/http/limits'
+import { closeRateLimiters, limitMail } from '#lib/http/limits'
 import { startWorker } from '#lib/jobs/worker'
 import { workers } from '#lib/wire'
 import { databaseUrl } from '#tests/support/database'
@@ -16,7 +16,7 @@ allowOutageLog()
 
 afterEach(async () => {
   vi.restoreAllMocks()
-  await stopLimits()
+  await closeRateLimiters()
 })
 
 it('enables TCP keepalive on every connection, to detect dead ones soon', async () => {

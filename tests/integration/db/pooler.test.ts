@@ -8,7 +8,7 @@ import { checkWritable } from '#lib/db/try-write'
 import { env, setEnv } from '#lib/env'
 import { getEvent } from '#lib/events/queries'
 import { requestRsvp } from '#lib/events/rsvp/commands'
-import { limitMail, stopLimits } from '#lib/http/limits'
+import { closeRateLimiters, limitMail } from '#lib/http/limits'
 import { databaseUrl } from '#tests/support/database'
 import { anEvent, valued } from '#tests/support/factories'
 import { needs } from '#tests/support/needs'
@@ -33,7 +33,7 @@ describe('behind a pooler', needs('PgBouncer', program), () => {
   })
 
   afterAll(async () => {
-    await Promise.all([disconnect(), stopLimits()])
+    await Promise.all([disconnect(), closeRateLimiters()])
     await pooler.stop()
     setEnv(given)
   })

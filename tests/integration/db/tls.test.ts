@@ -10,7 +10,7 @@ import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable } from '#lib/db/migrate/preconditions'
 import { env, setEnv } from '#lib/env'
-import { limitMail, stopLimits } from '#lib/http/limits'
+import { closeRateLimiters, limitMail } from '#lib/http/limits'
 import { startWorker } from '#lib/jobs/worker'
 import { listener } from '#lib/realtime/listener'
 import { workers } from '#lib/wire'
@@ -36,7 +36,7 @@ describe('with a private certificate', () => {
 
   afterAll(async () => {
     setEnv(given)
-    await Promise.all([listener().stop(), stopLimits(), disconnect()])
+    await Promise.all([listener().stop(), closeRateLimiters(), disconnect()])
     await server.stop()
     await rm(folder, { recursive: true, force: true })
   })
@@ -46,7 +46,7 @@ describe('with a private certificate', () => {
 
   it('encrypts every connection with sslmode=require', async () => {
     // Earlier files left connections to the usual database.
-    await Promise.all([disconnect(), stopLimits()])
+    await Promise.all([disconnect(), closeRateLimiters()])
     const url = address('sslmode=require')
     setEnv({ ...given, databaseUrl: url, directUrl: url })
     expect(await migrate(url)).not.toEqual([])

@@ -4,7 +4,7 @@ import { type Member, visitor } from '#lib/auth/actor'
 import { sessionCookie } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import { withContext } from '#lib/http/context'
-import { stopLimits } from '#lib/http/limits'
+import { closeRateLimiters } from '#lib/http/limits'
 import { aMember, anEvent, aRequest, valued } from '#tests/support/factories'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
 import { endTheOthers } from '../../../app/(account)/settings/actions.ts'
@@ -25,7 +25,7 @@ vi.mock('next/headers', () => ({ headers: async () => new Headers(asking), cooki
 beforeEach(() => {
   asking.cookie = ''
 })
-afterAll(stopLimits)
+afterAll(closeRateLimiters)
 
 async function as(member: Member): Promise<void> {
   asking.cookie = (await sessionCookie(member.sessionId)).split(';')[0] ?? ''

@@ -3,7 +3,7 @@ import type { FormValues } from '#components/desk/form-state.ts'
 import type { TextFormAction } from '#components/editor/text-state.ts'
 import { sessionCookie } from '#lib/auth/session'
 import { db } from '#lib/db/client'
-import { stopLimits } from '#lib/http/limits'
+import { closeRateLimiters } from '#lib/http/limits'
 import { aMember } from '#tests/support/factories'
 import { aPage, notesOn } from '#tests/support/mentions'
 import { writeNotes } from '../../../app/organize/events/[id]/notes/actions.ts'
@@ -14,7 +14,7 @@ import { writeEntry } from '../../../app/organize/library/entries/[id]/actions.t
 // Other files have loaded these modules without the mocks, or load them after this one.
 vi.hoisted(() => vi.resetModules())
 afterAll(() => void vi.resetModules())
-afterAll(stopLimits)
+afterAll(closeRateLimiters)
 
 const asking = vi.hoisted(() => ({ cookie: '' }))
 vi.mock('next/headers', () => ({ headers: async () => new Headers(asking), cookies: async () => new Map() }))

@@ -2,7 +2,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import * as saved from '#lib/db/backup/file'
 import { db, transaction } from '#lib/db/client'
 import { saveRejectedForm } from '#lib/http/handler/drafts'
-import { limitDrafts, limitJoin, limitMail, limitReports, stopLimits } from '#lib/http/limits'
+import { closeRateLimiters, limitDrafts, limitJoin, limitMail, limitReports } from '#lib/http/limits'
 import { newId } from '#lib/ids'
 import { requestSignIn } from '#lib/people/commands'
 import { createSession } from '#lib/people/store'
@@ -10,7 +10,7 @@ import { cleanUp } from '#lib/privacy/clean-up'
 import { formatRetention, keptBackups, retention } from '#lib/privacy/rules-retention'
 import { anEvent, aPerson, fromNow } from '#tests/support/factories'
 
-afterAll(stopLimits)
+afterAll(closeRateLimiters)
 
 /** Creates a row of each kind whose retention period starts at `since`. */
 const makers: Record<string, (since: Date, seconds: number) => Promise<unknown>> = {

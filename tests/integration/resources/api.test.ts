@@ -4,7 +4,7 @@ import { newAccessToken } from '#lib/auth/access-token'
 import { db } from '#lib/db/client'
 import { withContext } from '#lib/http/context'
 import type { Handler } from '#lib/http/handler/operation'
-import { stopLimits } from '#lib/http/limits'
+import { closeRateLimiters } from '#lib/http/limits'
 import { newId } from '#lib/ids'
 import { listResources } from '#lib/resources/api'
 import { aMember } from '#tests/support/factories'
@@ -24,7 +24,7 @@ beforeEach(async () => {
   authorization = `Bearer ${token}`
 })
 
-afterAll(stopLimits)
+afterAll(closeRateLimiters)
 
 /** The body of an answer, or the code of a refusal. Reads as a visitor, and writes with the token. */
 async function ask(route: Handler, { resourceId = '', query = '', body }: Partial<Asked>) {

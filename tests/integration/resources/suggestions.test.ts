@@ -1,7 +1,7 @@
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { limitFetches, stopLimits } from '#lib/http/limits'
+import { closeRateLimiters, limitFetches } from '#lib/http/limits'
 import { forgetMe } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { addResource, declineAddress } from '#lib/resources/commands-resources'
@@ -21,7 +21,7 @@ beforeEach(async () => {
   ;[olga, mia] = [await aMember('Olga', 'organizer'), await aMember('Mia')]
 })
 
-afterAll(stopLimits)
+afterAll(closeRateLimiters)
 
 const said = (url = 'https://example.org/tail') =>
   suggestionBody.parse({ url, title: 'The Tail at Scale', kind: 'paper', tags: 'latency' })
