@@ -1,6 +1,6 @@
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
-import { type Resolve, resolveName } from './names.ts'
+import { type Resolve, resolveHost } from './names.ts'
 import { guardedLookup, isPrivateHost, isPublicAddress, notPublic } from './public-address.ts'
 
 /** The same limits as browsers have. Node's default limit for headers is only 16 KB. */
@@ -18,7 +18,7 @@ export type FetchLimits = {
   maxBytes: number
 }
 
-const usual: FetchLimits = { allows: isPublicAddress, resolve: resolveName, patienceMs: 5_000, maxBytes: 1_000_000 }
+const usual: FetchLimits = { allows: isPublicAddress, resolve: resolveHost, patienceMs: 5_000, maxBytes: 1_000_000 }
 
 /** The final response after redirects. `body` is the start of an HTML page, and empty for other types. */
 export type ExternalPage = { status: number; contentType: string; body: Buffer }

@@ -16,7 +16,7 @@ const isUnknown = (answer: PromiseSettledResult<unknown>) =>
  * Looks up a name in DNS, outside the thread pool. Ignores /etc/hosts and search domains.
  * @throws an error with the `code` ENOTFOUND if the name has no address, or EAI_AGAIN if we can't tell
  */
-export async function resolveName(
+export async function resolveHost(
   name: string,
   { servers, patienceMs = 4_000 }: { servers?: string[]; patienceMs?: number } = {},
 ): Promise<LookupAddress[]> {

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
-import { resolveName } from '#lib/http/names'
+import { resolveHost } from '#lib/http/names'
 import { checkLinks, startLinkCheck, stopLinkCheck } from '#lib/resources/link-check/commands'
 import { getLinkReport } from '#lib/resources/link-check/queries'
 import { makeCertificate } from '#tests/support/certificate'
@@ -78,7 +78,7 @@ it('tries failures again after a pause, and says why it could not check a link',
   )
   const names: Record<string, NameAnswer> = { broken: 'failing', flaky: 'failing', unknown: 'unknown' }
   const { servers } = await aNameServer((name) => names[name.replace('.example.org', '')] ?? '127.0.0.1')
-  const reach = { ...onlyLoopback, resolve: (name: string) => resolveName(name, { servers, patienceMs: 60_000 }) }
+  const reach = { ...onlyLoopback, resolve: (name: string) => resolveHost(name, { servers, patienceMs: 60_000 }) }
   for (const name of Object.keys(names)) await aPaper(name, url.replace('127.0.0.1', `${name}.example.org`))
   await aPaper('certificate', `https://127.0.0.1:${(secure.address() as AddressInfo).port}/`)
   await aPaper('down', `http://127.0.0.1:${await freePort()}/`)

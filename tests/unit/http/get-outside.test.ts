@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { fetchExternalPage } from '#lib/http/get-outside'
-import { resolveName } from '#lib/http/names'
+import { resolveHost } from '#lib/http/names'
 import { aNameServer } from '#tests/support/name-server'
 import { aWebServer, onlyLoopback } from '#tests/support/web-pages'
 
@@ -9,7 +9,7 @@ const redirectTo = (location: string) => aWebServer((_, response) => response.wr
 /** Every name leads to this machine. */
 async function withNames() {
   const { servers } = await aNameServer(() => '127.0.0.1')
-  return { ...onlyLoopback, resolve: (name: string) => resolveName(name, { servers, patienceMs: 60_000 }) }
+  return { ...onlyLoopback, resolve: (name: string) => resolveHost(name, { servers, patienceMs: 60_000 }) }
 }
 
 it('reads a page, also after a relative redirect', async () => {
