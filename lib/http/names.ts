@@ -49,7 +49,7 @@ const running = new Map<string, Promise<LookupAddress[]>>()
  * Resolves a host in the operator's own network with the system resolver. Concurrent callers share one lookup and one
  * thread.
  */
-export function resolveOwnName(name: string): Promise<LookupAddress[]> {
+export function resolveInternalHost(name: string): Promise<LookupAddress[]> {
   const found = running.get(name) ?? lookup(name, { all: true }).finally(() => running.delete(name))
   running.set(name, found)
   return found

@@ -1,6 +1,6 @@
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
-import { resolveHost, resolveOwnName } from './names.ts'
+import { resolveHost, resolveInternalHost } from './names.ts'
 import { guardedLookup, isPrivateHost, isPublicAddress, notPublic } from './public-address.ts'
 
 /** The timeout for the whole request, in ms. */
@@ -22,7 +22,7 @@ export async function postOutside(
 ): Promise<{ status: number; text: string; retryAfter: string }> {
   const target = new URL(url)
   if (!isOwn && isPrivateHost(target.hostname)) throw notPublic()
-  const lookup = isOwn ? guardedLookup(() => true, resolveOwnName) : guardedLookup(isPublicAddress, resolveHost)
+  const lookup = isOwn ? guardedLookup(() => true, resolveInternalHost) : guardedLookup(isPublicAddress, resolveHost)
   const client = target.protocol === 'https:' ? https : http
   // An agent of its own, so that no connection or proxy of another request is used.
   const agent = new client.Agent({ keepAlive: false })
