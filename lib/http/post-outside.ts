@@ -14,7 +14,7 @@ const mostRead = 4_096
  * redirects.
  * @param isOwn - whether the operator has allowed this host, even if its address is private
  */
-export async function postOutside(
+export async function postExternal(
   url: string,
   headers: Record<string, string>,
   body: string,

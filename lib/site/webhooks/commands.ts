@@ -3,7 +3,7 @@ import { recordAct } from '#lib/auth/audit'
 import { webhookHeaders } from '#lib/auth/webhook-key'
 import { transaction } from '#lib/db/client'
 import { env } from '#lib/env'
-import { postOutside } from '#lib/http/post-outside'
+import { postExternal } from '#lib/http/post-outside'
 import { isPrivateHost } from '#lib/http/public-address'
 import { newId } from '#lib/ids'
 import type { Attempt } from '#lib/jobs/worker'
@@ -100,7 +100,7 @@ async function deliver(deliveryId: string, last: boolean): Promise<void> {
     ...webhookHeaders(webhookId, { messageId, body }, new Date()),
   }
   const isOwn = isAllowedHost(url, env().webhookHosts)
-  const { outcome, error, pausedUntil } = await postOutside(url, headers, body, isOwn).then(
+  const { outcome, error, pausedUntil } = await postExternal(url, headers, body, isOwn).then(
     (answer) => ({ ...judgeAnswer(answer), pausedUntil: retryAfterDate(answer.retryAfter, new Date()) }),
     (failure: unknown) => ({ outcome: 'failed' as const, error: deliveryErrorOf(failure), pausedUntil: null }),
   )
