@@ -1,7 +1,7 @@
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
 import { type Resolve, resolveHost } from './names.ts'
-import { guardedLookup, isPrivateHost, isPublicAddress, notPublic } from './public-address.ts'
+import { guardedLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-address.ts'
 
 /** The same limits as browsers have. Node's default limit for headers is only 16 KB. */
 const [mostRedirects, maxHeaderSize] = [20, 262_144]
@@ -87,7 +87,7 @@ function ask(
   cookie: string,
   signal: AbortSignal,
 ): Promise<IncomingMessage> {
-  if (isPrivateHost(target.hostname, allows)) throw notPublic()
+  if (isPrivateHost(target.hostname, allows)) throw notPublicError()
   const client = target.protocol === 'https:' ? https : http
   const always = { accept: 'text/html, */*;q=0.5', 'accept-encoding': 'identity', 'user-agent': 'Quorum (library)' }
   const headers = { ...always, ...(cookie && { cookie }) }

@@ -1,7 +1,7 @@
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
 import { resolveHost, resolveInternalHost } from './names.ts'
-import { guardedLookup, isPrivateHost, isPublicAddress, notPublic } from './public-address.ts'
+import { guardedLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-address.ts'
 
 /** The timeout for the whole request, in ms. */
 const patienceMs = 15_000
@@ -21,7 +21,7 @@ export async function postExternal(
   isOwn: boolean,
 ): Promise<{ status: number; text: string; retryAfter: string }> {
   const target = new URL(url)
-  if (!isOwn && isPrivateHost(target.hostname)) throw notPublic()
+  if (!isOwn && isPrivateHost(target.hostname)) throw notPublicError()
   const lookup = isOwn ? guardedLookup(() => true, resolveInternalHost) : guardedLookup(isPublicAddress, resolveHost)
   const client = target.protocol === 'https:' ? https : http
   // An agent of its own, so that no connection or proxy of another request is used.

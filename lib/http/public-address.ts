@@ -39,7 +39,7 @@ export function isPrivateHost(hostname: string, allows = isPublicAddress): boole
 }
 
 /** The error of a request to an address that is not allowed. */
-export function notPublic(): Error {
+export function notPublicError(): Error {
   return Object.assign(new Error('This address is not on the public internet.'), { code: 'NOT_PUBLIC' })
 }
 
@@ -52,7 +52,7 @@ export function guardedLookup(allows: (address: string) => boolean, resolve: Res
     resolve(hostname).then(
       (found) => {
         const [first] = found
-        if (!first || !found.every(({ address }) => allows(address))) return callback(notPublic(), [])
+        if (!first || !found.every(({ address }) => allows(address))) return callback(notPublicError(), [])
         if (options.all) callback(null, found)
         else callback(null, first.address, first.family)
       },
