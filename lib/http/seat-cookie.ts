@@ -9,7 +9,7 @@ export function seatCookie(event: { id: string; endsAt: Date }, token: string): 
 }
 
 /** The Set-Cookie line that deletes an event's seat cookie. */
-export function endSeatCookie(eventId: string): string {
+export function clearSeatCookie(eventId: string): string {
   return setCookie(`seat-${eventId}`, '', 0)
 }
 

@@ -10,7 +10,7 @@ import { badLink, judgeOpen, linkExpiry, noSuchEvent, rsvpsClosed } from '#lib/e
 import { wrongField } from '#lib/events/rules-row'
 import { findEvent, findEventBySlug, findRsvp, findRsvps, lockSeats } from '#lib/events/store'
 import { readEventById } from '#lib/events/store-read'
-import { endSeatCookie, readSeatCookie, seatCookie } from '#lib/http/seat-cookie'
+import { clearSeatCookie, readSeatCookie, seatCookie } from '#lib/http/seat-cookie'
 import { newId } from '#lib/ids'
 import { removedPerson } from '#lib/people/rules'
 import { findPersonByEmail, lockPeopleByEmail, savePerson } from '#lib/people/store'
@@ -118,7 +118,7 @@ export async function linkRememberedSeat(
 /** The Set-Cookie header that clears the invitation cookie, for the “Not you?” button. The RSVP stays. */
 export async function forgetSeat(slug: string): Promise<Result<string>> {
   const event = await findEventBySlug(slug)
-  return event && event.status !== 'draft' ? ok(endSeatCookie(event.id)) : noSuchEvent()
+  return event && event.status !== 'draft' ? ok(clearSeatCookie(event.id)) : noSuchEvent()
 }
 
 /** Simplifies an RSVP's state for the invitation page, which must not reveal who ended the RSVP. */

@@ -1,11 +1,11 @@
 import { leaveBoard } from '#lib/board/api'
 import { clearGuestCookie } from '#lib/board/identity'
 import { handle } from '#lib/http/handler/handle'
-import { endSeatCookie } from '#lib/http/seat-cookie'
+import { clearSeatCookie } from '#lib/http/seat-cookie'
 
 /** “Not you?”: this browser forgets its guest. The board doesn't change. */
 export const POST = handle(leaveBoard, async ({ params: { boardId } }) => {
   const headers = new Headers({ 'cache-control': 'no-store' })
-  for (const cookie of [clearGuestCookie(boardId), endSeatCookie(boardId)]) headers.append('set-cookie', cookie)
+  for (const cookie of [clearGuestCookie(boardId), clearSeatCookie(boardId)]) headers.append('set-cookie', cookie)
   return Response.json({ done: true }, { headers })
 })
