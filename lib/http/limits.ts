@@ -3,7 +3,7 @@ import { RateLimiterPostgres, RateLimiterRes } from 'rate-limiter-flexible'
 import { sign } from '#lib/auth/key'
 import { newPool } from '#lib/db/connection'
 import { env } from '#lib/env'
-import { limitKey } from '#lib/http/server/address'
+import { rateLimitKeyOf } from '#lib/http/server/address'
 import { fail, ok, type Result } from '#lib/result'
 
 type Limiters = { pool: pg.Pool; of: Record<Limit, RateLimiterPostgres> }
@@ -81,7 +81,7 @@ function limited({ msBeforeNext }: RateLimiterRes, sentence: string): Result<nev
  * person who joined a board.
  */
 function takeByAddress(limit: Limit, address: string): Promise<Result<null>> {
-  const mark = markOf(`client-address ${limit}`, limitKey(address))
+  const mark = markOf(`client-address ${limit}`, rateLimitKeyOf(address))
   return take(limit, mark, 'Too many requests from your network. Wait a few minutes, then try again.')
 }
 
@@ -104,7 +104,7 @@ export function limitJoin(address: string): Promise<Result<null>> {
  * the place if the guest does not join after all.
  */
 export async function limitGuests(boardId: string, address: string): Promise<Result<() => Promise<void>>> {
-  const mark = markOf('guests-address', `${boardId} ${limitKey(address)}`)
+  const mark = markOf('guests-address', `${boardId} ${rateLimitKeyOf(address)}`)
   const free = async () => {
     await limiters().of.guests.reward(mark)
   }
@@ -115,7 +115,7 @@ export async function limitGuests(boardId: string, address: string): Promise<Res
   return taken
 }
 
-const codesOf = (boardId: string, address: string) => markOf('codes-address', `${boardId} ${limitKey(address)}`)
+const codesOf = (boardId: string, address: string) => markOf('codes-address', `${boardId} ${rateLimitKeyOf(address)}`)
 
 /** Refuses further codes for this board after too many wrong ones from this client address. */
 export async function limitCodes(boardId: string, address: string): Promise<Result<null>> {

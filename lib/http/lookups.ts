@@ -1,5 +1,5 @@
 import { RateLimiterMemory, RateLimiterRes } from 'rate-limiter-flexible'
-import { limitKey } from '#lib/http/server/address'
+import { rateLimitKeyOf } from '#lib/http/server/address'
 import { fail, ok, type Result } from '#lib/result'
 
 /** Lookups per person and minute; more than anyone types. */
@@ -19,7 +19,7 @@ const shared = globalThis as { __quorumLookups?: Lookups }
 export async function limitLookups(who: string | null, address: string): Promise<Result<null>> {
   shared.__quorumLookups ??= { person: new RateLimiterMemory(person), neighbours: new RateLimiterMemory(neighbours) }
   try {
-    await shared.__quorumLookups.neighbours.consume(limitKey(address))
+    await shared.__quorumLookups.neighbours.consume(rateLimitKeyOf(address))
     if (who !== null) await shared.__quorumLookups.person.consume(who)
     return ok(null)
   } catch (refused) {

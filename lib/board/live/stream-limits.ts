@@ -1,4 +1,4 @@
-import { limitKey } from '#lib/http/server/address'
+import { rateLimitKeyOf } from '#lib/http/server/address'
 import { fail, ok, type Result } from '#lib/result'
 import type { Viewer } from './reader.ts'
 
@@ -15,7 +15,7 @@ export class StreamLimits {
   /** Counts a new stream, or refuses it. Returns a function to call when it ends. */
   take({ who, guest }: Viewer, address: string): Result<() => void> {
     const person = who?.personId ?? guest
-    const behind = who ? null : limitKey(address)
+    const behind = who ? null : rateLimitKeyOf(address)
     const counts: [key: string, most: number][] = []
     if (person !== null) counts.push([person, most.person])
     if (behind !== null)

@@ -1,6 +1,6 @@
 import { RateLimiterMemory, RateLimiterRes } from 'rate-limiter-flexible'
 import type { Id } from '#lib/board/model/state'
-import { limitKey } from '#lib/http/server/address'
+import { rateLimitKeyOf } from '#lib/http/server/address'
 import { fail, ok, type Result } from '#lib/result'
 import type { BoardRequest } from './intake.ts'
 
@@ -44,7 +44,8 @@ export class CommandRateLimiter {
     if (!spread.ok || sessionId !== null) return spread
     const sentence = 'Guests have sent a lot to this board. Sign in to go on, or wait a few minutes.'
     const from = intake.type === 'command' ? intake.from : undefined
-    const near = from === undefined ? spread : await take(this.#neighbours, `${boardId} ${limitKey(from)}`, sentence)
+    const near =
+      from === undefined ? spread : await take(this.#neighbours, `${boardId} ${rateLimitKeyOf(from)}`, sentence)
     return near.ok ? take(this.#guests, boardId, sentence) : near
   }
 }

@@ -34,7 +34,7 @@ export function trustedProxies(list: readonly string[]): BlockList {
  * The key by which rate limits identify a client: its IPv4 address, or its IPv6 /64 network, because one household or
  * machine has a whole /64.
  */
-export function limitKey(address: string): string {
+export function rateLimitKeyOf(address: string): string {
   if (isIP(address) !== 6) return address
   const [head = '', tail = ''] = address.split('::')
   const left = head.split(':').filter(Boolean)
