@@ -26,7 +26,7 @@ export type Handler = (request: IncomingMessage, response: ServerResponse) => Pr
  * The request listener in front of Next: checks each request, then refuses it or passes it on with its context.
  * @param files - the paths of the files in `public/`
  */
-export function makeFront(
+export function makeRequestHandler(
   dev: boolean,
   files: ReadonlySet<string>,
   handler: Handler,

@@ -11,7 +11,7 @@ import { closeRateLimiters } from '#lib/http/limits'
 import { caughtUp, listen as hear, stopListening } from '#lib/realtime/port'
 import { closeStreams } from '#lib/realtime/streams'
 import { withDirectRoutes } from './direct-routes.ts'
-import { type Handler, makeFront } from './front.ts'
+import { type Handler, makeRequestHandler } from './front.ts'
 import { makeServer } from './idle.ts'
 import { renderOwnPage } from './own-page.ts'
 import { PageCache } from './page-cache.ts'
@@ -62,7 +62,10 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   // In development, Next must see every request to reload a changed route.
   const routes = options.dev ? app.getRequestHandler() : withDirectRoutes(app.getRequestHandler())
   const handler = withStaticFiles(routes, options.builds)
-  server.on('request', makeFront(options.dev, publicFiles(), handler, options.dev ? undefined : openCache(origin)))
+  server.on(
+    'request',
+    makeRequestHandler(options.dev, publicFiles(), handler, options.dev ? undefined : openCache(origin)),
+  )
   if (options.dev) server.on('upgrade', app.getUpgradeHandler())
   if (options.takesOver) {
     await untilCalm()

@@ -7,7 +7,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { type Env, env, setEnv } from '#lib/env'
 import { requestContext } from '#lib/http/context'
-import { makeFront } from '#lib/http/server/front'
+import { makeRequestHandler } from '#lib/http/server/front'
 import { needs } from '#tests/support/needs'
 import { askRaw } from '#tests/support/raw'
 import { allowLog } from '#tests/support/strict-log'
@@ -68,7 +68,7 @@ async function open(host: string, change: Partial<Env> = {}): Promise<(address: 
   setEnv({ ...before, host, ...change })
   const id = crypto.randomUUID()
   await db().person.create({ data: { id, email: `${id}@example.org`, name: 'Olga', role: 'organizer' } })
-  server = createServer(makeFront(false, new Set(), answer)).listen(0, host)
+  server = createServer(makeRequestHandler(false, new Set(), answer)).listen(0, host)
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo
   return (address) => `http://${isIPv6(address) ? `[${address}]` : address}:${port}`
