@@ -9,7 +9,7 @@ import { guardLocal, guardUrl, type Verdict } from './guard.ts'
 export type Site = Pick<Env, 'mode' | 'siteUrl' | 'host'> & { dev: boolean; files: ReadonlySet<string> }
 
 /** The parts of a request that are checked before its body is read. */
-export type Asked = Pick<IncomingMessage, 'method' | 'headers' | 'httpVersion'>
+export type RequestHead = Pick<IncomingMessage, 'method' | 'headers' | 'httpVersion'>
 
 const actionLimit = 1024 * 1024
 /** The size limit of a form with a picture, enough for a photo from a phone. next.config.ts has the same limit. */
@@ -25,7 +25,7 @@ const go: Verdict = { go: true }
 const inner = /^\/_(?:error|not-found|global-error)\b/
 
 /** Checks a request before Next sees it, so that client input never causes a 5xx. */
-export function judgeRequest(request: Asked, url: string, site: Site): Verdict {
+export function judgeRequest(request: RequestHead, url: string, site: Site): Verdict {
   const method = request.method ?? 'GET'
   if (!methods.includes(method)) return wrongMethod(methods)
   const address = guardUrl(url)
@@ -59,7 +59,7 @@ function wrongMethod(allowed: readonly string[]): Verdict {
   return { status: 405, code: 'no-such-method', message: `This address takes ${allow} only.`, allow }
 }
 
-function judgeLocal(request: Asked, url: string, host: string, method: string): Verdict {
+function judgeLocal(request: RequestHead, url: string, host: string, method: string): Verdict {
   // Browsers and programs speak HTTP/1.1; a proxy that adds no headers often speaks 1.0.
   if (request.httpVersion !== '1.0') return guardLocal(request.headers, url, host, method)
   const message = 'Local mode does not answer over HTTP/1.0, which proxies speak. Set SITE_URL.'
@@ -72,14 +72,14 @@ function judgeLocal(request: Asked, url: string, host: string, method: string): 
 const takesMultipart = /^\/api\/(?:unsubscribe\/[^/]+|mail\/inbound(?:\/mime)?)$/
 
 /** Refuses server actions under /api: Next would run one even where no route exists. */
-function judgeCall(request: Asked, path: string): Verdict {
+function judgeCall(request: RequestHead, path: string): Verdict {
   if (request.headers['next-action'] !== undefined)
     return { status: 400, code: 'no-action', message: 'There are no server actions here.' }
   if (!isMultipart(request) || takesMultipart.test(path)) return go
   return { status: 415, code: 'unsupported-body', message: 'Please send a form or application/json.' }
 }
 
-function judgeAction(request: Asked, path: string, { mode, siteUrl }: Site): Verdict {
+function judgeAction(request: RequestHead, path: string, { mode, siteUrl }: Site): Verdict {
   const header = (name: string) => headerOf(request, name)
   if (!isOwnRequest(header, ownOrigins(mode, siteUrl, header('host'))))
     return {
