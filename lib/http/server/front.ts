@@ -10,7 +10,7 @@ import { correctStatus } from '#lib/http/status'
 import { paths } from '#lib/paths'
 import { clientAddress, isThisMachine, isTrusted, trustedProxies } from './address.ts'
 import type { Verdict } from './guard.ts'
-import { judgeRequest, type Site } from './judge.ts'
+import { judgeRequest, type RequestCheckSettings } from './judge.ts'
 import type { PageCache } from './page-cache.ts'
 import { forwardedBy, watchForProxies } from './proxies.ts'
 import { isStopping } from './stopping.ts'
@@ -33,7 +33,7 @@ export function makeRequestHandler(
   cache?: PageCache,
 ): (request: IncomingMessage, response: ServerResponse) => void {
   const { mode, siteUrl, host, trustProxy } = env()
-  const site: Site = { mode, siteUrl, host, dev, files }
+  const site: RequestCheckSettings = { mode, siteUrl, host, dev, files }
   const trusted = trustedProxies(trustProxy)
   const watch = watchForProxies({ mode, trustProxy }, (address) => isTrusted(trusted, address))
   const https = siteUrl.startsWith('https:')
@@ -91,7 +91,7 @@ export function makeRequestHandler(
  * Lets any origin read the response (CORS). Removes the cookies of cross-site requests, so they get what a visitor
  * gets.
  */
-function openToAll(request: IncomingMessage, response: ServerResponse, { mode, siteUrl }: Site): void {
+function openToAll(request: IncomingMessage, response: ServerResponse, { mode, siteUrl }: RequestCheckSettings): void {
   const header = (name: string) => headerOf(request, name)
   response.setHeader('Access-Control-Allow-Origin', '*')
   if (!isOwnRequest(header, ownOrigins(mode, siteUrl, header('host')))) delete request.headers.cookie
@@ -101,7 +101,7 @@ function openToAll(request: IncomingMessage, response: ServerResponse, { mode, s
  * Removes proxy headers and normalizes Host and Origin, which we have already checked. Otherwise Next would compare
  * Origin with X-Forwarded-Host, and build the URL of its internal requests from X-Forwarded-Proto.
  */
-function settleHeaders(request: IncomingMessage, site: Site, address: string): void {
+function settleHeaders(request: IncomingMessage, site: RequestCheckSettings, address: string): void {
   const { headers } = request
   for (const name of Object.keys(headers))
     if (name.startsWith('x-forwarded-') || name === 'forwarded') delete headers[name]

@@ -6,7 +6,7 @@ import { headerOf, isApi, isMultipart, pathOf } from '#lib/http/request'
 import { guardLocal, guardUrl, type Verdict } from './guard.ts'
 
 /** The site's settings that the checks need. `files` are the paths of the files in `public/`. */
-export type Site = Pick<Env, 'mode' | 'siteUrl' | 'host'> & { dev: boolean; files: ReadonlySet<string> }
+export type RequestCheckSettings = Pick<Env, 'mode' | 'siteUrl' | 'host'> & { dev: boolean; files: ReadonlySet<string> }
 
 /** The parts of a request that are checked before its body is read. */
 export type RequestHead = Pick<IncomingMessage, 'method' | 'headers' | 'httpVersion'>
@@ -25,7 +25,7 @@ const go: Verdict = { go: true }
 const inner = /^\/_(?:error|not-found|global-error)\b/
 
 /** Checks a request before Next sees it, so that client input never causes a 5xx. */
-export function judgeRequest(request: RequestHead, url: string, site: Site): Verdict {
+export function judgeRequest(request: RequestHead, url: string, site: RequestCheckSettings): Verdict {
   const method = request.method ?? 'GET'
   if (!methods.includes(method)) return wrongMethod(methods)
   const address = guardUrl(url)
@@ -79,7 +79,7 @@ function judgeCall(request: RequestHead, path: string): Verdict {
   return { status: 415, code: 'unsupported-body', message: 'Please send a form or application/json.' }
 }
 
-function judgeAction(request: RequestHead, path: string, { mode, siteUrl }: Site): Verdict {
+function judgeAction(request: RequestHead, path: string, { mode, siteUrl }: RequestCheckSettings): Verdict {
   const header = (name: string) => headerOf(request, name)
   if (!isOwnRequest(header, ownOrigins(mode, siteUrl, header('host'))))
     return {

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { judgeRequest, type RequestHead, type Site } from '#lib/http/server/judge'
+import { judgeRequest, type RequestCheckSettings, type RequestHead } from '#lib/http/server/judge'
 
-const local: Site = {
+const local: RequestCheckSettings = {
   mode: 'local',
   siteUrl: 'http://127.0.0.1:3000',
   host: '127.0.0.1',
   dev: false,
   files: new Set(['/favicon.ico']),
 }
-const production: Site = { ...local, mode: 'production', siteUrl: 'https://meet.example.org' }
+const production: RequestCheckSettings = { ...local, mode: 'production', siteUrl: 'https://meet.example.org' }
 const host = '127.0.0.1:3000'
 
 const judge = (
