@@ -7,7 +7,7 @@ const pagePaths = /^\/(?:(?:events|notes)(?:\/[^/]+)?|resources)?$/
 const picturePaths = /^\/(?:covers\/(?:tables\/)?[^/]+|(?:(?:events|notes)\/[^/]+\/|embed\/)?picture\.png)$/
 
 /** The path under which the answer for this URL is cached. Null for other paths, and with a parameter that a route may read. */
-export function keptPathOf(url: string): { path: string; isPicture: boolean } | null {
+export function cachedPathOf(url: string): { path: string; isPicture: boolean } | null {
   const [path = ''] = url.split('?', 1)
   const isPicture = picturePaths.test(path)
   if (!isPicture && !pagePaths.test(path)) return null

@@ -5,7 +5,7 @@ import { matchesEtag } from '#lib/http/feed'
 import { hasSeatCookie } from '#lib/http/seat-cookie'
 import { themeOf } from '#lib/http/theme'
 import type { Theme } from '#lib/http/themes'
-import { keptPathOf } from './kept-paths.ts'
+import { cachedPathOf } from './kept-paths.ts'
 import { NonceText } from './nonce-text.ts'
 
 /**
@@ -101,7 +101,7 @@ export class PageCache {
 }
 
 function keyOf({ method, url = '', headers }: IncomingMessage, loopback: boolean): PageKey | null {
-  const found = keptPathOf(url)
+  const found = cachedPathOf(url)
   if (method !== 'GET' || found === null || headers.rsc !== undefined) return null
   const { path, isPicture } = found
   if (isPicture) return { path, theme: 'system', loopback: false }
