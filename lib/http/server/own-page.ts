@@ -13,7 +13,7 @@ const patienceMs = 10_000
  * Requests a page from this server as an anonymous visitor with the given theme. Null unless it is a 200 that sets no
  * cookie.
  */
-export async function renderOwnPage(origin: string, { path, theme, loopback }: PageKey): Promise<Rendered | null> {
+export async function renderPageForCache(origin: string, { path, theme, loopback }: PageKey): Promise<Rendered | null> {
   const [cookie = ''] = theme === 'system' ? [] : themeCookie(theme).split(';')
   const headers = { ...internalHeaders(loopback ? thisMachine : ''), ...(cookie && { cookie }) }
   // Use a new connection, so that no proxy from the environment applies and none stays open when the server stops.

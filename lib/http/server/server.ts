@@ -13,7 +13,7 @@ import { closeStreams } from '#lib/realtime/streams'
 import { withDirectRoutes } from './direct-routes.ts'
 import { type Handler, makeRequestHandler } from './front.ts'
 import { makeServer } from './idle.ts'
-import { renderOwnPage } from './own-page.ts'
+import { renderPageForCache } from './own-page.ts'
 import { PageCache } from './page-cache.ts'
 import { staticFiles } from './static-files.ts'
 import { markStopping } from './stopping.ts'
@@ -83,7 +83,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
 }
 
 function openCache(origin: string): PageCache {
-  const cache = new PageCache({ render: (key) => renderOwnPage(origin, key), caughtUp })
+  const cache = new PageCache({ render: (key) => renderPageForCache(origin, key), caughtUp })
   const drop = () => cache.drop()
   hear('quorum_pages', drop, drop)
   return cache
