@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { keepMs } from '#lib/http/server/page-cache'
+import { pageTtlMs } from '#lib/http/server/page-cache'
 import { mustRender } from '#lib/markdown/render'
 import { insert, joinedAsGuest, leaveSite, meeting, reachSite, type Site, signedIn } from '#tests/support/roles/world'
 import { type SecondProcess, startSecondProcess } from '#tests/support/second-process'
@@ -176,7 +176,7 @@ test('after any change, and as time passes, each server’s kept page equals a f
     await compareAfter('the last write', async () => {}, siteUrl)
     const end = Date.now() + 3_000
     await set('endsAt', new Date(end))
-    await compareAfter('the end', () => wait(Math.max(0, end - Date.now()) + keepMs), siteUrl)
+    await compareAfter('the end', () => wait(Math.max(0, end - Date.now()) + pageTtlMs), siteUrl)
   } finally {
     await sql('UPDATE "Site" SET "tagline" = $1', tagline)
     await sql('DELETE FROM "Event" WHERE "id" = ANY($1)', [id, before.id])

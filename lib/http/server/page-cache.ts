@@ -24,7 +24,7 @@ type Sources = {
 }
 
 /** How long a page is cached, in ms. Pages also change without a database write, such as when an event ends. */
-export const keepMs = 2_000
+export const pageTtlMs = 2_000
 export const mostPages = 128
 const longestPage = 500_000
 
@@ -86,7 +86,7 @@ export class PageCache {
     const last = this.#slots.get(name)
     if (!last) return null
     const { began } = last
-    if (!began || (began.drops === this.#drops && performance.now() - began.at < keepMs)) return last.page
+    if (!began || (began.drops === this.#drops && performance.now() - began.at < pageTtlMs)) return last.page
     const render = async () => {
       slot.began = { drops: this.#drops, at: performance.now() }
       const rendered = await this.#sources.render(key).catch(() => null)

@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { cookieName } from '#lib/http/cookies'
-import { keepMs, mostPages, PageCache, type PageKey } from '#lib/http/server/page-cache'
+import { mostPages, PageCache, type PageKey, pageTtlMs } from '#lib/http/server/page-cache'
 import { useEnv } from '#tests/support/env'
 
 /** Not UTF-8, and with the nonce's letters. */
@@ -137,7 +137,7 @@ it('renders again after a change or some time, and serves nothing while notifica
   cache.drop()
   expect(await words()).toBe('kept two system')
   world.text = 'three'
-  vi.spyOn(performance, 'now').mockReturnValue(performance.now() + keepMs)
+  vi.spyOn(performance, 'now').mockReturnValue(performance.now() + pageTtlMs)
   expect(await words()).toBe('kept three system')
   world.heard = false
   expect(await words()).toBe('rendered')
