@@ -25,7 +25,7 @@ type Sources = {
 
 /** How long a page is cached, in ms. Pages also change without a database write, such as when an event ends. */
 export const pageTtlMs = 2_000
-export const mostPages = 128
+export const maxCachedPages = 128
 const longestPage = 500_000
 
 /** The body is a Buffer for a PNG or JPEG picture, which has no nonce and is compressed already. */
@@ -79,7 +79,7 @@ export class PageCache {
     this.#slots.delete(name)
     this.#slots.set(name, slot)
     const [oldest = ''] = this.#slots.keys()
-    if (this.#slots.size > mostPages) this.#slots.delete(oldest)
+    if (this.#slots.size > maxCachedPages) this.#slots.delete(oldest)
   }
 
   #current(name: string, key: PageKey): Promise<Page | null> | null {

@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { cookieName } from '#lib/http/cookies'
-import { mostPages, PageCache, type PageKey, pageTtlMs } from '#lib/http/server/page-cache'
+import { maxCachedPages, PageCache, type PageKey, pageTtlMs } from '#lib/http/server/page-cache'
 import { useEnv } from '#tests/support/env'
 
 /** Not UTF-8, and with the nonce's letters. */
@@ -125,7 +125,8 @@ it.each(['/picture.png', '/embed/picture.png', '/events/tea/picture.png', '/note
 
 it('gives no room to query strings', async () => {
   await words()
-  for (let visit = 0; visit <= mostPages; visit++) await Promise.all([words(`/?${visit}`), words(`/?gclid=${visit}`)])
+  for (let visit = 0; visit <= maxCachedPages; visit++)
+    await Promise.all([words(`/?${visit}`), words(`/?gclid=${visit}`)])
   expect(await words()).toBe('kept one system')
   expect(world.renders).toHaveLength(1)
 })
@@ -172,6 +173,6 @@ it.each(['gone', 'broken', 'long'.repeat(200_000)])(
 )
 
 it('keeps a limited number of pages', async () => {
-  for (let page = 0; page <= mostPages; page++) await words(`/events/${page}`)
-  expect([await words(`/events/${mostPages}`), await words('/events/0')]).toEqual(['kept one system', 'rendered'])
+  for (let page = 0; page <= maxCachedPages; page++) await words(`/events/${page}`)
+  expect([await words(`/events/${maxCachedPages}`), await words('/events/0')]).toEqual(['kept one system', 'rendered'])
 })
