@@ -3,7 +3,7 @@ import { get, type IncomingMessage } from 'node:http'
 import { buffer } from 'node:stream/consumers'
 import { internalHeaders, thisMachine } from '#lib/http/inside'
 import { themeCookie } from '#lib/http/theme'
-import type { PageKey, Rendered } from './page-cache.ts'
+import type { PageKey, RenderedPage } from './page-cache.ts'
 
 /** The response headers that come from Next and are cached. Our request handler sets the others for each response. */
 const fromNext = ['content-type', 'cache-control', 'vary', 'link', 'etag']
@@ -13,7 +13,10 @@ const patienceMs = 10_000
  * Requests a page from this server as an anonymous visitor with the given theme. Null unless it is a 200 that sets no
  * cookie.
  */
-export async function renderPageForCache(origin: string, { path, theme, loopback }: PageKey): Promise<Rendered | null> {
+export async function renderPageForCache(
+  origin: string,
+  { path, theme, loopback }: PageKey,
+): Promise<RenderedPage | null> {
   const [cookie = ''] = theme === 'system' ? [] : themeCookie(theme).split(';')
   const headers = { ...internalHeaders(loopback ? thisMachine : ''), ...(cookie && { cookie }) }
   // Use a new connection, so that no proxy from the environment applies and none stays open when the server stops.

@@ -14,11 +14,11 @@ import { NonceText } from './nonce-text.ts'
 export type PageKey = { path: string; theme: Theme; loopback: boolean }
 
 /** A page or picture and its headers, with the nonce that they were rendered with. */
-export type Rendered = { body: Buffer; headers: Record<string, string>; nonce: string }
+export type RenderedPage = { body: Buffer; headers: Record<string, string>; nonce: string }
 
 type Sources = {
   /** Renders a page. Null unless the response is a 200 that sets no cookie. */
-  render(key: PageKey): Promise<Rendered | null>
+  render(key: PageKey): Promise<RenderedPage | null>
   /** Whether the cache has been invalidated for every database change so far. */
   caughtUp(): Promise<boolean>
 }
@@ -29,7 +29,7 @@ export const maxCachedPages = 128
 const longestPage = 500_000
 
 /** The body is a Buffer for a PNG or JPEG picture, which has no nonce and is compressed already. */
-type Page = { body: NonceText | Buffer; headers: Rendered['headers']; nonce: string }
+type Page = { body: NonceText | Buffer; headers: RenderedPage['headers']; nonce: string }
 /** A cache entry. `began` is null while its render waits for the previous one to finish. */
 type Slot = { page: Promise<Page | null>; began: { drops: number; at: number } | null }
 
@@ -111,7 +111,7 @@ function keyOf({ method, url = '', headers }: IncomingMessage, loopback: boolean
   return { path, theme: themeOf(cookie), loopback }
 }
 
-function pageOf({ body, headers, nonce }: Rendered): Page {
+function pageOf({ body, headers, nonce }: RenderedPage): Page {
   const isBinary = /^image\/(?!svg)/.test(headers['content-type'] ?? '')
   return { body: isBinary ? body : new NonceText(body.toString(), nonce), headers, nonce }
 }
