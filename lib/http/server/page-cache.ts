@@ -47,7 +47,7 @@ export class PageCache {
   }
 
   /** Invalidates all pages, including those that are being rendered. */
-  drop(): void {
+  invalidate(): void {
     this.#drops += 1
   }
 

@@ -84,7 +84,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
 
 function openCache(origin: string): PageCache {
   const cache = new PageCache({ render: (key) => renderPageForCache(origin, key), caughtUp })
-  const drop = () => cache.drop()
+  const drop = () => cache.invalidate()
   hear('quorum_pages', drop, drop)
   return cache
 }

@@ -117,7 +117,7 @@ it.each(['/picture.png', '/embed/picture.png', '/events/tea/picture.png', '/note
     const again = async () => (await ask(path, { headers: { 'if-none-match': 'W/"one"' } })).status
     expect(await again()).toBe(304)
     world.text = 'two'
-    cache.drop()
+    cache.invalidate()
     expect(await again()).toBe(200)
     expect(await words(`${path}?for=linkedin`)).toBe('rendered')
   },
@@ -135,7 +135,7 @@ it('renders again after a change or some time, and serves nothing while notifica
   await words()
   await words()
   world.text = 'two'
-  cache.drop()
+  cache.invalidate()
   expect(await words()).toBe('kept two system')
   world.text = 'three'
   vi.spyOn(performance, 'now').mockReturnValue(performance.now() + pageTtlMs)
@@ -151,7 +151,7 @@ it('renders a page once at a time, and gives no one a page from before a change 
   const early = [words(), words()]
   await expect.poll(() => world.asked).toBe(2)
   world.text = 'two'
-  cache.drop()
+  cache.invalidate()
   const late = [words(), words(), words()]
   await expect.poll(() => world.asked).toBe(5)
   expect(world.renders).toHaveLength(1)
