@@ -77,7 +77,7 @@ export function makeRequestHandler(
     const begin = () => withContext(context, () => handler(request, response).catch(() => void response.destroy()))
     // Only page requests wait in the render queue. An internal request belongs to a page that already has a slot.
     if (!page || isApi(url) || inside !== null) return void begin()
-    const render = () => turns.take({ request, response, begin })
+    const render = () => turns.enqueue({ request, response, begin })
     if (cache)
       cache.answer(request, context).then(
         (done) => done || render(),

@@ -24,9 +24,9 @@ export class Turns {
   }
 
   /** Queues a request. Pipelined requests on one connection start one after another. */
-  take(turn: Turn): void {
+  enqueue(turn: Turn): void {
     const { response } = turn
-    if (!response.socket) response.once('socket', () => this.take(turn))
+    if (!response.socket) response.once('socket', () => this.enqueue(turn))
     else if (this.#waiting.length >= this.#size.mostWaiting) tooMany(response)
     else {
       this.#waiting.push(turn)

@@ -21,7 +21,7 @@ beforeEach(async () => {
       begun.push(request.url ?? '')
       return new Promise<void>((resolve) => finish.push(() => response.end(request.url, () => resolve())))
     }
-    turns.take({ request, response, begin })
+    turns.enqueue({ request, response, begin })
   })
   server.on('connection', (socket) => socket.on('close', () => (gone += 1)))
   server.listen(0, '127.0.0.1')
