@@ -15,7 +15,7 @@ import type { PageCache } from './page-cache.ts'
 import { forwardedBy, watchForProxies } from './proxies.ts'
 import { isStopping } from './stopping.ts'
 import { Turns } from './turns.ts'
-import { settleUnread } from './unread.ts'
+import { closeIfBodyUnread } from './unread.ts'
 import { refusalFor } from './wait-page.ts'
 import { sendPageWhole } from './whole-page.ts'
 
@@ -41,7 +41,7 @@ export function makeRequestHandler(
   const turns = new Turns()
   return (request, response) => {
     const url = request.url ?? '/'
-    settleUnread(request, response)
+    closeIfBodyUnread(request, response)
     for (const [name, value] of headers) response.setHeader(name, value)
     watch(request)
     response.setHeader('Cross-Origin-Resource-Policy', resourcePolicy(pathOf(url)))

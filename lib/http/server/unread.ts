@@ -12,7 +12,7 @@ const longest = 2_000
  * as the next request, which behind a proxy may be another client's (RFC 9112, 9.3). First discards the rest up to a
  * limit, because a client that is cut off while sending never reads the response (9.6).
  */
-export function settleUnread(request: IncomingMessage, response: ServerResponse): void {
+export function closeIfBodyUnread(request: IncomingMessage, response: ServerResponse): void {
   const { headers } = request
   if (headers['transfer-encoding'] === undefined && !Number(headers['content-length'])) return
   const writeHead = response.writeHead.bind(response)

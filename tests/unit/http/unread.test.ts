@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
 import { type AddressInfo, connect, type Socket } from 'node:net'
 import { afterEach, expect, it } from 'vitest'
-import { settleUnread } from '#lib/http/server/unread'
+import { closeIfBodyUnread } from '#lib/http/server/unread'
 
 const cleanUp: (() => void)[] = []
 afterEach(() => {
@@ -14,7 +14,7 @@ async function connected(
   answer: RequestListener,
 ): Promise<{ socket: Socket; said: () => string; closed: Promise<unknown> }> {
   const server = createServer((request, response) => {
-    settleUnread(request, response)
+    closeIfBodyUnread(request, response)
     answer(request, response)
   })
   server.listen(0, '127.0.0.1')
