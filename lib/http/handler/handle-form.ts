@@ -4,7 +4,7 @@ import { actorOf } from '#lib/auth/session'
 import { type Browser, browserOf } from '#lib/http/browser'
 import { requestContext } from '#lib/http/context'
 import { limitDrafts } from '#lib/http/limits'
-import { leavePage, readableFor, waitPage } from '#lib/http/server/wait-page'
+import { leavePage, rateLimitPage, readableFor } from '#lib/http/server/wait-page'
 import { type Failure, fail, ok, type Result } from '#lib/result'
 import { bodyKind, readBody } from './body.ts'
 import { saveRejectedForm } from './drafts.ts'
@@ -83,7 +83,7 @@ export async function redirectToForm<P extends Schema, B extends z.ZodType>(
   const url = new URL(spec.back(params, short), 'http://here')
   const back = () => `${url.pathname}${url.search}${url.hash}`
   const limited = await limitDrafts(requestContext().address)
-  if (!limited.ok) return waitPage(limited.failure, back(), null)
+  if (!limited.ok) return rateLimitPage(limited.failure, back(), null)
   const kept = Object.fromEntries(
     Object.entries(values)
       .filter(([key]) => !spec.neverStore?.includes(key))
@@ -91,7 +91,7 @@ export async function redirectToForm<P extends Schema, B extends z.ZodType>(
   )
   const draft = await saveRejectedForm(browser.hash, spec.name, { values: kept, failure }, cookieless)
   url.searchParams.set('draft', draft)
-  if (failure.retryAfter !== undefined) return waitPage(failure, back(), browser.cookie)
+  if (failure.retryAfter !== undefined) return rateLimitPage(failure, back(), browser.cookie)
   return reply(303, [browser.cookie], back())
 }
 

@@ -42,7 +42,7 @@ function plainPage(html: string, headers: Headers, status: number): Response {
  * The answer to a rate-limited plain form (429 or 503): what happened, when to try again, and a link back.
  * @param cookie - a Set-Cookie line if the browser is new
  */
-export function waitPage(failure: Failure, back: string, cookie: string | null): Response {
+export function rateLimitPage(failure: Failure, back: string, cookie: string | null): Response {
   const seconds = Math.ceil(failure.retryAfter ?? 60)
   const headers = new Headers({ 'retry-after': String(seconds) })
   if (cookie) headers.append('set-cookie', cookie)
