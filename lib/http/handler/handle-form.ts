@@ -4,7 +4,7 @@ import { actorOf } from '#lib/auth/session'
 import { type Browser, browserOf } from '#lib/http/browser'
 import { requestContext } from '#lib/http/context'
 import { limitDrafts } from '#lib/http/limits'
-import { leavePage, rateLimitPage, readableFor } from '#lib/http/server/wait-page'
+import { externalRedirectPage, rateLimitPage, readableFor } from '#lib/http/server/wait-page'
 import { type Failure, fail, ok, type Result } from '#lib/result'
 import { bodyKind, readBody } from './body.ts'
 import { saveRejectedForm } from './drafts.ts'
@@ -135,7 +135,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     const { to, status = 200, json, cookies: own = [] } = done.value
     const cookies = browser.cookie ? [browser.cookie, ...own] : own
     if (kind === 'json') return reply(status, cookies, null, json)
-    return to.startsWith('/') ? reply(303, cookies, to) : leavePage(to, cookies)
+    return to.startsWith('/') ? reply(303, cookies, to) : externalRedirectPage(to, cookies)
   }
 
   const route = async (request: Request, context: { params: Promise<unknown> }) => {

@@ -56,7 +56,7 @@ export function rateLimitPage(failure: Failure, back: string, cookie: string | n
  * A page that forwards the browser to another site after a form. A redirect would be blocked, because browsers apply
  * the form's `form-action` policy to every redirect that follows it.
  */
-export function leavePage(to: string, cookies: readonly string[]): Response {
+export function externalRedirectPage(to: string, cookies: readonly string[]): Response {
   const headers = new Headers({ refresh: `0; url=${to}`, 'referrer-policy': 'origin' })
   for (const cookie of cookies) headers.append('set-cookie', cookie)
   const { host } = new URL(to)
