@@ -4,7 +4,7 @@ import { actorOf } from '#lib/auth/session'
 import { type Browser, browserOf } from '#lib/http/browser'
 import { requestContext } from '#lib/http/context'
 import { limitDrafts } from '#lib/http/limits'
-import { externalRedirectPage, rateLimitPage, readableFor } from '#lib/http/server/wait-page'
+import { externalRedirectPage, rateLimitPage, withErrorPage } from '#lib/http/server/wait-page'
 import { type Failure, fail, ok, type Result } from '#lib/result'
 import { bodyKind, readBody } from './body.ts'
 import { saveRejectedForm } from './drafts.ts'
@@ -140,10 +140,10 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
 
   const route = async (request: Request, context: { params: Promise<unknown> }) => {
     const sent = await read(request, context.params)
-    if (!sent.ok) return readableFor(request, problem(sent.failure))
+    if (!sent.ok) return withErrorPage(request, problem(sent.failure))
     const { params, kind, data } = sent.value
     const again = { action: new URL(request.url).pathname, values: textValues(data) }
-    return readableFor(request, await answer(request, params, kind, data).catch(unexpectedErrorResponse), again)
+    return withErrorPage(request, await answer(request, params, kind, data).catch(unexpectedErrorResponse), again)
   }
   return Object.assign(route, { operation: operation as Operation })
 }

@@ -7,7 +7,7 @@ import { env } from '#lib/env'
 import { requestContext } from '#lib/http/context'
 import { limitToken } from '#lib/http/limits'
 import { isOwnRequest, ownOrigins } from '#lib/http/origin'
-import { readableFor } from '#lib/http/server/wait-page'
+import { withErrorPage } from '#lib/http/server/wait-page'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
 import { bodyKind, readBody } from './body.ts'
@@ -134,6 +134,6 @@ export function handle<P extends Schema = undefined, Q extends Schema = undefine
   if (operation?.form) throw new Error(`${operation.path} accepts forms: use handleForm.`)
   const spec = operation ?? { identify: false }
   const route = async (request: Request, context: { params: Promise<unknown> }) =>
-    readableFor(request, await answer(spec, work, request, context.params).catch(unexpectedErrorResponse))
+    withErrorPage(request, await answer(spec, work, request, context.params).catch(unexpectedErrorResponse))
   return Object.assign(route, { operation: operation as Operation | null })
 }

@@ -97,7 +97,7 @@ ${sent ? again : back}  <p><a href="/">Go to the home page</a></p>`
  * Turns problem+json into an HTML page for browsers, with the same status and headers. Returns other responses
  * unchanged.
  */
-export async function readableFor(request: Request, answer: Response, sent?: SentForm): Promise<Response> {
+export async function withErrorPage(request: Request, answer: Response, sent?: SentForm): Promise<Response> {
   if (answer.headers.get('content-type') !== problemType) return answer
   if (!wantsPage(request.method, (name) => request.headers.get(name))) return answer
   const { detail } = (await answer.json()) as { detail: string }
