@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { outagePage } from '#lib/http/server/outage-page'
-import { refusalFor } from '#lib/http/server/wait-page'
+import { errorBodyFor } from '#lib/http/server/wait-page'
 import type { RequestContext } from './context.ts'
 import { isApi, isMultipart } from './request.ts'
 
@@ -50,7 +50,7 @@ export function correctStatus(request: IncomingMessage, response: ServerResponse
 function nameMissingMethod(request: IncomingMessage, response: ServerResponse): void {
   const allow = request.method === 'POST' ? 'GET, HEAD, OPTIONS' : 'POST, OPTIONS'
   const message = `This address takes ${allow} only.`
-  const { type, body } = refusalFor(request, { status: 405, code: 'no-such-method', message })
+  const { type, body } = errorBodyFor(request, { status: 405, code: 'no-such-method', message })
   response.setHeader('Content-Type', type)
   response.setHeader('Cache-Control', 'no-store')
   response.setHeader('Allow', allow)

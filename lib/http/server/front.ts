@@ -16,7 +16,7 @@ import { forwardedBy, watchForProxies } from './proxies.ts'
 import { isStopping } from './stopping.ts'
 import { Turns } from './turns.ts'
 import { closeIfBodyUnread } from './unread.ts'
-import { refusalFor } from './wait-page.ts'
+import { errorBodyFor } from './wait-page.ts'
 import { sendPageWhole } from './whole-page.ts'
 
 /** Handles a request that passed the checks. */
@@ -117,7 +117,7 @@ function refuse(request: IncomingMessage, response: ServerResponse, verdict: Exc
     return
   }
   const { status, allow } = verdict
-  const { type, body } = refusalFor(request, verdict)
+  const { type, body } = errorBodyFor(request, verdict)
   if (allow) response.setHeader('Allow', allow)
   response.writeHead(status, { 'content-type': type, 'cache-control': 'no-store' }).end(body)
 }

@@ -108,7 +108,7 @@ export async function withErrorPage(request: Request, answer: Response, sent?: S
  * The body of an error that doesn't come from a route: a page for browsers, problem+json under /api, and otherwise
  * plain text.
  */
-export function refusalFor(
+export function errorBodyFor(
   request: IncomingMessage,
   { status, code, message }: { status: number; code: string; message: string },
 ): { type: string; body: string } {
