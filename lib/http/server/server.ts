@@ -17,7 +17,7 @@ import { renderPageForCache } from './own-page.ts'
 import { PageCache } from './page-cache.ts'
 import { staticFiles } from './static-files.ts'
 import { markStopping } from './stopping.ts'
-import { type Waiting, watchWaiting } from './waiting.ts'
+import { type IdleConnections, watchWaiting } from './waiting.ts'
 
 /** A running site. `close` ends the streams and lets requests finish, within ten seconds. */
 export type RunningServer = { url: string; close(): Promise<void> }
@@ -138,7 +138,7 @@ function publicFiles(): Set<string> {
 }
 
 /** Finishes open requests, refuses new connections, and ends streams. */
-async function closeServer(server: Server, waiting: Waiting): Promise<void> {
+async function closeServer(server: Server, waiting: IdleConnections): Promise<void> {
   markStopping()
   const closed = new Promise<void>((resolve) => server.close(() => resolve()))
   // Runs repeatedly, because a request in progress may still open a stream.

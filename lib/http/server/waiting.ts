@@ -2,13 +2,13 @@ import type { Server } from 'node:http'
 import type { Socket } from 'node:net'
 
 /** Closes a server's idle connections. */
-export type Waiting = { close(): void }
+export type IdleConnections = { close(): void }
 
 /**
  * Tracks idle connections, so that they don't delay shutdown. Node's `closeIdleConnections` skips those that never had
  * a request, and browsers open some in advance.
  */
-export function watchWaiting(server: Server): Waiting {
+export function watchWaiting(server: Server): IdleConnections {
   const waiting = new Set<Socket>()
   server.on('connection', (socket) => {
     waiting.add(socket)
