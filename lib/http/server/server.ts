@@ -17,7 +17,7 @@ import { renderPageForCache } from './own-page.ts'
 import { PageCache } from './page-cache.ts'
 import { staticFiles } from './static-files.ts'
 import { markStopping } from './stopping.ts'
-import { type IdleConnections, watchWaiting } from './waiting.ts'
+import { type IdleConnections, trackIdleConnections } from './waiting.ts'
 
 /** A running site. `close` ends the streams and lets requests finish, within ten seconds. */
 export type RunningServer = { url: string; close(): Promise<void> }
@@ -45,7 +45,7 @@ const tryEach = 5
 /** Starts Next behind our own server, which checks address, host, origin and size before Next sees a request. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const server = makeServer()
-  const waiting = watchWaiting(server)
+  const waiting = trackIdleConnections(server)
   const hostname = reachableHost(options.host)
   const origin = `http://${isIPv6(hostname) ? `[${hostname}]` : hostname}:${options.port}`
   const app = next({

@@ -8,7 +8,7 @@ export type IdleConnections = { close(): void }
  * Tracks idle connections, so that they don't delay shutdown. Node's `closeIdleConnections` skips those that never had
  * a request, and browsers open some in advance.
  */
-export function watchWaiting(server: Server): IdleConnections {
+export function trackIdleConnections(server: Server): IdleConnections {
   const waiting = new Set<Socket>()
   server.on('connection', (socket) => {
     waiting.add(socket)
