@@ -17,7 +17,7 @@ import { isStopping } from './stopping.ts'
 import { Turns } from './turns.ts'
 import { closeIfBodyUnread } from './unread.ts'
 import { errorBodyFor } from './wait-page.ts'
-import { sendPageWhole } from './whole-page.ts'
+import { bufferPage } from './whole-page.ts'
 
 /** Handles a request that passed the checks. */
 export type Handler = (request: IncomingMessage, response: ServerResponse) => Promise<void>
@@ -66,7 +66,7 @@ export function makeRequestHandler(
       const policy = contentSecurityPolicy(context.nonce, { dev, https })
       request.headers['content-security-policy'] = policy
       response.setHeader('Content-Security-Policy', policy)
-      sendPageWhole(response)
+      bufferPage(response)
       // Without a user agent, Next would move the metadata out of the head, whatever next.config.ts says.
       if (request.method === 'GET' && !isApi(url)) request.headers['user-agent'] ||= 'unknown'
     }

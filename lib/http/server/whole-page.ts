@@ -4,7 +4,7 @@ import type { ServerResponse } from 'node:http'
  * Buffers a page's HTML and sends it in one piece. Next would compress and send each of its many chunks separately,
  * although no page streams. The headers, with their preload links, are still sent first.
  */
-export function sendPageWhole(response: ServerResponse): void {
+export function bufferPage(response: ServerResponse): void {
   const { flushHeaders } = response
   // Next calls this before the first chunk, when it has set the type and patched the response for compression.
   response.flushHeaders = () => {

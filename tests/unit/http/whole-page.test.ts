@@ -2,14 +2,14 @@ import { IncomingMessage, ServerResponse } from 'node:http'
 import { Socket } from 'node:net'
 import { expect, it } from 'vitest'
 import { outagePage } from '#lib/http/server/outage-page'
-import { sendPageWhole } from '#lib/http/server/whole-page'
+import { bufferPage } from '#lib/http/server/whole-page'
 import { correctStatus } from '#lib/http/status'
 
 /** What reaches Next's compression when Next sends these bytes in two chunks. */
 function sent(type: string, text: string, cut: number): string[] {
   const response = new ServerResponse(new IncomingMessage(new Socket()))
   const calls: string[] = []
-  sendPageWhole(response)
+  bufferPage(response)
   const compressed = Object.assign(response, {
     write: (chunk: Uint8Array) => calls.push(Buffer.from(chunk).toString()) > 0,
     flush: () => calls.push('flush'),
@@ -44,7 +44,7 @@ it('leaves the page about an outage in place of the one that Next writes', () =>
   const response = new ServerResponse(request)
   const bodies: unknown[] = []
   correctStatus(request, response, { response, address: '', loopback: false, nonce: 'x', outage: true })
-  sendPageWhole(response)
+  bufferPage(response)
   const send = (body: unknown) => bodies.push(body)
   Object.assign(response, { write: send, end: send })
   response.statusCode = 500
