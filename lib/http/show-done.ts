@@ -6,7 +6,7 @@ import { redirect } from 'next/navigation'
  * action with the same confirmation would show a stale page.
  * @param part - the fragment to scroll to, such as `#webhooks`
  */
-export function showDone(page: string, done: string, part = ''): never {
+export function redirectWithConfirmation(page: string, done: string, part = ''): never {
   refresh()
   redirect(`${page}?done=${done}${part}`)
 }

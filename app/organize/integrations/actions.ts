@@ -8,7 +8,7 @@ import type { TokenState } from '#components/people/access-tokens/token-form.tsx
 import type { Actor } from '#lib/auth/actor'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
-import { showDone } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { makeAccessToken, revokeAccessToken } from '#lib/people/access-tokens/commands'
 import { tokenBody, tokenChoice } from '#lib/people/access-tokens/schema'
@@ -30,7 +30,7 @@ export async function makeToken(_before: TokenState, form: FormData): Promise<To
 export async function revokeToken(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, tokenChoice, {
     command: (actor, { id }) => revokeAccessToken(actor, id),
-    done: () => showDone(paths.organizeIntegrations(), 'token-revoked'),
+    done: () => redirectWithConfirmation(paths.organizeIntegrations(), 'token-revoked'),
   })
 }
 
@@ -42,7 +42,7 @@ async function forChosen(
 ): Promise<FormState> {
   return runForm(form, webhookChoice, {
     command: (actor, { id }) => command(actor, id),
-    done: () => showDone(paths.organizeIntegrations(), done, '#webhooks'),
+    done: () => redirectWithConfirmation(paths.organizeIntegrations(), done, '#webhooks'),
   })
 }
 
@@ -50,7 +50,7 @@ async function forChosen(
 export async function addHook(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, webhookBody, {
     command: addWebhook,
-    done: () => showDone(paths.organizeIntegrations(), 'webhook-added', '#webhooks'),
+    done: () => redirectWithConfirmation(paths.organizeIntegrations(), 'webhook-added', '#webhooks'),
   })
 }
 

@@ -4,7 +4,7 @@ import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
 import { runAction } from '#lib/http/run-action'
-import { showDone } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/show-done'
 import { allowAddress, sendAgain, sendAllAgain, sendTestMail, tryWaitingMails } from '#lib/mail/commands'
 import { addressChoice, mailChoice } from '#lib/mail/schema'
 import { paths } from '#lib/paths'
@@ -21,14 +21,14 @@ export async function again(_before: FormState, form: FormData): Promise<FormSta
 export async function allAgain(): Promise<FormState> {
   const done = await runAction(sendAllAgain)
   if (!done.ok) return { failure: done.failure, values: {} }
-  showDone(paths.organizeMail(), 'mails-resent')
+  redirectWithConfirmation(paths.organizeMail(), 'mails-resent')
 }
 
 /** Retries all waiting emails now. */
 export async function tryNow(): Promise<FormState> {
   const done = await runAction(tryWaitingMails)
   if (!done.ok) return { failure: done.failure, values: {} }
-  showDone(paths.organizeMail(), 'mails-tried')
+  redirectWithConfirmation(paths.organizeMail(), 'mails-tried')
 }
 
 /** Sends a test email to the organizer and shows its status. */
@@ -42,6 +42,6 @@ export async function tryOut(): Promise<FormState> {
 export async function allow(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, addressChoice, {
     command: (actor, { email }) => allowAddress(actor, email),
-    done: () => showDone(paths.organizeMail(), 'address-allowed'),
+    done: () => redirectWithConfirmation(paths.organizeMail(), 'address-allowed'),
   })
 }

@@ -2,7 +2,7 @@
 
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
-import { showDone } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { subscriberChoice } from '#lib/people/subscriptions/schema'
@@ -11,6 +11,6 @@ import { subscriberChoice } from '#lib/people/subscriptions/schema'
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, subscriberChoice, {
     command: (actor, { id }) => removeSubscriber(actor, id),
-    done: () => showDone(paths.organizeSubscribers(), 'subscriber-removed'),
+    done: () => redirectWithConfirmation(paths.organizeSubscribers(), 'subscriber-removed'),
   })
 }

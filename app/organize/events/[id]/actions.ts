@@ -6,7 +6,7 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
 import { choiceFields } from '#lib/events/changes/schema'
 import { deleteDraft, publishEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
-import { showDone } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
 
@@ -41,6 +41,6 @@ export async function withdraw(_before: FormState, form: FormData): Promise<Form
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, Which, {
     command: (actor, { id }) => deleteDraft(actor, id),
-    done: () => showDone(paths.organize(), 'deleted'),
+    done: () => redirectWithConfirmation(paths.organize(), 'deleted'),
   })
 }

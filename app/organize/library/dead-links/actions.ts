@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
-import { showDone } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { startLinkCheck, stopLinkCheck } from '#lib/resources/link-check/commands'
 
@@ -11,6 +11,7 @@ import { startLinkCheck, stopLinkCheck } from '#lib/resources/link-check/command
 export async function switchCheck(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, z.object({ to: z.string().default('') }), {
     command: (actor, { to }) => (to === 'start' ? startLinkCheck : stopLinkCheck)(actor),
-    done: ({ to }) => showDone(paths.organizeDeadLinks(), to === 'start' ? 'check-started' : 'check-stopped'),
+    done: ({ to }) =>
+      redirectWithConfirmation(paths.organizeDeadLinks(), to === 'start' ? 'check-started' : 'check-stopped'),
   })
 }

@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
-import { showDone } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { declineAddress } from '#lib/resources/commands-resources'
 import { addressBody } from '#lib/resources/schema'
@@ -13,7 +13,7 @@ import { approveSuggestion } from '#lib/resources/suggestions/commands'
 export async function approve(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, z.object({ id: z.string().default('') }), {
     command: (actor, { id }) => approveSuggestion(actor, id),
-    done: () => showDone(paths.organizeSuggestions(), 'suggestion-approved'),
+    done: () => redirectWithConfirmation(paths.organizeSuggestions(), 'suggestion-approved'),
   })
 }
 
@@ -21,6 +21,6 @@ export async function approve(_before: FormState, form: FormData): Promise<FormS
 export async function setAside(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, addressBody, {
     command: (actor, { url }) => declineAddress(actor, url),
-    done: () => showDone(paths.organizeSuggestions(), 'set-aside'),
+    done: () => redirectWithConfirmation(paths.organizeSuggestions(), 'set-aside'),
   })
 }

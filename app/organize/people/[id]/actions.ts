@@ -6,7 +6,7 @@ import type { FormState } from '#components/desk/form-state.ts'
 import { currentActor } from '#lib/auth/current'
 import { hideName } from '#lib/board/commands-hide-name'
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
-import { showDone } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { setRole } from '#lib/people/commands'
 import { setTags } from '#lib/people/commands-tags'
@@ -30,7 +30,7 @@ export async function changeRole(_before: FormState, form: FormData): Promise<Fo
 export async function changeName(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, nameBody, {
     command: (actor, { personId, name }) => hideName(actor, { personId, hidden: name === 'hidden' }),
-    done: ({ personId, name }) => showDone(paths.organizePerson(personId), `name-${name}`),
+    done: ({ personId, name }) => redirectWithConfirmation(paths.organizePerson(personId), `name-${name}`),
   })
 }
 
@@ -54,6 +54,6 @@ export async function changeTags(_before: FormState, form: FormData): Promise<Fo
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, removalBody, {
     command: (actor, { personId, to }) => (to === 'removed' ? blockPerson : unblockPerson)(actor, personId),
-    done: ({ personId, to }) => showDone(paths.organizePerson(personId), to),
+    done: ({ personId, to }) => redirectWithConfirmation(paths.organizePerson(personId), to),
   })
 }

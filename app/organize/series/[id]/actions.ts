@@ -17,7 +17,7 @@ import { seriesBody, seriesDateBody, seriesEndBody } from '#lib/events/series/sc
 import { planFingerprint } from '#lib/events/series/view'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
-import { showDone } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { id, revisionNumber } from '#lib/text'
@@ -65,7 +65,7 @@ const showSaved = (id: string, done = 'series-saved') =>
 export async function publish(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, Which, {
     command: (actor, { id }) => publishDrafts(actor, id),
-    done: ({ id }) => showDone(paths.organizeSeries(id), 'published'),
+    done: ({ id }) => redirectWithConfirmation(paths.organizeSeries(id), 'published'),
   })
 }
 
@@ -82,7 +82,7 @@ export async function restore(_before: FormState, form: FormData): Promise<FormS
 async function changeDate(form: FormData, command: typeof skipSeriesDate, done: string): Promise<FormState> {
   return runForm(form, seriesDateBody, {
     command: (actor, { id, date }) => command(actor, id, date),
-    done: ({ id }) => showDone(paths.organizeSeries(id), done),
+    done: ({ id }) => redirectWithConfirmation(paths.organizeSeries(id), done),
   })
 }
 
@@ -104,6 +104,6 @@ export async function end(_before: FormState, form: FormData): Promise<FormState
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, Which, {
     command: (actor, { id }) => deleteSeries(actor, id),
-    done: () => showDone(paths.organize(), 'deleted'),
+    done: () => redirectWithConfirmation(paths.organize(), 'deleted'),
   })
 }

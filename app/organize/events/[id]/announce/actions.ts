@@ -6,7 +6,7 @@ import { runForm } from '#app/run-form'
 import type { FormState, FormValues } from '#components/desk/form-state.ts'
 import { announceEvent } from '#lib/events/announcements/commands'
 import { announcementBody } from '#lib/events/announcements/schema'
-import { showDone } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
 
@@ -21,7 +21,7 @@ export async function announce(_before: FormState, form: FormData): Promise<Form
     command: (actor, input) => announceEvent(actor, input.id, input),
     done: ({ id, action }) =>
       action === 'save' || action === 'try'
-        ? showDone(paths.organizeAnnounce(id), action === 'save' ? 'saved' : 'message-tried')
+        ? redirectWithConfirmation(paths.organizeAnnounce(id), action === 'save' ? 'saved' : 'message-tried')
         : redirect(`${paths.organizeEvent(id)}?done=announced`),
   })
 }

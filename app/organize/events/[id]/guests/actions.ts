@@ -5,7 +5,7 @@ import type { FormState } from '#components/desk/form-state.ts'
 import { addGuest, approveGuests, declineGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
 import { isActiveRsvp, type RsvpState } from '#lib/events/guests/rules'
 import { guestAddition, guestApproval, guestRemoval } from '#lib/events/guests/schema'
-import { showDone } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 
 /** Adds a guest by hand. */
@@ -13,7 +13,7 @@ export async function add(_before: FormState, form: FormData): Promise<FormState
   return runForm(form, guestAddition, {
     command: (actor, guest) => addGuest(actor, guest.id, guest, { checksName: true }),
     done: ({ id }, { status }) =>
-      showDone(paths.organizeGuests(id), status === 'going' ? 'guest-seated' : 'guest-queued'),
+      redirectWithConfirmation(paths.organizeGuests(id), status === 'going' ? 'guest-seated' : 'guest-queued'),
   })
 }
 
@@ -24,7 +24,7 @@ export async function approve(_before: FormState, form: FormData): Promise<FormS
     done: ({ id }, guests) => {
       const states = guests.map(({ state }) => state).filter(isActiveRsvp)
       const done = states.every((state) => state === 'going') ? 'approved' : 'approved-full'
-      showDone(paths.organizeGuests(id), states.length > 0 ? done : 'guest-gone')
+      redirectWithConfirmation(paths.organizeGuests(id), states.length > 0 ? done : 'guest-gone')
     },
   })
 }
@@ -52,6 +52,6 @@ async function change(
 ): Promise<FormState> {
   return runForm(form, guestRemoval, {
     command: (actor, { id, personId, reason }) => command(actor, id, personId, reason),
-    done: ({ id }, { state }) => showDone(paths.organizeGuests(id), done[state] ?? 'guest-gone'),
+    done: ({ id }, { state }) => redirectWithConfirmation(paths.organizeGuests(id), done[state] ?? 'guest-gone'),
   })
 }

@@ -4,7 +4,7 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
 import { switchReminder } from '#lib/events/reminders/commands'
 import { reminderSwitch } from '#lib/events/reminders/schema'
-import { showDone } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
 
@@ -12,6 +12,6 @@ import { id } from '#lib/text'
 export async function remind(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, reminderSwitch.extend({ id }), {
     command: switchReminder,
-    done: ({ id }) => showDone(paths.organizeMessages(id), 'saved'),
+    done: ({ id }) => redirectWithConfirmation(paths.organizeMessages(id), 'saved'),
   })
 }

@@ -7,7 +7,7 @@ import { withdrawModeratorInvitation } from '#lib/events/moderators/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { roleAssignment, roleRemoval } from '#lib/events/roles/schema'
 import { moderatorBody } from '#lib/events/schema'
-import { showDone } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
 
@@ -20,7 +20,7 @@ const Invitation = Which.extend(moderatorBody.shape)
 export async function assign(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, Choice, {
     command: (actor, input) => assignRole(actor, input.id, input),
-    done: ({ id }) => showDone(paths.organizeModerators(id), 'chosen'),
+    done: ({ id }) => redirectWithConfirmation(paths.organizeModerators(id), 'chosen'),
   })
 }
 
@@ -28,7 +28,7 @@ export async function assign(_before: FormState, form: FormData): Promise<FormSt
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, Removal, {
     command: (actor, input) => removeRole(actor, input.id, input),
-    done: ({ id }) => showDone(paths.organizeModerators(id), 'released'),
+    done: ({ id }) => redirectWithConfirmation(paths.organizeModerators(id), 'released'),
   })
 }
 
@@ -36,6 +36,6 @@ export async function remove(_before: FormState, form: FormData): Promise<FormSt
 export async function uninvite(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, Invitation, {
     command: (actor, { id, email }) => withdrawModeratorInvitation(actor, id, email),
-    done: ({ id }) => showDone(paths.organizeModerators(id), 'released'),
+    done: ({ id }) => redirectWithConfirmation(paths.organizeModerators(id), 'released'),
   })
 }

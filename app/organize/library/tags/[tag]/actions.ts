@@ -3,7 +3,7 @@
 import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { tagConflict, tagValues } from '#components/resources/tag-values.ts'
-import { showDone } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { saveTag } from '#lib/resources/tags/commands'
 import { getTag } from '#lib/resources/tags/queries'
@@ -14,7 +14,7 @@ export async function writeTag(_before: FormState, form: FormData): Promise<Form
   const { tag = '' } = formValues(form)
   return runForm(form, tagBody, {
     command: (actor, input) => saveTag(actor, tag, input),
-    done: () => showDone(paths.tag(tag), 'saved'),
+    done: () => redirectWithConfirmation(paths.tag(tag), 'saved'),
     stale: async (actor, _input, values) => {
       const theirs = await getTag(actor, tag)
       return theirs && tagConflict(values, tagValues(theirs))
