@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { isOutage, outageMessage } from '#lib/db/outage'
-import { outageRetry } from './status.ts'
+import { outageRetrySeconds } from './status.ts'
 
 /** A feed that programs poll, such as a calendar. `own` marks a personal feed, which shared caches must not store. */
 export type Feed = { type: string; text: string; own?: true }
@@ -24,7 +24,7 @@ export function plainTextResponse(status: number, text: string, headers: Record<
 /** Returns 503 for a database outage, so that programs retry. Rethrows other errors. */
 export function outageResponse(error: unknown): Response {
   if (!isOutage(error)) throw error
-  const headers = { 'retry-after': String(outageRetry) }
+  const headers = { 'retry-after': String(outageRetrySeconds) }
   return plainTextResponse(503, outageMessage(error), headers)
 }
 

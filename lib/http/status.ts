@@ -5,7 +5,7 @@ import type { RequestContext } from './context.ts'
 import { isApi, isMultipart } from './request.ts'
 
 /** The Retry-After during an outage, in seconds. */
-export const outageRetry = 5
+export const outageRetrySeconds = 5
 
 /** Whether the request has a body or headers of Next's client code. Next answers 500 if it cannot decode them. */
 const isMadeByNext = (request: IncomingMessage) =>
@@ -33,7 +33,7 @@ export function correctStatus(request: IncomingMessage, response: ServerResponse
       if (code === 500 && !response.headersSent) {
         if (context.outage) {
           code = 503
-          response.setHeader('Retry-After', outageRetry)
+          response.setHeader('Retry-After', outageRetrySeconds)
           if (status !== 503 && request.method === 'GET' && request.headers.rsc === undefined && !api)
             sendInstead(request, response, outagePage(context.nonce, context.diskFull))
         } else if (decodes && (malformed || !context.identified)) {
