@@ -17,7 +17,7 @@ export async function GET(request: Request): Promise<Response> {
     const kind = copyKinds.find((name) => name === searchParams.get('as'))
     const { bytes, type } = kind ? await copyPicture(logo.bytes, kind) : logo
     const kept = searchParams.get('v') === String(logo.version) ? 'forever' : 'asked'
-    return answerWithFile(request, { bytes, type, version: `${kind ?? 'logo'}-${logo.version}`, kept })
+    return answerWithFile(request, { bytes, type, version: `${kind ?? 'logo'}-${logo.version}`, caching: kept })
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

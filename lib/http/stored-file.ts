@@ -10,17 +10,17 @@ export type StoredFile = {
    * How it may be cached: `forever` if the URL's content never changes, `asked` with revalidation, `privately` only by
    * the browser.
    */
-  kept: 'forever' | 'asked' | 'privately'
+  caching: 'forever' | 'asked' | 'privately'
 }
 
-const cacheControl: Readonly<Record<StoredFile['kept'], string>> = {
+const cacheControl: Readonly<Record<StoredFile['caching'], string>> = {
   forever: 'public, max-age=31536000, immutable',
   asked: 'no-cache',
   privately: 'private, no-cache',
 }
 
 /** Answers with a stored picture, or 304 if the client has this version. */
-export function answerWithFile(request: Request, { bytes, type, version, kept }: StoredFile): Response {
+export function answerWithFile(request: Request, { bytes, type, version, caching: kept }: StoredFile): Response {
   const etag = `"${version}"`
   const headers = { 'cache-control': cacheControl[kept], etag, 'x-content-type-options': 'nosniff' }
   if (isKnown(request, etag)) return new Response(null, { status: 304, headers })

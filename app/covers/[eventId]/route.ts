@@ -10,7 +10,7 @@ type Context = { params: Promise<{ eventId: string }> }
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   try {
     const cover = await getCoverImage(visitor, (await params).eventId)
-    return cover ? answerWithFile(request, { ...cover, kept: 'asked' }) : noPicture()
+    return cover ? answerWithFile(request, { ...cover, caching: 'asked' }) : noPicture()
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

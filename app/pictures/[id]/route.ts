@@ -15,7 +15,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     if (!picture) return noPicture()
     const { bytes, isPublic } = picture
     const kept = isPublic ? 'forever' : 'privately'
-    return answerWithFile(request, { bytes, type: 'image/webp', version: `${id}-${size}`, kept })
+    return answerWithFile(request, { bytes, type: 'image/webp', version: `${id}-${size}`, caching: kept })
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

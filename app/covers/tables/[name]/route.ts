@@ -11,5 +11,5 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
   const table = parseCoverFileName(name)
   if (!table) return noPicture()
   const bytes = getGeneratedCover(table)
-  return answerWithFile(request, { bytes, type: 'image/svg+xml', version: name, kept: 'forever' })
+  return answerWithFile(request, { bytes, type: 'image/svg+xml', version: name, caching: 'forever' })
 }
