@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
-import { answerWithFile } from '#lib/http/stored-file'
+import { fileResponse } from '#lib/http/stored-file'
 import { copyPicture } from '#lib/site/pictures/queries'
 import { getLogo } from '#lib/site/queries'
 
@@ -17,7 +17,7 @@ export async function GET(request: Request): Promise<Response> {
     const kind = copyKinds.find((name) => name === searchParams.get('as'))
     const { bytes, type } = kind ? await copyPicture(logo.bytes, kind) : logo
     const kept = searchParams.get('v') === String(logo.version) ? 'forever' : 'asked'
-    return answerWithFile(request, { bytes, type, version: `${kind ?? 'logo'}-${logo.version}`, caching: kept })
+    return fileResponse(request, { bytes, type, version: `${kind ?? 'logo'}-${logo.version}`, caching: kept })
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

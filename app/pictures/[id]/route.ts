@@ -1,7 +1,7 @@
 import { actorOf } from '#lib/auth/session'
 import { getPicture } from '#lib/events/pictures/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
-import { answerWithFile } from '#lib/http/stored-file'
+import { fileResponse } from '#lib/http/stored-file'
 import { noPicture } from '#lib/images/link-preview'
 
 type Context = { params: Promise<{ id: string }> }
@@ -15,7 +15,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     if (!picture) return noPicture()
     const { bytes, isPublic } = picture
     const kept = isPublic ? 'forever' : 'privately'
-    return answerWithFile(request, { bytes, type: 'image/webp', version: `${id}-${size}`, caching: kept })
+    return fileResponse(request, { bytes, type: 'image/webp', version: `${id}-${size}`, caching: kept })
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

@@ -1,6 +1,6 @@
 import { getGeneratedCover } from '#lib/events/pictures/queries'
 import { parseCoverFileName } from '#lib/events/pictures/view'
-import { answerWithFile } from '#lib/http/stored-file'
+import { fileResponse } from '#lib/http/stored-file'
 import { noPicture } from '#lib/images/link-preview'
 
 type Context = { params: Promise<{ name: string }> }
@@ -11,5 +11,5 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
   const table = parseCoverFileName(name)
   if (!table) return noPicture()
   const bytes = getGeneratedCover(table)
-  return answerWithFile(request, { bytes, type: 'image/svg+xml', version: name, caching: 'forever' })
+  return fileResponse(request, { bytes, type: 'image/svg+xml', version: name, caching: 'forever' })
 }
