@@ -15,7 +15,7 @@ export function themeCookie(theme: Theme): string {
 }
 
 /** The path of the page that a form was sent from; null if unknown or on another site. */
-export function cameFrom(referer: string | null, host: string | null): string | null {
+export function refererPathOf(referer: string | null, host: string | null): string | null {
   if (!referer || !host || !URL.canParse(referer)) return null
   const url = new URL(referer)
   return url.host === host ? `${url.pathname}${url.search}` : null

@@ -1,5 +1,5 @@
 import { handleForm } from '#lib/http/handler/handle-form'
-import { cameFrom, themeCookie } from '#lib/http/theme'
+import { refererPathOf, themeCookie } from '#lib/http/theme'
 import { paths } from '#lib/paths'
 import { returnPath } from '#lib/people/schema'
 import { ok } from '#lib/result'
@@ -7,6 +7,6 @@ import { chooseTheme } from '#lib/site/api'
 
 /** Stores the color theme in a cookie. Browsers return to the page that they came from. */
 export const POST = handleForm(chooseTheme, { name: 'theme', back: () => paths.home() }, async ({ body, request }) => {
-  const from = cameFrom(request.headers.get('referer'), request.headers.get('host'))
+  const from = refererPathOf(request.headers.get('referer'), request.headers.get('host'))
   return ok({ to: returnPath.parse(from) ?? paths.home(), json: body, cookies: [themeCookie(body.theme)] })
 })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { readEnv, setEnv } from '#lib/env'
 import { cookieName } from '#lib/http/cookies'
-import { cameFrom, themeCookie, themeOf } from '#lib/http/theme'
+import { refererPathOf, themeCookie, themeOf } from '#lib/http/theme'
 
 const read = readEnv(
   {},
@@ -27,7 +27,7 @@ describe('the color theme', () => {
 
 describe('the page that a form came from', () => {
   it('includes its query', () => {
-    expect(cameFrom('http://127.0.0.1:3000/events/a?said=yes', '127.0.0.1:3000')).toBe('/events/a?said=yes')
+    expect(refererPathOf('http://127.0.0.1:3000/events/a?said=yes', '127.0.0.1:3000')).toBe('/events/a?said=yes')
   })
 
   it.each([
@@ -35,5 +35,5 @@ describe('the page that a form came from', () => {
     ['not an address', '127.0.0.1:3000'],
     [null, '127.0.0.1:3000'],
     ['http://127.0.0.1:3000/', null],
-  ])('is unknown for %j at %j', (referer, host) => expect(cameFrom(referer, host)).toBeNull())
+  ])('is unknown for %j at %j', (referer, host) => expect(refererPathOf(referer, host)).toBeNull())
 })
