@@ -4,7 +4,7 @@ import { jobHoldersSql } from '#lib/db/queue-tables'
 import { log } from '#lib/log'
 
 /** First half of the advisory lock's key; the second is a hash of the worker's id. */
-export const livenessSpace = 0x71756f
+export const livenessLockNamespace = 0x71756f
 
 /** A new worker may lock a job shortly before it holds its liveness lock, so recent jobs are left alone. */
 const graceSeconds = 5
@@ -61,7 +61,7 @@ export class LivenessLocks {
   #ask(text: string, id: string): Promise<void> {
     this.#last = this.#last.then(async () => {
       try {
-        await this.#client?.query(text, [livenessSpace, id])
+        await this.#client?.query(text, [livenessLockNamespace, id])
       } catch (error) {
         log().warn({ err: error }, 'could not change a liveness lock')
       }
@@ -89,7 +89,7 @@ export async function releaseDeadWorkers(url: string): Promise<number> {
   try {
     const { rows } = await client.query<{ id: string; free: boolean }>(
       `SELECT id, pg_try_advisory_lock($1, hashtext(id)) AS free FROM (${jobHoldersSql}) AS holders`,
-      [livenessSpace, graceSeconds],
+      [livenessLockNamespace, graceSeconds],
     )
     const dead = rows.filter((row) => row.free).map((row) => row.id)
     if (dead.length === 0) return 0

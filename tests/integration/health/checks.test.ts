@@ -19,7 +19,7 @@ import { backUpIfDue } from '#lib/health/daily-backup'
 import { getBackupStatus, getProblems, readHealth } from '#lib/health/queries'
 import { renderMetrics } from '#lib/health/scrape'
 import { startHealthMonitor } from '#lib/health/watch'
-import { livenessSpace } from '#lib/jobs/liveness'
+import { livenessLockNamespace } from '#lib/jobs/liveness'
 import { enqueueMail } from '#lib/mail/outbox'
 import { getHeldMails } from '#lib/mail/queries'
 import { sendQueuedMail } from '#lib/mail/send'
@@ -64,7 +64,7 @@ beforeEach(async () => {
   // Makes a worker seem alive.
   worker = new Client({ connectionString: databaseUrl })
   await worker.connect()
-  await worker.query('SELECT pg_advisory_lock_shared($1, 1)', [livenessSpace])
+  await worker.query('SELECT pg_advisory_lock_shared($1, 1)', [livenessLockNamespace])
 })
 
 afterEach(async () => {

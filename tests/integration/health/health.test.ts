@@ -8,7 +8,7 @@ import { renderMetrics } from '#lib/health/scrape'
 import { withContext } from '#lib/http/context'
 import { markStopping } from '#lib/http/server/stopping'
 import { newId } from '#lib/ids'
-import { livenessSpace } from '#lib/jobs/liveness'
+import { livenessLockNamespace } from '#lib/jobs/liveness'
 import { enqueueJob } from '#lib/jobs/queue'
 import { type RunningWorker, startWorker } from '#lib/jobs/worker'
 import { aMember } from '#tests/support/board'
@@ -52,7 +52,7 @@ it('is degraded without a worker, and ok with one', async () => {
 it('ignores workers of other databases on the server', async () => {
   const other = new Client({ connectionString: Object.assign(new URL(databaseUrl), { pathname: '/postgres' }).href })
   await other.connect()
-  await other.query('SELECT pg_advisory_lock_shared($1, 1)', [livenessSpace])
+  await other.query('SELECT pg_advisory_lock_shared($1, 1)', [livenessLockNamespace])
   expect(await healthNow()).toMatchObject({ status: 'degraded', worker: 'down' })
   await other.end()
 })
@@ -76,7 +76,7 @@ async function aSignOfLife(): Promise<Client> {
   const holder = new Client({ connectionString: databaseUrl })
   await holder.connect()
   onTestFinished(() => holder.end())
-  await holder.query('SELECT pg_advisory_lock_shared($1, 1)', [livenessSpace])
+  await holder.query('SELECT pg_advisory_lock_shared($1, 1)', [livenessLockNamespace])
   return holder
 }
 

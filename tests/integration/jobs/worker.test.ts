@@ -1,7 +1,7 @@
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { livenessSpace, releaseDeadWorkers } from '#lib/jobs/liveness'
+import { livenessLockNamespace, releaseDeadWorkers } from '#lib/jobs/liveness'
 import { enqueueJob } from '#lib/jobs/queue'
 import { type RunningWorker, startWorker, type Workers } from '#lib/jobs/worker'
 import { databaseUrl } from '#tests/support/database'
@@ -141,7 +141,7 @@ it('releases the job of a dead worker after a short grace period', async () => {
 
 /** The ids with liveness locks, and the connections that hold them. */
 const liveness = () => db().$queryRaw<{ id: string; pid: number }[]>`
-  SELECT objid::text AS id, pid FROM pg_locks WHERE locktype = 'advisory' AND classid = ${livenessSpace}::oid
+  SELECT objid::text AS id, pid FROM pg_locks WHERE locktype = 'advisory' AND classid = ${livenessLockNamespace}::oid
      AND granted AND database = (SELECT oid FROM pg_database WHERE datname = current_database()) ORDER BY objid`
 
 it('keeps the job of a live worker that lost its liveness connection', async () => {
