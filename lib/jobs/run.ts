@@ -11,7 +11,7 @@ export type Run = {
   /** Resolves when the run takes no more jobs, or may have stopped doing so. */
   broken: Promise<void>
   /** Resolves when no worker is fetching a job. */
-  looked(): Promise<void>
+  fetchesDone(): Promise<void>
   /** Takes no more jobs; resolves when running ones are done. */
   stop(): Promise<void>
   /** Unlocks the running jobs. Their interrupted attempt does not count. */
@@ -75,7 +75,7 @@ export async function startRun(pool: pg.Pool, locks: LivenessLocks, taskList: Ta
   await locks.held()
   return {
     broken,
-    looked,
+    fetchesDone: looked,
     stop: async () => {
       // Rejects if the runner has already stopped.
       const stopped = runner.stop().catch(() => undefined)

@@ -139,7 +139,7 @@ class Keeper {
   /** Lets a run finish. A job whose completion could not be recorded runs again. */
   async #retire(run: Run): Promise<void> {
     // graphile-worker prints a stack trace if it is stopped during a failing fetch.
-    await Promise.race([run.looked(), wait(1_000)])
+    await Promise.race([run.fetchesDone(), wait(1_000)])
     await run.stop()
     if ((await this.#again(() => run.handBack(), pauses.first)) !== null) this.#runs.delete(run)
   }
