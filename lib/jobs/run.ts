@@ -15,7 +15,7 @@ export type Run = {
   /** Takes no more jobs; resolves when running ones are done. */
   stop(): Promise<void>
   /** Unlocks the running jobs. Their interrupted attempt does not count. */
-  handBack(): Promise<number>
+  unlockJobs(): Promise<number>
 }
 
 const logger = new Logger(() => (level, message) => {
@@ -31,7 +31,7 @@ const schedule = [
 
 /**
  * How long a stopping run may take to record its last jobs, in ms. graphile-worker 0.18.0 never stops if several of
- * those writes failed, because it miscounts them. `handBack` then unlocks their jobs.
+ * those writes failed, because it miscounts them. `unlockJobs` then unlocks their jobs.
  */
 const recordMs = 3_000
 
@@ -82,7 +82,7 @@ export async function startRun(pool: pg.Pool, locks: LivenessLocks, taskList: Ta
       const late = idle.then(() => wait(recordMs, undefined, { ref: false }))
       await Promise.race([stopped.then(() => ended), late])
     },
-    handBack: async () => {
+    unlockJobs: async () => {
       await looked()
       const unlocked = await unlockJobsOf(pool, ids)
       await locks.drop(ids)

@@ -109,7 +109,7 @@ class Keeper {
   /** Unlocks remaining jobs for the next worker. */
   async handBack(): Promise<void> {
     try {
-      const handed = await Promise.all([...this.#runs].map((run) => run.handBack()))
+      const handed = await Promise.all([...this.#runs].map((run) => run.unlockJobs()))
       const jobs = handed.reduce((sum, count) => sum + count, 0)
       if (jobs > 0) log().warn({ jobs }, 'the worker stopped while jobs were running; they are handed back')
     } catch (error) {
@@ -141,7 +141,7 @@ class Keeper {
     // graphile-worker prints a stack trace if it is stopped during a failing fetch.
     await Promise.race([run.fetchesDone(), wait(1_000)])
     await run.stop()
-    if ((await this.#again(() => run.handBack(), pauses.first)) !== null) this.#runs.delete(run)
+    if ((await this.#again(() => run.unlockJobs(), pauses.first)) !== null) this.#runs.delete(run)
   }
 
   /** Retries with growing pauses until the work succeeds; null if the worker stops. */
