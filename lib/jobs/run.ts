@@ -7,7 +7,7 @@ import { log } from '#lib/log'
 import type { LivenessLocks } from './liveness.ts'
 
 /** One run of graphile-worker. It ends when stopped, or when it loses the database. */
-export type Run = {
+export type WorkerRun = {
   /** Resolves when the run takes no more jobs, or may have stopped doing so. */
   broken: Promise<void>
   /** Resolves when no worker is fetching a job. */
@@ -39,7 +39,7 @@ const recordMs = 3_000
  * Starts graphile-worker on this pool. Without `completeJobBatchDelay: 0`, version 0.18.0 does not record the last job
  * of a graceful stop, so that job would run again.
  */
-export async function startRun(pool: pg.Pool, locks: LivenessLocks, taskList: TaskList): Promise<Run> {
+export async function startRun(pool: pg.Pool, locks: LivenessLocks, taskList: TaskList): Promise<WorkerRun> {
   const events: WorkerEvents = new EventEmitter()
   const ids: string[] = []
   const hold = (id: string) => {

@@ -6,7 +6,7 @@ import { env } from '#lib/env'
 import { log } from '#lib/log'
 import { LivenessLocks, releaseDeadWorkers } from './liveness.ts'
 import type { TaskName, Tasks } from './queue.ts'
-import { type Run, startRun } from './run.ts'
+import { startRun, type WorkerRun } from './run.ts'
 
 /** One attempt at a job: its number, and whether it is the last. */
 export type Attempt = { attempt: number; last: boolean }
@@ -86,12 +86,12 @@ export async function startWorker(workers: Partial<Workers>): Promise<RunningWor
  * jobs.
  */
 class Keeper {
-  readonly #open: () => Promise<Run>
-  readonly #runs = new Set<Run>()
+  readonly #open: () => Promise<WorkerRun>
+  readonly #runs = new Set<WorkerRun>()
   readonly #stopping = new AbortController()
   #kept: Promise<void> = Promise.resolve()
 
-  constructor(open: () => Promise<Run>) {
+  constructor(open: () => Promise<WorkerRun>) {
     this.#open = open
   }
 
@@ -117,16 +117,16 @@ class Keeper {
     }
   }
 
-  async #begin(): Promise<Run> {
+  async #begin(): Promise<WorkerRun> {
     const run = await this.#open()
     this.#runs.add(run)
     return run
   }
 
-  async #keep(first: Run): Promise<void> {
+  async #keep(first: WorkerRun): Promise<void> {
     const stopping = new Promise((resolve) => this.#stopping.signal.addEventListener('abort', resolve))
     let pause = pauses.first
-    for (let run: Run | null = first; run; run = await this.#again(() => this.#begin(), pause)) {
+    for (let run: WorkerRun | null = first; run; run = await this.#again(() => this.#begin(), pause)) {
       const began = performance.now()
       await Promise.race([run.broken, stopping])
       if (this.#stopping.signal.aborted) return
@@ -137,7 +137,7 @@ class Keeper {
   }
 
   /** Lets a run finish. A job whose completion could not be recorded runs again. */
-  async #retire(run: Run): Promise<void> {
+  async #retire(run: WorkerRun): Promise<void> {
     // graphile-worker prints a stack trace if it is stopped during a failing fetch.
     await Promise.race([run.fetchesDone(), wait(1_000)])
     await run.stop()
