@@ -12,7 +12,7 @@ import { unsuppress } from './store-suppressed.ts'
  * Sends a failed email again, with the same Message-ID and current data. If it is out of date by then, it is dropped.
  * Sign-in emails are never sent again. Idempotent.
  */
-export async function sendAgain(actor: Actor, mailId: string): Promise<Result<null>> {
+export async function resendMail(actor: Actor, mailId: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {
     const mail = await store.lockMail(tx, mailId)
@@ -28,7 +28,7 @@ export async function sendAgain(actor: Actor, mailId: string): Promise<Result<nu
   })
 }
 
-/** Like `sendAgain`, for all failed emails except those to suppressed addresses. Idempotent. */
+/** Like `resendMail`, for all failed emails except those to suppressed addresses. Idempotent. */
 export async function sendAllAgain(actor: Actor): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {

@@ -21,7 +21,7 @@ import { type EventInput, eventBody } from '#lib/events/schema'
 import { createSeries, editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { newId } from '#lib/ids'
-import { allowAddress, sendAgain, sendAllAgain, sendTestMail, tryWaitingMails } from '#lib/mail/commands'
+import { allowAddress, resendMail, sendAllAgain, sendTestMail, tryWaitingMails } from '#lib/mail/commands'
 import { publishNotes, saveDraft, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { addOrganizer, setRole } from '#lib/people/commands'
 import { setTags } from '#lib/people/commands-tags'
@@ -294,7 +294,7 @@ export const deskCommands: Record<string, () => Promise<Case>> = {
     const id = newId()
     const mail = { kind: 'rsvp-request', recipient: 'ana@example.org', payload: { requestId: newId() } }
     await db().outgoingMail.create({ data: { id, ...mail, failedAt: new Date(), lastError: 'Refused.' } })
-    return { run: (actor) => sendAgain(actor, id), act: 'mail-sent-again', subjectId: id, again: 'ok' }
+    return { run: (actor) => resendMail(actor, id), act: 'mail-sent-again', subjectId: id, again: 'ok' }
   },
   sendAllAgain: async () => {
     const mail = { kind: 'rsvp-request', recipient: 'ana@example.org', payload: { requestId: newId() } }

@@ -5,14 +5,14 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
 import { runAction } from '#lib/http/run-action'
 import { redirectWithConfirmation } from '#lib/http/show-done'
-import { allowAddress, sendAgain, sendAllAgain, sendTestMail, tryWaitingMails } from '#lib/mail/commands'
+import { allowAddress, resendMail, sendAllAgain, sendTestMail, tryWaitingMails } from '#lib/mail/commands'
 import { addressChoice, mailChoice } from '#lib/mail/schema'
 import { paths } from '#lib/paths'
 
 /** Resends a failed email and shows its status. */
 export async function again(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, mailChoice, {
-    command: (actor, { mailId }) => sendAgain(actor, mailId),
+    command: (actor, { mailId }) => resendMail(actor, mailId),
     done: ({ mailId }) => redirect(paths.organizeMailFate(mailId)),
   })
 }

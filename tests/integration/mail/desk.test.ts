@@ -3,7 +3,7 @@ import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { newId } from '#lib/ids'
-import { sendAgain, sendAllAgain, sendTestMail } from '#lib/mail/commands'
+import { resendMail, sendAllAgain, sendTestMail } from '#lib/mail/commands'
 import { getFailedMails, getMailCounts, getMailFate, getSender } from '#lib/mail/queries'
 import { requestSignIn } from '#lib/people/commands'
 import { sendOffer } from '#lib/people/offers/commands'
@@ -87,7 +87,7 @@ it('lists failed mails in pages, latest first', async () => {
 it('resends a failed mail once, with the same Message-ID', async () => {
   const id = await aFailedMail()
   const before = (await jobs()).length
-  const pressed = await Promise.all([1, 2, 3].map(() => sendAgain(olga, id)))
+  const pressed = await Promise.all([1, 2, 3].map(() => resendMail(olga, id)))
   expect(pressed.map(codeOf)).toEqual(['ok', 'ok', 'ok'])
   expect(await db().auditEntry.count()).toBe(1)
   expect((await jobs()).length).toBe(before)
@@ -96,18 +96,18 @@ it('resends a failed mail once, with the same Message-ID', async () => {
   expect(smtp.messages).toHaveLength(1)
   expect(smtp.messages[0]).toContain(`<${id}@127.0.0.1>`)
   expect(valued(await getMailFate(olga, id))).toMatchObject({ fate: 'sent', lastError: null })
-  expect(codeOf(await sendAgain(olga, id))).toBe('mail-sent')
+  expect(codeOf(await resendMail(olga, id))).toBe('mail-sent')
   expect(valued(await getFailedMails(olga)).mails).toEqual([])
 })
 
 it('drops an outdated mail instead of resending it, and says so', async () => {
   const id = await aFailedMail()
   await db().event.updateMany({ data: { status: 'cancelled' } })
-  valued(await sendAgain(olga, id))
+  valued(await resendMail(olga, id))
   await deliver()
   expect(smtp.messages).toEqual([])
   expect(valued(await getMailFate(olga, id))).toMatchObject({ fate: 'dropped' })
-  expect(codeOf(await sendAgain(olga, id))).toBe('mail-dropped')
+  expect(codeOf(await resendMail(olga, id))).toBe('mail-dropped')
 })
 
 it('resends all failed mails once, except sign-in mails, outdated ones and those to dead addresses', async () => {
@@ -132,7 +132,7 @@ it('never resends a sign-in mail', async () => {
   const [mail] = await outbox('sign-in')
   await db().outgoingMail.updateMany({ data: { failedAt: new Date(), lastError: 'Refused.' } })
   expect(valued(await getFailedMails(olga)).mails).toMatchObject([{ mayGoAgain: false }])
-  expect(codeOf(await sendAgain(olga, mail?.id ?? ''))).toBe('never-again')
+  expect(codeOf(await resendMail(olga, mail?.id ?? ''))).toBe('never-again')
   expect(await outbox('sign-in')).toMatchObject([{ failedAt: expect.any(Date) }])
 })
 
@@ -198,10 +198,10 @@ it('is for organizers', async () => {
       getMailCounts(actor),
       getSender(actor),
       sendTestMail(actor),
-      sendAgain(actor, id),
+      resendMail(actor, id),
     ])
       expect(codeOf(await asked)).toBe('organizers-only')
-  expect(codeOf(await sendAgain(olga, newId()))).toBe('no-such-mail')
+  expect(codeOf(await resendMail(olga, newId()))).toBe('no-such-mail')
   expect(codeOf(await getMailFate(olga, 'x'))).toBe('no-such-mail')
   expect(valued(await getMailCounts(olga))).toEqual([
     { kind: 'rsvp-request', sent: 0, failed: 1, dropped: 0, waiting: 0 },
