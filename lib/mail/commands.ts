@@ -29,7 +29,7 @@ export async function resendMail(actor: Actor, mailId: string): Promise<Result<n
 }
 
 /** Like `resendMail`, for all failed emails except those to suppressed addresses. Idempotent. */
-export async function sendAllAgain(actor: Actor): Promise<Result<null>> {
+export async function resendFailedMails(actor: Actor): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {
     const ids = await store.reopenFailedMails(tx)

@@ -21,7 +21,7 @@ import { type EventInput, eventBody } from '#lib/events/schema'
 import { createSeries, editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { newId } from '#lib/ids'
-import { allowAddress, resendMail, sendAllAgain, sendTestMail, tryWaitingMails } from '#lib/mail/commands'
+import { allowAddress, resendFailedMails, resendMail, sendTestMail, tryWaitingMails } from '#lib/mail/commands'
 import { publishNotes, saveDraft, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { addOrganizer, setRole } from '#lib/people/commands'
 import { setTags } from '#lib/people/commands-tags'
@@ -299,7 +299,7 @@ export const deskCommands: Record<string, () => Promise<Case>> = {
   sendAllAgain: async () => {
     const mail = { kind: 'rsvp-request', recipient: 'ana@example.org', payload: { requestId: newId() } }
     await db().outgoingMail.create({ data: { id: newId(), ...mail, failedAt: new Date(), lastError: 'Refused.' } })
-    return { run: sendAllAgain, act: 'mails-sent-again', subjectId: null, again: 'ok' }
+    return { run: resendFailedMails, act: 'mails-sent-again', subjectId: null, again: 'ok' }
   },
   tryWaitingMails: async () => {
     await db().$executeRaw`SELECT graphile_worker.add_job('send-mail', run_at := now() + interval '1 hour')`

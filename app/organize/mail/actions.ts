@@ -5,7 +5,7 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
 import { runAction } from '#lib/http/run-action'
 import { redirectWithConfirmation } from '#lib/http/show-done'
-import { allowAddress, resendMail, sendAllAgain, sendTestMail, tryWaitingMails } from '#lib/mail/commands'
+import { allowAddress, resendFailedMails, resendMail, sendTestMail, tryWaitingMails } from '#lib/mail/commands'
 import { addressChoice, mailChoice } from '#lib/mail/schema'
 import { paths } from '#lib/paths'
 
@@ -19,7 +19,7 @@ export async function again(_before: FormState, form: FormData): Promise<FormSta
 
 /** Resends all failed emails. */
 export async function allAgain(): Promise<FormState> {
-  const done = await runAction(sendAllAgain)
+  const done = await runAction(resendFailedMails)
   if (!done.ok) return { failure: done.failure, values: {} }
   redirectWithConfirmation(paths.organizeMail(), 'mails-resent')
 }

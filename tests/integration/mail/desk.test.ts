@@ -3,7 +3,7 @@ import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { newId } from '#lib/ids'
-import { resendMail, sendAllAgain, sendTestMail } from '#lib/mail/commands'
+import { resendFailedMails, resendMail, sendTestMail } from '#lib/mail/commands'
 import { getFailedMails, getMailCounts, getMailFate, getSender } from '#lib/mail/queries'
 import { requestSignIn } from '#lib/people/commands'
 import { sendOffer } from '#lib/people/offers/commands'
@@ -120,7 +120,7 @@ it('resends all failed mails once, except sign-in mails, outdated ones and those
   await db().outgoingMail.updateMany({ data: { failedAt: new Date(), lastError: 'Refused.' } })
   await db().$executeRaw`DELETE FROM graphile_worker._private_jobs`
   expect(valued(await getFailedMails(olga)).resendable).toBe(3)
-  expect((await Promise.all([sendAllAgain(olga), sendAllAgain(olga)])).map(codeOf)).toEqual(['ok', 'ok'])
+  expect((await Promise.all([resendFailedMails(olga), resendFailedMails(olga)])).map(codeOf)).toEqual(['ok', 'ok'])
   expect([await jobs(), await db().auditEntry.count()]).toEqual([Array(3).fill('send-mail'), 1])
   await deliver()
   expect(smtp.messages.map((text) => /^To: (\w+)/m.exec(text)?.[1])).toEqual(['ana', 'bo'])
