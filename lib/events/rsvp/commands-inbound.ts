@@ -6,7 +6,7 @@ import { rsvpToken } from '#lib/events/calendar/queries'
 import type { InboundBody } from '#lib/http/inbound'
 import { isId } from '#lib/ids'
 import { log } from '#lib/log'
-import { notePosted, takeBounce } from '#lib/mail/inbound/commands'
+import { recordInboundPost, takeBounce } from '#lib/mail/inbound/commands'
 import { unwrap } from '#lib/mail/inbound/rules-providers'
 import { refusalAdvice } from '#lib/mail/inbound/view'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -27,7 +27,7 @@ export async function receiveMail({ text, contentType, cut }: InboundBody): Prom
     log().info('the inbound hook ignored a body that is too large')
     return ok('ignored')
   }
-  await transaction((tx) => notePosted(tx, posted))
+  await transaction((tx) => recordInboundPost(tx, posted))
   if (posted.kind === 'refused') {
     const { refusal, confirmUrl } = posted
     log().warn(

@@ -6,7 +6,7 @@ import type { Posted } from './rules-providers.ts'
 import { saveInboundHook } from './store.ts'
 
 /** Records when the mail provider last posted to the inbound hook, which Organize shows. */
-export async function notePosted(tx: Tx, posted: Posted): Promise<void> {
+export async function recordInboundPost(tx: Tx, posted: Posted): Promise<void> {
   const now = await clockTimestamp(tx)
   if (posted.kind === 'refused') await saveInboundHook(tx, { refusedAt: now, refusal: posted.refusal })
   else await saveInboundHook(tx, posted.kind === 'email' ? { emailAt: now } : { reportAt: now })
