@@ -6,7 +6,7 @@ import { rsvpToken } from '#lib/events/calendar/queries'
 import type { InboundBody } from '#lib/http/inbound'
 import { isId } from '#lib/ids'
 import { log } from '#lib/log'
-import { recordInboundPost, takeBounce } from '#lib/mail/inbound/commands'
+import { processBounce, recordInboundPost } from '#lib/mail/inbound/commands'
 import { unwrap } from '#lib/mail/inbound/rules-providers'
 import { refusalAdvice } from '#lib/mail/inbound/view'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -41,7 +41,7 @@ export async function receiveMail({ text, contentType, cut }: InboundBody): Prom
     return ok(reply ? await takeReply(reply, posted.from) : 'ignored')
   }
   let done: InboundOutcome = 'ignored'
-  for (const bounce of posted.bounces) if (await transaction((tx) => takeBounce(tx, bounce))) done = 'bounced'
+  for (const bounce of posted.bounces) if (await transaction((tx) => processBounce(tx, bounce))) done = 'bounced'
   return ok(done)
 }
 

@@ -16,7 +16,7 @@ export async function recordInboundPost(tx: Tx, posted: Posted): Promise<void> {
  * Marks a bounced email as failed, and suppresses its recipient if the address is dead. Anyone can send us a bounce, so
  * it only counts if it has the id of one of our emails. Returns whether it does.
  */
-export async function takeBounce(tx: Tx, bounce: BouncedMail): Promise<boolean> {
+export async function processBounce(tx: Tx, bounce: BouncedMail): Promise<boolean> {
   const mailId = await findBounced(tx, bounce.ids)
   if (!mailId) return false
   const said = cleanResponse(bounce.reason || bounce.status)
