@@ -13,7 +13,7 @@ import { joinUrlOf } from '#lib/events/join/queries-link'
 import { markJoinLinkSent } from '#lib/events/join/store'
 import { mailCover } from '#lib/events/pictures/mail'
 import { arrivalBlocks } from '#lib/events/venue/mail'
-import { takesReplies } from '#lib/mail/inbound/queries'
+import { receivesCalendarReplies } from '#lib/mail/inbound/queries'
 import type { RenderedMail } from '#lib/mail/kinds'
 import { type EventCard, isolate, layMail, type MailBlock, type MailLink } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
@@ -171,7 +171,7 @@ export async function invitationMail(
         ],
       },
       {
-        text: (await takesReplies())
+        text: (await receivesCalendarReplies())
           ? 'Can’t make it? Answer “No” in your calendar, or cancel on our site.'
           : 'Can’t make it? We don’t see replies from your calendar.',
         links: [{ label: 'Change or cancel your RSVP', url: link }],

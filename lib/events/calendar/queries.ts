@@ -8,7 +8,7 @@ import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { joinUrlOf } from '#lib/events/join/queries-link'
 import { joinDetailsOf, linkExpiry, rsvpScope } from '#lib/events/rules'
-import { takesReplies } from '#lib/mail/inbound/queries'
+import { receivesCalendarReplies } from '#lib/mail/inbound/queries'
 import { isolate, mailedUrl } from '#lib/mail/layout'
 import { senderOf } from '#lib/mail/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
@@ -116,7 +116,7 @@ export async function invitationIcsOf(
   const { event, person, sequence } = rsvp
   const joinUrl = joinUrlOf(rsvp)
   const details = joinDetailsOf(event)
-  const replies = await takesReplies()
+  const replies = await receivesCalendarReplies()
   const description = [
     ...(joinUrl ? [`Join online: ${mailedUrl(joinUrl)}`] : []),
     ...(details ? [details] : []),

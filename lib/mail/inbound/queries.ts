@@ -4,7 +4,7 @@ import { findInboundHook } from './store.ts'
 import { type InboundStatus, refusalAdvice } from './view.ts'
 
 /** Whether calendar replies reach the site. Setting the secret isn't enough: at least one email must have come in. */
-export async function takesReplies(): Promise<boolean> {
+export async function receivesCalendarReplies(): Promise<boolean> {
   return env().mailInboundSecret !== null && Boolean((await findInboundHook())?.emailAt)
 }
 
