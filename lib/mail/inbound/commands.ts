@@ -2,11 +2,11 @@ import { clockTimestamp, type Tx } from '#lib/db/client'
 import { cleanResponse, isDeadAddress, isProbablyDead, keepsBouncing } from '#lib/mail/rules-bounce'
 import { findBounced, listFailedInARow, markBounced, suppressRecipient } from '#lib/mail/store-suppressed'
 import type { BouncedMail } from './rules.ts'
-import type { Posted } from './rules-providers.ts'
+import type { InboundPost } from './rules-providers.ts'
 import { saveInboundHook } from './store.ts'
 
 /** Records when the mail provider last posted to the inbound hook, which Organize shows. */
-export async function recordInboundPost(tx: Tx, posted: Posted): Promise<void> {
+export async function recordInboundPost(tx: Tx, posted: InboundPost): Promise<void> {
   const now = await clockTimestamp(tx)
   if (posted.kind === 'refused') await saveInboundHook(tx, { refusedAt: now, refusal: posted.refusal })
   else await saveInboundHook(tx, posted.kind === 'email' ? { emailAt: now } : { reportAt: now })

@@ -7,27 +7,27 @@ import type { InboundRefusal } from './view.ts'
  * What a mail provider posted: an incoming email, a delivery report on emails that we sent, or something that we can't
  * use.
  */
-export type Posted =
+export type InboundPost =
   | ({ kind: 'email' } & InboundEmail)
   | { kind: 'report'; bounces: BouncedMail[] }
   | { kind: 'refused'; refusal: InboundRefusal; confirmUrl?: string }
 
-const unreadable: Posted = { kind: 'refused', refusal: 'unreadable' }
-const incomplete: Posted = { kind: 'refused', refusal: 'incomplete' }
-const report = (bounces: BouncedMail[]): Posted => ({ kind: 'report', bounces })
+const unreadable: InboundPost = { kind: 'refused', refusal: 'unreadable' }
+const incomplete: InboundPost = { kind: 'refused', refusal: 'incomplete' }
+const report = (bounces: BouncedMail[]): InboundPost => ({ kind: 'report', bounces })
 
 /**
  * Parses the body of a request to the inbound hook. Detects the format from the content, because Content-Type is often
  * wrong: curl labels a raw message as a form, and Amazon SNS labels JSON as text.
  */
-export async function unwrap(body: string, contentType: string): Promise<Posted> {
+export async function unwrap(body: string, contentType: string): Promise<InboundPost> {
   if (/^\s*[[{]/.test(body)) return fromJson(parseJson(body))
   if (!/^multipart\/form-data/i.test(contentType) && isEmail(body)) return fromRaw(body)
   const form = await new Response(body, { headers: { 'content-type': contentType } }).formData().catch(() => null)
   return form ? fromForm(form) : unreadable
 }
 
-async function fromRaw(raw: string, detached: readonly Part[] = []): Promise<Posted> {
+async function fromRaw(raw: string, detached: readonly Part[] = []): Promise<InboundPost> {
   return isEmail(raw) ? { kind: 'email', ...(await readEmail(raw, detached)) } : unreadable
 }
 
@@ -39,7 +39,7 @@ const headerOf = (pairs: z.infer<typeof headerPairs>) =>
  * Reads a form from Mailgun or SendGrid. It has either the raw message in a field, or the headers in a field and the
  * parts as files.
  */
-async function fromForm(form: FormData): Promise<Posted> {
+async function fromForm(form: FormData): Promise<InboundPost> {
   const field = (name: string) => new Blob([form.get(name) ?? '']).text()
   const raw = (await field('body-mime')) || (await field('email'))
   if (raw) return fromRaw(raw)
@@ -50,7 +50,7 @@ async function fromForm(form: FormData): Promise<Posted> {
   return fromRaw(header, calendar ? [{ type: 'text/calendar', text: calendar }, ...parts] : parts)
 }
 
-async function fromJson(json: unknown): Promise<Posted> {
+async function fromJson(json: unknown): Promise<InboundPost> {
   for (const read of [fromPostmark, postmarkReport, mailgunReport, sendGridReport, fromSns, fromSes, fromResend]) {
     const posted = await read(json)
     if (posted) return posted
@@ -59,8 +59,8 @@ async function fromJson(json: unknown): Promise<Posted> {
 }
 
 /** Makes a parser for one provider's JSON. The parser returns null if the JSON doesn't match `shape`. */
-function reader<T>(shape: z.ZodType<T>, read: (json: T) => Posted | Promise<Posted>) {
-  return async (json: unknown): Promise<Posted | null> => {
+function reader<T>(shape: z.ZodType<T>, read: (json: T) => InboundPost | Promise<InboundPost>) {
+  return async (json: unknown): Promise<InboundPost | null> => {
     const parsed = shape.safeParse(json)
     return parsed.success ? read(parsed.data) : null
   }
@@ -151,7 +151,7 @@ const fromSes = reader(
 
 const fromSns = reader(
   z.object({ Type: z.string(), Message: z.string(), SubscribeURL: text }),
-  async ({ Type, Message, SubscribeURL }): Promise<Posted> =>
+  async ({ Type, Message, SubscribeURL }): Promise<InboundPost> =>
     Type === 'SubscriptionConfirmation'
       ? { kind: 'refused', refusal: 'unconfirmed', confirmUrl: SubscribeURL.slice(0, 2_000) }
       : ((await fromSes(parseJson(Message))) ?? unreadable),
