@@ -7,7 +7,7 @@ import type { InboundBody } from '#lib/http/inbound'
 import { isId } from '#lib/ids'
 import { log } from '#lib/log'
 import { processBounce, recordInboundPost } from '#lib/mail/inbound/commands'
-import { unwrap } from '#lib/mail/inbound/rules-providers'
+import { parseInboundPost } from '#lib/mail/inbound/rules-providers'
 import { refusalAdvice } from '#lib/mail/inbound/view'
 import { enqueueMail } from '#lib/mail/outbox'
 import { fail, ok, type Result } from '#lib/result'
@@ -21,7 +21,7 @@ export type InboundOutcome = 'canceled' | 'restored' | 'noted' | 'bounced' | 'ig
  * Duplicates and replies that arrive out of order change nothing.
  */
 export async function receiveMail({ text, contentType, cut }: InboundBody): Promise<Result<InboundOutcome>> {
-  const posted = await unwrap(text, contentType)
+  const posted = await parseInboundPost(text, contentType)
   if (posted.kind === 'refused' && cut) {
     // Anyone can send a large email, so this is not recorded as a fault of the webhook.
     log().info('the inbound hook ignored a body that is too large')
