@@ -128,7 +128,7 @@ export type MailPart<Kinds extends MailKind = MailKind> = { [K in Kinds]: { kind
  * The kinds of email to people whose data was deleted. Their delivery records are deleted once delivery succeeds or
  * fails.
  */
-export const farewells: readonly string[] = ['seat-returned', 'farewell'] satisfies MailKind[]
+export const kindsAfterDeletion: readonly string[] = ['seat-returned', 'farewell'] satisfies MailKind[]
 
 /** A calendar attachment: iCalendar text and its method (RFC 5546). */
 export type CalendarPart = { method: 'REQUEST' | 'CANCEL'; text: string }

@@ -5,7 +5,7 @@ import { env } from '#lib/env'
 import { retryJobsNow } from '#lib/jobs/queue'
 import type { Attempt } from '#lib/jobs/worker'
 import { log } from '#lib/log'
-import { farewells, type MailKind, type MailTemplates, type RenderedMail } from './kinds.ts'
+import { kindsAfterDeletion, type MailKind, type MailTemplates, type RenderedMail } from './kinds.ts'
 import { sampleGuestDomain } from './rules.ts'
 import { cleanResponse } from './rules-bounce.ts'
 import {
@@ -76,7 +76,7 @@ async function awaitTurn(): Promise<void> {
 
 /** Records an email's final status. If the recipient's data was deleted, deletes the email's record instead. */
 function endMail({ id, kind }: { id: string; kind: string }, end: Parameters<typeof markMail>[1]): Promise<void> {
-  return farewells.includes(kind) ? deleteMail(id) : markMail(id, end)
+  return kindsAfterDeletion.includes(kind) ? deleteMail(id) : markMail(id, end)
 }
 
 /** The cause of a failure, with a text that tells organizers what to do. Contains neither the content nor the recipient. */
