@@ -15,7 +15,7 @@ import { mailCover } from '#lib/events/pictures/mail'
 import { arrivalBlocks } from '#lib/events/venue/mail'
 import { receivesCalendarReplies } from '#lib/mail/inbound/queries'
 import type { RenderedMail } from '#lib/mail/kinds'
-import { type EventCard, isolate, layMail, type MailBlock, type MailLink } from '#lib/mail/layout'
+import { type EventCard, isolate, type MailBlock, type MailLink, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { becauseImported } from '#lib/people/subscriptions/rules'
 import { getSite, type SiteView } from '#lib/site/queries'
@@ -152,7 +152,7 @@ export async function invitationMail(
   const link = manageRsvpUrl(rsvp)
   const joinUrl = joinUrlOf(rsvp)
   const add = addToCalendarLinksOf(rsvp, site.name)
-  const mail = layMail(
+  const mail = renderMail(
     subjectOf(subject, event),
     site,
     [

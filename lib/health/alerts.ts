@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolate, layMail } from '#lib/mail/layout'
+import { becauseOrganizer, isolate, renderMail } from '#lib/mail/layout'
 import { enqueueMails } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
 import { organizerAddresses } from '#lib/people/reports/store'
@@ -45,7 +45,7 @@ export const alertMails: Pick<MailTemplates, 'site-problem'> = {
     const problem = await db().siteProblem.findUnique({ where: { name: check } })
     if (!problem) return null
     const site = await getSite(visitor)
-    return layMail(
+    return renderMail(
       `${problem.title}: ${isolate(site.name)}`,
       site,
       [

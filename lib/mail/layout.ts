@@ -208,7 +208,7 @@ const head = (subject: string, darkColor: string) =>
  * Renders an email as HTML and as plain text. Uses tables of a fixed width, since Outlook for Windows supports little else.
  * @param why - why the reader gets this email, as a sentence at its end
  */
-export function layMail(about: string, from: MailSender, all: readonly MailBlock[], why: string): RenderedMail {
+export function renderMail(about: string, from: MailSender, all: readonly MailBlock[], why: string): RenderedMail {
   const { name, contactEmail, accent = null, mailLogo } = from
   const shades = accentShades(accent)
   // Line breaks are not allowed in a header.

@@ -1,12 +1,12 @@
 import { visitor } from '#lib/auth/actor'
 import { getSite } from '#lib/site/queries'
 import type { MailTemplates } from './kinds.ts'
-import { becauseOrganizer, isolate, layMail } from './layout.ts'
+import { becauseOrganizer, isolate, renderMail } from './layout.ts'
 
 export const mailMails: Pick<MailTemplates, 'test'> = {
   test: async () => {
     const site = await getSite(visitor)
-    return layMail(
+    return renderMail(
       `Test email from ${isolate(site.name)}`,
       site,
       [

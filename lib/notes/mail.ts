@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { readEventCard } from '#lib/events/mail-parts'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolate, layMail } from '#lib/mail/layout'
+import { becauseOrganizer, isolate, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/store'
 import { getSite } from '#lib/site/queries'
@@ -35,7 +35,7 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
     if (!publishes && !moderates && !(await judgeNoteTaker(db(), eventId, person.id)).ok) return null
     const { event } = meeting
     const site = await getSite(visitor)
-    return layMail(
+    return renderMail(
       `${saved ? 'Add to the notes' : 'Draft of the notes'}: ${isolate(event.title)}`,
       site,
       [

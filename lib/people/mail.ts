@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import type { AddressChange } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolate, layMail } from '#lib/mail/layout'
+import { becauseOrganizer, isolate, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { type AddressSide, changeScope, isAgreed, isOpenChange } from '#lib/people/address/rules'
 import { findChange } from '#lib/people/address/store'
@@ -40,7 +40,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     if (!request || !isOpenRequest(request, new Date())) return null
     const site = await getSite(visitor)
     const link = env().siteUrl + paths.signInLink(makeToken(request.id, request.expiresAt, signInScope(request)))
-    return layMail(
+    return renderMail(
       `Sign in to ${isolate(site.name)}`,
       site,
       [
@@ -61,7 +61,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     // Also count later reports, whose own emails the rate limit may have dropped: see fileReport.
     const open = report ? await countOpenReports(report.createdAt) : 0
     if (open === 0) return null
-    return layMail(
+    return renderMail(
       open === 1 ? 'New report' : `${open} new reports`,
       await getSite(visitor),
       [
@@ -86,7 +86,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     const change = await openChange(changeId)
     if (!change) return null
     const site = await getSite(visitor)
-    return layMail(
+    return renderMail(
       `Confirm your email change: ${isolate(site.name)}`,
       site,
       [
@@ -104,7 +104,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     const change = await openChange(changeId)
     if (!change) return null
     const site = await getSite(visitor)
-    return layMail(
+    return renderMail(
       `Confirm your new email address: ${isolate(site.name)}`,
       site,
       [
@@ -120,7 +120,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     if (!change || !isAgreed(change)) return null
     const site = await getSite(visitor)
     const whom = site.contactEmail ? `write to ${site.contactEmail}` : 'tell an organizer'
-    return layMail(
+    return renderMail(
       `Your email address has changed: ${isolate(site.name)}`,
       site,
       [
@@ -137,7 +137,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     const site = await getSite(visitor)
     const home = env().siteUrl
     return role === 'organizer'
-      ? layMail(
+      ? renderMail(
           `You’re an organizer now: ${isolate(site.name)}`,
           site,
           [
@@ -147,7 +147,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
           ],
           becauseOrganizer,
         )
-      : layMail(
+      : renderMail(
           `You’re no longer an organizer: ${isolate(site.name)}`,
           site,
           [
@@ -159,7 +159,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
   },
   farewell: async () => {
     const site = await getSite(visitor)
-    return layMail(
+    return renderMail(
       `Your data is deleted: ${isolate(site.name)}`,
       site,
       [

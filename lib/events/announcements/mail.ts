@@ -5,7 +5,7 @@ import { env } from '#lib/env'
 import { eventCard, subjectOf, subscriberFooter, type TopicTeaser } from '#lib/events/mail-parts'
 import * as store from '#lib/events/store'
 import type { MailTemplates, RenderedMail } from '#lib/mail/kinds'
-import { becauseOrganizer, layMail, type MailBlock, type MailLink } from '#lib/mail/layout'
+import { becauseOrganizer, type MailBlock, type MailLink, renderMail } from '#lib/mail/layout'
 import { renderMarkdown } from '#lib/markdown/render'
 import { withEventLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
@@ -40,7 +40,7 @@ async function layInvitation(
 ): Promise<RenderedMail> {
   const site = await getSite(visitor)
   const { siteUrl } = env()
-  return layMail(
+  return renderMail(
     subjectOf(subject, event),
     site,
     [

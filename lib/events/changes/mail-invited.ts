@@ -6,7 +6,7 @@ import { confirmRequestButton } from '#lib/events/guests/mail'
 import { eventCard, isOver, subjectOf, subscriberFooter, upcomingLink } from '#lib/events/mail-parts'
 import { findEvent } from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { layMail, type MailBlock, type MailLink } from '#lib/mail/layout'
+import { type MailBlock, type MailLink, renderMail } from '#lib/mail/layout'
 import { unsubscribeToken, whySubscribed } from '#lib/people/subscriptions/queries'
 import { becauseImported } from '#lib/people/subscriptions/rules'
 import { getSite } from '#lib/site/queries'
@@ -46,7 +46,7 @@ export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
     if (news === 'changed' && !changes) return null
     const [subject, opening] = openings[news]
     const first = changes ? `${opening} ${changes.headline}` : opening
-    const mail = layMail(
+    const mail = renderMail(
       subjectOf(subject, event),
       site,
       [

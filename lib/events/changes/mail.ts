@@ -21,7 +21,7 @@ import { seriesName } from '#lib/events/series/rules-titles'
 import { findEvent } from '#lib/events/store'
 import { directionsBlocks } from '#lib/events/venue/mail'
 import type { EventBefore, MailPart, MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
-import { isolate, layMail, type MailBlock } from '#lib/mail/layout'
+import { isolate, type MailBlock, renderMail } from '#lib/mail/layout'
 import { readUnheard } from '#lib/mail/store-unsent'
 import { getSite } from '#lib/site/queries'
 import { readInviteeParts } from './mail-invited.ts'
@@ -97,7 +97,7 @@ export const changeMails: Pick<
     if (sequence !== null && rsvp.sequence !== sequence) return null
     const { event } = rsvp
     const site = await getSite(visitor)
-    const mail = layMail(
+    const mail = renderMail(
       subjectOf('Canceled', event),
       site,
       [
@@ -112,7 +112,7 @@ export const changeMails: Pick<
     return withCalendarCancellation(mail, rsvp, sequence, site.name)
   },
   'event-deleted': async ({ title }) =>
-    layMail(
+    renderMail(
       subjectOf('Canceled', { title }),
       await getSite(visitor),
       [{ news: [wontTakePlace(title)] }, upcomingLink()],
@@ -132,7 +132,7 @@ export const changeMails: Pick<
         await eventCard(event, site, false),
         upcomingLink(),
       ]
-      return layMail(
+      return renderMail(
         subjectOf(subject, event),
         site,
         [...blocks, { small: 'If it’s back on, we’ll email you.' }],
@@ -142,7 +142,7 @@ export const changeMails: Pick<
     const moderates = roles.includes('moderator') && !invited
     const changes = before && summarizeChanges(before, event, moderates, site.hourCycle)
     if (news === 'changed' && !changes) return null
-    return layMail(
+    return renderMail(
       subjectOf(news === 'changed' ? 'Changed' : 'Back on', event),
       site,
       [
@@ -227,7 +227,7 @@ export async function mergedSeriesMail(
   const [calendar, ...moreCalendars] = current.flatMap(({ mail }) => mail.calendar ?? [])
   const readers = current.flatMap((entry) => entry.reader ?? [])
   const reader = readers.find(({ headers }) => headers) ?? readers[0]
-  const mail = layMail(
+  const mail = renderMail(
     subjectOf(subject, { title: seriesName(first.event.title) }),
     site,
     [

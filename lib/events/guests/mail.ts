@@ -5,7 +5,7 @@ import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { eventCard, isOver, subjectOf } from '#lib/events/mail-parts'
 import { findRequestForMail } from '#lib/events/rsvp/store'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { layMail, type MailLink } from '#lib/mail/layout'
+import { type MailLink, renderMail } from '#lib/mail/layout'
 import { becauseImported } from '#lib/people/subscriptions/rules'
 import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
@@ -21,7 +21,7 @@ export const guestMails: Pick<MailTemplates, 'guest-asked'> = {
     const event = (await findRequestForMail(requestId))?.event
     if (event?.status !== 'published' || isOver(event) || (await hasUnsubscribed(db(), to))) return null
     const site = await getSite(visitor)
-    return layMail(
+    return renderMail(
       subjectOf('You’re invited', event),
       site,
       [

@@ -18,7 +18,7 @@ import {
 import { judgeInTime, judgeOpen } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
-import { becauseOrganizer, layMail, type MailBlock } from '#lib/mail/layout'
+import { becauseOrganizer, type MailBlock, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/store'
 import { unsubscribeToken, whySubscribed } from '#lib/people/subscriptions/queries'
@@ -85,7 +85,7 @@ export async function messageMail(
   reader: Reader = { why: event ? rsvpFooterReason() : subscriberFooter('preview').why, blocks: [] },
 ): Promise<RenderedMail> {
   const site = await getSite(visitor)
-  const mail = layMail(
+  const mail = renderMail(
     message.subject,
     site,
     [

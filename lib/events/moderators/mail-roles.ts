@@ -5,7 +5,7 @@ import { eventCard, isOver, subjectOf } from '#lib/events/mail-parts'
 import { joinLink } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { layMail, type MailBlock } from '#lib/mail/layout'
+import { type MailBlock, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { findModeratedEvent } from './store-roles.ts'
@@ -42,7 +42,7 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
     const event = await findModeratedEvent(eventId, to)
     if (!event || event.status === 'cancelled') return null
     const site = await getSite(visitor)
-    return layMail(
+    return renderMail(
       subjectOf(published ? 'Published' : 'You’re moderating', event),
       site,
       [
@@ -58,7 +58,7 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
     const event = await findEvent(eventId)
     if (!event || (await findModeratedEvent(eventId, to))) return null
     const site = await getSite(visitor)
-    return layMail(
+    return renderMail(
       subjectOf('You’re no longer moderating', event),
       site,
       [

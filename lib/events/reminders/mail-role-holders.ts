@@ -5,7 +5,7 @@ import { rolesPhrase } from '#lib/events/roles/view'
 import { joinLink } from '#lib/events/rules'
 import { directionsBlocks } from '#lib/events/venue/mail'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { layMail, type MailBlock } from '#lib/mail/layout'
+import { type MailBlock, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { isReminderDue } from './rules.ts'
@@ -32,7 +32,7 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
             { text: 'You don’t have a seat yet. Save one, so you get the details.' },
             { link: { label: 'Save a seat', url: url + paths.event(event.slug) } },
           ]
-    return layMail(
+    return renderMail(
       subjectOf(reminder === 'hour' ? 'Starting soon' : 'Coming up', event),
       site,
       [

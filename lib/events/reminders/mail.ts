@@ -15,7 +15,7 @@ import { rolesOf } from '#lib/events/roles/store'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { arrivalBlocks } from '#lib/events/venue/mail'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { isolate, layMail } from '#lib/mail/layout'
+import { isolate, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { isReminderDue } from './rules.ts'
@@ -40,7 +40,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
     const roles = await rolesOf(event.id, rsvp.personId)
     const duty = roles.length > 0 ? [{ text: `You’re ${rolesPhrase(roles)} at this event. Thank you!` }] : []
     if (reminder === 'hour')
-      return layMail(
+      return renderMail(
         subjectOf('Starting soon', event),
         site,
         [
@@ -58,7 +58,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
       )
     const about = await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp))
     if (reminder === 'day')
-      return layMail(
+      return renderMail(
         `Still coming? ${isolate(event.title)}`,
         site,
         [
@@ -71,7 +71,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
         ],
         rsvpFooterReason(rsvp),
       )
-    return layMail(
+    return renderMail(
       subjectOf('Coming up', event),
       site,
       [

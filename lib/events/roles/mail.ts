@@ -5,7 +5,7 @@ import { findJoinPath } from '#lib/events/join/queries'
 import { eventCard, isOver, subjectOf } from '#lib/events/mail-parts'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolate, layMail, type MailBlock } from '#lib/mail/layout'
+import { becauseOrganizer, isolate, type MailBlock, renderMail } from '#lib/mail/layout'
 import { readHeldBack } from '#lib/mail/store-unsent'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
@@ -67,7 +67,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       const seat: MailBlock[] = hasSeat
         ? []
         : [{ text: 'You don’t have a seat yet. Save one, so you get the details.' }]
-      return layMail(
+      return renderMail(
         subjectOf(`You’re ${rolesPhrase([role])}`, event),
         site,
         [
@@ -91,7 +91,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       if (await store.findHeldRole(eventId, role, to)) return null
       const site = await getSite(visitor)
       const { act } = roleWords[role]
-      return layMail(
+      return renderMail(
         subjectOf(`You don’t need to ${act}`, event),
         site,
         [
@@ -113,7 +113,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       if (!first) return null
       const site = await getSite(visitor)
       if (more.length > 0)
-        return layMail(
+        return renderMail(
           `Roles changed at ${1 + more.length} events`,
           site,
           [
@@ -130,7 +130,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
         changes.length === 1
           ? wordsFor(change, first.hostWaits)
           : { news: 'Roles changed', text: 'Members claimed roles or gave them back.', button: 'See who does what' }
-      return layMail(
+      return renderMail(
         subjectOf(news, event),
         site,
         [

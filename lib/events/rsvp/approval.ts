@@ -5,7 +5,7 @@ import { awaitsApprovalSql } from '#lib/events/guests/store-state'
 import { rsvpCountText } from '#lib/events/seats/view'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolate, layMail } from '#lib/mail/layout'
+import { becauseOrganizer, isolate, renderMail } from '#lib/mail/layout'
 import { enqueueMails } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
 import { organizerAddresses } from '#lib/people/reports/store'
@@ -41,7 +41,7 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
     const guestsOf = (id: string) => env().siteUrl + paths.organizeGuests(id)
     const all = others.reduce((sum, { count }) => sum + count, first.count)
     if (others.length === 0)
-      return layMail(
+      return renderMail(
         `${rsvpCountText(all)} to approve: ${isolate(first.title)}`,
         site,
         [
@@ -52,7 +52,7 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
         ],
         becauseOrganizer,
       )
-    return layMail(
+    return renderMail(
       `${rsvpCountText(all)} to approve`,
       site,
       [

@@ -5,7 +5,7 @@ import { eventCard, guestTimeZoneOf, rsvpFooterReason, rsvpForMail, subjectOf } 
 import { judgeOpen, noSuchEvent } from '#lib/events/rules'
 import { findEventBySlug } from '#lib/events/store'
 import type { RenderedMail } from '#lib/mail/kinds'
-import { layMail } from '#lib/mail/layout'
+import { renderMail } from '#lib/mail/layout'
 import { enqueueMail } from '#lib/mail/outbox'
 import { ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
@@ -30,7 +30,7 @@ export async function rsvpLinkMail(rsvpId: string, to: string): Promise<Rendered
   const rsvp = await rsvpForMail(rsvpId, to)
   if (rsvp?.event.status !== 'published') return null
   const site = await getSite(visitor)
-  return layMail(
+  return renderMail(
     subjectOf('Your RSVP', rsvp.event),
     site,
     [
@@ -61,7 +61,7 @@ export async function confirmDeclineMail(rsvpId: string, to: string): Promise<Re
   const rsvp = await rsvpForMail(rsvpId, to)
   if (rsvp?.event.status !== 'published' || rsvp.status === 'cancelled') return null
   const site = await getSite(visitor)
-  return layMail(
+  return renderMail(
     subjectOf('Confirm your “No”', rsvp.event),
     site,
     [

@@ -22,7 +22,7 @@ import type { SeatMode } from '#lib/events/schema'
 import { formatDeadline, freedSeatsText } from '#lib/events/seats/view'
 import * as store from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { layMail } from '#lib/mail/layout'
+import { renderMail } from '#lib/mail/layout'
 import { getSite } from '#lib/site/queries'
 import { confirmDeclineMail, findRsvpOrRequest, rsvpLinkMail } from './link-again.ts'
 import { findRequestForMail } from './store.ts'
@@ -64,7 +64,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
     const event = await store.findEvent(eventId)
     if (!event) return null
     const site = await getSite(visitor)
-    const mail = layMail(
+    const mail = renderMail(
       subjectOf('RSVP canceled', event),
       site,
       [
@@ -86,7 +86,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
     const { event } = request
     const site = await getSite(visitor)
     const url = manageRsvpUrl({ id: request.id, event, person: { email: to }, generation: 0 })
-    return layMail(
+    return renderMail(
       subjectOf('Confirm your RSVP', event),
       site,
       [
@@ -128,7 +128,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
         : awaitsApproval
           ? 'An organizer approves each RSVP to this event. We’ll email you once yours is approved.'
           : `${fullWords(event, rsvp.plusOnes)}, so you’re on the waitlist. If a seat opens up for you, we’ll save it and email you.`
-    const mail = layMail(
+    const mail = renderMail(
       subjectOf(
         changed && lost !== 'seat'
           ? 'Changed'
@@ -165,7 +165,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
     const otherwise = wantedMode
       ? 'If you don’t, you keep the seat you have.'
       : 'After that, it goes to the next person.'
-    return layMail(
+    return renderMail(
       subjectOf('A seat opened up', event),
       site,
       [
@@ -193,7 +193,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
         ? 'You’re off the waitlist. Changed your mind? You can rejoin it.'
         : 'You canceled your RSVP. Changed your mind? You can undo it.'
     const ended = guestState(rsvp, rsvp.person) === 'declined' ? 'declined' : 'canceled'
-    const mail = layMail(
+    const mail = renderMail(
       subjectOf(`RSVP ${ended}`, event),
       site,
       byDesk

@@ -3,7 +3,7 @@ import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { isolate, layMail } from '#lib/mail/layout'
+import { isolate, renderMail } from '#lib/mail/layout'
 import { notesBlocks } from '#lib/notes/mail-thanks'
 import { readMeeting } from '#lib/notes/store'
 import { paths } from '#lib/paths'
@@ -21,7 +21,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     const title = isolate(request.event.title)
     const token = makeToken(request.id, requestExpiry(request.createdAt), notesRequestScope(request))
     const also = request.subscribe ? ', and invitations to future events' : ''
-    return layMail(
+    return renderMail(
       `Confirm to get the notes: ${title}`,
       site,
       [
@@ -42,7 +42,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
       return null
     }
     const site = await getSite(visitor)
-    return layMail(
+    return renderMail(
       `Notes: ${isolate(event.title)}`,
       site,
       [{ text: 'Here are the notes you asked for.' }, ...(await notesBlocks(event, notes, site.hourCycle))],

@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolate, layMail } from '#lib/mail/layout'
+import { becauseOrganizer, isolate, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { offerExpiry, offerScope } from './rules.ts'
@@ -19,7 +19,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
     if (!offer || offer.confirmedAt) return null
     const site = await getSite(visitor)
     const token = makeToken(offer.id, offerExpiry(offer.createdAt), offerScope(offer))
-    return layMail(
+    return renderMail(
       `Confirm your ${formOf(offer).noun}: ${isolate(site.name)}`,
       site,
       [
@@ -37,7 +37,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
     if (!offer || waiting === 0) return null
     const site = await getSite(visitor)
     if (waiting > 1 || offer.state !== 'new')
-      return layMail(
+      return renderMail(
         waiting === 1 ? 'New offer' : `${waiting} new offers`,
         site,
         [
@@ -46,7 +46,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
         ],
         becauseOrganizer,
       )
-    return layMail(
+    return renderMail(
       `Someone ${formOf(offer).verb}`,
       site,
       [
@@ -60,7 +60,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
     const offer = await findOffer(offerId)
     if (!offer?.answer) return null
     const { noun, verb } = formOf(offer)
-    return layMail(
+    return renderMail(
       `Answer to your ${noun}`,
       await getSite(visitor),
       [{ text: `An organizer answered your ${noun}:` }, { text: offer.answer }],
@@ -71,7 +71,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
     const message = await findMessage(messageId)
     if (!message) return null
     const { noun, verb } = formOf(message.offer)
-    return layMail(
+    return renderMail(
       `About your ${noun}`,
       await getSite(visitor),
       [{ text: `An organizer wrote to you about your ${noun}:` }, { text: message.text }],

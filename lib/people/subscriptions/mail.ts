@@ -3,7 +3,7 @@ import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { isolate, layMail } from '#lib/mail/layout'
+import { isolate, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { askedDays, becauseImported, requestExpiry, requestScope } from './rules.ts'
@@ -15,7 +15,7 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
     if (!request || (await findSubscribedId(db(), to)) || (await hasUnsubscribed(db(), to))) return null
     const site = await getSite(visitor)
     const token = makeToken(request.id, requestExpiry(request.createdAt, askedDays), requestScope(request))
-    return layMail(
+    return renderMail(
       `Want invitations from ${isolate(site.name)}?`,
       site,
       [
@@ -31,7 +31,7 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
     if (!request) return null
     const site = await getSite(visitor)
     const token = makeToken(request.id, requestExpiry(request.createdAt), requestScope(request))
-    return layMail(
+    return renderMail(
       `Confirm your subscription to ${isolate(site.name)}`,
       site,
       [

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { json } from '#lib/db/json'
 import { announcementMail } from '#lib/events/announcements/mail'
-import { layMail } from '#lib/mail/layout'
+import { renderMail } from '#lib/mail/layout'
 import { mustRender } from '#lib/markdown/render'
 import { putManyNotes } from '#lib/notes/commands'
 import { notesBlocks } from '#lib/notes/mail-thanks'
@@ -30,7 +30,7 @@ it('links emailed notes to what their page links to', async () => {
   const earlier = await aChat(9, '## Clocks')
   const event = await aChat(1, 'As we said [[Coffee chat|last time]].')
   const notes = (await readMeeting(db(), { id: event.id }))?.notes ?? expect.unreachable()
-  const mail = layMail('Notes', { name: 'Tea', contactEmail: null }, await notesBlocks(event, notes, 'h12'), '')
+  const mail = renderMail('Notes', { name: 'Tea', contactEmail: null }, await notesBlocks(event, notes, 'h12'), '')
   expect(lastTimeIn(mail).pathname).toBe(`/notes/${earlier.slug}`)
 })
 

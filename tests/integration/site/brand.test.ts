@@ -4,7 +4,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { eventCard } from '#lib/events/mail-parts'
-import { layMail } from '#lib/mail/layout'
+import { renderMail } from '#lib/mail/layout'
 import { saveLogo, saveSiteSettings } from '#lib/site/commands'
 import { preparePicture } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
@@ -66,7 +66,7 @@ it('puts logo, color and cover in an email', async () => {
   const event = await anEvent({ coverId: await aCover(160, 90), coverAlt: '"><b>' })
   const link = { label: 'Open', url: env().siteUrl }
   const site = await getSite(visitor)
-  const { html, text } = layMail('Hello', site, [await eventCard(event, site, false), { link }], '')
+  const { html, text } = renderMail('Hello', site, [await eventCard(event, site, false), { link }], '')
   expect(html).toContain(`src="${env().siteUrl}/logo?v=1&amp;as=banner"`)
   expect(html).toContain(`src="${env().siteUrl}/covers/${event.id}" width="160" alt="&quot;&gt;&lt;b&gt;"`)
   expect(html).toContain('bgcolor="#be123c"')

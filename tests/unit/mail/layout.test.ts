@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest'
 import { escapeHtml } from '#lib/html'
-import { isolate, layMail, type MailBlock, mailedUrl } from '#lib/mail/layout'
+import { isolate, type MailBlock, mailedUrl, renderMail } from '#lib/mail/layout'
 import { messageId } from '#lib/mail/transport'
 import { useEnv } from '#tests/support/env'
 
@@ -13,10 +13,10 @@ const why = 'You asked for it.'
 const evil = `<script>alert("1")</script> & 'x'`
 const arabic = 'مقهى Lean Coffee عن الأنظمة'
 
-const lay = (...blocks: MailBlock[]) => layMail('A subject', from, blocks, why)
+const lay = (...blocks: MailBlock[]) => renderMail('A subject', from, blocks, why)
 
 it('escapes user text in every part of the HTML', () => {
-  const { html, text } = layMail(
+  const { html, text } = renderMail(
     evil,
     { name: evil, contactEmail: null },
     [
@@ -66,7 +66,7 @@ it('has the same content in text and HTML, with signature, reason and contact', 
 it('asks for a reply only if the site has a contact address', () => {
   const ask: MailBlock = { small: 'Can’t do it? Reply to this email.', asksForReply: true }
   expect(lay(ask).text).toContain('Can’t do it?')
-  const mail = layMail('A subject', { name: 'Tea', contactEmail: null }, [ask], why)
+  const mail = renderMail('A subject', { name: 'Tea', contactEmail: null }, [ask], why)
   expect(mail.text + mail.html).not.toMatch(/reply/i)
   expect(mail).not.toHaveProperty('replyTo')
 })
@@ -85,7 +85,7 @@ it('shows a change in bold above the event, and as the preheader', () => {
 
 it('fills the button with the accent itself, and writes on it in a color that suits it', () => {
   const link = { label: 'Look', url: 'https://example.org/a' }
-  const { html } = layMail('A subject', { ...from, accent: '#facc15' }, [{ link }], why)
+  const { html } = renderMail('A subject', { ...from, accent: '#facc15' }, [{ link }], why)
   expect(html).toMatch(/<td class="button" bgcolor="#facc15"[^>]*><a [^>]*color:#000000/)
 })
 
