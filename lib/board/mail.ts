@@ -1,6 +1,6 @@
 import { readWaitingTopics } from '#lib/board/store/carry'
 import { db } from '#lib/db/client'
-import { isolate, type MailBlock } from '#lib/mail/layout'
+import { isolateBidi, type MailBlock } from '#lib/mail/layout'
 
 /** How many topics an email names. */
 const named = 3
@@ -16,7 +16,7 @@ export async function stillInterestedBlocks(
   const waiting = await readWaitingTopics(db(), eventId, personId)
   if (waiting.length === 0) return []
   const open = waiting.filter(({ anonymous }) => !anonymous)
-  const lines = open.slice(0, named).map(({ title }) => `“${isolate(title)}”`)
+  const lines = open.slice(0, named).map(({ title }) => `“${isolateBidi(title)}”`)
   const more = waiting.length - lines.length
   if (more > 0) lines.push(lines.length > 0 ? `and ${more} more` : `${more} that you proposed anonymously`)
   return [

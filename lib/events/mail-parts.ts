@@ -15,7 +15,7 @@ import { mailCover } from '#lib/events/pictures/mail'
 import { arrivalBlocks } from '#lib/events/venue/mail'
 import { receivesCalendarReplies } from '#lib/mail/inbound/queries'
 import type { RenderedMail } from '#lib/mail/kinds'
-import { type EventCard, isolate, type MailBlock, type MailLink, renderMail } from '#lib/mail/layout'
+import { type EventCard, isolateBidi, type MailBlock, type MailLink, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { becauseImported } from '#lib/people/subscriptions/rules'
 import { getSite, type SiteView } from '#lib/site/queries'
@@ -91,7 +91,7 @@ export const isOver = (event: { overAt: Date }): boolean => event.overAt <= new 
 
 /** A subject line such as "Canceled: Coffee Chat". */
 export function subjectOf(news: string, event: { title: string }): string {
-  return `${news}: ${isolate(event.title)}`
+  return `${news}: ${isolateBidi(event.title)}`
 }
 
 /**

@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolate, renderMail } from '#lib/mail/layout'
+import { becauseOrganizer, isolateBidi, renderMail } from '#lib/mail/layout'
 import { enqueueMails } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
 import { organizerAddresses } from '#lib/people/reports/store'
@@ -46,7 +46,7 @@ export const alertMails: Pick<MailTemplates, 'site-problem'> = {
     if (!problem) return null
     const site = await getSite(visitor)
     return renderMail(
-      `${problem.title}: ${isolate(site.name)}`,
+      `${problem.title}: ${isolateBidi(site.name)}`,
       site,
       [
         { text: `${problem.title}. ${problem.advice}` },

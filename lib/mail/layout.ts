@@ -48,7 +48,7 @@ const hasRightToLeft =
   /[\p{Script=Arabic}\p{Script=Hebrew}\p{Script=Syriac}\p{Script=Thaana}\p{Script=Nko}\p{Script=Adlam}]/u
 
 /** Wraps a title or name in Unicode isolates, so that right-to-left text does not reorder the words around it. */
-export function isolate(text: string): string {
+export function isolateBidi(text: string): string {
   return hasRightToLeft.test(text) ? `\u2068${text}\u2069` : text
 }
 
@@ -171,10 +171,10 @@ const linkText = ({ label, url }: MailLink) => `${label}:\n${mailedUrl(url)}`
 
 function asText(block: MailBlock): string {
   if ('news' in block) return block.news.join('\n\n')
-  if ('notes' in block) return [`${block.heading}:`, ...block.notes.map((note) => `- ${isolate(note)}`)].join('\n')
+  if ('notes' in block) return [`${block.heading}:`, ...block.notes.map((note) => `- ${isolateBidi(note)}`)].join('\n')
   if ('title' in block) {
-    const lines = block.facts.map((fact) => (typeof fact === 'string' ? isolate(fact) : linkText(fact)))
-    return [isolate(block.title), ...lines].join('\n')
+    const lines = block.facts.map((fact) => (typeof fact === 'string' ? isolateBidi(fact) : linkText(fact)))
+    return [isolateBidi(block.title), ...lines].join('\n')
   }
   if ('markdown' in block) return toPlainText(block.markdown, block.siteUrl)
   if ('link' in block) return linkText(block.link)

@@ -1,13 +1,13 @@
 import { visitor } from '#lib/auth/actor'
 import { getSite } from '#lib/site/queries'
 import type { MailTemplates } from './kinds.ts'
-import { becauseOrganizer, isolate, renderMail } from './layout.ts'
+import { becauseOrganizer, isolateBidi, renderMail } from './layout.ts'
 
 export const mailMails: Pick<MailTemplates, 'test'> = {
   test: async () => {
     const site = await getSite(visitor)
     return renderMail(
-      `Test email from ${isolate(site.name)}`,
+      `Test email from ${isolateBidi(site.name)}`,
       site,
       [
         { text: 'It works: emails from this site reach you.' },

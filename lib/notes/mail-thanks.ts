@@ -10,7 +10,7 @@ import { feedbackExpiry, feedbackScope } from '#lib/events/feedback/rules'
 import { findGuest, findNextPublishedEvent, resetThanked } from '#lib/events/feedback/store'
 import { readEventCard } from '#lib/events/mail-parts'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { isolate, type MailBlock, renderMail } from '#lib/mail/layout'
+import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
 import { textOf } from '#lib/markdown/excerpt'
 import { wasSentBefore } from '#lib/notes/requests/store'
 import { paths } from '#lib/paths'
@@ -93,7 +93,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const alreadySent = thankedAt !== null && (await wasSentBefore(db(), { eventId: event.id, email: to }, thankedAt))
     const aboutNotes = alreadySent ? 'We’ve already sent you the notes.' : 'The notes are below.'
     return renderMail(
-      `${uncounted ? 'Notes' : 'Thanks for coming'}: ${isolate(event.title)}`,
+      `${uncounted ? 'Notes' : 'Thanks for coming'}: ${isolateBidi(event.title)}`,
       site,
       [
         {

@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { readEventCard } from '#lib/events/mail-parts'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolate, renderMail } from '#lib/mail/layout'
+import { becauseOrganizer, isolateBidi, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/store'
 import { getSite } from '#lib/site/queries'
@@ -36,7 +36,7 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
     const { event } = meeting
     const site = await getSite(visitor)
     return renderMail(
-      `${saved ? 'Add to the notes' : 'Draft of the notes'}: ${isolate(event.title)}`,
+      `${saved ? 'Add to the notes' : 'Draft of the notes'}: ${isolateBidi(event.title)}`,
       site,
       [
         { text: (saved ? savedWords : draftWords)[publishes ? 'organizer' : 'editor'] },

@@ -2,7 +2,7 @@ import { type Actor, visitor } from '#lib/auth/actor'
 import { getTopicsOf } from '#lib/board/queries'
 import { getWaitingTopics } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
-import { isolate, type MailBlock } from '#lib/mail/layout'
+import { isolateBidi, type MailBlock } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getLastTime, type Highlights } from './queries-highlights.ts'
 
@@ -34,5 +34,5 @@ export async function mailTeaser({ id }: { id: string }, mayShow: (title: string
   if (!lastTime) return blocks
   const [takeaway] = lastTime.takeaways
   const links = [{ label: 'Read the notes', url: env().siteUrl + paths.notes(lastTime.slug) }]
-  return [...blocks, { text: takeaway ? `From last time: “${isolate(takeaway)}”` : 'Missed last time?', links }]
+  return [...blocks, { text: takeaway ? `From last time: “${isolateBidi(takeaway)}”` : 'Missed last time?', links }]
 }

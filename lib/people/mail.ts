@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import type { AddressChange } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolate, renderMail } from '#lib/mail/layout'
+import { becauseOrganizer, isolateBidi, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { type AddressSide, changeScope, isAgreed, isOpenChange } from '#lib/people/address/rules'
 import { findChange } from '#lib/people/address/store'
@@ -41,7 +41,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     const site = await getSite(visitor)
     const link = env().siteUrl + paths.signInLink(makeToken(request.id, request.expiresAt, signInScope(request)))
     return renderMail(
-      `Sign in to ${isolate(site.name)}`,
+      `Sign in to ${isolateBidi(site.name)}`,
       site,
       [
         { text: 'Here’s your sign-in link.' },
@@ -87,7 +87,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     if (!change) return null
     const site = await getSite(visitor)
     return renderMail(
-      `Confirm your email change: ${isolate(site.name)}`,
+      `Confirm your email change: ${isolateBidi(site.name)}`,
       site,
       [
         { text: `Someone signed in as you wants to change your email address to ${change.newEmail}.` },
@@ -105,10 +105,10 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     if (!change) return null
     const site = await getSite(visitor)
     return renderMail(
-      `Confirm your new email address: ${isolate(site.name)}`,
+      `Confirm your new email address: ${isolateBidi(site.name)}`,
       site,
       [
-        { text: `Someone with an account at ${isolate(site.name)} wants to use this email address.` },
+        { text: `Someone with an account at ${isolateBidi(site.name)} wants to use this email address.` },
         { link: { label: 'Review and confirm', url: addressLink(change, 'new') } },
         { small: 'This link works for 24 hours. Not you? Ignore this email, and nothing changes.' },
       ],
@@ -121,7 +121,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     const site = await getSite(visitor)
     const whom = site.contactEmail ? `write to ${site.contactEmail}` : 'tell an organizer'
     return renderMail(
-      `Your email address has changed: ${isolate(site.name)}`,
+      `Your email address has changed: ${isolateBidi(site.name)}`,
       site,
       [
         { text: 'Your account has a new email address. You can’t sign in with this one anymore.' },
@@ -138,7 +138,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     const home = env().siteUrl
     return role === 'organizer'
       ? renderMail(
-          `You’re an organizer now: ${isolate(site.name)}`,
+          `You’re an organizer now: ${isolateBidi(site.name)}`,
           site,
           [
             { text: 'You’re an organizer now. You can plan events, publish notes, and help members.' },
@@ -148,7 +148,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
           becauseOrganizer,
         )
       : renderMail(
-          `You’re no longer an organizer: ${isolate(site.name)}`,
+          `You’re no longer an organizer: ${isolateBidi(site.name)}`,
           site,
           [
             { text: 'You’re no longer an organizer. You’re still a member, and you keep your RSVPs.' },
@@ -160,7 +160,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
   farewell: async () => {
     const site = await getSite(visitor)
     return renderMail(
-      `Your data is deleted: ${isolate(site.name)}`,
+      `Your data is deleted: ${isolateBidi(site.name)}`,
       site,
       [
         { text: 'We deleted your account, your name, and your email address. This is our last email.' },

@@ -10,7 +10,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { DeskEvent } from '#lib/events/queries'
 import { peopleText } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
-import { isolate } from '#lib/mail/layout'
+import { isolateBidi } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 
 /** The main facts of an event, with links to its pages. */
@@ -44,7 +44,7 @@ export function EventSummary({
   const guests = (
     <span className="flex flex-wrap items-center gap-x-3 gap-y-1 wrap-anywhere">
       <Faces names={names} most={8} size="small" />
-      {names.map(isolate).join(', ')}
+      {names.map(isolateBidi).join(', ')}
       {going > names.length ? `, and ${going - names.length} more` : null}
     </span>
   )

@@ -9,7 +9,7 @@ import { env } from '#lib/env'
 import { joinUrlOf } from '#lib/events/join/queries-link'
 import { joinDetailsOf, linkExpiry, rsvpScope } from '#lib/events/rules'
 import { receivesCalendarReplies } from '#lib/mail/inbound/queries'
-import { isolate, mailedUrl } from '#lib/mail/layout'
+import { isolateBidi, mailedUrl } from '#lib/mail/layout'
 import { senderOf } from '#lib/mail/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
@@ -65,7 +65,7 @@ export function calendarEvent(
     uid: uidOf(event),
     // A guest can download the entry before their first invitation.
     sequence: Math.max(0, sequence),
-    title: `${isolate(event.title)}, ${community}`,
+    title: `${isolateBidi(event.title)}, ${community}`,
     location: event.place ?? joinUrl,
     url: eventUrl(event),
     startsAt: event.startsAt,

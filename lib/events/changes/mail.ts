@@ -21,7 +21,7 @@ import { seriesName } from '#lib/events/series/rules-titles'
 import { findEvent } from '#lib/events/store'
 import { directionsBlocks } from '#lib/events/venue/mail'
 import type { EventBefore, MailPart, MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
-import { isolate, type MailBlock, renderMail } from '#lib/mail/layout'
+import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
 import { readUnheard } from '#lib/mail/store-unsent'
 import { getSite } from '#lib/site/queries'
 import { readInviteeParts } from './mail-invited.ts'
@@ -29,7 +29,7 @@ import { summarizeChanges } from './rules-notices.ts'
 
 const becauseOfRole = 'You got this email because of your role at this event.'
 
-const wontTakePlace = (title: string) => `${isolate(title)} won’t take place. Thank you for offering to help.`
+const wontTakePlace = (title: string) => `${isolateBidi(title)} won’t take place. Thank you for offering to help.`
 
 const paragraphs = (...texts: (string | null | undefined)[]) => texts.flatMap((text) => (text ? [{ text }] : []))
 

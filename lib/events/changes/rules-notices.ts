@@ -3,7 +3,7 @@ import { asAttendedBy, joinDetailsOf, joinLink } from '#lib/events/rules'
 import type { EventMode } from '#lib/events/schema'
 import { modeLabel } from '#lib/events/view'
 import type { EventBefore } from '#lib/mail/kinds'
-import { isolate } from '#lib/mail/layout'
+import { isolateBidi } from '#lib/mail/layout'
 import { withAnd } from '#lib/wording'
 
 /** The fields of an event that appear in emails and calendars. */
@@ -97,8 +97,8 @@ function linkNews(before: EventBefore, now: Now): string {
 }
 
 function placeNews(before: EventBefore, now: Now): string {
-  const place = now.place ? `New place: ${isolate(now.place)}` : 'There’s no place to go to anymore.'
-  return before.place ? newAndOld(place, isolate(before.place)) : place
+  const place = now.place ? `New place: ${isolateBidi(now.place)}` : 'There’s no place to go to anymore.'
+  return before.place ? newAndOld(place, isolateBidi(before.place)) : place
 }
 
 /**
@@ -111,7 +111,7 @@ function newsOf(before: EventBefore, now: Now, knowsLink: boolean, hourCycle: Ho
   const moved = startsAt.getTime() !== now.startsAt.getTime() || endsAt.getTime() !== now.endsAt.getTime()
   const news: News[] = []
   if (title !== now.title)
-    news.push({ name: 'title', detail: newAndOld(`New title: ${isolate(now.title)}`, isolate(title)) })
+    news.push({ name: 'title', detail: newAndOld(`New title: ${isolateBidi(now.title)}`, isolateBidi(title)) })
   if (moved) {
     const hasTime = now.startTime !== null
     const otherYear = startsAt.getUTCFullYear() !== now.startsAt.getUTCFullYear()

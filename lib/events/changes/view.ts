@@ -1,6 +1,6 @@
 import type { HourCycle } from '#lib/date-format'
 import { peopleText } from '#lib/events/seats/view'
-import { isolate } from '#lib/mail/layout'
+import { isolateBidi } from '#lib/mail/layout'
 import { counted, withAnd } from '#lib/wording'
 import { asKnownToGuests, type Consequences, type Notice } from './rules.ts'
 import { summarizeChanges, valuesBeforeEdit } from './rules-notices.ts'
@@ -89,7 +89,7 @@ export function confirmationOf(plans: readonly Consequences[], hourCycle: HourCy
     ...(deletion?.ownText.length ? [`This also deletes what you added to it: ${withAnd(deletion.ownText)}.`] : []),
     ...(clearsAttendance ? ['Check-ins, ratings and the count of who came start again for the new date.'] : []),
     ...(reminders.length > 0 ? ['Guests are reminded again before the new date.'] : []),
-    ...stoppedMessages.map(({ subject }) => `Your scheduled message “${isolate(subject)}” becomes a draft.`),
+    ...stoppedMessages.map(({ subject }) => `Your scheduled message “${isolateBidi(subject)}” becomes a draft.`),
     ...(thanksAt ? ['The thank-you with the notes goes out after the new end.'] : []),
     ...(webhook ? ['Your webhooks get a message.'] : []),
   ])

@@ -10,7 +10,7 @@ import { wrongField } from '#lib/events/rules-row'
 import { approveRsvps, type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
 import * as store from '#lib/events/store'
 import { newId } from '#lib/ids'
-import { isolate } from '#lib/mail/layout'
+import { isolateBidi } from '#lib/mail/layout'
 import { removedPerson } from '#lib/people/rules'
 import { lockPerson, lockPersonByEmail } from '#lib/people/store'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
@@ -69,7 +69,7 @@ export async function addGuest(
     if (checksName && before.status !== 'cancelled' && isOtherName(person, guest.name))
       return wrongField(
         'email',
-        `${isolate(person.name)} already has an RSVP with this email address. Enter another address.`,
+        `${isolateBidi(person.name)} already has an RSVP with this email address. Enter another address.`,
       )
     const { mode, plusOnes } = guest
     // Organizers can add guests after the deadline for RSVPs.

@@ -15,7 +15,7 @@ import { rolesOf } from '#lib/events/roles/store'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { arrivalBlocks } from '#lib/events/venue/mail'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { isolate, renderMail } from '#lib/mail/layout'
+import { isolateBidi, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { isReminderDue } from './rules.ts'
@@ -59,7 +59,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
     const about = await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp))
     if (reminder === 'day')
       return renderMail(
-        `Still coming? ${isolate(event.title)}`,
+        `Still coming? ${isolateBidi(event.title)}`,
         site,
         [
           { text: 'Are you still coming? If you can’t make it, release your seat, so someone else can have it.' },

@@ -5,7 +5,7 @@ import { findJoinPath } from '#lib/events/join/queries'
 import { eventCard, isOver, subjectOf } from '#lib/events/mail-parts'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolate, type MailBlock, renderMail } from '#lib/mail/layout'
+import { becauseOrganizer, isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
 import { readHeldBack } from '#lib/mail/store-unsent'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
@@ -23,7 +23,9 @@ async function readNews(eventId: string) {
   const needed = openRolesPhrase(openRoles(event, taken, new Date()))
   const lines = eventRoles.flatMap((role) => {
     const held = holders.filter((holder) => holder.role === role)
-    const names = held.map(({ name, email, waits }) => `${isolate(name || email)}${waits ? ' (not accepted yet)' : ''}`)
+    const names = held.map(
+      ({ name, email, waits }) => `${isolateBidi(name || email)}${waits ? ' (not accepted yet)' : ''}`,
+    )
     return names.length > 0 ? [`${roleNames[role][names.length === 1 ? 'one' : 'many']}: ${names.join(', ')}`] : []
   })
   const who = [...lines, ...(needed ? [`Still needed: ${needed}`] : [])].join('\n')
@@ -119,7 +121,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
           [
             { text: 'Members claimed roles or gave them back. Here’s who does what now.' },
             ...[first, ...more].map(({ event, who, url }) => ({
-              text: `${isolate(event.title)}\n${who}\n`,
+              text: `${isolateBidi(event.title)}\n${who}\n`,
               links: [{ label: 'See who does what', url }],
             })),
           ],

@@ -5,7 +5,7 @@ import { awaitsApprovalSql } from '#lib/events/guests/store-state'
 import { rsvpCountText } from '#lib/events/seats/view'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolate, renderMail } from '#lib/mail/layout'
+import { becauseOrganizer, isolateBidi, renderMail } from '#lib/mail/layout'
 import { enqueueMails } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
 import { organizerAddresses } from '#lib/people/reports/store'
@@ -42,7 +42,7 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
     const all = others.reduce((sum, { count }) => sum + count, first.count)
     if (others.length === 0)
       return renderMail(
-        `${rsvpCountText(all)} to approve: ${isolate(first.title)}`,
+        `${rsvpCountText(all)} to approve: ${isolateBidi(first.title)}`,
         site,
         [
           {
@@ -58,7 +58,7 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
       [
         { text: `${all} people are waiting for your approval.` },
         ...[first, ...others].map(({ id, title, count }) => ({
-          text: `${isolate(title)}: ${rsvpCountText(count)}.`,
+          text: `${isolateBidi(title)}: ${rsvpCountText(count)}.`,
           links: [{ label: 'Review and approve', url: guestsOf(id) }],
         })),
       ],

@@ -3,7 +3,7 @@ import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { isolate, renderMail } from '#lib/mail/layout'
+import { isolateBidi, renderMail } from '#lib/mail/layout'
 import { notesBlocks } from '#lib/notes/mail-thanks'
 import { readMeeting } from '#lib/notes/store'
 import { paths } from '#lib/paths'
@@ -18,7 +18,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     const request = await findRequest(db(), requestId)
     if (request?.event.status !== 'published') return null
     const site = await getSite(visitor)
-    const title = isolate(request.event.title)
+    const title = isolateBidi(request.event.title)
     const token = makeToken(request.id, requestExpiry(request.createdAt), notesRequestScope(request))
     const also = request.subscribe ? ', and invitations to future events' : ''
     return renderMail(
@@ -43,7 +43,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     }
     const site = await getSite(visitor)
     return renderMail(
-      `Notes: ${isolate(event.title)}`,
+      `Notes: ${isolateBidi(event.title)}`,
       site,
       [{ text: 'Here are the notes you asked for.' }, ...(await notesBlocks(event, notes, site.hourCycle))],
       'You got this email because you asked for these notes.',

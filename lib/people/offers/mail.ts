@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolate, renderMail } from '#lib/mail/layout'
+import { becauseOrganizer, isolateBidi, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { offerExpiry, offerScope } from './rules.ts'
@@ -20,7 +20,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
     const site = await getSite(visitor)
     const token = makeToken(offer.id, offerExpiry(offer.createdAt), offerScope(offer))
     return renderMail(
-      `Confirm your ${formOf(offer).noun}: ${isolate(site.name)}`,
+      `Confirm your ${formOf(offer).noun}: ${isolateBidi(site.name)}`,
       site,
       [
         { text: `Confirm to send your ${formOf(offer).noun}. We read it once you do.` },

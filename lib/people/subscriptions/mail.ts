@@ -3,7 +3,7 @@ import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { isolate, renderMail } from '#lib/mail/layout'
+import { isolateBidi, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { askedDays, becauseImported, requestExpiry, requestScope } from './rules.ts'
@@ -16,7 +16,7 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
     const site = await getSite(visitor)
     const token = makeToken(request.id, requestExpiry(request.createdAt, askedDays), requestScope(request))
     return renderMail(
-      `Want invitations from ${isolate(site.name)}?`,
+      `Want invitations from ${isolateBidi(site.name)}?`,
       site,
       [
         ...message.split(/\n+/).map((text) => ({ text })),
@@ -32,10 +32,10 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
     const site = await getSite(visitor)
     const token = makeToken(request.id, requestExpiry(request.createdAt), requestScope(request))
     return renderMail(
-      `Confirm your subscription to ${isolate(site.name)}`,
+      `Confirm your subscription to ${isolateBidi(site.name)}`,
       site,
       [
-        { text: `Would you like an email whenever ${isolate(site.name)} announces a new event?` },
+        { text: `Would you like an email whenever ${isolateBidi(site.name)} announces a new event?` },
         { link: { label: 'Review and confirm', url: env().siteUrl + paths.subscribeLink(token) } },
         { small: 'This link works for 7 days. Not you? Ignore this email, and nothing happens.' },
       ],

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest'
 import { escapeHtml } from '#lib/html'
-import { isolate, type MailBlock, mailedUrl, renderMail } from '#lib/mail/layout'
+import { isolateBidi, type MailBlock, mailedUrl, renderMail } from '#lib/mail/layout'
 import { messageId } from '#lib/mail/transport'
 import { useEnv } from '#tests/support/env'
 
@@ -117,7 +117,7 @@ it('keeps the word order of a right-to-left title', () => {
   expect(html).toMatch(/<td [^>]*dir="rtl"[^>]*>مقهى<\/td>/)
   expect(html).toMatch(/<td [^>]*dir="ltr"[^>]*>Friday<\/td>/)
   expect(text).toContain(`\u2068${arabic}\u2069\nFriday`)
-  expect(isolate('Tea')).toBe('Tea')
+  expect(isolateBidi('Tea')).toBe('Tea')
 })
 
 it("builds the Message-ID from the row's id and our host", () => {
