@@ -53,7 +53,7 @@ export function isolateBidi(text: string): string {
 }
 
 /** Percent-encodes the last character of a URL if mail programs could cut it off, such as "-" or "_". */
-export function mailedUrl(url: string): string {
+export function mailSafeUrl(url: string): string {
   return url.replace(/[-_.,;:!'()*~]$/, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`)
 }
 
@@ -71,10 +71,10 @@ const row = (text: string, style: string, inner: string, tone = 'ink') =>
   `<tr><td class="${tone}"${dirOf(text)} style="${face};${wraps};${style}">${inner}</td></tr>`
 
 const anchor = ({ label, url }: MailLink, color: string) =>
-  `<a class="link" href="${escapeHtml(mailedUrl(url))}" style="color:${color};text-decoration:underline">${escapeHtml(label)}</a>`
+  `<a class="link" href="${escapeHtml(mailSafeUrl(url))}" style="color:${color};text-decoration:underline">${escapeHtml(label)}</a>`
 
 const button = ({ label, url }: MailLink, { fill, on }: Shades) =>
-  `<table ${table}><tr><td class="button" bgcolor="${fill}" style="background:${fill};border-radius:24px;mso-padding-alt:12px 24px"><a class="on-button" href="${escapeHtml(mailedUrl(url))}" style="${face};display:inline-block;padding:12px 24px;font-size:16px;line-height:24px;font-weight:600;color:${on};text-decoration:none">${escapeHtml(label)}</a></td></tr></table>`
+  `<table ${table}><tr><td class="button" bgcolor="${fill}" style="background:${fill};border-radius:24px;mso-padding-alt:12px 24px"><a class="on-button" href="${escapeHtml(mailSafeUrl(url))}" style="${face};display:inline-block;padding:12px 24px;font-size:16px;line-height:24px;font-weight:600;color:${on};text-decoration:none">${escapeHtml(label)}</a></td></tr></table>`
 
 const body = 'font-size:16px;line-height:24px;color:#151c2c'
 const small = 'font-size:13px;line-height:20px;color:#5a6276'
@@ -167,7 +167,7 @@ function asHtml(block: MailBlock, shades: Shades): string {
   return row(block.text, `${body};padding:0 0 16px`, linesOf(block.text))
 }
 
-const linkText = ({ label, url }: MailLink) => `${label}:\n${mailedUrl(url)}`
+const linkText = ({ label, url }: MailLink) => `${label}:\n${mailSafeUrl(url)}`
 
 function asText(block: MailBlock): string {
   if ('news' in block) return block.news.join('\n\n')

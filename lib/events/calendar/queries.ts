@@ -9,7 +9,7 @@ import { env } from '#lib/env'
 import { joinUrlOf } from '#lib/events/join/queries-link'
 import { joinDetailsOf, linkExpiry, rsvpScope } from '#lib/events/rules'
 import { receivesCalendarReplies } from '#lib/mail/inbound/queries'
-import { isolateBidi, mailedUrl } from '#lib/mail/layout'
+import { isolateBidi, mailSafeUrl } from '#lib/mail/layout'
 import { senderOf } from '#lib/mail/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
@@ -118,7 +118,7 @@ export async function invitationIcsOf(
   const details = joinDetailsOf(event)
   const replies = await receivesCalendarReplies()
   const description = [
-    ...(joinUrl ? [`Join online: ${mailedUrl(joinUrl)}`] : []),
+    ...(joinUrl ? [`Join online: ${mailSafeUrl(joinUrl)}`] : []),
     ...(details ? [details] : []),
     `See the topics: ${eventUrl(event)}`,
     `Can’t make it? ${replies ? 'Answer “No”, or cancel here' : 'A “No” in your calendar doesn’t reach us. Cancel here'}: ${manageRsvpUrl(rsvp)}`,

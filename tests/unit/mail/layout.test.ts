@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest'
 import { escapeHtml } from '#lib/html'
-import { isolateBidi, type MailBlock, mailedUrl, renderMail } from '#lib/mail/layout'
+import { isolateBidi, type MailBlock, mailSafeUrl, renderMail } from '#lib/mail/layout'
 import { messageId } from '#lib/mail/transport'
 import { useEnv } from '#tests/support/env'
 
@@ -105,7 +105,7 @@ it.each([
   ['https://example.org/a-b', 'https://example.org/a-b'],
   ['https://example.org/', 'https://example.org/'],
 ])('does not end a URL in a character that mail programs cut off: %s', (typed, mailed) => {
-  expect(mailedUrl(typed)).toBe(mailed)
+  expect(mailSafeUrl(typed)).toBe(mailed)
   const mail = lay({ link: { label: 'Look', url: typed } })
   expect(mail.text).toContain(`${mailed}\n`)
   expect(mail.html).toContain(`href="${mailed}"`)
