@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolateBidi, renderMail } from '#lib/mail/layout'
+import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { enqueueMails } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
 import { organizerAddresses } from '#lib/people/reports/store'
@@ -53,7 +53,7 @@ export const alertMails: Pick<MailTemplates, 'site-problem'> = {
         { link: { label: 'Open Organize', url: env().siteUrl + paths.organize() } },
         { small: 'If someone else runs your server, forward this to them. We won’t remind you while it lasts.' },
       ],
-      becauseOrganizer,
+      organizerFooter,
     )
   },
 }

@@ -40,7 +40,7 @@ export type MailBlock =
 /** The community that an email comes from. Replies go to `contactEmail`; without one, we don't know that anyone reads them. */
 export type MailSender = { name: string; contactEmail: string | null; accent?: string | null; mailLogo?: string | null }
 
-export const becauseOrganizer = 'You got this email because you’re an organizer.'
+export const organizerFooter = 'You got this email because you’re an organizer.'
 
 const rightToLeft =
   /^\P{L}*[\p{Script=Arabic}\p{Script=Hebrew}\p{Script=Syriac}\p{Script=Thaana}\p{Script=Nko}\p{Script=Adlam}]/u

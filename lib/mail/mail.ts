@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { getSite } from '#lib/site/queries'
 import type { MailTemplates } from './kinds.ts'
-import { becauseOrganizer, isolateBidi, renderMail } from './layout.ts'
+import { isolateBidi, organizerFooter, renderMail } from './layout.ts'
 
 export const mailMails: Pick<MailTemplates, 'test'> = {
   test: async () => {
@@ -13,7 +13,7 @@ export const mailMails: Pick<MailTemplates, 'test'> = {
         { text: 'It works: emails from this site reach you.' },
         { small: 'Did it land in spam? The page that sent it lists the DNS records to check.' },
       ],
-      becauseOrganizer,
+      organizerFooter,
     )
   },
 }

@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { readEventCard } from '#lib/events/mail-parts'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolateBidi, renderMail } from '#lib/mail/layout'
+import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/store'
 import { getSite } from '#lib/site/queries'
@@ -44,7 +44,7 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
         { link: { label: 'Review the notes', url: env().siteUrl + paths.organizeNotes(event.id) } },
       ],
       publishes
-        ? becauseOrganizer
+        ? organizerFooter
         : `You got this email because you ${moderates ? 'moderated' : 'took notes at'} this event.`,
     )
   },

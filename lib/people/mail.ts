@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import type { AddressChange } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolateBidi, renderMail } from '#lib/mail/layout'
+import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { type AddressSide, changeScope, isAgreed, isOpenChange } from '#lib/people/address/rules'
 import { findChange } from '#lib/people/address/store'
@@ -79,7 +79,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
         },
         { small: 'Every organizer gets this email. Agree on who answers.' },
       ],
-      becauseOrganizer,
+      organizerFooter,
     )
   },
   'address-from': async ({ changeId }) => {
@@ -145,7 +145,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
             { link: { label: 'Open Organize', url: home + paths.organize() } },
             { small: 'Didn’t expect this? Reply to this email.', asksForReply: true },
           ],
-          becauseOrganizer,
+          organizerFooter,
         )
       : renderMail(
           `You’re no longer an organizer: ${isolateBidi(site.name)}`,

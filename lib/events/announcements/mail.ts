@@ -5,7 +5,7 @@ import { env } from '#lib/env'
 import { eventCard, subjectOf, subscriberFooter, type TopicTeaser } from '#lib/events/mail-parts'
 import * as store from '#lib/events/store'
 import type { MailTemplates, RenderedMail } from '#lib/mail/kinds'
-import { becauseOrganizer, type MailBlock, type MailLink, renderMail } from '#lib/mail/layout'
+import { type MailBlock, type MailLink, organizerFooter, renderMail } from '#lib/mail/layout'
 import { renderMarkdown } from '#lib/markdown/render'
 import { withEventLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
@@ -81,7 +81,7 @@ function testMail(event: Event, teaser: MailBlock[]): Promise<RenderedMail> {
     subject: '[Test] You’re invited',
     button: { link: { label: seatLabel(event), url: env().siteUrl + paths.event(event.slug) } },
     last: { small: 'This is a test. Each subscriber gets a personal button, and a link to unsubscribe.' },
-    why: becauseOrganizer,
+    why: organizerFooter,
   })
 }
 

@@ -18,7 +18,7 @@ import {
 import { judgeInTime, judgeOpen } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
-import { becauseOrganizer, type MailBlock, renderMail } from '#lib/mail/layout'
+import { type MailBlock, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/store'
 import { unsubscribeToken, whySubscribed } from '#lib/people/subscriptions/queries'
@@ -48,7 +48,7 @@ async function readerOf(
   { rsvpId, subscriptionId, tagged, test, published }: Addressed,
   to: string,
 ): Promise<Reader | null> {
-  if (test) return { why: becauseOrganizer, blocks: [] }
+  if (test) return { why: organizerFooter, blocks: [] }
   if (rsvpId) {
     const rsvp = await rsvpForMail(rsvpId, to)
     if (!rsvp || rsvp.status === 'cancelled') return null

@@ -5,7 +5,7 @@ import { findJoinPath } from '#lib/events/join/queries'
 import { eventCard, isOver, subjectOf } from '#lib/events/mail-parts'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
+import { isolateBidi, type MailBlock, organizerFooter, renderMail } from '#lib/mail/layout'
 import { readHeldBack } from '#lib/mail/store-unsent'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
@@ -125,7 +125,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
               links: [{ label: 'See who does what', url }],
             })),
           ],
-          becauseOrganizer,
+          organizerFooter,
         )
       const { event, who, url } = first
       const { news, text, button } =
@@ -141,7 +141,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
           ...(who ? [{ text: who }] : []),
           { link: { label: button, url } },
         ],
-        becauseOrganizer,
+        organizerFooter,
       )
     },
   }

@@ -5,7 +5,7 @@ import { awaitsApprovalSql } from '#lib/events/guests/store-state'
 import { rsvpCountText } from '#lib/events/seats/view'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolateBidi, renderMail } from '#lib/mail/layout'
+import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { enqueueMails } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
 import { organizerAddresses } from '#lib/people/reports/store'
@@ -50,7 +50,7 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
           },
           { link: { label: 'Review and approve', url: guestsOf(first.id) } },
         ],
-        becauseOrganizer,
+        organizerFooter,
       )
     return renderMail(
       `${rsvpCountText(all)} to approve`,
@@ -62,7 +62,7 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
           links: [{ label: 'Review and approve', url: guestsOf(id) }],
         })),
       ],
-      becauseOrganizer,
+      organizerFooter,
     )
   },
 }

@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { becauseOrganizer, isolateBidi, renderMail } from '#lib/mail/layout'
+import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { offerExpiry, offerScope } from './rules.ts'
@@ -44,7 +44,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
           { text: waiting === 1 ? 'A new offer is waiting for an answer.' : 'New offers are waiting for an answer.' },
           { link: { label: 'Read and answer', url: env().siteUrl + paths.organizeOffers() } },
         ],
-        becauseOrganizer,
+        organizerFooter,
       )
     return renderMail(
       `Someone ${formOf(offer).verb}`,
@@ -53,7 +53,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
         { text: `Someone ${formOf(offer).verb}. Read what they wrote and answer on the site.` },
         { link: { label: 'Read and answer', url: env().siteUrl + paths.organizeOffer(offer.id) } },
       ],
-      becauseOrganizer,
+      organizerFooter,
     )
   },
   'offer-answered': async ({ offerId }) => {
