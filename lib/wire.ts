@@ -24,7 +24,7 @@ import { seatRegulars } from '#lib/events/series/commands-regulars'
 import { alertMails } from '#lib/health/alerts'
 import type { Workers } from '#lib/jobs/worker'
 import type { MailTemplates } from '#lib/mail/kinds'
-import { mailMails } from '#lib/mail/mail'
+import { testMails } from '#lib/mail/mail'
 import { sendQueuedMail } from '#lib/mail/send'
 import { draftFromBoard, redraftFromBoard, updateDraft, updateDraftsOfPerson } from '#lib/notes/commands'
 import { thankGuests, thankSooner } from '#lib/notes/commands-thanks'
@@ -47,7 +47,7 @@ export const mailTemplates: MailTemplates = {
   ...offerMails,
   ...subscriptionMails,
   ...guestMails,
-  ...mailMails,
+  ...testMails,
   ...alertMails,
   ...eventMails,
   ...changeMails,

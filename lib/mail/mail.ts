@@ -3,7 +3,7 @@ import { getSite } from '#lib/site/queries'
 import type { MailTemplates } from './kinds.ts'
 import { isolateBidi, organizerFooter, renderMail } from './layout.ts'
 
-export const mailMails: Pick<MailTemplates, 'test'> = {
+export const testMails: Pick<MailTemplates, 'test'> = {
   test: async () => {
     const site = await getSite(visitor)
     return renderMail(
