@@ -7,7 +7,7 @@ import type { MailKind, MailPayloads } from './kinds.ts'
 export type MailLimit = 'request' | 'sign-in' | 'sign-in-known' | 'address' | 'report' | 'offer' | 'event-role' | 'test'
 
 /** How many emails an hour each limit allows. */
-export const mailsAnHour = 3
+export const maxMailsPerHour = 3
 
 /**
  * Saves an email in the transaction of the change that it reports, so that both are committed or neither. It is
@@ -23,8 +23,8 @@ export async function enqueueMail<K extends MailKind>(
   const id = newId()
   const { kind, to, payload, limit = null, late = false } = mail
   const { count, next } = limit === null ? noneYet : await countLimited(tx, to, limit)
-  const waits = late && count === mailsAnHour
-  const dropped = count >= mailsAnHour && !waits
+  const waits = late && count === maxMailsPerHour
+  const dropped = count >= maxMailsPerHour && !waits
   await tx.outgoingMail.create({
     data: { id, kind, limit, recipient: to, payload, droppedAt: dropped ? new Date() : null },
   })
