@@ -34,7 +34,7 @@ export async function enqueueMail<K extends MailKind>(
 }
 
 /** How many emails a job writes per transaction, which keeps each transaction short. */
-export const mailBatch = 500
+export const mailBatchSize = 500
 
 const noneYet = { count: 0, next: null }
 

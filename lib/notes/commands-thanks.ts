@@ -1,7 +1,7 @@
 import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
 import { claimUnthankedGuests, notesAreQueued } from '#lib/events/feedback/store'
 import { enqueueJob } from '#lib/jobs/queue'
-import { enqueueMails, mailBatch } from '#lib/mail/outbox'
+import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { sendRequestedNotes } from '#lib/notes/requests/commands'
 
 /**
@@ -12,7 +12,7 @@ export async function thankGuests(eventId: string): Promise<void> {
   const event = await db().event.findUnique({ where: { id: eventId }, select: { overAt: true } })
   // The board may have been reopened since this job was scheduled.
   if (event && event.overAt > (await clockTimestamp(db()))) await thankAt(db(), eventId, event.overAt)
-  while ((await thankSome(eventId)) === mailBatch);
+  while ((await thankSome(eventId)) === mailBatchSize);
   await sendRequestedNotes(eventId)
 }
 
@@ -31,7 +31,7 @@ export async function thankSooner(eventId: string): Promise<void> {
 
 function thankSome(eventId: string): Promise<number> {
   return transaction(async (tx) => {
-    const guests = await claimUnthankedGuests(tx, eventId, mailBatch)
+    const guests = await claimUnthankedGuests(tx, eventId, mailBatchSize)
     const mails = guests.map(({ rsvpId, email: to }) => ({ kind: 'event-thanks' as const, to, payload: { rsvpId } }))
     await enqueueMails(tx, mails, { bulk: true })
     return guests.length

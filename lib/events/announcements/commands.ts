@@ -5,7 +5,7 @@ import { noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { lockSeats } from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
-import { enqueueMail, enqueueMails, mailBatch } from '#lib/mail/outbox'
+import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { renderMarkdown } from '#lib/markdown/render'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { judgeAnnouncement, judgeInviteDays } from './rules.ts'
@@ -84,14 +84,14 @@ async function writeBatch(eventId: string): Promise<boolean> {
   return transaction(async (tx) => {
     const announcement = await store.lockAnnouncement(tx, eventId)
     if (!announcement || announcement.finishedAt) return false
-    const next = await store.claimRecipients(tx, eventId, announcement.reached, mailBatch)
+    const next = await store.claimRecipients(tx, eventId, announcement.reached, mailBatchSize)
     const mails = next.map(({ id: subscriptionId, email: to }) => ({
       kind: 'event-announced' as const,
       to,
       payload: { eventId, subscriptionId },
     }))
     await enqueueMails(tx, mails, { bulk: true })
-    const last = next.length < mailBatch
+    const last = next.length < mailBatchSize
     const reached = last ? null : (next.at(-1)?.id ?? null)
     await store.advanceAnnouncement(tx, eventId, { reached, mailed: next.length, now: await clockTimestamp(tx) })
     return !last

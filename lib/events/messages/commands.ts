@@ -7,7 +7,7 @@ import { noSuchEvent } from '#lib/events/rules'
 import { judgeClocks, timesOf, wrongField } from '#lib/events/rules-row'
 import { lockSeats } from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
-import { enqueueMail, enqueueMails, mailBatch } from '#lib/mail/outbox'
+import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { renderMarkdown } from '#lib/markdown/render'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
@@ -140,7 +140,7 @@ function sendBatch(messageId: string): Promise<boolean> {
     const message = await store.lockMessage(tx, messageId)
     const now = await clockTimestamp(tx)
     if (!message || messageStateOf(message, now) !== 'sending') return false
-    const next = await store.listMessageRecipients(tx, message, mailBatch)
+    const next = await store.listMessageRecipients(tx, message, mailBatchSize)
     const published = message.event?.status === 'published' ? { published: true as const } : {}
     const mails = next.map((addressee) => ({
       kind: 'guest-message' as const,
@@ -148,7 +148,7 @@ function sendBatch(messageId: string): Promise<boolean> {
       payload: { messageId, ...reasonFor(addressee), ...published },
     }))
     await enqueueMails(tx, mails, { bulk: true })
-    const last = next.length < mailBatch
+    const last = next.length < mailBatchSize
     const reached = last ? null : (next.at(-1)?.email ?? null)
     await store.advanceMessage(tx, messageId, { reached, mailed: next.length, now })
     return !last

@@ -5,7 +5,7 @@ import { startAllDueAnnouncements } from '#lib/events/announcements/commands'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { sendDueInvitations } from '#lib/events/series/commands-regulars'
-import { enqueueMails, mailBatch } from '#lib/mail/outbox'
+import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { type Reminder, reminders } from './rules.ts'
 import type { ReminderSwitch } from './schema.ts'
@@ -17,8 +17,8 @@ export async function remindGuests(): Promise<void> {
   await sendDueInvitations()
   await startAllDueAnnouncements()
   for (const reminder of reminders) {
-    while ((await remindSome(reminder)) === mailBatch);
-    while ((await remindHelpers(reminder)) === mailBatch);
+    while ((await remindSome(reminder)) === mailBatchSize);
+    while ((await remindHelpers(reminder)) === mailBatchSize);
   }
 }
 
@@ -28,7 +28,7 @@ const canWait = (reminder: Reminder) => reminder !== 'hour'
 /** Reminds people who have a role at an event but no seat. */
 function remindHelpers(reminder: Reminder): Promise<number> {
   return transaction(async (tx) => {
-    const helpers = await claimRoleReminders(tx, reminder, mailBatch)
+    const helpers = await claimRoleReminders(tx, reminder, mailBatchSize)
     const mails = helpers.map(({ eventId, startsAt, email: to }) => ({
       kind: 'role-reminder' as const,
       to,
@@ -41,7 +41,7 @@ function remindHelpers(reminder: Reminder): Promise<number> {
 
 function remindSome(reminder: Reminder): Promise<number> {
   return transaction(async (tx) => {
-    const guests = await store.claimDueReminders(tx, reminder, mailBatch)
+    const guests = await store.claimDueReminders(tx, reminder, mailBatchSize)
     const mails = guests.map(({ rsvpId, email: to }) => ({
       kind: 'event-reminder' as const,
       to,

@@ -4,7 +4,7 @@ import { decideSeatStatus, freeSeats, poolOf } from '#lib/events/seats/rules'
 import { lockSeats, readSeats } from '#lib/events/store'
 import type { ImportOptions } from '#lib/import/schema'
 import type { Progress } from '#lib/import/view'
-import { enqueueMails, mailBatch } from '#lib/mail/outbox'
+import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { fail, ok, type Result } from '#lib/result'
 import { assignSeats, type ImportTarget, judgeEntry, type PersonEntry } from './rules.ts'
 import * as store from './store.ts'
@@ -30,8 +30,8 @@ export async function importPeople(
   const judged = listed.map((entry) => judgeEntry(entry, standings.get(entry.email), target, consent === 'ask'))
   const entries = free === undefined ? judged : assignSeats(judged, free)
   const added = dryRun ? [] : entries.filter(isNew)
-  for (let at = 0; at < added.length; at += mailBatch) {
-    const batch = added.slice(at, at + mailBatch)
+  for (let at = 0; at < added.length; at += mailBatchSize) {
+    const batch = added.slice(at, at + mailBatchSize)
     await write(tx, batch, options, mode)
     onProgress({ done: at + batch.length, total: added.length })
   }
