@@ -39,7 +39,7 @@ export const mailBatchSize = 500
 const noneYet = { count: 0, next: null }
 
 /** An email without an hourly limit. */
-export type PlainMail = { [K in MailKind]: { kind: K; to: string; payload: MailPayloads[K] } }[MailKind]
+export type UnlimitedMail = { [K in MailKind]: { kind: K; to: string; payload: MailPayloads[K] } }[MailKind]
 
 /**
  * As `enqueueMail`, for many emails in a few statements.
@@ -47,7 +47,7 @@ export type PlainMail = { [K in MailKind]: { kind: K; to: string; payload: MailP
  */
 export async function enqueueMails(
   tx: Tx,
-  mails: readonly PlainMail[],
+  mails: readonly UnlimitedMail[],
   options: { bulk?: boolean } = {},
 ): Promise<void> {
   if (mails.length === 0) return

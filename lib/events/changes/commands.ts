@@ -16,7 +16,7 @@ import { copyVenue } from '#lib/events/venue/store'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { MailPart } from '#lib/mail/kinds'
-import { enqueueMails, type PlainMail } from '#lib/mail/outbox'
+import { enqueueMails, type UnlimitedMail } from '#lib/mail/outbox'
 import { type Change, type Consequences, consequencesOf } from './rules.ts'
 import type { Choices } from './schema.ts'
 import * as store from './store.ts'
@@ -50,7 +50,7 @@ export async function applyChanges(
   choices: Choices = {},
 ): Promise<Consequences[]> {
   const now = await clockTimestamp(tx)
-  const mails: (readonly PlainMail[])[] = []
+  const mails: (readonly UnlimitedMail[])[] = []
   const done: Consequences[] = []
   for (const change of changes.toSorted((one, other) => +one.event.startsAt - +other.event.startsAt)) {
     // Without the lock, the announcement job could invite more people to the old date after we list the invited.
@@ -79,7 +79,7 @@ const isForSubscriber = ({ kind, payload }: MailPart): boolean =>
   kind === 'series-changed' ? payload.parts.every(isForSubscriber) : kind === 'invitation-changed'
 
 /** One email for each person, with the titles of all their deleted events. */
-function deletionMails(plans: readonly Consequences[]): PlainMail[] {
+function deletionMails(plans: readonly Consequences[]): UnlimitedMail[] {
   const told = plans
     .filter(({ deletion, refusal }) => deletion && !refusal)
     .flatMap(({ notices, before: { title } }) => notices.map(({ mail: { to } }) => ({ to, title })))
@@ -146,13 +146,13 @@ function record(tx: Tx, actor: Actor, { before, after, changes }: Consequences):
  * Merges all emails to the same person into one. A calendar may read only an email's first attachment, so the other
  * invitations are sent again shortly before their events.
  */
-async function bundle(tx: Tx, mails: readonly PlainMail[], now: Date): Promise<PlainMail[]> {
+async function bundle(tx: Tx, mails: readonly UnlimitedMail[], now: Date): Promise<UnlimitedMail[]> {
   const byReader = [...Map.groupBy(mails, ({ to }) => to)]
   const later = byReader.flatMap(([, parts]) =>
     parts.flatMap(({ payload }) => ('sequence' in payload && 'rsvpId' in payload ? [payload.rsvpId] : [])).slice(1),
   )
   await store.inviteLater(tx, later, new Date(+now + reminderTimes.week.from))
-  return byReader.flatMap(([to, parts]): PlainMail[] =>
+  return byReader.flatMap(([to, parts]): UnlimitedMail[] =>
     parts.length === 1
       ? parts
       : [{ kind: 'series-changed', to, payload: { parts: parts.map(({ to: _to, ...part }) => part) } }],

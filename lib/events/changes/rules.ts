@@ -4,7 +4,7 @@ import { nextSequenceIfInvited } from '#lib/events/rules'
 import { isPostponed } from '#lib/events/rules-status'
 import type { EventRow } from '#lib/events/store'
 import type { EventBefore } from '#lib/mail/kinds'
-import type { PlainMail } from '#lib/mail/outbox'
+import type { UnlimitedMail } from '#lib/mail/outbox'
 import type { Failure } from '#lib/result'
 import type { WebhookKind } from '#lib/site/webhooks/view'
 import { changeNoticeFor, changesOf, type EventChange, type NotifiedFields, valuesBeforeEdit } from './rules-notices.ts'
@@ -28,7 +28,7 @@ export type Change = {
 /** An email about a change. `sequence` is the new SEQUENCE of the guest's calendar entry. */
 export type Notice = {
   group: 'going' | 'waiting' | 'unapproved' | 'role' | 'invited'
-  mail: PlainMail
+  mail: UnlimitedMail
   rsvp?: { id: string; sequence: number }
 }
 
@@ -205,7 +205,7 @@ function noticesOf(telling: Telling, { guests, roleHolders: helpers }: ChangeCon
   return [...toGuests, ...toHelpers]
 }
 
-function publishedMail(eventId: string, { email: to, role }: RoleHolder): PlainMail {
+function publishedMail(eventId: string, { email: to, role }: RoleHolder): UnlimitedMail {
   return role === 'moderator'
     ? { kind: 'moderator-chosen', to, payload: { eventId, published: true } }
     : { kind: 'event-role-assigned', to, payload: { eventId, role } }

@@ -7,7 +7,7 @@ import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { decideSeatStatus, poolOf, type SeatStatus, withParty } from '#lib/events/seats/rules'
 import { createRsvps, findRsvps, type NewRsvp } from '#lib/events/store'
-import { enqueueMails, mailsLastHour, type PlainMail } from '#lib/mail/outbox'
+import { enqueueMails, mailsLastHour, type UnlimitedMail } from '#lib/mail/outbox'
 import { ok, type Result } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
 import { releaseHeldTopics } from './held-topics.ts'
@@ -67,7 +67,7 @@ export async function admitGuests<G extends Guest>(
   )
   const admitted: (G & Admitted)[] = []
   const rows: NewRsvp[] = []
-  const mails: PlainMail[] = []
+  const mails: UnlimitedMail[] = []
   let plan = before
   let asksApproval = false
   for (const [turn, guest] of guests.entries()) {
@@ -150,7 +150,13 @@ export async function checkRejoinLimit(tx: Tx, email: string): Promise<Result<nu
 }
 
 /** The email that tells a guest of their seat, or of their place on the waitlist. */
-export function statusMail(to: string, rsvpId: string, status: SeatStatus, sequence: number, why: Why = {}): PlainMail {
+export function statusMail(
+  to: string,
+  rsvpId: string,
+  status: SeatStatus,
+  sequence: number,
+  why: Why = {},
+): UnlimitedMail {
   return status === 'going'
     ? { kind: 'rsvp-confirmed', to, payload: { rsvpId, sequence, ...why } }
     : { kind: 'rsvp-waitlisted', to, payload: { rsvpId, ...why } }

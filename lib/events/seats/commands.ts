@@ -4,7 +4,7 @@ import { releaseHeldTopics } from '#lib/events/rsvp/held-topics'
 import { judgeOpen, nextSequenceIfInvited } from '#lib/events/rules'
 import * as store from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
-import type { PlainMail } from '#lib/mail/outbox'
+import type { UnlimitedMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
 import { admitInOrder, offerDeadline, planWaitlistMoves, type WaitingParty } from './rules.ts'
 import { markApproved } from './store-pools.ts'
@@ -14,7 +14,7 @@ import { endOffers, offerSeats, readRsvpsWithEmail, seatWaiting } from './store-
 export type LockedSeats = store.Seats
 
 /** A callback that queues emails. A change to several events collects them instead, to send each person only one. */
-export type QueueMails = (mails: readonly PlainMail[]) => Promise<void>
+export type QueueMails = (mails: readonly UnlimitedMail[]) => Promise<void>
 
 /**
  * Gives free seats to the first waitlisted parties that fit, and emails them. A guest who switches mode gives up their

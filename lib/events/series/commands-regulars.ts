@@ -7,7 +7,7 @@ import { setSequences } from '#lib/events/seats/store-rsvps'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
-import type { PlainMail } from '#lib/mail/outbox'
+import type { UnlimitedMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
 import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
@@ -81,7 +81,7 @@ export async function sendDueInvitations(): Promise<void> {
       }))
       await setSequences(tx, due)
       const mails = due.map(
-        ({ id: rsvpId, person: { email: to }, status, sequence, why }): PlainMail =>
+        ({ id: rsvpId, person: { email: to }, status, sequence, why }): UnlimitedMail =>
           status === 'going'
             ? { kind: 'rsvp-confirmed', to, payload: { rsvpId, sequence, ...why } }
             : { kind: 'rsvp-waitlisted', to, payload: { rsvpId, ...why } },
