@@ -68,7 +68,7 @@ export async function wasDropped<K extends MailKind>(
 }
 
 /** How many emails of this kind the address got in the last hour. */
-export async function mailsLastHour(tx: Tx, kind: MailKind, to: string): Promise<number> {
+export async function countMailsInLastHour(tx: Tx, kind: MailKind, to: string): Promise<number> {
   const since = new Date(Date.now() - 3_600_000)
   return tx.outgoingMail.count({ where: { kind, recipient: to, createdAt: { gt: since } } })
 }

@@ -7,7 +7,7 @@ import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { decideSeatStatus, poolOf, type SeatStatus, withParty } from '#lib/events/seats/rules'
 import { createRsvps, findRsvps, type NewRsvp } from '#lib/events/store'
-import { enqueueMails, mailsLastHour, type UnlimitedMail } from '#lib/mail/outbox'
+import { countMailsInLastHour, enqueueMails, type UnlimitedMail } from '#lib/mail/outbox'
 import { ok, type Result } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
 import { releaseHeldTopics } from './held-topics.ts'
@@ -146,7 +146,7 @@ async function saveDetails(tx: Tx, id: string, answers: readonly Answer[], timeZ
 
 /** Rate limit on RSVPing again after canceling, based on the cancellation emails of the last hour. */
 export async function checkRejoinLimit(tx: Tx, email: string): Promise<Result<null>> {
-  return judgeReturn(await mailsLastHour(tx, 'rsvp-cancelled', email))
+  return judgeReturn(await countMailsInLastHour(tx, 'rsvp-cancelled', email))
 }
 
 /** The email that tells a guest of their seat, or of their place on the waitlist. */

@@ -6,7 +6,7 @@ import type { SeatMode } from '#lib/events/schema'
 import { reconcileSeats } from '#lib/events/seats/commands'
 import { decideSeatStatus, poolOf } from '#lib/events/seats/rules'
 import { cancelModeSwitch, requestModeSwitch, setPlusOnes } from '#lib/events/seats/store-pools'
-import { mailsLastHour } from '#lib/mail/outbox'
+import { countMailsInLastHour } from '#lib/mail/outbox'
 import { fail, ok, type Result } from '#lib/result'
 import { lockRsvpByLink } from './commands.ts'
 import { saveAnswers } from './store.ts'
@@ -40,7 +40,7 @@ export async function switchModeByLink(
   const isFree = decideSeatStatus(plan, { pool, size: 1 + rsvp.plusOnes }) === 'going'
   if (!wait && !isFree && !rsvp.awaitsApproval) return full(rsvp.status === 'going', mode)
   // Rate-limited, because each switch sends an email.
-  const often = judgeReturn(await mailsLastHour(tx, 'rsvp-seated', email))
+  const often = judgeReturn(await countMailsInLastHour(tx, 'rsvp-seated', email))
   if (!often.ok) return often
   await requestModeSwitch(tx, rsvp, mode, seats.queueEnd)
   await reconcileSeats(tx, event.id, isFree ? [rsvp.id] : [])
