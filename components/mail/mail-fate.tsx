@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { FollowedMail } from '#lib/mail/queries'
+import type { MailDelivery } from '#lib/mail/queries'
 
 const words = {
   waiting: { tone: 'info', title: 'Your email is on its way.' },
@@ -12,7 +12,7 @@ const words = {
 } as const
 
 /** A notice with an email's delivery status and the mail server's response, if there is one. */
-export function MailFateNotice({ mail, mailbox }: { mail: FollowedMail; mailbox: string | null }): ReactNode {
+export function MailFateNotice({ mail, mailbox }: { mail: MailDelivery; mailbox: string | null }): ReactNode {
   const { tone, title } = words[mail.fate]
   return (
     <Notice tone={tone} title={title}>
