@@ -38,7 +38,7 @@ export async function getMailCounts(actor: Actor): Promise<Result<MailCount[]>> 
 }
 
 /** How many emails are waiting for another attempt, by reason. For organizers. */
-export async function getHeldMails(actor: Actor): Promise<Result<HeldMails[]>> {
+export async function getHeldMails(actor: Actor): Promise<Result<RetryingMails[]>> {
   return isOrganizer(actor) ? ok(await countHeldMails()) : organizersOnly('see this')
 }
 
@@ -98,14 +98,14 @@ export async function getLocalMailPage(wanted: number): Promise<{ mails: LocalMa
   return { mails: await listLocalMail({ skip: (page - 1) * localPage, take: localPage }), page, pages }
 }
 
-export type HeldMails = { count: number; reason: string }
+export type RetryingMails = { count: number; reason: string }
 
 /**
  * Counts the emails that are waiting for a retry by their failure, largest group first. Of a server's response only the
  * reply code counts, because the rest often has an id for each email.
  */
-async function countHeldMails(): Promise<HeldMails[]> {
-  return db().$queryRaw<HeldMails[]>`
+async function countHeldMails(): Promise<RetryingMails[]> {
+  return db().$queryRaw<RetryingMails[]>`
     SELECT count(*)::int AS count, min("lastError") AS reason FROM "OutgoingMail"
      WHERE "lastError" IS NOT NULL AND "sentAt" IS NULL AND "failedAt" IS NULL AND "droppedAt" IS NULL
      GROUP BY "errorCause", "errorSetting", "errorCommand", coalesce(left("errorResponse", 3), "lastError")
