@@ -38,7 +38,7 @@ export async function getMailCounts(actor: Actor): Promise<Result<MailCount[]>> 
 }
 
 /** How many emails are waiting for another attempt, by reason. For organizers. */
-export async function getHeldMails(actor: Actor): Promise<Result<RetryingMails[]>> {
+export async function getRetryingMails(actor: Actor): Promise<Result<RetryingMails[]>> {
   return isOrganizer(actor) ? ok(await countHeldMails()) : organizersOnly('see this')
 }
 

@@ -21,7 +21,7 @@ import { renderMetrics } from '#lib/health/scrape'
 import { startHealthMonitor } from '#lib/health/watch'
 import { livenessLockNamespace } from '#lib/jobs/liveness'
 import { enqueueMail } from '#lib/mail/outbox'
-import { getHeldMails } from '#lib/mail/queries'
+import { getRetryingMails } from '#lib/mail/queries'
 import { sendQueuedMail } from '#lib/mail/send'
 import { closeTransport } from '#lib/mail/transport'
 import { mailTemplates, workers } from '#lib/wire'
@@ -242,7 +242,7 @@ describe('refused email', () => {
     await email('ana', 'bo')
     await db().$executeRaw`UPDATE "OutgoingMail" SET "lastError" = 'Not MAIL_BROADCAST_URL, ' || "recipient"`
     expect(await problemsAfter(6)).toMatchObject([{ title: 'Email isn’t going out (2 emails waiting)' }])
-    expect(valued(await getHeldMails(await aMember('Olga', 'organizer')))).toMatchObject([{ count: 2 }])
+    expect(valued(await getRetryingMails(await aMember('Olga', 'organizer')))).toMatchObject([{ count: 2 }])
   })
 
   it('is no problem if a few full mailboxes remain of an invitation', async () => {

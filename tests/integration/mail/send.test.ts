@@ -9,7 +9,7 @@ import { env, setEnv } from '#lib/env'
 import { subscriberFooter } from '#lib/events/mail-parts'
 import { cancelByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { enqueueMail } from '#lib/mail/outbox'
-import { getFailedMails, getHeldMails } from '#lib/mail/queries'
+import { getFailedMails, getRetryingMails } from '#lib/mail/queries'
 import { sendQueuedMail } from '#lib/mail/send'
 import { closeTransport, sendMessage } from '#lib/mail/transport'
 import { mailTemplates, workers } from '#lib/wire'
@@ -103,13 +103,13 @@ it.each([
   const mailId = await aMail()
   Object.assign(smtp.replies, reply)
   await expect(send(mailId)).rejects.toThrow()
-  expect(valued(await getHeldMails(await aMember('Olga', 'organizer')))).toEqual([
+  expect(valued(await getRetryingMails(await aMember('Olga', 'organizer')))).toEqual([
     { count: 1, reason: expect.stringMatching(advice) },
   ])
-  expect(codeOf(await getHeldMails(await aMember('Mia')))).toBe('organizers-only')
+  expect(codeOf(await getRetryingMails(await aMember('Mia')))).toBe('organizers-only')
   Object.assign(smtp.replies, { login: '235 welcome', sender: '250 fine' })
   await send(mailId)
-  expect(valued(await getHeldMails(await aMember('Ola', 'organizer')))).toEqual([])
+  expect(valued(await getRetryingMails(await aMember('Ola', 'organizer')))).toEqual([])
 })
 
 it('sends a mail after the mail server restarted during its delivery', async () => {
@@ -279,7 +279,7 @@ it('shows a refusal that it does not recognize once, for all emails that wait', 
     smtp.replies.recipient = `550 Slow down (session ${name})`
     await expect(send(await aMail(`${name}@example.org`))).rejects.toThrow('was not accepted')
   }
-  const held = valued(await getHeldMails(await aMember('Olga', 'organizer')))
+  const held = valued(await getRetryingMails(await aMember('Olga', 'organizer')))
   expect(held).toEqual([{ count: 2, reason: expect.stringContaining('550 Slow down') }])
 })
 
