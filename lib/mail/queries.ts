@@ -45,7 +45,7 @@ export async function getRetryingMails(actor: Actor): Promise<Result<RetryingMai
 export type { Suppressed } from './store-suppressed.ts'
 
 /** The addresses that we no longer email. For organizers. */
-export async function getSuppressed(actor: Actor): Promise<Suppressed[]> {
+export async function getSuppressedAddresses(actor: Actor): Promise<Suppressed[]> {
   return isOrganizer(actor) ? listSuppressed() : []
 }
 

@@ -13,7 +13,7 @@ import { MailCounts } from '#components/mail/mail-counts.tsx'
 import { SuppressedList } from '#components/mail/suppressed-list.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { getInboundStatus } from '#lib/mail/inbound/queries'
-import { getFailedMails, getMailCounts, getRetryingMails, getSuppressed } from '#lib/mail/queries'
+import { getFailedMails, getMailCounts, getRetryingMails, getSuppressedAddresses } from '#lib/mail/queries'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
@@ -32,7 +32,7 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
   ])
   if (!mails.ok) return refusedPage(mails.failure)
   if (!counts.ok) return refusedPage(counts.failure)
-  const [suppressed, inbound] = await Promise.all([getSuppressed(actor), getInboundStatus(actor)])
+  const [suppressed, inbound] = await Promise.all([getSuppressedAddresses(actor), getInboundStatus(actor)])
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   return (
     <Page>

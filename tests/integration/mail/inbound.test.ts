@@ -9,7 +9,7 @@ import { newId } from '#lib/ids'
 import { log } from '#lib/log'
 import { allowAddress } from '#lib/mail/commands'
 import { getInboundStatus } from '#lib/mail/inbound/queries'
-import { getFailedMails, getSuppressed } from '#lib/mail/queries'
+import { getFailedMails, getSuppressedAddresses } from '#lib/mail/queries'
 import { declineEmails, findSubscribedId, keepSubscription } from '#lib/people/subscriptions/store'
 import { aMember, anEvent, codeOf, linkOf, rsvpsOf, valued } from '#tests/support/factories'
 import { aBounce, aReply, asJson, asMultipart, type Post, rawPosts, reportPosts } from '#tests/support/inbound'
@@ -104,9 +104,9 @@ it('stops emails to an address that bounced, except those that someone asks for'
   expect(await receive(aBounce(newId()))).toBe('ignored')
   expect(await receive(aBounce(mailId, '4.4.1', 'delayed'))).toBe('ignored')
   expect(await receive(aBounce(mailId, '5.2.2'))).toBe('bounced')
-  expect(await getSuppressed(olga)).toEqual([])
+  expect(await getSuppressedAddresses(olga)).toEqual([])
   for (const _twice of [1, 2]) expect(await receive(aBounce(mailId))).toBe('bounced')
-  expect(await getSuppressed(olga)).toMatchObject(
+  expect(await getSuppressedAddresses(olga)).toMatchObject(
     [{ email: ana.email, reason: /no such user here/ }].map((one) => ({
       ...one,
       reason: expect.stringMatching(one.reason),
@@ -121,7 +121,7 @@ it('stops emails to an address that bounced, except those that someone asks for'
     lastError: expect.stringContaining('no longer'),
   })
   valued(await allowAddress(olga, ana.email))
-  expect(await getSuppressed(olga)).toEqual([])
+  expect(await getSuppressedAddresses(olga)).toEqual([])
   expect(codeOf(await allowAddress(await aMember('Mia'), ana.email))).toBe('organizers-only')
 })
 
@@ -225,16 +225,16 @@ it('only lists an email as failed if it came back because of our sender, or beca
     expect(await receive(aBounce(mailId, status, 'failed', `${said}\0`))).toBe('bounced')
     expect(valued(await getFailedMails(olga)).mails).toMatchObject([{ lastError: expect.stringContaining(said) }])
   }
-  expect([await getSuppressed(olga), await isSubscribed()]).toEqual([[], true])
+  expect([await getSuppressedAddresses(olga), await isSubscribed()]).toEqual([[], true])
 })
 
 it('pauses the subscription of a dead address, until an organizer allows it again', async () => {
   const { mailId, email, olga, isSubscribed } = await aSubscriber()
   for (const bounce of [aBounce(mailId), ...Object.values(reportPosts(mailId, '5.1.1'))]) {
     expect(await receive(bounce)).toBe('bounced')
-    expect([await getSuppressed(olga), await isSubscribed()]).toMatchObject([[{ email }], false])
+    expect([await getSuppressedAddresses(olga), await isSubscribed()]).toMatchObject([[{ email }], false])
     valued(await allowAddress(olga, email))
-    expect([await getSuppressed(olga), await isSubscribed()]).toEqual([[], true])
+    expect([await getSuppressedAddresses(olga), await isSubscribed()]).toEqual([[], true])
   }
 })
 
@@ -249,7 +249,7 @@ it.each(['before', 'after'])('gives no subscription back that the person ended %
 it('lists a subscription that an earlier release paused without blocking the address, and gives it back', async () => {
   const { email, olga, isSubscribed } = await aSubscriber()
   await db().subscription.updateMany({ data: { endedAt: new Date(), undeliverable: true } })
-  expect(await getSuppressed(olga)).toMatchObject([{ email, createdAt: expect.any(Date) }])
+  expect(await getSuppressedAddresses(olga)).toMatchObject([{ email, createdAt: expect.any(Date) }])
   valued(await allowAddress(olga, email))
   expect(await isSubscribed()).toBe(true)
 })
