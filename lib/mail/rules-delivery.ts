@@ -81,7 +81,7 @@ export function causeOf(error: DeliveryError): DeliveryCause {
  * Whether a failure is permanent, so that a retry is useless. An unknown refusal isn't, since it may be a limit or a
  * wrong setting.
  */
-export function isFinal(error: DeliveryError): boolean {
+export function isPermanentFailure(error: DeliveryError): boolean {
   return (error.responseCode ?? 0) >= 500 && ['dead-address', 'recipient', 'message'].includes(causeOf(error))
 }
 

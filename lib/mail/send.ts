@@ -12,7 +12,7 @@ import {
   adviceFor,
   causeOf,
   type DeliveryError,
-  isFinal,
+  isPermanentFailure,
   type MailFailure,
   type MailSetting,
 } from './rules-delivery.ts'
@@ -44,7 +44,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
     response = await sendMessage(mailId, mail.recipient, rendered)
   } catch (error) {
     const failure = failureOf(error, setting)
-    const final = last || isFinal(error as DeliveryError)
+    const final = last || isPermanentFailure(error as DeliveryError)
     if (final) await endMail(mail, { failure, final })
     else await markMail(mailId, { failure, final })
     log().warn({ mailId, kind: mail.kind, final, code: (error as { code?: string }).code }, 'a mail was not accepted')
