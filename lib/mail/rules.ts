@@ -4,11 +4,11 @@ import type { MailKind } from './kinds.ts'
 /**
  * The kinds of email whose links sign someone in or confirm an address. They are never resent; people request new ones.
  */
-export const signsIn: readonly string[] = ['sign-in', 'address-from', 'address-to'] satisfies MailKind[]
+export const signInKinds: readonly string[] = ['sign-in', 'address-from', 'address-to'] satisfies MailKind[]
 
 /** Whether organizers can send this kind of email again. */
 export function maySendAgain(kind: string): boolean {
-  return !signsIn.includes(kind)
+  return !signInKinds.includes(kind)
 }
 
 type MailState = { kind: string; sentAt: Date | null; droppedAt: Date | null; failedAt: Date | null }

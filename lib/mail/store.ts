@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { type OutgoingMail, Prisma } from '#lib/db/generated/client'
-import { signsIn } from './rules.ts'
+import { signInKinds } from './rules.ts'
 import type { MailFailure } from './rules-delivery.ts'
 
 /** Clears the columns that describe an email's last failure. */
@@ -46,7 +46,7 @@ export async function reopenMail(tx: Tx, id: string): Promise<void> {
 
 /** The SQL condition for failed emails that can be resent. Excludes sign-in emails and suppressed addresses. */
 const resendable = () => Prisma.sql`
-  "failedAt" IS NOT NULL AND "droppedAt" IS NULL AND "kind" <> ALL(${signsIn}::text[])
+  "failedAt" IS NOT NULL AND "droppedAt" IS NULL AND "kind" <> ALL(${signInKinds}::text[])
   AND "recipient" NOT IN (SELECT "email" FROM "SuppressedAddress")`
 
 /** How many emails `reopenFailedMails` would reopen. */
