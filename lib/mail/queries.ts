@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import { fateOf, type MailFate, maySendAgain, type SenderRecord, senderOf, senderRecords } from './rules.ts'
+import { fateOf, type MailFate, mayResend, type SenderRecord, senderOf, senderRecords } from './rules.ts'
 import {
   countLocalMail,
   countMails,
@@ -28,7 +28,7 @@ export async function getFailedMails(
   return ok({
     ...found,
     resendable,
-    mails: found.mails.map((mail) => ({ ...mail, mayGoAgain: maySendAgain(mail.kind) })),
+    mails: found.mails.map((mail) => ({ ...mail, mayGoAgain: mayResend(mail.kind) })),
   })
 }
 

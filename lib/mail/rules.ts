@@ -7,7 +7,7 @@ import type { MailKind } from './kinds.ts'
 export const signInKinds: readonly string[] = ['sign-in', 'address-from', 'address-to'] satisfies MailKind[]
 
 /** Whether organizers can send this kind of email again. */
-export function maySendAgain(kind: string): boolean {
+export function mayResend(kind: string): boolean {
   return !signInKinds.includes(kind)
 }
 
@@ -15,7 +15,7 @@ type MailState = { kind: string; sentAt: Date | null; droppedAt: Date | null; fa
 
 /** Checks whether an email can be resent. Returns `waiting` if it is already queued. */
 export function judgeAgain(mail: MailState): Result<'again' | 'waiting'> {
-  if (!maySendAgain(mail.kind))
+  if (!mayResend(mail.kind))
     return fail('conflict', 'never-again', 'We don’t resend sign-in emails. People can ask for a new one.')
   if (mail.sentAt) return fail('conflict', 'mail-sent', 'This email has already been sent.')
   if (mail.droppedAt) return fail('conflict', 'mail-dropped', 'This email is out of date, so we won’t send it.')
