@@ -21,7 +21,7 @@ export function SenderRecords({
         <span className="fact wrap-anywhere">dig +short TXT {records.at(-1)?.name}</span>.
       </p>
       <dl className="grid gap-6">
-        {records.map(({ kind, name, reads, why }) => (
+        {records.map(({ kind, name, example: reads, why }) => (
           <div key={kind} className="grid gap-1">
             <dt className="font-semibold">
               {kind}: TXT record at <span className="fact wrap-anywhere">{name}</span>

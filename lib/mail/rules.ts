@@ -34,7 +34,7 @@ export function fateOf(mail: MailState & { lastError: string | null }): MailFate
 }
 
 /** A DNS record that delivery depends on: its name, an example value, and its purpose. */
-export type SenderRecord = { kind: 'SPF' | 'DKIM' | 'DMARC'; name: string; reads: string; why: string }
+export type SenderRecord = { kind: 'SPF' | 'DKIM' | 'DMARC'; name: string; example: string; why: string }
 
 /** The email address in MAIL_FROM. */
 export function senderOf(mailFrom: string): string {
@@ -59,19 +59,19 @@ export function senderRecords(mailFrom: string): SenderRecord[] {
     {
       kind: 'SPF',
       name: domain,
-      reads: 'v=spf1 include:(what your mail provider names) -all',
+      example: 'v=spf1 include:(what your mail provider names) -all',
       why: `Lists the servers that can send email for ${domain}. Use the record that your provider gives you: some need none, or put it on a subdomain. A domain has only one SPF record.`,
     },
     {
       kind: 'DKIM',
       name: `(selector)._domainkey.${domain}`,
-      reads: 'v=DKIM1; k=rsa; p=(the public key)',
+      example: 'v=DKIM1; k=rsa; p=(the public key)',
       why: 'The public key for checking our emails’ signatures. Your provider’s settings show the selector. It’s also the s= value in the DKIM-Signature header of any email that arrived.',
     },
     {
       kind: 'DMARC',
       name: `_dmarc.${domain}`,
-      reads: `v=DMARC1; p=none; rua=mailto:postmaster@${domain}`,
+      example: `v=DMARC1; p=none; rua=mailto:postmaster@${domain}`,
       why: 'Says what to do with emails that fail both checks, and where to report them. Large email providers expect one.',
     },
   ]
