@@ -17,7 +17,7 @@ import {
   type MailSetting,
 } from './rules-delivery.ts'
 import { beginTry, deleteMail, markMail, reserveTurn } from './store.ts'
-import { isAskedFor, suppressRecipient } from './store-suppressed.ts'
+import { isRequestedKind, suppressRecipient } from './store-suppressed.ts'
 import { sendMessage, serverFor } from './transport.ts'
 
 /**
@@ -34,7 +34,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
   let response: string | null
   let setting: MailSetting = 'MAIL_URL'
   try {
-    const stopped = isAskedFor(mail.kind) ? null : mail.suppressed
+    const stopped = isRequestedKind(mail.kind) ? null : mail.suppressed
     if (stopped)
       return await endMail(mail, { failure: { lastError: `We no longer email this address. ${stopped}` }, final: true })
     const rendered = await render(mail.payload, mail.recipient)
@@ -50,7 +50,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
     log().warn({ mailId, kind: mail.kind, final, code: (error as { code?: string }).code }, 'a mail was not accepted')
     // Don't suppress after an email that was requested in a form. Anyone can type any address there, which must have no
     // effect (rule 4).
-    if (failure.errorCause === 'dead-address' && !isAskedFor(mail.kind))
+    if (failure.errorCause === 'dead-address' && !isRequestedKind(mail.kind))
       await transaction((tx) => suppressRecipient(tx, mailId, failure.lastError))
     if (final) return
     throw new Error(`mail ${mailId} was not accepted`)

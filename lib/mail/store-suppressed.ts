@@ -20,7 +20,7 @@ const askedFor = [
 ]
 
 /** Whether an email of this kind goes to a suppressed address too. */
-export function isAskedFor(kind: string): boolean {
+export function isRequestedKind(kind: string): boolean {
   return askedFor.includes(kind)
 }
 
