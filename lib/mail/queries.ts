@@ -14,7 +14,7 @@ import {
   listLocalMail,
   type MailCount,
 } from './store.ts'
-import { listSuppressed, type Suppressed } from './store-suppressed.ts'
+import { listSuppressed, type SuppressedRecipient } from './store-suppressed.ts'
 
 export type FailedMail = FailedRow & { mayGoAgain: boolean }
 
@@ -42,10 +42,10 @@ export async function getRetryingMails(actor: Actor): Promise<Result<RetryingMai
   return isOrganizer(actor) ? ok(await countHeldMails()) : organizersOnly('see this')
 }
 
-export type { Suppressed } from './store-suppressed.ts'
+export type { SuppressedRecipient } from './store-suppressed.ts'
 
 /** The addresses that we no longer email. For organizers. */
-export async function getSuppressedAddresses(actor: Actor): Promise<Suppressed[]> {
+export async function getSuppressedAddresses(actor: Actor): Promise<SuppressedRecipient[]> {
   return isOrganizer(actor) ? listSuppressed() : []
 }
 

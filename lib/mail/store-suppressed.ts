@@ -47,11 +47,11 @@ export async function unsuppress(tx: Tx, email: string): Promise<boolean> {
   return allowed.count + resumed.count > 0
 }
 
-export type Suppressed = { email: string; reason: string; createdAt: Date }
+export type SuppressedRecipient = { email: string; reason: string; createdAt: Date }
 
 /** The addresses to which we no longer send, latest first. Earlier releases paused some subscriptions without a reason. */
-export async function listSuppressed(): Promise<Suppressed[]> {
-  return db().$queryRaw<Suppressed[]>`
+export async function listSuppressed(): Promise<SuppressedRecipient[]> {
+  return db().$queryRaw<SuppressedRecipient[]>`
     SELECT "email", coalesce(a."reason", 'The mail server refused an email to this subscriber.') AS "reason",
            coalesce(a."createdAt", s."endedAt") AS "createdAt"
       FROM "SuppressedAddress" a FULL JOIN (SELECT * FROM "Subscription" WHERE "undeliverable") s USING ("email")
