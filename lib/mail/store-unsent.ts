@@ -5,7 +5,7 @@ import type { MailKind, MailPart, MailPayloads } from './kinds.ts'
  * The unsent emails of these kinds about an RSVP, since the last sent one, oldest first. A newer email replaces them,
  * so it must include their changes too.
  */
-export async function readUnheard(
+export async function readUnsentMails(
   tx: Tx,
   { kinds, to, rsvpId }: { kinds: MailKind[]; to: string; rsvpId: string },
 ): Promise<MailPart[]> {

@@ -22,7 +22,7 @@ import { findEvent } from '#lib/events/store'
 import { directionsBlocks } from '#lib/events/venue/mail'
 import type { EventBefore, MailPart, MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
-import { readUnheard } from '#lib/mail/store-unsent'
+import { readUnsentMails } from '#lib/mail/store-unsent'
 import { getSite } from '#lib/site/queries'
 import { readInviteeParts } from './mail-invited.ts'
 import { summarizeChanges } from './rules-notices.ts'
@@ -60,7 +60,7 @@ async function inviteAgain(
   if (rsvp?.status === 'cancelled')
     return roleNewsMail(rsvp, own.kind === 'event-changed' ? 'changed' : 'restored', own.payload)
   const kinds = ['event-changed' as const, ...openings.map(([kind]) => kind)]
-  const parts = [...(await readUnheard(db(), { kinds, to, rsvpId })), own]
+  const parts = [...(await readUnsentMails(db(), { kinds, to, rsvpId })), own]
   const [, subject = 'Changed', opening] = openings.find(([kind]) => parts.some((part) => part.kind === kind)) ?? []
   const { edits, notes } = newsIn(parts)
   const any = (flag: 'link' | 'details' | 'choice') => edits.some((edit) => edit[flag])
