@@ -21,7 +21,7 @@ export async function readUnsentMails(
  * The payloads of emails of one kind that the hourly limit dropped since the last one that was sent, oldest first. A later
  * email has to report these too.
  */
-export async function readHeldBack<K extends MailKind>(
+export async function readRateLimitedPayloads<K extends MailKind>(
   tx: Tx,
   { kind, to }: { kind: K; to: string },
 ): Promise<MailPayloads[K][]> {

@@ -6,7 +6,7 @@ import { eventCard, isOver, subjectOf } from '#lib/events/mail-parts'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, type MailBlock, organizerFooter, renderMail } from '#lib/mail/layout'
-import { readHeldBack } from '#lib/mail/store-unsent'
+import { readRateLimitedPayloads } from '#lib/mail/store-unsent'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { eventRoles, openRoles } from './rules.ts'
@@ -109,7 +109,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
     },
     'event-roles-changed': async (change, to) => {
       // Changes over the hourly limit got no email of their own, so this one includes them.
-      const changes = [change, ...(await readHeldBack(db(), { kind: 'event-roles-changed', to }))]
+      const changes = [change, ...(await readRateLimitedPayloads(db(), { kind: 'event-roles-changed', to }))]
       const found = await Promise.all([...new Set(changes.map(({ eventId }) => eventId))].map(readNews))
       const [first, ...more] = found.filter((news) => news !== null)
       if (!first) return null
