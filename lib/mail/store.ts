@@ -18,14 +18,14 @@ export async function findMail(id: string): Promise<OutgoingMail | null> {
 }
 
 /** An email to send. `suppressed` is the reason why its address is blocked, or null. */
-export type Begun = Pick<OutgoingMail, 'id' | 'kind' | 'recipient' | 'payload'> & { suppressed: string | null }
+export type MailToSend = Pick<OutgoingMail, 'id' | 'kind' | 'recipient' | 'payload'> & { suppressed: string | null }
 
 /**
  * Counts an attempt and returns the email; null if it was sent, dropped or deleted. Throws if the database is read-only. One
  * statement, because thousands of emails may wait.
  */
-export async function beginTry(id: string): Promise<Begun | null> {
-  const rows = await db().$queryRaw<Begun[]>`
+export async function beginTry(id: string): Promise<MailToSend | null> {
+  const rows = await db().$queryRaw<MailToSend[]>`
     UPDATE "OutgoingMail" m SET "attempts" = "attempts" + 1
      WHERE "id" = ${id}::uuid AND "sentAt" IS NULL AND "droppedAt" IS NULL
      RETURNING "id", "kind", "recipient", "payload",
