@@ -16,7 +16,7 @@ import {
   type MailFailure,
   type MailSetting,
 } from './rules-delivery.ts'
-import { beginAttempt, deleteMail, markMail, reserveTurn } from './store.ts'
+import { beginAttempt, deleteMail, recordAttemptResult, reserveTurn } from './store.ts'
 import { isRequestedKind, suppressRecipient } from './store-suppressed.ts'
 import { sendMessage, serverFor } from './transport.ts'
 
@@ -46,7 +46,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
     const failure = failureOf(error, setting)
     const final = last || isPermanentFailure(error as DeliveryError)
     if (final) await endMail(mail, { failure, final })
-    else await markMail(mailId, { failure, final })
+    else await recordAttemptResult(mailId, { failure, final })
     log().warn({ mailId, kind: mail.kind, final, code: (error as { code?: string }).code }, 'a mail was not accepted')
     // Don't suppress after an email that was requested in a form. Anyone can type any address there, which must have no
     // effect (rule 4).
@@ -75,8 +75,11 @@ async function awaitTurn(): Promise<void> {
 }
 
 /** Records an email's final status. If the recipient's data was deleted, deletes the email's record instead. */
-function endMail({ id, kind }: { id: string; kind: string }, end: Parameters<typeof markMail>[1]): Promise<void> {
-  return kindsAfterDeletion.includes(kind) ? deleteMail(id) : markMail(id, end)
+function endMail(
+  { id, kind }: { id: string; kind: string },
+  end: Parameters<typeof recordAttemptResult>[1],
+): Promise<void> {
+  return kindsAfterDeletion.includes(kind) ? deleteMail(id) : recordAttemptResult(id, end)
 }
 
 /** The cause of a failure, with a text that tells organizers what to do. Contains neither the content nor the recipient. */

@@ -79,7 +79,7 @@ export async function countMails(): Promise<MailCount[]> {
 }
 
 /** Records the result of an attempt. */
-export async function markMail(
+export async function recordAttemptResult(
   id: string,
   end: { sent: true; response: string | null } | { dropped: true } | { failure: MailFailure; final: boolean },
 ): Promise<void> {
