@@ -16,7 +16,7 @@ import {
   type MailFailure,
   type MailSetting,
 } from './rules-delivery.ts'
-import { beginAttempt, deleteMail, recordAttemptResult, reserveTurn } from './store.ts'
+import { beginAttempt, deleteMail, recordAttemptResult, reserveSendSlot } from './store.ts'
 import { isRequestedKind, suppressRecipient } from './store-suppressed.ts'
 import { sendMessage, serverFor } from './transport.ts'
 
@@ -71,7 +71,7 @@ export async function retryWaitingMails(): Promise<void> {
 /** Waits until MAIL_RATE allows the next email. The local mailbox has no limit. */
 async function awaitTurn(): Promise<void> {
   const { mailUrl, mailRate } = env()
-  if (mailUrl && mailRate > 0) await wait(await reserveTurn(mailRate))
+  if (mailUrl && mailRate > 0) await wait(await reserveSendSlot(mailRate))
 }
 
 /** Records an email's final status. If the recipient's data was deleted, deletes the email's record instead. */

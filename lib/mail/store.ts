@@ -165,7 +165,7 @@ const mostWaiting = 200
  * Reserves the next time slot for sending an email, and returns how many ms to wait. All processes of the site share
  * one row, so that together they stay within the rate.
  */
-export async function reserveTurn(perSecond: number): Promise<number> {
+export async function reserveSendSlot(perSecond: number): Promise<number> {
   const gap = Math.ceil(1_000 / perSecond)
   // The statement reads the clock again at the end, because it may have waited for the row lock.
   const rows = await db().$queryRaw<{ wait: number }[]>`

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { db, transaction } from '#lib/db/client'
-import { reserveTurn } from '#lib/mail/store'
+import { reserveSendSlot } from '#lib/mail/store'
 
 it('gives each email a turn of its own, however many processes ask at once', async () => {
   await db().rateLimit.deleteMany()
-  const waits = (await Promise.all(Array.from({ length: 20 }, () => reserveTurn(1)))).sort((a, b) => a - b)
+  const waits = (await Promise.all(Array.from({ length: 20 }, () => reserveSendSlot(1)))).sort((a, b) => a - b)
   // A second apart, less the time that the questions took.
   for (const [at, wait] of waits.entries()) expect(wait).toBeLessThanOrEqual(at * 1_000)
   expect(waits.at(-1)).toBeGreaterThan(10_000)
@@ -13,20 +13,20 @@ it('gives each email a turn of its own, however many processes ask at once', asy
 
 it('lets an email go at once after a pause', async () => {
   await db().rateLimit.deleteMany()
-  expect(await reserveTurn(1_000)).toBe(0)
+  expect(await reserveSendSlot(1_000)).toBe(0)
   await db().rateLimit.updateMany({ data: { expire: Date.now() - 60_000 } })
-  expect(await reserveTurn(0.01)).toBe(0)
-  expect(await reserveTurn(0.01)).toBeGreaterThan(0)
+  expect(await reserveSendSlot(0.01)).toBe(0)
+  expect(await reserveSendSlot(0.01)).toBeGreaterThan(0)
 })
 
 it('counts the time that it waited for another process toward its turn', async () => {
-  await reserveTurn(0.01)
+  await reserveSendSlot(0.01)
   const blocked = `SELECT FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND datname = current_database()
     AND clock_timestamp() - query_start > interval '100 milliseconds'`
   const { wait } = await transaction(
     async (tx) => {
       await tx.$executeRaw`SELECT FROM "RateLimit" FOR UPDATE`
-      const wait = reserveTurn(0.01)
+      const wait = reserveSendSlot(0.01)
       await expect.poll(() => db().$executeRawUnsafe(blocked)).toBe(1)
       // The next turn is now.
       await tx.$executeRaw`UPDATE "RateLimit" SET "expire" = floor(extract(epoch FROM clock_timestamp()) * 1000)`
@@ -40,16 +40,16 @@ it('counts the time that it waited for another process toward its turn', async (
 
 it('does not wait for a clock that was ahead', async () => {
   await db().rateLimit.deleteMany()
-  await reserveTurn(10)
+  await reserveSendSlot(10)
   await db().rateLimit.updateMany({ data: { expire: Date.now() + 3_600_000 } })
-  expect(await reserveTurn(10)).toBe(0)
-  expect(await reserveTurn(10)).toBeLessThanOrEqual(100)
+  expect(await reserveSendSlot(10)).toBe(0)
+  expect(await reserveSendSlot(10)).toBeLessThanOrEqual(100)
 })
 
 it('keeps to less than one email a second', async () => {
   await db().rateLimit.deleteMany()
   const nextTurn = async () => {
-    await reserveTurn(0.1)
+    await reserveSendSlot(0.1)
     return Number((await db().rateLimit.findFirstOrThrow()).expire)
   }
   const first = await nextTurn()
