@@ -6,7 +6,7 @@ import { log } from '#lib/log'
 /** How long `caughtUp` waits for the database, in ms. */
 const patienceMs = 1_000
 
-type Ear = { onNews: (payload: string) => void; onGap: () => void }
+type Ear = { onNotification: (payload: string) => void; onGap: () => void }
 
 /**
  * This process's only LISTEN connection. It reconnects automatically, and tells its subscribers that they may have missed
@@ -76,7 +76,7 @@ class Listener {
     const client = newClient(env().directUrl, 'quorum-listen')
     this.#client = client
     client.on('notification', ({ channel, payload }) => {
-      for (const ear of this.#ears.get(channel) ?? []) ear.onNews(payload ?? '')
+      for (const ear of this.#ears.get(channel) ?? []) ear.onNotification(payload ?? '')
     })
     client.on('error', () => this.#lost(client))
     client.on('end', () => this.#lost(client))

@@ -23,7 +23,7 @@ export function notification(channel: Channel, payload: string): Prisma.Sql {
  * notifications may have been missed, so read the current data. Returns the function that unsubscribes.
  */
 export function listen(channel: Channel, onNews: (payload: string) => void, onGap: () => void): () => void {
-  return listener().add(channel, { onNews, onGap })
+  return listener().add(channel, { onNotification: onNews, onGap })
 }
 
 /**

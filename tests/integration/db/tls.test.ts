@@ -52,7 +52,9 @@ describe('with a private certificate', () => {
     expect(await migrate(url)).not.toEqual([])
     await writeBackup(url, new Writable({ write: (_part, _encoding, done) => done() }))
     const worker = await startWorker(workers)
-    await new Promise<void>((listening) => listener().add('quorum_test', { onNews: () => undefined, onGap: listening }))
+    await new Promise<void>((listening) =>
+      listener().add('quorum_test', { onNotification: () => undefined, onGap: listening }),
+    )
     expect(await limitMail('203.0.113.9')).toMatchObject({ ok: true })
     await boardDb().$queryRaw`SELECT 1`
     const open = await db().$queryRaw<{ name: string; ssl: boolean }[]>`
