@@ -10,11 +10,11 @@ export type Channel = 'quorum_board' | 'quorum_person' | 'quorum_pages'
 
 /** Notifies all processes when this transaction commits. The payload is small; receivers read the data from the tables. */
 export async function notify(tx: Tx, channel: Channel, payload: string): Promise<void> {
-  await tx.$executeRaw(notification(channel, payload))
+  await tx.$executeRaw(notifySql(channel, payload))
 }
 
 /** The SQL that `notify` runs, to append to a statement that also writes. */
-export function notification(channel: Channel, payload: string): Prisma.Sql {
+export function notifySql(channel: Channel, payload: string): Prisma.Sql {
   return Prisma.sql`SELECT pg_notify(${channel}, ${payload})`
 }
 

@@ -5,7 +5,7 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'
 import { newShortCode } from '#lib/ids'
-import { notification } from '#lib/realtime/port'
+import { notifySql } from '#lib/realtime/port'
 import { defaultBoard as unset } from '#lib/site/view'
 import type { Answer } from './read.ts'
 import {
@@ -151,5 +151,5 @@ async function saveRow(
       FROM jsonb_to_recordset(${log}::jsonb) AS r("version" int, "commandId" uuid, "participantId" uuid, "type" text,
         "bodyHash" text, "answer" jsonb, "events" jsonb, "at" timestamptz)
     ), saved AS (${boardUpdate(boardId, board)})
-    ${notification('quorum_board', `${boardId}:${board.version}`)}`
+    ${notifySql('quorum_board', `${boardId}:${board.version}`)}`
 }
