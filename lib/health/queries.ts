@@ -5,7 +5,7 @@ import { watchEventLoopLoad } from '#lib/db/patient-pool'
 import { checkWritable } from '#lib/db/try-write'
 import { env } from '#lib/env'
 import { isStopping } from '#lib/http/server/stopping'
-import { openStreams } from '#lib/realtime/streams'
+import { countOpenStreams } from '#lib/realtime/streams'
 import { type BackupFacts, backsUpDaily, findProblems, type HealthFacts, type Problem } from './rules.ts'
 import { type QueueRow, readBackupState, readMailFailureGroups, readQueueStats } from './store.ts'
 
@@ -68,7 +68,7 @@ export async function readHealth(patienceMs = 2_000, now = new Date()): Promise<
   const problems = findProblems(facts)
   return {
     status: !queue ? 'down' : isStopping() ? 'stopping' : problems.length > 0 ? 'degraded' : 'ok',
-    process: { uptime: facts.uptime, streams: openStreams() },
+    process: { uptime: facts.uptime, streams: countOpenStreams() },
     database: facts.database === 'disk-full' ? 'read-only' : facts.database,
     worker: facts.jobs?.worker ?? 'unknown',
     queue: queue ? { waiting: queue.waiting, failed: queue.failed, oldest: queue.oldest } : null,

@@ -2,7 +2,7 @@ import { sameBytes, sign } from '#lib/auth/key'
 import { db, openPools } from '#lib/db/client'
 import { env } from '#lib/env'
 import { type Meters, meters } from '#lib/metrics/meters'
-import { openStreams } from '#lib/realtime/streams'
+import { countOpenStreams } from '#lib/realtime/streams'
 import { readHealth } from './queries.ts'
 import { checkNames } from './rules.ts'
 
@@ -18,7 +18,7 @@ export async function renderMetrics(): Promise<{ text: string; contentType: stri
   const all = meters()
   // Measure the pools first, so that the queries below are not counted.
   measurePools(all)
-  all.streams.set(openStreams())
+  all.streams.set(countOpenStreams())
   await measureSite(all)
   return { text: await all.registry.metrics(), contentType: all.registry.contentType }
 }

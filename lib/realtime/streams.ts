@@ -17,6 +17,6 @@ export function closeStreams(): void {
 }
 
 /** The number of open streams in this process. */
-export function openStreams(): number {
+export function countOpenStreams(): number {
   return streams.size
 }

@@ -7,7 +7,7 @@ import type { StreamPosition } from '#lib/board/view/place'
 import type { Presence } from '#lib/board/write/presence'
 import { endDeputy, hideEarlyVotesIfDue, scheduleNextTimer } from '#lib/board/write/timers'
 import { log } from '#lib/log'
-import { openStreams } from '#lib/realtime/streams'
+import { countOpenStreams } from '#lib/realtime/streams'
 import { Channel } from './channel.ts'
 import { type ByeReason, type Frames, frame, patchDelayMs, pulseMs } from './frames.ts'
 import { LiveBoard } from './live-board.ts'
@@ -199,7 +199,7 @@ export class Room {
 
   #pulseFrame(continues: boolean): Uint8Array {
     this.#pulsing = continues
-    const spreadMs = Math.round((openStreams() * 1_000) / reconnectsPerSecond)
+    const spreadMs = Math.round((countOpenStreams() * 1_000) / reconnectsPerSecond)
     return frame('pulse', { nextMs: continues ? pulseMs : null, spreadMs })
   }
 

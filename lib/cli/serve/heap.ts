@@ -1,5 +1,5 @@
 import { setFlagsFromString } from 'node:v8'
-import { openStreams } from '#lib/realtime/streams'
+import { countOpenStreams } from '#lib/realtime/streams'
 import { nodeMajor } from '../../programs/install.mjs'
 
 /** How much the heap may grow between two full garbage collections, in percent. */
@@ -25,7 +25,7 @@ export function keepHeapSmall(): void {
   let percent = 0
   setInterval(() => {
     // The value 0 restores V8's default.
-    const wanted = openStreams() < crowd ? growth : 0
+    const wanted = countOpenStreams() < crowd ? growth : 0
     if (wanted !== percent) setFlagsFromString(`--heap-growing-percent=${wanted}`)
     percent = wanted
   }, 250).unref()

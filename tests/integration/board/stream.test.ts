@@ -8,7 +8,7 @@ import type { BoardView } from '#lib/board/view/view'
 import { BoardQueues } from '#lib/board/write/queue'
 import { boardDb, db } from '#lib/db/client'
 import { cancelEvent, restoreEvent } from '#lib/events/commands'
-import { openStreams } from '#lib/realtime/streams'
+import { countOpenStreams } from '#lib/realtime/streams'
 import {
   aBoard,
   aCommand,
@@ -79,7 +79,7 @@ it('sends a snapshot, then contiguous patches, which lead to the view of the sto
   expect(reader.seen.find((frame) => frame.event === 'patch')?.id).toMatch(/^\d+\.public$/)
   reader.close()
   await reader.ended
-  expect(openStreams()).toBe(0)
+  expect(countOpenStreams()).toBe(0)
 })
 
 it('resumes after the last frame, or starts again if it cannot', async () => {
