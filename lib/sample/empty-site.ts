@@ -3,7 +3,7 @@ import { mustRender } from '#lib/markdown/render'
 import { createSite, createTexts } from '#lib/site/store'
 import { type SiteTextKey, type SiteTexts, siteTextKeys } from '#lib/site/view'
 import { defaultSiteTexts } from '#lib/site/view-default-texts'
-import { flowing } from '#prisma/seed/flowing'
+import { unwrapLines } from '#prisma/seed/flowing'
 
 /** Creates the settings and default texts of a community. Returns false if there is one already. */
 export async function createEmptySite(tx: Tx, name: string): Promise<boolean> {
@@ -14,5 +14,5 @@ export async function createEmptySite(tx: Tx, name: string): Promise<boolean> {
 
 /** Renders the default or sample site texts that ship with Quorum. */
 export function renderTexts(texts: Record<SiteTextKey, string>): SiteTexts {
-  return Object.fromEntries(siteTextKeys.map((key) => [key, mustRender(flowing(texts[key]))])) as SiteTexts
+  return Object.fromEntries(siteTextKeys.map((key) => [key, mustRender(unwrapLines(texts[key]))])) as SiteTexts
 }

@@ -6,7 +6,7 @@ import { lockSlugs, readTakenSlugs } from '#lib/events/store-slugs'
 import { newId } from '#lib/ids'
 import { mustRender } from '#lib/markdown/render'
 import { putManyNotes } from '#lib/notes/commands'
-import { flowing } from '#prisma/seed/flowing'
+import { unwrapLines } from '#prisma/seed/flowing'
 import type { SeedEvent } from '#prisma/seed/types'
 
 const dayMs = 86_400_000
@@ -32,7 +32,7 @@ function timesOf({ date, startTime, endTime, timeZone }: Seed): Times {
 
 function rowOf(event: Seed & Times): CompleteEvent {
   const { id, slug, title, date, startTime, endTime, timeZone, startsAt, endsAt, mode, place, links } = event
-  const { markdown: summary, tree: summaryTree } = mustRender(flowing(event.summary))
+  const { markdown: summary, tree: summaryTree } = mustRender(unwrapLines(event.summary))
   return {
     ...{ id, slug, title, summary, summaryTree, mode, links, status: 'published', revision: 1 },
     ...{ date, startTime, endTime, timeZone, startsAt, endsAt },

@@ -9,7 +9,7 @@ import { stageOrder } from '#lib/resources/tags/view'
 import { createSite, createTexts, readSite } from '#lib/site/store'
 import { entries } from '#prisma/seed/entries'
 import { events } from '#prisma/seed/events'
-import { flowing } from '#prisma/seed/flowing'
+import { unwrapLines } from '#prisma/seed/flowing'
 import { people } from '#prisma/seed/people'
 import { resources } from '#prisma/seed/resources'
 import { cafe, site as sampleSite } from '#prisma/seed/site'
@@ -45,7 +45,7 @@ async function loadSample(tx: Tx, now: Date): Promise<void> {
       tags: tagsOf(entry.slug),
       id: newId(),
       publishedAt,
-      text: mustRenderArticle(flowing(markdown)),
+      text: mustRenderArticle(unwrapLines(markdown)),
     })
   }
   await describeTags(tx, definitions)

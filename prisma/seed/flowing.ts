@@ -1,7 +1,7 @@
 /**
  * Joins wrapped lines, so that each paragraph and list item is one line, as in texts typed into a form. Keeps code as it is.
  */
-export function flowing(markdown: string): string {
+export function unwrapLines(markdown: string): string {
   const parts = markdown.trim().split(/^(~~~[\s\S]*?^~~~)$/m)
   return parts.map((part, at) => (at % 2 === 1 ? part : part.replace(wrapped, ' '))).join('')
 }

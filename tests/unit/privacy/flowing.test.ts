@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { entries } from '#prisma/seed/entries'
-import { flowing } from '#prisma/seed/flowing'
+import { unwrapLines } from '#prisma/seed/flowing'
 
 /** The tree as JSON with line breaks as spaces, as readers see it. */
 const seen = (markdown: string) => JSON.stringify(mustRenderArticle(markdown).tree).replaceAll('\\n', ' ')
 
 describe('a sample text with line breaks', () => {
   for (const { slug, markdown } of entries)
-    it(`renders the same without them: ${slug}`, () => expect(seen(flowing(markdown))).toBe(seen(markdown)))
+    it(`renders the same without them: ${slug}`, () => expect(seen(unwrapLines(markdown))).toBe(seen(markdown)))
 
   it('becomes one line per paragraph and list item, except for code', () => {
     const code = '~~~go\na\nb\n~~~'
     const wrapped = `\nOne line\ngoes on.\n\n- a point\n  that goes on\n- another\n\n| a |\n| - |\n\n${code}\n\n[^1]: A note\nthat goes on.\n`
-    expect(flowing(wrapped)).toBe(
+    expect(unwrapLines(wrapped)).toBe(
       `One line goes on.\n\n- a point that goes on\n- another\n\n| a |\n| - |\n\n${code}\n\n[^1]: A note that goes on.`,
     )
   })
