@@ -10,7 +10,7 @@ import { createSeries, lockSeriesAndEvents } from '#lib/events/series/store'
 import { mustRender } from '#lib/markdown/render'
 import { readSite } from '#lib/site/store'
 import { meetings } from '#prisma/seed/meetings'
-import { cafe, madeUp } from '#prisma/seed/site'
+import { cafe, sampleEventNotice } from '#prisma/seed/site'
 import { topics } from '#prisma/seed/topics'
 import { ensureGuests, guestsOf, rsvpRowOf } from './guests.ts'
 import { type Member, runAs } from './played-board.ts'
@@ -24,7 +24,7 @@ const seriesId = '2b1f4c60-6c1e-4d0e-9c0a-5f0c6e7a4d21'
 const summary = `One hour, no agenda. Add a topic here or at the table, then vote: the topic with the most votes goes first, five \
 minutes each.
 
-${madeUp}`
+${sampleEventNotice}`
 
 /** For each of the first guests, the indexes of the topics they have already voted for. */
 const earlyVotes = [[2, 4], [0, 2], [0, 3, 4], [0], [2, 5], [0, 1], [2], [0, 4]]

@@ -8,7 +8,7 @@ import { slugFrom } from '#lib/slugs'
 import { meetings } from '#prisma/seed/meetings'
 import { people } from '#prisma/seed/people'
 import { resources } from '#prisma/seed/resources'
-import { cafe, madeUp } from '#prisma/seed/site'
+import { cafe, sampleEventNotice } from '#prisma/seed/site'
 import type { SeedDiscussion, SeedMeeting } from '#prisma/seed/types'
 import { attendanceOf, ensureGuests } from './guests.ts'
 import { loadEvents, loadNotes } from './past-event.ts'
@@ -72,7 +72,7 @@ function eventOf({ month, theme, about, date }: SeedMeeting & { date: string }) 
   return {
     slug: slugFrom(`sample ${theme}`, 60),
     title: theme,
-    summary: `${about} ${madeUp}`,
+    summary: `${about} ${sampleEventNotice}`,
     ...{ date, startTime: '18:00', endTime: '19:00', timeZone, links: [] },
     ...(month % 3 === 2 ? { mode: 'in-person' as const, place: cafe.place } : { mode: 'online' as const, place: null }),
   }

@@ -82,4 +82,4 @@ export const cafe = {
 }
 
 /** The last sentence of each made-up event's description, so that feeds, calendars and exports show it too. */
-export const madeUp = 'This is a made-up sample event.'
+export const sampleEventNotice = 'This is a made-up sample event.'

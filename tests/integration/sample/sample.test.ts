@@ -23,7 +23,7 @@ import { events } from '#prisma/seed/events'
 import { meetings } from '#prisma/seed/meetings'
 import { guestNames, people } from '#prisma/seed/people'
 import { resources } from '#prisma/seed/resources'
-import { cafe, madeUp } from '#prisma/seed/site'
+import { cafe, sampleEventNotice } from '#prisma/seed/site'
 import { taggedKeys } from '#prisma/seed/tags'
 import { topics } from '#prisma/seed/topics'
 import { accepted } from '#tests/support/board'
@@ -148,12 +148,12 @@ it('says in feeds and calendars that it is a sample, and sends its guests no ema
   await ensureNextMeeting()
   const feed = await getFeed(visitor)
   expect(feed.name).toBe('Distributed Systems Coffee Chat (sample)')
-  const unmarked = feed.items.filter(({ url, text }) => url.includes('/events/') && !text.includes(madeUp))
+  const unmarked = feed.items.filter(({ url, text }) => url.includes('/events/') && !text.includes(sampleEventNotice))
   expect(unmarked.map(({ title }) => title).sort()).toEqual(events.map(({ title }) => title))
   expect(await getPublicCalendar(visitor)).toContain('X-WR-CALNAME:Distributed Systems Coffee Chat (sample)')
   const [next] = await monthly()
   const entry = await getEventCalendar(visitor, next?.slug ?? '')
-  expect(entry?.text.replaceAll('\r\n ', '')).toContain(madeUp)
+  expect(entry?.text.replaceAll('\r\n ', '')).toContain(sampleEventNotice)
 
   const startsAt = new Date(Date.now() + 5 * 86_400_000)
   const endsAt = new Date(startsAt.getTime() + 3_600_000)
