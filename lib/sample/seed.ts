@@ -13,7 +13,7 @@ import { unwrapLines } from '#prisma/seed/flowing'
 import { people } from '#prisma/seed/people'
 import { resources } from '#prisma/seed/resources'
 import { cafe, site as sampleSite } from '#prisma/seed/site'
-import { curve, definitions, tagsOf } from '#prisma/seed/tags'
+import { adoptionCurve, definitions, tagsOf } from '#prisma/seed/tags'
 import { createEmptySite, renderTexts } from './empty-site.ts'
 import { loadEvents, loadNotes } from './past-event.ts'
 import { loadPastMeetings } from './past-meetings.ts'
@@ -51,7 +51,7 @@ async function loadSample(tx: Tx, now: Date): Promise<void> {
   await describeTags(tx, definitions)
   await describeTags(
     tx,
-    stageOrder.flatMap((stage) => curve[stage].map((name) => ({ name, stage }))),
+    stageOrder.flatMap((stage) => adoptionCurve[stage].map((name) => ({ name, stage }))),
   )
   await tx.venue.createMany({ data: [cafe], skipDuplicates: true })
   await loadNotes(tx, await loadEvents(tx, events))

@@ -55,7 +55,7 @@ export function tagsOf(key: string): string[] {
 export const taggedKeys: readonly string[] = Object.values(tagged).flat()
 
 /** The tags at each stage of the adoption curve. The assignments are made up. */
-export const curve = {
+export const adoptionCurve = {
   innovators: ['peer to peer'],
   'early-adopters': ['rust', 'resilience'],
   'early-majority': ['raft', 'kubernetes', 'go'],
