@@ -30,7 +30,7 @@ const words: Record<string, string> = {
   'taken-back': 'Unpublished. Only their editors can see them now.',
 }
 
-export default async function NotesDeskPage({
+export default async function EditNotesPage({
   params,
   searchParams,
 }: PageProps<'/organize/events/[id]/notes'>): Promise<ReactNode> {
