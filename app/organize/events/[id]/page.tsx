@@ -17,7 +17,7 @@ import { publish, remove, restore, withdraw } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: event', robots: { index: false } }
 
-export default async function DeskEventPage({
+export default async function OrganizeEventPage({
   params,
   searchParams,
 }: PageProps<'/organize/events/[id]'>): Promise<ReactNode> {
