@@ -23,7 +23,7 @@ import { counted } from '#lib/wording'
 
 export const metadata: Metadata = { title: 'Organize: events', robots: { index: false } }
 
-export default async function DeskEventsPage({ searchParams }: PageProps<'/organize/events'>): Promise<ReactNode> {
+export default async function OrganizeEventsPage({ searchParams }: PageProps<'/organize/events'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeEvents())
   if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
   const wish = await searchParams
