@@ -20,7 +20,7 @@ import { writeEntry } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: library page', robots: { index: false } }
 
-export default async function EntryDeskPage({
+export default async function EditEntryPage({
   params,
   searchParams,
 }: PageProps<'/organize/library/entries/[id]'>): Promise<ReactNode> {
