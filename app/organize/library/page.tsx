@@ -22,7 +22,9 @@ export const metadata: Metadata = { title: 'Organize: library', robots: { index:
 
 const href = paths.organizeLibrary
 
-export default async function LibraryDeskPage({ searchParams }: PageProps<'/organize/library'>): Promise<ReactNode> {
+export default async function OrganizeLibraryPage({
+  searchParams,
+}: PageProps<'/organize/library'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeLibrary())
   if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
   const asked = await searchParams
