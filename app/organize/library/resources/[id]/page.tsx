@@ -23,7 +23,7 @@ import { mergeInto, takeAway, writeResource } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: resource', robots: { index: false } }
 
-export default async function ResourceDeskPage({
+export default async function EditResourcePage({
   params,
   searchParams,
 }: PageProps<'/organize/library/resources/[id]'>): Promise<ReactNode> {
