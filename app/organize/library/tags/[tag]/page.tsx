@@ -12,7 +12,7 @@ import { writeTag } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: tag', robots: { index: false } }
 
-export default async function TagDeskPage({ params }: PageProps<'/organize/library/tags/[tag]'>): Promise<ReactNode> {
+export default async function EditTagPage({ params }: PageProps<'/organize/library/tags/[tag]'>): Promise<ReactNode> {
   const name = decodePathParam((await params).tag)
   const actor = await requireMember(paths.organizeTag(name))
   if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
