@@ -14,7 +14,7 @@ import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Organize: email', robots: { index: false } }
 
-export default async function MailFatePage({ params }: PageProps<'/organize/mail/[id]'>): Promise<ReactNode> {
+export default async function DeliveryStatusPage({ params }: PageProps<'/organize/mail/[id]'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeMailFate(id))
   const [mail, sender] = await Promise.all([getMailFate(actor, id), getSender(actor)])
