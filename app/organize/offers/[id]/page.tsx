@@ -30,7 +30,7 @@ import { answer, change, deleteNote, match, note, plan, publish } from './action
 
 export const metadata: Metadata = { title: 'Organize: offer', robots: { index: false } }
 
-export default async function OfferDeskPage({
+export default async function OrganizeOfferPage({
   params,
   searchParams,
 }: PageProps<'/organize/offers/[id]'>): Promise<ReactNode> {
