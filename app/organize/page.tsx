@@ -28,7 +28,7 @@ import { GettingStarted } from './getting-started.tsx'
 
 export const metadata: Metadata = { title: 'Organize', robots: { index: false } }
 
-export default async function DeskPage({ searchParams }: PageProps<'/organize'>): Promise<ReactNode> {
+export default async function OrganizePage({ searchParams }: PageProps<'/organize'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organize())
   if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
   const wish = await searchParams
