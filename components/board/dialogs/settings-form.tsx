@@ -7,7 +7,7 @@ import { BoardRuleFields } from '#components/site/board-rule-fields.tsx'
 import { boardRuleValues } from '#components/site/board-rule-values.ts'
 import { BusyDots } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { changedSettings, type FieldErrors, judgeSettings, settingsErrors } from './settings-change.ts'
+import { changedSettings, checkSettings, type FieldErrors, settingsErrors } from './settings-change.ts'
 
 /** Changes the settings of this board. Sends only what was changed. */
 export function SettingsForm({ close }: { close: () => void }): ReactNode {
@@ -32,7 +32,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
     event.preventDefault()
     const form = event.currentTarget
     const typed = new FormData(form)
-    const found = judgeSettings(typed)
+    const found = checkSettings(typed)
     if (found) {
       store.announce(Object.values(found).flat().join(' '))
       refuse(form, found)
