@@ -4,7 +4,7 @@ import { TriangleAlert } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { createCrier } from '#components/board/live/crier.ts'
+import { createAnnouncer } from '#components/board/live/crier.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { useLiveRegionHost } from './dialog-context.ts'
 
@@ -30,7 +30,7 @@ export function LiveRegion(): ReactNode {
   useLinkNews()
   useEffect(() => {
     let heard = store.get().news.count
-    const crier = createCrier((text) => speak(({ count }) => ({ text, count: count + 1 })))
+    const crier = createAnnouncer((text) => speak(({ count }) => ({ text, count: count + 1 })))
     const forget = store.subscribe(() => {
       const { kind, text, count } = store.get().news
       if (count !== heard) crier.announce(kind, text)

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { announcementIntervalMs, createCrier } from '#components/board/live/crier.ts'
+import { announcementIntervalMs, createAnnouncer } from '#components/board/live/crier.ts'
 import { boardAnnouncement } from '#components/board/live/news.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
@@ -133,7 +133,7 @@ afterEach(() => void vi.useRealTimers())
 
 it('speaks immediately, then at intervals, with the latest news of each kind', () => {
   const heard: string[] = []
-  const crier = createCrier((text) => heard.push(text))
+  const crier = createAnnouncer((text) => heard.push(text))
   crier.announce('board', 'one')
   for (const text of ['two', 'three', 'four']) crier.announce('board', text)
   crier.announce('own', 'refused')
