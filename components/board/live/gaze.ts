@@ -5,7 +5,7 @@ import { hasBackgroundAlerts } from './signals.ts'
 const hiddenMs = 60_000
 
 /** `onVisible` runs when the tab becomes visible, and `onSleep` when a hidden tab should close its stream. */
-export type GazePort = { onVisible(): void; onSleep(): void }
+export type TabVisibilityCallbacks = { onVisible(): void; onSleep(): void }
 
 /** A message between tabs: this board, or its wall, became visible (`front` is true) or hidden. */
 type Told = { boardId: Id; wall: boolean; front: boolean }
@@ -16,7 +16,7 @@ type Told = { boardId: Id; wall: boolean; front: boolean }
  * opens none. Two kinds of hidden tabs keep their stream: those with sounds or notifications on, unless the same board is
  * visible elsewhere; and the board behind its own wall screen, because the wall screen does not count as present.
  */
-export function createGaze(boardId: Id, { onVisible: onLook, onSleep: onAway }: GazePort, wall = false) {
+export function createGaze(boardId: Id, { onVisible: onLook, onSleep: onAway }: TabVisibilityCallbacks, wall = false) {
   let timer: ReturnType<typeof setTimeout> | undefined
   let tabs: BroadcastChannel | null = null
 
