@@ -16,7 +16,11 @@ type Told = { boardId: Id; wall: boolean; front: boolean }
  * opens none. Two kinds of hidden tabs keep their stream: those with sounds or notifications on, unless the same board is
  * visible elsewhere; and the board behind its own wall screen, because the wall screen does not count as present.
  */
-export function createGaze(boardId: Id, { onVisible: onLook, onSleep: onAway }: TabVisibilityCallbacks, wall = false) {
+export function watchTabVisibility(
+  boardId: Id,
+  { onVisible: onLook, onSleep: onAway }: TabVisibilityCallbacks,
+  wall = false,
+) {
   let timer: ReturnType<typeof setTimeout> | undefined
   let tabs: BroadcastChannel | null = null
 

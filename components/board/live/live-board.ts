@@ -9,7 +9,7 @@ import { newId } from '#lib/ids'
 import { tabStorage } from './browser-storage.ts'
 import { createClock } from './clock.ts'
 import { createConnection, type FrameName } from './connection.ts'
-import { createGaze } from './gaze.ts'
+import { watchTabVisibility } from './gaze.ts'
 import { createMembership } from './membership.ts'
 import { createGapTracker } from './missed.ts'
 import { createOutbox, type Outcome, type PendingCommand } from './outbox.ts'
@@ -192,7 +192,7 @@ export function createBoardLive(
     void clock.measure()
     outbox.retryNow()
   }
-  const gaze = createGaze(boardId, { onVisible: onLook, onSleep: connection.sleep }, publicly)
+  const gaze = watchTabVisibility(boardId, { onVisible: onLook, onSleep: connection.sleep }, publicly)
 
   function onOnline(): void {
     // A sleeping tab reconnects only when it becomes visible.

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { createGaze } from '#components/board/live/gaze.ts'
+import { watchTabVisibility } from '#components/board/live/gaze.ts'
 
 type Tab = { heard: string[]; show(): void; hide(): void }
 
@@ -48,7 +48,11 @@ function aTab(boardId: string, visible = true, wall = false): Tab {
   vi.stubGlobal('window', new EventTarget())
   const heard: string[] = []
   const before = new Set(channels)
-  const gaze = createGaze(boardId, { onVisible: () => heard.push('look'), onSleep: () => heard.push('away') }, wall)
+  const gaze = watchTabVisibility(
+    boardId,
+    { onVisible: () => heard.push('look'), onSleep: () => heard.push('away') },
+    wall,
+  )
   closers.push(gaze.start())
   for (const channel of channels.difference(before)) {
     const { hear } = channel
