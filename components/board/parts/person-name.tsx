@@ -8,7 +8,7 @@ import type { Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
 
 /** A participant's avatar. Renders nothing for a hidden name, or under the Chatham House Rule. */
-export function PersonFace({ id }: { id: Id | undefined }): ReactNode {
+export function PersonAvatar({ id }: { id: Id | undefined }): ReactNode {
   const name = useBoard(({ view, index }) => {
     const person = index.people.get(id ?? '')
     return person && !person.hidden && !view.settings.chathamHouse ? person.name : null
@@ -21,7 +21,7 @@ export function PersonName({ person, marksGuests = false }: { person: PersonView
   const name = useBoard(({ index }) => (!marksGuests && index.people.get(person.id)?.name) || person.name)
   return (
     <span className="person-name">
-      <PersonFace id={person.id} />
+      <PersonAvatar id={person.id} />
       <span>
         <bdi>{name}</bdi>
         {marksGuests && person.guest ? <span className="text-muted"> (guest)</span> : null}

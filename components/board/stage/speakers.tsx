@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { PersonFace, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
+import { PersonAvatar, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { useStageControls } from '#components/board/parts/powers.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import type { Id } from '#lib/board/model/state'
@@ -25,7 +25,7 @@ export function Speakers({ topicId }: { topicId: Id }): ReactNode {
       </h3>
       {speaker ? (
         <p className="speaker">
-          <PersonFace id={speaker.id} />
+          <PersonAvatar id={speaker.id} />
           <span>
             <bdi>{speaker.name}</bdi> is speaking
           </span>

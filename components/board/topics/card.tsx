@@ -6,7 +6,7 @@ import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate, capitalizeFirst, clockText, detailsExcerptOf } from '#components/board/live/words.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
-import { PersonFace } from '#components/board/parts/person-name.tsx'
+import { PersonAvatar } from '#components/board/parts/person-name.tsx'
 import { useModeratorControls } from '#components/board/parts/powers.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -34,7 +34,7 @@ export function bylineOf({ index, me }: BoardState, topicId: Id): string {
 
 /** The avatar of the topic's author. Renders nothing for an anonymous topic. */
 export function AuthorFace({ topic }: { topic: TopicView }): ReactNode {
-  return topic.anonymous ? null : <PersonFace id={topic.authorId} />
+  return topic.anonymous ? null : <PersonAvatar id={topic.authorId} />
 }
 
 /** A topic's card, drawn as a sticky note while it is open. Memoized, so that a vote re-renders only one card. */

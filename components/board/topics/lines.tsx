@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { lineNames } from '#components/board/live/words.ts'
 import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
-import { PersonFace } from '#components/board/parts/person-name.tsx'
+import { PersonAvatar } from '#components/board/parts/person-name.tsx'
 import { useModeratorControls } from '#components/board/parts/powers.ts'
 import { Said } from '#components/board/parts/said.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -78,7 +78,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
           {author ? (
             <span className="line-author fact">
               {' '}
-              <PersonFace id={line.authorId} /> <bdi>{author}</bdi>
+              <PersonAvatar id={line.authorId} /> <bdi>{author}</bdi>
             </span>
           ) : null}
         </p>
