@@ -14,7 +14,7 @@ import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { ScriptsNotStartedNotice } from '#components/board/parts/not-started.tsx'
 import { createLazyModuleHook } from '#components/board/parts/on-demand.ts'
 import { useModeratorControls, useStageControls } from '#components/board/parts/powers.ts'
-import { LiveRegion, Said } from '#components/board/parts/said.tsx'
+import { LiveRegion, RefusalMessage } from '#components/board/parts/said.tsx'
 import { useNoteFieldScrollAnchor } from '#components/board/parts/use-field-in-place.ts'
 import { useFocusRecovery } from '#components/board/parts/use-focus-home.ts'
 import { PhaseCup } from '#components/board/stage/clock.tsx'
@@ -148,7 +148,7 @@ function BoardShell({
           {cancelled ? null : <ActingModeratorNotice />}
           <MissedNotice />
           <UnsentNote />
-          <Said place="board" />
+          <RefusalMessage place="board" />
           <Guide event={event} />
           <PrivacyNote />
           <JoinForm slug={event.slug} idea={idea} />

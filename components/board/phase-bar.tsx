@@ -8,7 +8,7 @@ import { waitingTopicsOf } from '#components/board/live/waiting.ts'
 import { bidiIsolate, phaseNames } from '#components/board/live/words.ts'
 import { CommandButton, useBusy } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { UndoLastAction } from '#components/board/stage/undo-last.tsx'
 import { hasDiscussedTopic } from '#components/board/voting/use-voting.ts'
 import { BusyDots } from '#components/ui/at-work.tsx'
@@ -39,7 +39,7 @@ export function PhaseBar({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAdd
       <NextPhase event={event} />
       {phase === 'discussing' ? null : <UndoLastAction />}
       <BoardTools event={event} />
-      <Said place="phase" />
+      <RefusalMessage place="phase" />
     </div>
   )
 }

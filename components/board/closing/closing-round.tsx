@@ -6,7 +6,7 @@ import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Face } from '#components/ui/face.tsx'
@@ -61,7 +61,7 @@ export function ClosingRound(): ReactNode {
           Thank you. One more thing: <a href="#rate-title">rate the hour</a>.
         </p>
       ) : null}
-      <Said place={takeawayPlace} />
+      <RefusalMessage place={takeawayPlace} />
       {all.length > 0 ? (
         <ul className="takeaways">
           {[...all.filter(isOwn), ...all.filter((one) => !isOwn(one))].map((takeaway) => (
@@ -97,7 +97,7 @@ function Takeaway({
         <LinkedText text={text} />
       </p>
       {hidden ? <HiddenContentNote id={id} /> : null}
-      <Said place={place} />
+      <RefusalMessage place={place} />
       <div className="takeaway-foot">
         {author && !author.hidden ? <Face name={author.name} size="small" /> : null}
         <span className="takeaway-by">

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { ratingText } from '#components/board/live/rating-words.ts'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { RATING_MS } from '#lib/board/rules/end'
 
@@ -31,7 +31,7 @@ export function RateHour(): ReactNode {
       </h2>
       {asked ? <Question values={ratings.values} /> : null}
       {said || asked ? <p className="fact text-muted">{said || 'We don’t show who gave which rating.'}</p> : null}
-      <Said place="rate" />
+      <RefusalMessage place="rate" />
     </Card>
   )
 }

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { CommandButton } from '#components/board/parts/act-button.tsx'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 
 /**
  * Lets moderators open a closed board again.
@@ -29,7 +29,7 @@ export function ReopenButton({ className, until }: { className?: string; until?:
           The notes stay published, but the event is on again and takes RSVPs.
         </p>
       ) : null}
-      <Said place="reopen" />
+      <RefusalMessage place="reopen" />
     </div>
   )
 }

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { CommandButton } from '#components/board/parts/act-button.tsx'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { isLeftover } from '#lib/board/rules/end'
 import type { TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
@@ -61,7 +61,7 @@ export function CarryOverList(): ReactNode {
           ) : null}
         </div>
       ) : null}
-      <Said place="stayed" />
+      <RefusalMessage place="stayed" />
     </section>
   )
 }
@@ -82,7 +82,7 @@ function Stayed({ topic: { id: topicId, title, dropped, votes, hidden } }: { top
             .filter(Boolean)
             .join(' · ')}
         </p>
-        <Said place={place} />
+        <RefusalMessage place={place} />
       </div>
       <CommandButton
         size="small"

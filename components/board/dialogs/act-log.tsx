@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { logEntryText, undoneText } from '#components/board/live/act-words.ts'
 import { useBoard } from '#components/board/live/context.tsx'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { UndoButton } from '#components/board/stage/undo-button.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
@@ -48,7 +48,7 @@ export function ModeratorLog({ timeZone }: { timeZone: string }): ReactNode {
           )
         })}
       </ol>
-      <Said place="undo" />
+      <RefusalMessage place="undo" />
     </>
   )
 }

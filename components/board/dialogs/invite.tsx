@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { withoutScheme } from '#components/board/live/words.ts'
 import { CommandButton } from '#components/board/parts/act-button.tsx'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { paths } from '#lib/paths'
@@ -64,7 +64,7 @@ export function Invite({ address, slug }: { address: string; slug: string }): Re
           ) : null}
         </div>
       ) : null}
-      <Said place="invite" />
+      <RefusalMessage place="invite" />
     </>
   )
 }

@@ -8,7 +8,7 @@ import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { PersonView } from '#lib/board/view/view'
@@ -25,7 +25,7 @@ export function PeopleList(): ReactNode {
         ))}
       </ul>
       <TakenOff />
-      <Said place="people" />
+      <RefusalMessage place="people" />
     </>
   )
 }

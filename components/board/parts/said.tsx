@@ -9,7 +9,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import { useLiveRegionHost } from './dialog-context.ts'
 
 /** Shows why the last command sent from this place on the page was refused. The live region announces it. */
-export function Said({ place, id }: { place: string; id?: string }): ReactNode {
+export function RefusalMessage({ place, id }: { place: string; id?: string }): ReactNode {
   const refusal = useBoard((state) => state.refusals[place])
   if (!refusal) return null
   return (

@@ -9,7 +9,7 @@ import { moveOnLabel, nextExtensionSeconds } from '#components/board/live/round-
 import { lengthText } from '#components/board/live/words.ts'
 import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Current, Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
@@ -31,7 +31,7 @@ export function MainButtons({ current }: { current: Current }): ReactNode {
   return (
     <>
       {['clock', 'next'].map((place) => (
-        <Said key={place} place={place} />
+        <RefusalMessage key={place} place={place} />
       ))}
       {over ? <Decision current={current} /> : null}
       <div className="bar-row bar-thirds">
@@ -152,7 +152,7 @@ export function MoreButtons({ current }: { current: Current }): ReactNode {
         ) : null}
         <HandButton topicId={topicId} variant="quiet" />
       </div>
-      <Said place="minute" />
+      <RefusalMessage place="minute" />
       <RaiseHandForOther topicId={topicId} />
       <UndoLastAction />
     </div>
@@ -196,7 +196,7 @@ export function StartButtons({ topicId }: { topicId: Id | undefined }): ReactNod
       {topicId ? (
         <>
           <div className="hand-bar needs-script">
-            <Said place={place} />
+            <RefusalMessage place={place} />
             <div className="bar-row bar-thirds">
               <CommandButton className="start" data-key="go" place={place} order={{ type: 'start-topic', topicId }}>
                 Start ({lengthText(seconds)})

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { PersonAvatar, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { useStageControls } from '#components/board/parts/powers.ts'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import type { Id } from '#lib/board/model/state'
 import { raisedHandsOf } from './hand-button.tsx'
 
@@ -57,7 +57,7 @@ export function Speakers({ topicId }: { topicId: Id }): ReactNode {
             : 'Raise your hand to speak, and add a note when something’s worth remembering.'}
         </p>
       ) : null}
-      <Said place="hands" />
+      <RefusalMessage place="hands" />
     </section>
   )
 }

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { bidiIsolate } from '#components/board/live/words.ts'
 import { CommandButton } from '#components/board/parts/act-button.tsx'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 
 /**
  * Names the acting moderator, and offers the role when no moderator has been connected for a minute: first to members
@@ -38,7 +38,7 @@ export function ActingModeratorNotice(): ReactNode {
           Take over as moderator
         </CommandButton>
       ) : null}
-      <Said place="stand-in" />
+      <RefusalMessage place="stand-in" />
     </div>
   )
 }

@@ -12,7 +12,7 @@ import {
 } from '#components/board/live/round-words.ts'
 import { mayRunDiscussion } from '#components/board/live/runs.ts'
 import { thumbChoices } from '#components/board/live/words.ts'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { RoundView, Tally } from '#lib/board/view/view'
 import { useSecondsTo } from './use-countdown.ts'
@@ -59,7 +59,7 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
       </fieldset>
       <p className="fact text-muted">{round ? <RoundState round={round} runs={runs} /> : 'One moment…'}</p>
       {open && round.tally ? <TallyRow tally={round.tally} /> : null}
-      <Said place="thumbs" />
+      <RefusalMessage place="thumbs" />
     </div>
   )
 }

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { logEntryText } from '#components/board/live/act-words.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/runs.ts'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { UndoButton } from './undo-button.tsx'
 import { useSecondsTo } from './use-countdown.ts'
 
@@ -30,7 +30,7 @@ export function UndoLastAction(): ReactNode {
           <UndoButton actId={act.id} text={text} variant="quiet" />
         </p>
       ) : null}
-      <Said place="undo" />
+      <RefusalMessage place="undo" />
     </>
   )
 }

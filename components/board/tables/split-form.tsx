@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { CommandButton } from '#components/board/parts/act-button.tsx'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { MAX_TABLES } from '#lib/board/model/state'
@@ -53,7 +53,7 @@ export function SplitTablesForm({ slug, address }: { slug: string; address: stri
           {count === 1 ? 'Go back to one table' : `Split into ${count} tables`}
         </CommandButton>
       </div>
-      <Said place="split" />
+      <RefusalMessage place="split" />
       {tables > 1 ? (
         <p role="status">
           There are {tables} tables. People tap theirs on their phones{address ? ', or scan its code' : ''}.

@@ -6,7 +6,7 @@ import { ChevronDown } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -32,7 +32,7 @@ export function TableBar(): ReactNode {
           Which table are you at?
         </h2>
         <TableList />
-        <Said place="table" />
+        <RefusalMessage place="table" />
       </Card>
     )
   return (
@@ -47,7 +47,7 @@ export function TableBar(): ReactNode {
       ) : null}
       {discussing && !moderator ? <RunButton /> : null}
       <TableList folded={!open} onChosen={() => unfold(false)} />
-      <Said place="table" />
+      <RefusalMessage place="table" />
     </section>
   )
 }

@@ -8,7 +8,7 @@ import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { PersonAvatar } from '#components/board/parts/person-name.tsx'
 import { useModeratorControls } from '#components/board/parts/powers.ts'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { type Id, type Phase, votingHasEnded } from '#lib/board/model/state'
@@ -81,7 +81,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
           <TopicNotes topicId={topicId} title={title} open={status === 'open'} />
         ) : null}
       </div>
-      <Said place={`topic ${topicId}`} />
+      <RefusalMessage place={`topic ${topicId}`} />
     </>
   )
   return status === 'open' ? (

@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { isSecondClick, useBusy } from '#components/board/parts/act-button.tsx'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { BusyDots } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { sourceKey } from '#lib/board/rules/carry'
@@ -33,10 +33,10 @@ export function EarlierTopics(): ReactNode {
     .filter((topic) => !here.includes(sourceKey(topic)))
     .toSorted((a, b) => Number(b.mine ?? false) - Number(a.mine ?? false))
   const shown = all ? left : left.slice(0, few)
-  if (!proposing || left.length === 0) return <Said place="earlier" />
+  if (!proposing || left.length === 0) return <RefusalMessage place="earlier" />
   return (
     <div className="earlier needs-script">
-      <Said place="earlier" />
+      <RefusalMessage place="earlier" />
       <details
         className="fold"
         open={opened}

@@ -7,7 +7,7 @@ import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
 import { PersonAvatar } from '#components/board/parts/person-name.tsx'
 import { useModeratorControls } from '#components/board/parts/powers.ts'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { Id } from '#lib/board/model/state'
 import { addressesOf } from '#lib/board/view/links'
@@ -84,7 +84,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
         </p>
         {line.hidden ? null : <ToTheLibrary line={line} mine={mine} />}
         {line.hidden ? <HiddenContentNote id={line.id} /> : null}
-        <Said place={place} />
+        <RefusalMessage place={place} />
       </div>
       {mine && !closed ? (
         <span className="line-acts needs-script">

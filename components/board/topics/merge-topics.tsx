@@ -4,7 +4,7 @@ import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { bidiIsolate } from '#components/board/live/words.ts'
-import { Said } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Field } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
@@ -92,7 +92,7 @@ export function MergeTopics({ topicId, close }: { topicId: Id; close: () => void
         ))}
         {found.length === 0 ? <p className="text-muted">No matching topics.</p> : null}
       </fieldset>
-      <Said place="merge" />
+      <RefusalMessage place="merge" />
       <div className="flex flex-wrap gap-3">
         <Button type="submit" aria-disabled={into ? undefined : true}>
           Merge
