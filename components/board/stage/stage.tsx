@@ -9,7 +9,7 @@ import { capitalizeFirst, clockText, manualOrderSuffix } from '#components/board
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { useModeratorControls, useStageControls } from '#components/board/parts/powers.ts'
-import { AuthorFace, bylineOf } from '#components/board/topics/card.tsx'
+import { AuthorAvatar, bylineOf } from '#components/board/topics/card.tsx'
 import { introducerTextOf } from '#components/board/topics/intro.tsx'
 import { MergedTopics } from '#components/board/topics/merged.tsx'
 import { TopicOrigin } from '#components/board/topics/origin.tsx'
@@ -52,7 +52,7 @@ function OnStage({ current, topic }: { current: Current; topic: TopicView }): Re
       <div className="stage-top speckled">
         {moderation ? <moderation.StageMenu topic={topic} /> : null}
         <p className="stage-facts fact text-muted">
-          <AuthorFace topic={topic} />
+          <AuthorAvatar topic={topic} />
           <span dir="auto">{facts.filter(Boolean).join(' · ')}</span>
         </p>
         <h2 id="stage" tabIndex={-1} dir="auto" className={titleClass(topic)}>

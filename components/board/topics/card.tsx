@@ -33,7 +33,7 @@ export function bylineOf({ index, me }: BoardState, topicId: Id): string {
 }
 
 /** The avatar of the topic's author. Renders nothing for an anonymous topic. */
-export function AuthorFace({ topic }: { topic: TopicView }): ReactNode {
+export function AuthorAvatar({ topic }: { topic: TopicView }): ReactNode {
   return topic.anonymous ? null : <PersonAvatar id={topic.authorId} />
 }
 
@@ -58,7 +58,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
         </h3>
         <div className="topic-meta">
           <TopicVotes topicId={topicId} />
-          <AuthorFace topic={topic} />
+          <AuthorAvatar topic={topic} />
           {facts ? (
             <p dir="auto" className="text-muted wrap-anywhere">
               {facts}
