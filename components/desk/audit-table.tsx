@@ -5,7 +5,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { AuditRow, AuditSubject } from '#lib/events/audit/view'
 import { paths } from '#lib/paths'
 import { auditActionLabel, auditActorLabel } from './audit-words.ts'
-import { DeskTime } from './desk-time.tsx'
+import { OrganizeTime } from './desk-time.tsx'
 import { mailKindLabel } from './mail-kinds.ts'
 
 /** The audit log, newest first. `of` is the kind of subject that the rows are filtered by, or null for all. */
@@ -29,7 +29,7 @@ export function AuditTable({
       rows={rows.map((row) => ({
         key: row.id,
         cells: [
-          <DeskTime key="when" at={row.at} zone={zone} />,
+          <OrganizeTime key="when" at={row.at} zone={zone} />,
           <bdi key="who" className="font-semibold wrap-anywhere">
             {auditActorLabel(row)}
           </bdi>,

@@ -5,7 +5,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { ListedPerson } from '#lib/people/view-organizers'
-import { DeskTime } from './desk-time.tsx'
+import { OrganizeTime } from './desk-time.tsx'
 import { WithFace } from './with-face.tsx'
 
 /** The table of members and subscribers. A subscriber without an account links to their entry in the mailing list. */
@@ -60,7 +60,7 @@ export function PeopleTable({
               {person.role === 'subscriber' ? 'Subscriber' : person.subscribed ? 'Member, subscriber' : 'Member'}
             </span>
           ),
-          <DeskTime key="since" at={person.createdAt} zone={zone} hours={false} />,
+          <OrganizeTime key="since" at={person.createdAt} zone={zone} hours={false} />,
         ],
       }))}
     />

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormValues } from '#components/desk/form-state.ts'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -55,7 +55,7 @@ export function TextNotices({
         answer={state}
         autosave={{
           pageId: history.formId,
-          resumedAt: resumed && <DeskTime at={new Date(resumed.savedAt)} zone={history.timeZone} />,
+          resumedAt: resumed && <OrganizeTime at={new Date(resumed.savedAt)} zone={history.timeZone} />,
         }}
       />
       <div ref={answer} tabIndex={-1} className="grid scroll-mt-4 gap-5 rounded-field outline-none empty:hidden">

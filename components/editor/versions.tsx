@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import type { TextHistory, VersionItem } from '#lib/site/versions/view'
 
@@ -8,7 +8,7 @@ export function VersionLabel({ version, zone }: { version: VersionItem; zone: st
   const { savedAt, author, isAutosave } = version
   return (
     <>
-      <DeskTime at={new Date(savedAt)} zone={zone} />{' '}
+      <OrganizeTime at={new Date(savedAt)} zone={zone} />{' '}
       <bdi className="text-fine text-muted">{isAutosave ? 'Yours, not saved' : author}</bdi>
     </>
   )

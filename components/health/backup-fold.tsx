@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import { formatTimestamp } from '#lib/date-format'
 import type { BackupStatus } from '#lib/health/queries'
@@ -13,7 +13,7 @@ export function BackupSection({ daily, madeAt, zone }: BackupStatus & { zone: st
     >
       {madeAt ? (
         <p>
-          Last good backup: <DeskTime at={madeAt} zone={zone} />
+          Last good backup: <OrganizeTime at={madeAt} zone={zone} />
         </p>
       ) : null}
       <p className="text-muted">

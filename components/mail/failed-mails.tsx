@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { mailKindLabel } from '#components/desk/mail-kinds.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
@@ -42,7 +42,7 @@ export function FailedMails({
           <span key="to" className="wrap-anywhere">
             {mail.recipient}
           </span>,
-          mail.failedAt ? <DeskTime key="when" at={mail.failedAt} zone={zone} /> : null,
+          mail.failedAt ? <OrganizeTime key="when" at={mail.failedAt} zone={zone} /> : null,
           <span key="reason" className="wrap-anywhere">
             {mail.lastError ?? 'No reason given.'}
           </span>,

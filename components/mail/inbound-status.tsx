@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { InboundStatus as Status } from '#lib/mail/inbound/view'
 
@@ -34,7 +34,7 @@ export function InboundStatus({ status, zone }: { status: Status; zone: string }
         at ? (
           <p key={label}>
             <span className="block text-fine text-muted">{label}</span>
-            <DeskTime at={at} zone={zone} />
+            <OrganizeTime at={at} zone={zone} />
           </p>
         ) : null,
       )}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
@@ -31,7 +31,7 @@ export function SuppressedList({
             <span key="address" className="wrap-anywhere">
               {email}
             </span>,
-            <DeskTime key="since" at={createdAt} zone={zone} />,
+            <OrganizeTime key="since" at={createdAt} zone={zone} />,
             <span key="reason" className="wrap-anywhere">
               {reason}
             </span>,

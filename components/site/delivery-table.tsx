@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -34,7 +34,7 @@ export function DeliveryTable({
           <span key="kind">
             <span className="font-semibold">{kindLabel(kind)}</span>
             <span className="block text-fine text-muted">
-              <DeskTime at={createdAt} zone={zone} />
+              <OrganizeTime at={createdAt} zone={zone} />
             </span>
           </span>,
           <span key="to" className="wrap-anywhere">

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { WithFace } from '#components/desk/with-face.tsx'
 import { Badge } from '#components/ui/badge.tsx'
@@ -89,7 +89,7 @@ export function GuestTable({
               ]
             : []),
           ...(inCompany ? [guest.plusOnes === 0 ? '' : peopleText(guest.plusOnes)] : []),
-          <DeskTime key="asked" at={guest.askedAt} zone={zone} />,
+          <OrganizeTime key="asked" at={guest.askedAt} zone={zone} />,
           !isActiveRsvp(guest.state) ? null : (
             <span key="change" className="flex flex-wrap items-center gap-3">
               {seat && isOnWaitlist(guest.state) ? (

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormAction, FormValues } from '#components/desk/form-state.ts'
 import { Section } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
@@ -49,7 +49,7 @@ export function MessageEditor({
         <Notice title="This message is scheduled." className="mb-12">
           <ActionForm action={stop} fields={ids} className="grid justify-items-start gap-3">
             <p>
-              It goes out on <DeskTime at={saved.sendAt} zone={timeZone} /> ({zoneName(timeZone)}).
+              It goes out on <OrganizeTime at={saved.sendAt} zone={timeZone} /> ({zoneName(timeZone)}).
             </p>
             <SubmitButton variant="secondary">Change or stop it</SubmitButton>
           </ActionForm>

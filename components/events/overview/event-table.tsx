@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -85,7 +85,7 @@ function When({ event: { startsAt, timeZone, hasTime } }: { event: EventView }):
   const at = new Date(startsAt)
   return (
     <span>
-      <DeskTime at={at} zone={timeZone} hours={false} />
+      <OrganizeTime at={at} zone={timeZone} hours={false} />
       <span className="block text-fine text-muted">
         {hasTime ? (
           <TimeText write={(hourCycle) => `${formatTime(at, timeZone, hourCycle)} ${shortZoneName(timeZone)}`} />

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { StatusBadge } from '#components/events/overview/status-badge.tsx'
 import { Badge } from '#components/ui/badge.tsx'
@@ -40,7 +40,7 @@ export function SeriesDates({
       rows={dates.map((date) => ({
         key: date.date,
         cells: [
-          <DeskTime key="when" at={date.startsAt} zone={date.timeZone} />,
+          <OrganizeTime key="when" at={date.startsAt} zone={date.timeZone} />,
           <Name key="name" date={date} />,
           date.event ? (
             <StatusBadge

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
@@ -29,10 +29,10 @@ export function TokenTable({
             {name}
           </span>,
           <span key="created">
-            <DeskTime at={createdAt} zone={zone} />
+            <OrganizeTime at={createdAt} zone={zone} />
             <span className="block text-fine text-muted wrap-anywhere">by {owner}</span>
           </span>,
-          usedAt ? <DeskTime key="used" at={usedAt} zone={zone} /> : 'Never',
+          usedAt ? <OrganizeTime key="used" at={usedAt} zone={zone} /> : 'Never',
           <ActionForm key="revoke" action={revoke} fields={{ id }} className="grid justify-items-start gap-2">
             <ConfirmButton
               variant="quiet"

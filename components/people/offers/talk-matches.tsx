@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -37,7 +37,7 @@ export function TalkMatches({
             </div>
             {introducedAt ? (
               <p className="text-fine text-muted">
-                Both got an email, <DeskTime at={introducedAt} zone={zone} />
+                Both got an email, <OrganizeTime at={introducedAt} zone={zone} />
               </p>
             ) : (
               <ActionForm action={action} fields={{ ...fields, learnId: learn.id, explainId: explain.id }}>

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { useForm } from '#components/desk/use-form.ts'
 import { Badge } from '#components/ui/badge.tsx'
@@ -35,7 +35,7 @@ export function ReportCard({
     <Card as="article" tone={report.closedAt ? 'faded' : 'plain'} className="grid gap-4">
       <header className="flex flex-wrap items-baseline justify-between gap-x-6 gap-y-1">
         <h2 className="heading text-lead">
-          <DeskTime at={report.createdAt} zone={zone} />
+          <OrganizeTime at={report.createdAt} zone={zone} />
         </h2>
         <Badge tone={report.closedAt ? 'quiet' : 'now'}>{report.closedAt ? 'closed' : 'open'}</Badge>
       </header>

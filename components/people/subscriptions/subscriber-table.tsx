@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
@@ -46,7 +46,7 @@ export function SubscriberTable({
             {one.name ? <bdi className="block w-fit text-fine font-normal text-muted">{one.name}</bdi> : null}
           </span>,
           <span key="confirmed">
-            <DeskTime at={one.confirmedAt} zone={zone} />
+            <OrganizeTime at={one.confirmedAt} zone={zone} />
             {one.confirmedFrom ? (
               <span className="block text-fine text-muted wrap-anywhere">from {one.confirmedFrom}</span>
             ) : null}
@@ -60,7 +60,7 @@ export function SubscriberTable({
           ...(one.endedAt
             ? [
                 <span key="ended">
-                  <DeskTime at={one.endedAt} zone={zone} />
+                  <OrganizeTime at={one.endedAt} zone={zone} />
                   {one.undeliverable ? <span className="block text-fine text-muted">Email bounced</span> : null}
                 </span>,
               ]

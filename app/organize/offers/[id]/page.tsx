@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { DeskNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
@@ -56,7 +56,7 @@ export default async function OrganizeOfferPage({
           <span className="flex flex-wrap items-center gap-x-4 gap-y-2 text-body">
             <OfferBadge state={offer.state} />
             <span className="wrap-anywhere">{offer.email}</span>
-            <DeskTime at={offer.confirmedAt} zone={zone} />
+            <OrganizeTime at={offer.confirmedAt} zone={zone} />
           </span>
         }
       />

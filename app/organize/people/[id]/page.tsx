@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { DeskTime } from '#components/desk/desk-time.tsx'
+import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { NameForm } from '#components/desk/person-name.tsx'
 import { RoleForm } from '#components/desk/person-role.tsx'
@@ -31,8 +31,8 @@ export default async function PersonPage({
   if (!found.ok) return refusedPage(found.failure)
   const { person, onlyOrganizer, rsvps, past } = found.value
   const zone = actor.timeZone ?? (await currentSite()).timeZone
-  const since = <DeskTime at={person.createdAt} zone={zone} hours={false} />
-  const removed = person.removedAt ? <DeskTime at={person.removedAt} zone={zone} /> : null
+  const since = <OrganizeTime at={person.createdAt} zone={zone} hours={false} />
+  const removed = person.removedAt ? <OrganizeTime at={person.removedAt} zone={zone} /> : null
   return (
     <Page width="desk" className="group/desk">
       <DeskNav active="people" />
@@ -58,7 +58,7 @@ export default async function PersonPage({
                   <bdi>{event.title}</bdi>
                 </TextLink>
                 <span className="block text-fine text-muted">
-                  <DeskTime at={event.startsAt} zone={event.timeZone} hours={false} />,{' '}
+                  <OrganizeTime at={event.startsAt} zone={event.timeZone} hours={false} />,{' '}
                   {event.came ? 'came' : 'had a seat'}
                 </span>
               </li>
