@@ -6,7 +6,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { ListedPerson } from '#lib/people/view-organizers'
 import { OrganizeTime } from './desk-time.tsx'
-import { WithFace } from './with-face.tsx'
+import { WithAvatar } from './with-face.tsx'
 
 /** The table of members and subscribers. A subscriber without an account links to their entry in the mailing list. */
 export function PeopleTable({
@@ -31,7 +31,7 @@ export function PeopleTable({
       rows={people.map((person) => ({
         key: person.id,
         cells: [
-          <WithFace key="name" name={person.name}>
+          <WithAvatar key="name" name={person.name}>
             <TextLink
               className="title-link"
               href={
@@ -49,7 +49,7 @@ export function PeopleTable({
             {person.tags.length > 0 ? (
               <span className="block font-normal text-fine text-muted">{person.tags.join(', ')}</span>
             ) : null}
-          </WithFace>,
+          </WithAvatar>,
           <span key="email" className="inline-block wrap-anywhere md:min-w-[12rem]">
             {person.email}
           </span>,

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { WithFace } from '#components/desk/with-face.tsx'
+import { WithAvatar } from '#components/desk/with-face.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { TextInput } from '#components/ui/field.tsx'
@@ -85,10 +85,10 @@ export function DoorList({
       <ul className="grid gap-2">
         {found.slice(0, mostShown).map((guest) => (
           <li key={guest.personId} className="flex items-center justify-between gap-4 border-b border-line pb-2">
-            <WithFace name={guest.name}>
+            <WithAvatar name={guest.name}>
               <bdi>{guestDisplayName(guest)}</bdi>
               <span className="block font-normal text-fine text-muted">{checkInStatusText(guest)}</span>
-            </WithFace>
+            </WithAvatar>
             <DoorButton
               guest={guest}
               isOrganizer={isOrganizer}

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
-import { WithFace } from '#components/desk/with-face.tsx'
+import { WithAvatar } from '#components/desk/with-face.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -63,7 +63,7 @@ export function GuestTable({
       rows={found.guests.map((guest, at) => ({
         key: guest.id,
         cells: [
-          <WithFace key="name" name={guest.name}>
+          <WithAvatar key="name" name={guest.name}>
             {numbered ? <span className="fact mr-3 text-muted">{found.before + at + 1}.</span> : null}
             <bdi>{guest.name || 'No name yet'}</bdi>
             {guest.answers.map(({ question, answer }) => (
@@ -71,7 +71,7 @@ export function GuestTable({
                 {question} {answer}
               </span>
             ))}
-          </WithFace>,
+          </WithAvatar>,
           ...(addresses
             ? [
                 <span key="email" className="inline-block wrap-anywhere md:min-w-[12rem]">
