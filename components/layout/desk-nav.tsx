@@ -41,13 +41,13 @@ const sections = [
   },
 ] as const
 
-export type DeskRoom = (typeof sections)[number]['pages'][number]['room']
+export type OrganizePageKey = (typeof sections)[number]['pages'][number]['room']
 export type EventPageKey = 'overview' | 'guests' | 'door' | 'moderators' | 'messages' | 'notes' | 'edit'
 
 type DeskPage = { room: string; label: string; href: string }
 
 /** The navigation of Organize. Subpages, such as one person's page, pass their parent page as `active`. */
-export function DeskNav({ active }: { active: DeskRoom }): ReactNode {
+export function DeskNav({ active }: { active: OrganizePageKey }): ReactNode {
   const { name, pages } = sections.find((one) => one.pages.some(({ room }) => room === active)) ?? sections[0]
   return <Nav open={name}>{pages.length > 1 ? <Pages label={name} pages={pages} active={active} /> : null}</Nav>
 }
