@@ -7,7 +7,7 @@ import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
 import { ToDoList } from '#components/events/overview/to-do-list.tsx'
 import { TurnoutTable } from '#components/events/overview/turnout-table.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { OpenActions } from '#components/notes/open-actions.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -53,7 +53,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
   )
   return (
     <Page>
-      <DeskNav active="home" />
+      <OrganizeNav active="home" />
       <DoneNotice done={wish.done} />
       <PageHeader title="Organize" actions={create} />
       <GettingStarted />

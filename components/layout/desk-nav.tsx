@@ -47,7 +47,7 @@ export type EventPageKey = 'overview' | 'guests' | 'door' | 'moderators' | 'mess
 type DeskPage = { room: string; label: string; href: string }
 
 /** The navigation of Organize. Subpages, such as one person's page, pass their parent page as `active`. */
-export function DeskNav({ active }: { active: OrganizePageKey }): ReactNode {
+export function OrganizeNav({ active }: { active: OrganizePageKey }): ReactNode {
   const { name, pages } = sections.find((one) => one.pages.some(({ room }) => room === active)) ?? sections[0]
   return <Nav open={name}>{pages.length > 1 ? <Pages label={name} pages={pages} active={active} /> : null}</Nav>
 }

@@ -5,7 +5,7 @@ import { AuditTable } from '#components/desk/audit-table.tsx'
 import { auditSubjectLabels } from '#components/desk/audit-words.ts'
 import { FilterLinks } from '#components/desk/filter-links.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { zoneName } from '#lib/date-format'
 import { getAuditLog } from '#lib/events/audit/queries'
@@ -31,7 +31,7 @@ export default async function AuditPage({ searchParams }: PageProps<'/organize/a
   }))
   return (
     <Page>
-      <DeskNav active="audit" />
+      <OrganizeNav active="audit" />
       <PageHeader title="Audit log" lead="What organizers and moderators did here. We keep entries for one year." />
       <FilterLinks label="Show" links={filters} />
       <AuditTable

@@ -4,7 +4,7 @@ import { forbiddenPage, requireMember } from '#app/guard'
 import { Pager } from '#components/desk/pager.tsx'
 import { EventTable } from '#components/events/overview/event-table.tsx'
 import { SeriesTable } from '#components/events/series/series-table.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { ListFilter } from '#components/search/list-filter.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -40,7 +40,7 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
   const create = <ButtonLink href={paths.organizeNewEvent()}>New event</ButtonLink>
   return (
     <Page>
-      <DeskNav active="events" />
+      <OrganizeNav active="events" />
       <PageHeader title="Events" actions={ahead.total > 0 || filter ? create : null} />
       {filter || ahead.total + past.total > 0 ? (
         <ListFilter

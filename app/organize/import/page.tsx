@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { ImportForm } from '#components/import/import-form.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { isOrganizer } from '#lib/auth/actor'
@@ -24,7 +24,7 @@ export default async function ImportPage({ searchParams }: PageProps<'/organize/
   const { timeZone } = await currentSite()
   return (
     <Page className="group/desk">
-      <DeskNav active={event ? 'events' : 'import'} />
+      <OrganizeNav active={event ? 'events' : 'import'} />
       <PageHeader
         title={event ? 'Import guests' : 'Import'}
         lead={

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { TokenForm } from '#components/people/access-tokens/token-form.tsx'
 import { TokenTable } from '#components/people/access-tokens/token-table.tsx'
@@ -29,7 +29,7 @@ export default async function IntegrationsPage({
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   return (
     <Page className="group/desk">
-      <DeskNav active="integrations" />
+      <OrganizeNav active="integrations" />
       <DoneNotice done={(await searchParams).done} />
       <PageHeader title="Integrations" lead="Connect other programs to this site." />
       <Section title="Access tokens" id="tokens">

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { LibraryFilter } from '#components/resources/library-filter.tsx'
 import { ItemTable } from '#components/resources/library-tables.tsx'
@@ -37,7 +37,7 @@ export default async function OrganizeLibraryPage({
   ])
   return (
     <Page className="group/desk">
-      <DeskNav active="library" />
+      <OrganizeNav active="library" />
       <DoneNotice done={asked.done} />
       <PageHeader
         title="Library"

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BrokenLinkTable } from '#components/resources/broken-link-table.tsx'
 import { paths } from '#lib/paths'
@@ -16,7 +16,7 @@ export default async function BrokenLinksPage(): Promise<ReactNode> {
   const { links, hasMore } = broken.value
   return (
     <Page>
-      <DeskNav active="links" />
+      <OrganizeNav active="links" />
       <PageHeader
         title="Broken [[links]]"
         lead="A [[link]] is broken while nothing has its name. Correct the name, or publish a page with that title."

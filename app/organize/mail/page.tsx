@@ -4,7 +4,7 @@ import { refusedPage, requireMember } from '#app/guard'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { FailedMails, ResendAll } from '#components/mail/failed-mails.tsx'
 import { RetryingMailsNotice } from '#components/mail/held-mails.tsx'
@@ -36,7 +36,7 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   return (
     <Page>
-      <DeskNav active="mail" />
+      <OrganizeNav active="mail" />
       <PageHeader title="Email" lead={mails.value.mails.length > 0 ? stopped : null} />
       <DoneNotice done={query.done} />
       <RetryingMailsNotice held={held.ok ? held.value : []} tryNow={tryNow} />

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
 import { MessageList } from '#components/events/messages/message-list.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { isOrganizer } from '#lib/auth/actor'
 import { getMessages } from '#lib/events/messages/queries'
@@ -18,7 +18,7 @@ export default async function SubscriberMessagesPage(): Promise<ReactNode> {
   const [{ timeZone }, messages] = await Promise.all([currentSite(), getMessages(actor, null)])
   return (
     <Page>
-      <DeskNav active="subscribers" />
+      <OrganizeNav active="subscribers" />
       <PageHeader title="Messages to subscribers" lead="For news that isn’t about one event." />
       <MessageList eventId={null} timeZone={timeZone} messages={messages} nextId={newId()} />
     </Page>

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { OfferFilter } from '#components/people/offers/offer-filter.tsx'
 import { NextOfferStateButton } from '#components/people/offers/offer-state.tsx'
@@ -32,7 +32,7 @@ export default async function OffersPage({ searchParams }: PageProps<'/organize/
   const shown = Object.fromEntries(new URL(paths.organizeOffers(wish), 'http://here').searchParams)
   return (
     <Page className="group/desk">
-      <DeskNav active="offers" />
+      <OrganizeNav active="offers" />
       <DoneNotice done={asked.done} />
       <PageHeader title="Offers" lead="People who’d like to volunteer, speak, learn, or lend a room." />
       <OfferFilter wish={wish} counts={counts} now={new Date()} />

@@ -4,7 +4,7 @@ import { refusedPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
 import { PeopleTable } from '#components/desk/people-table.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { AddOrganizer } from '#components/people/add-organizer.tsx'
 import { PeopleSearch } from '#components/search/people-search.tsx'
@@ -29,7 +29,7 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
   const { search: q, show } = wish
   return (
     <Page className="group/desk">
-      <DeskNav active="people" />
+      <OrganizeNav active="people" />
       <DoneNotice done={asked.done} />
       <PageHeader title="People" lead="Members and subscribers. Organizers come first, then everyone by name." />
       <AddOrganizer key={String(asked.at)} action={add} />

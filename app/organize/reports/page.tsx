@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ReportCard } from '#components/people/reports/report-card.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
@@ -23,7 +23,7 @@ export default async function ReportsPage({ searchParams }: PageProps<'/organize
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   return (
     <Page className="group/desk">
-      <DeskNav active="reports" />
+      <OrganizeNav active="reports" />
       <DoneNotice done={asked.done} />
       <PageHeader
         title="Reports"

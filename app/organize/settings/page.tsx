@@ -5,7 +5,7 @@ import { EmbedFold } from '#components/events/embed-fold.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
 import { ExportFold } from '#components/export/export-fold.tsx'
 import { BackupSection } from '#components/health/backup-fold.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { LogoForm } from '#components/site/logo-form.tsx'
 import { SettingsForm } from '#components/site/settings-form.tsx'
@@ -40,7 +40,7 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
   const since = String(at)
   return (
     <Page>
-      <DeskNav active="settings" />
+      <OrganizeNav active="settings" />
       {said ? <FlashMessage key={since} title={said} className="mb-8" /> : null}
       <PageHeader title="Site settings" />
       <SettingsForm

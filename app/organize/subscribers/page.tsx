@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SubscriberSearch } from '#components/people/subscriptions/subscriber-search.tsx'
 import { SubscriberTable } from '#components/people/subscriptions/subscriber-table.tsx'
@@ -30,7 +30,7 @@ export default async function SubscribersPage({
   const waiting = await getAsked(actor, q)
   return (
     <Page className="group/desk">
-      <DeskNav active="subscribers" />
+      <OrganizeNav active="subscribers" />
       <DoneNotice done={asked.done} />
       <PageHeader
         title="Mailing list"

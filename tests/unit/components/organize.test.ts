@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { EventNumbers } from '#components/events/overview/event-numbers.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
-import { DeskNav, EventNav } from '#components/layout/desk-nav.tsx'
+import { EventNav, OrganizeNav } from '#components/layout/desk-nav.tsx'
 import type { DeskEvent } from '#lib/events/queries'
 
 const words = (element: ReactElement) =>
@@ -33,7 +33,7 @@ it('shows an event’s numbers before and after it', () => {
 })
 
 it('has one navigation, with the pages of the open section, and gives moderators only their pages', () => {
-  expect(words(createElement(DeskNav, { active: 'offers' }))).toBe(
+  expect(words(createElement(OrganizeNav, { active: 'offers' }))).toBe(
     'Home Events People All people Mailing list Offers Reports Library Settings',
   )
   const ofEvent = (edits: boolean) => words(createElement(EventNav, { id: 'e', active: 'guests', edits }))

@@ -4,7 +4,7 @@ import { forbiddenPage, requireMember } from '#app/guard'
 import type { FormValues } from '#components/desk/form-state.ts'
 import { EventForm } from '#components/events/edit/event-form.tsx'
 import { copiedEventValues, newEventValues } from '#components/events/edit/event-values.ts'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { inheritedPrivacyText } from '#components/site/privacy-words.ts'
 import { zoneOptions } from '#lib/dates'
@@ -30,7 +30,7 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
     : newEventValues(site.timeZone, last)
   return (
     <Page>
-      <DeskNav active="events" />
+      <OrganizeNav active="events" />
       <PageHeader
         kicker={copied?.ok ? `Copy of ${copied.value.title}` : null}
         title="New event"

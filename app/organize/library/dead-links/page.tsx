@@ -4,7 +4,7 @@ import { refusedPage, requireMember } from '#app/guard'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { Pager } from '#components/desk/pager.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { DeadLinkTable } from '#components/resources/library-tables.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -38,7 +38,7 @@ export default async function DeadLinksPage({
     : lastAt && `We checked ${counted(total, 'link')} on ${formatDay(lastAt, (await currentSite()).timeZone)}.`
   return (
     <Page className="group/desk">
-      <DeskNav active="dead-links" />
+      <OrganizeNav active="dead-links" />
       <DoneNotice done={asked.done} />
       <PageHeader
         title="Dead links"

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { PastedLinks } from '#components/board/dialogs/pasted-addresses.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { NotesLinks, SuggestionList } from '#components/resources/suggestion-lists.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
@@ -25,7 +25,7 @@ export default async function SuggestionsPage({
   const ofBoards = pasted.ok ? pasted.value : []
   return (
     <Page className="group/desk">
-      <DeskNav active="suggestions" />
+      <OrganizeNav active="suggestions" />
       <DoneNotice done={(await searchParams).done} />
       <PageHeader title="Suggestions" />
       <div>

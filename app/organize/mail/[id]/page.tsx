@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { mailKindLabel } from '#components/desk/mail-kinds.ts'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { DeliveryStatusPoller } from '#components/mail/follow-mail.tsx'
 import { MailFateNotice } from '#components/mail/mail-fate.tsx'
@@ -24,7 +24,7 @@ export default async function DeliveryStatusPage({ params }: PageProps<'/organiz
   const open = fate === 'waiting' || fate === 'retrying'
   return (
     <Page width="desk">
-      <DeskNav active="mail" />
+      <OrganizeNav active="mail" />
       <PageHeader
         title={mailKindLabel(kind)}
         lead={

@@ -4,7 +4,7 @@ import { refusedPage, requireMember } from '#app/guard'
 import { stop, write } from '#app/organize/message-actions'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { MessageEditor } from '#components/events/messages/message-editor.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getMessage } from '#lib/events/messages/queries'
@@ -24,7 +24,7 @@ export default async function SubscriberMessagePage({
   if (!found.ok) return refusedPage(found.failure)
   return (
     <Page className="group/desk">
-      <DeskNav active="subscribers" />
+      <OrganizeNav active="subscribers" />
       <DoneNotice done={done} />
       <PageHeader
         title="Message to subscribers"

@@ -4,7 +4,7 @@ import { refusedPage, requireMember } from '#app/guard'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { OfferAnswer } from '#components/people/offers/offer-answer.tsx'
 import { OfferEventForm } from '#components/people/offers/offer-event.tsx'
@@ -47,7 +47,7 @@ export default async function OrganizeOfferPage({
   const speaks = explains(offer)
   return (
     <Page width="desk" className="group/desk">
-      <DeskNav active="offers" />
+      <OrganizeNav active="offers" />
       <DoneNotice done={done} />
       <PageHeader
         kicker={<OfferKindLabel kind={offer.kind} answers={offer.answers} />}

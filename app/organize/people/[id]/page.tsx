@@ -6,7 +6,7 @@ import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { NameForm } from '#components/desk/person-name.tsx'
 import { RoleForm } from '#components/desk/person-role.tsx'
 import { TagsForm } from '#components/desk/person-tags.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { MyRsvps } from '#components/people/my-rsvps.tsx'
 import { BlockPersonForm } from '#components/people/removal-form.tsx'
@@ -35,7 +35,7 @@ export default async function PersonPage({
   const removed = person.removedAt ? <OrganizeTime at={person.removedAt} zone={zone} /> : null
   return (
     <Page width="desk" className="group/desk">
-      <DeskNav active="people" />
+      <OrganizeNav active="people" />
       <DoneNotice done={(await searchParams).done} />
       <PageHeader title={person.name || 'No name yet'} />
       <Facts

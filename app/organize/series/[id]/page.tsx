@@ -8,7 +8,7 @@ import { SeriesDates } from '#components/events/series/series-dates.tsx'
 import { SeriesDrafts } from '#components/events/series/series-drafts.tsx'
 import { SeriesForm } from '#components/events/series/series-form.tsx'
 import { seriesValues } from '#components/events/series/series-values.ts'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { formatDay } from '#lib/date-format'
@@ -36,7 +36,7 @@ export default async function SeriesPage({
   const until = pattern.until ? `, until ${formatDay(new Date(pattern.until), 'UTC')}` : ''
   return (
     <Page className="group/desk">
-      <DeskNav active="events" />
+      <OrganizeNav active="events" />
       <DoneNotice done={done} />
       <PageHeader kicker="Series" title={seriesName(series.title)} lead={`${describePattern(pattern)}${until}.`} />
       <Section title="Upcoming dates">

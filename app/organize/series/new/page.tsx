@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
 import { SeriesForm } from '#components/events/series/series-form.tsx'
 import { newSeriesValues } from '#components/events/series/series-values.ts'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { dayOf, zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/queries'
@@ -27,7 +27,7 @@ export default async function NewSeriesPage({ searchParams }: PageProps<'/organi
   const values = newSeriesValues({ timeZone, today: dayOf(new Date(), timeZone), last }, repeated)
   return (
     <Page>
-      <DeskNav active="events" />
+      <OrganizeNav active="events" />
       <PageHeader
         kicker={repeated ? `Repeats ${repeated.title}` : null}
         title="New series"

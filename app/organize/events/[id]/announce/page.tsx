@@ -4,7 +4,7 @@ import { refusedPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { AnnounceCard } from '#components/events/messages/announce-card.tsx'
 import { announcementStatusText } from '#components/events/messages/announce-words.ts'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -27,7 +27,7 @@ export default async function AnnouncePage({
   const recipients = standing.state === 'open' ? standing.recipients : standing.state === 'sent' ? standing.late : 0
   return (
     <Page width="desk" className="group/desk">
-      <DeskNav active="events" />
+      <OrganizeNav active="events" />
       <DoneNotice done={(await searchParams).done} />
       <PageHeader kicker="Tell subscribers" title={event.title} />
       <p className="mb-6">

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { CancelForm } from '#components/events/edit/cancel-form.tsx'
 import { EventStatusLine } from '#components/events/overview/event-glance.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -28,7 +28,7 @@ export default async function CancelPage({ params }: PageProps<'/organize/events
     event.status === 'cancelled' ? 'This event is already canceled.' : possible.ok ? null : possible.failure.message
   return (
     <Page width="desk">
-      <DeskNav active="events" />
+      <OrganizeNav active="events" />
       <PageHeader kicker="Cancel event" title={event.title} lead={<EventStatusLine event={event} now={now} />} />
       {refusal || !possible.ok ? (
         <Notice tone="warning" title={refusal}>

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { ResetOnSave } from '#components/editor/reset-on-save.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { EntryForm } from '#components/resources/entry-form.tsx'
 import { entryValues, newEntryValues } from '#components/resources/library-values.ts'
@@ -33,7 +33,7 @@ export default async function EditEntryPage({
     const today = dayOf(new Date(), (await currentSite()).timeZone)
     return (
       <Page>
-        <DeskNav active="library" />
+        <OrganizeNav active="library" />
         <DoneNotice done={done} />
         <PageHeader title="New page" lead="Something longer to read: study notes, a topic page, an article." />
         <ResetOnSave at={at}>
@@ -53,7 +53,7 @@ export default async function EditEntryPage({
   const { title, status, slug } = entry.value
   return (
     <Page className="group/desk">
-      <DeskNav active="library" />
+      <OrganizeNav active="library" />
       <DoneNotice done={done} />
       <PageHeader
         kicker="Library"

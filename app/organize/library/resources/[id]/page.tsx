@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { LookUpNotice, UrlLookupForm } from '#components/resources/address-form.tsx'
 import { resourceValues } from '#components/resources/library-values.ts'
@@ -38,7 +38,7 @@ export default async function EditResourcePage({
   const lookalikes = await getLookalikes(actor, id, like)
   return (
     <Page className="group/desk">
-      <DeskNav active="library" />
+      <OrganizeNav active="library" />
       <DoneNotice done={asked.done} />
       <PageHeader
         kicker="Library"
@@ -94,7 +94,7 @@ async function NewResource({ actor, url, title }: { actor: Member; url: unknown;
   )
   return (
     <Page>
-      <DeskNav active="library" />
+      <OrganizeNav active="library" />
       <PageHeader
         title="Add a resource"
         lead="A book, a talk, a tool: something that came up and is worth people’s time."

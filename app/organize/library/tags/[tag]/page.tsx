@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, notFoundPage, requireMember } from '#app/guard'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { TagForm } from '#components/resources/tag-form.tsx'
 import { tagValues } from '#components/resources/tag-values.ts'
@@ -20,7 +20,7 @@ export default async function EditTagPage({ params }: PageProps<'/organize/libra
   if (!tag) return notFoundPage('Nothing in the library has that tag.')
   return (
     <Page>
-      <DeskNav active="library" />
+      <OrganizeNav active="library" />
       <PageHeader kicker="Tag" title={tag.name} />
       <TagForm who={actor.id} action={writeTag} values={tagValues(tag)} />
     </Page>

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { ForgetPerson } from '#components/desk/forget-person.tsx'
-import { DeskNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -20,7 +20,7 @@ export default async function ErasePage({ params }: PageProps<'/organize/people/
   const { name, email } = person.value
   return (
     <Page width="desk">
-      <DeskNav active="people" />
+      <OrganizeNav active="people" />
       <PageHeader
         kicker="Erase their data"
         title={name || 'No name yet'}
