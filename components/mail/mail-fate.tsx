@@ -12,7 +12,7 @@ const words = {
 } as const
 
 /** A notice with an email's delivery status and the mail server's response, if there is one. */
-export function MailFateNotice({ mail, mailbox }: { mail: MailDelivery; mailbox: string | null }): ReactNode {
+export function DeliveryStatusNotice({ mail, mailbox }: { mail: MailDelivery; mailbox: string | null }): ReactNode {
   const { tone, title } = words[mail.fate]
   return (
     <Notice tone={tone} title={title}>

@@ -5,7 +5,7 @@ import { mailKindLabel } from '#components/desk/mail-kinds.ts'
 import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { DeliveryStatusPoller } from '#components/mail/follow-mail.tsx'
-import { MailFateNotice } from '#components/mail/mail-fate.tsx'
+import { DeliveryStatusNotice } from '#components/mail/mail-fate.tsx'
 import { SenderRecords } from '#components/mail/sender-records.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { env } from '#lib/env'
@@ -33,7 +33,7 @@ export default async function DeliveryStatusPage({ params }: PageProps<'/organiz
           </>
         }
       />
-      <MailFateNotice mail={mail.value} mailbox={env().mode === 'local' ? paths.localMail() : null} />
+      <DeliveryStatusNotice mail={mail.value} mailbox={env().mode === 'local' ? paths.localMail() : null} />
       {open ? <DeliveryStatusPoller href={paths.organizeMailFate(id)} /> : null}
       {kind === 'test' ? (
         <Section title="If it didn’t arrive">
