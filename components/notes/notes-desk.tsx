@@ -15,7 +15,7 @@ import type { TextHistory } from '#lib/site/versions/view'
 import { NotesForm } from './notes-form.tsx'
 
 /** The editor for an event's notes, or a notice if they aren't started yet or can't be edited. */
-export function NotesDesk({
+export function NotesWorkspace({
   who,
   desk,
   history,

@@ -1,12 +1,14 @@
 import { type ComponentProps, createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { NotesDesk } from '#components/notes/notes-desk.tsx'
+import { NotesWorkspace } from '#components/notes/notes-desk.tsx'
 
 it('shows a note-taker their unsaved text after an organizer has published the notes', () => {
   const shown = (resumed: { markdown: string } | null) => {
     const props = { desk: { notes: { status: 'published' }, mayPublish: false }, history: { resumed } }
-    return renderToStaticMarkup(createElement(NotesDesk, props as unknown as ComponentProps<typeof NotesDesk>))
+    return renderToStaticMarkup(
+      createElement(NotesWorkspace, props as unknown as ComponentProps<typeof NotesWorkspace>),
+    )
   }
   expect(shown({ markdown: 'My write-up' })).toMatch(/<textarea[^>]* readOnly[^>]*>My write-up<\/textarea>/)
   expect(shown(null)).not.toContain('<textarea')

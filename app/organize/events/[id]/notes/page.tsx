@@ -5,7 +5,7 @@ import { ResetOnSave } from '#components/editor/reset-on-save.tsx'
 import { LinkedInPost } from '#components/events/messages/message-post.tsx'
 import { EventNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { NotesDesk } from '#components/notes/notes-desk.tsx'
+import { NotesWorkspace } from '#components/notes/notes-desk.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -90,7 +90,7 @@ export default async function EditNotesPage({
         </Notice>
       ) : null}
       <ResetOnSave at={at}>
-        <NotesDesk
+        <NotesWorkspace
           who={actor.id}
           desk={desk.value}
           history={await getHistory(actor, { textKind: 'notes', textId: event.id })}
