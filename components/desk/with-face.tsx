@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
-import { Face } from '#components/ui/face.tsx'
+import { Avatar } from '#components/ui/face.tsx'
 
 /** A person in a list: their avatar, followed by `children`, which contain the name. */
 export function WithAvatar({ name, children }: { name: string; children: ReactNode }): ReactNode {
   return (
     <span className="flex min-w-0 items-center gap-3">
-      <Face name={name} />
+      <Avatar name={name} />
       <span className="min-w-0 font-semibold wrap-anywhere">{children}</span>
     </span>
   )

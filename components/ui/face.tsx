@@ -19,7 +19,7 @@ export function initialsOf(name: string): string {
  * A person's initials on a color derived from the name. Use it only where the name may be shown. Screen readers skip
  * it, so write the name beside it.
  */
-export function Face({ name, size = 'medium' }: { name: string; size?: Size }): ReactNode {
+export function Avatar({ name, size = 'medium' }: { name: string; size?: Size }): ReactNode {
   return (
     <span aria-hidden="true" className={look(size)} style={paleColorStyle(name)} data-initials={initialsOf(name)} />
   )
@@ -43,7 +43,7 @@ export function Faces({
     <span aria-hidden="true" className="faces">
       {shown.map((name, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two people can have the same name
-        <Face key={at} name={name} size={size} />
+        <Avatar key={at} name={name} size={size} />
       ))}
       {total > shown.length ? (
         <span className={cx(look(size), 'face-more')} data-initials={`+${total - shown.length}`} />

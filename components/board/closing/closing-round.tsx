@@ -9,7 +9,7 @@ import { LinkedText } from '#components/board/parts/linked-text.tsx'
 import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { Face } from '#components/ui/face.tsx'
+import { Avatar } from '#components/ui/face.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isClosingRoundOpen } from '#lib/board/view/takeaways'
 import type { TakeawayView } from '#lib/board/view/view'
@@ -99,7 +99,7 @@ function Takeaway({
       {hidden ? <HiddenContentNote id={id} /> : null}
       <RefusalMessage place={place} />
       <div className="takeaway-foot">
-        {author && !author.hidden ? <Face name={author.name} size="small" /> : null}
+        {author && !author.hidden ? <Avatar name={author.name} size="small" /> : null}
         <span className="takeaway-by">
           <bdi>{own ? 'You' : author?.name}</bdi>
         </span>

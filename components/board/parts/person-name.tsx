@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { Badge } from '#components/ui/badge.tsx'
-import { Face } from '#components/ui/face.tsx'
+import { Avatar } from '#components/ui/face.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
 
@@ -13,7 +13,7 @@ export function PersonAvatar({ id }: { id: Id | undefined }): ReactNode {
     const person = index.people.get(id ?? '')
     return person && !person.hidden && !view.settings.chathamHouse ? person.name : null
   })
-  return name ? <Face name={name} size="small" /> : null
+  return name ? <Avatar name={name} size="small" /> : null
 }
 
 /** A person's avatar and name. `marksGuests` labels every guest, not only a guest who has a member's name. */

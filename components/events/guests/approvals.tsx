@@ -3,7 +3,7 @@ import { ActionForm } from '#components/desk/action-form.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { Section } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Face } from '#components/ui/face.tsx'
+import { Avatar } from '#components/ui/face.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type DeskGuest, guestDisplayName } from '#lib/events/guests/view'
 import type { DeskEvent } from '#lib/events/queries'
@@ -44,7 +44,7 @@ export function Approvals({
             key={id}
             className="flex flex-wrap items-center justify-between gap-x-4 gap-y-2 border-line border-b py-4"
           >
-            <Face name={who.name} />
+            <Avatar name={who.name} />
             <span className="min-w-0 flex-1 basis-56">
               <span dir="auto" className="block font-semibold wrap-anywhere">
                 {guestDisplayName(who)}
