@@ -2,7 +2,7 @@ import { Users } from 'lucide'
 import type { ReactNode } from 'react'
 import { GuestNames } from '#components/events/guests/guest-names.tsx'
 import { HostedBy } from '#components/site/hosted-by.tsx'
-import { Faces } from '#components/ui/face.tsx'
+import { Avatars } from '#components/ui/face.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-gathering'
 import { peopleText, rsvpCountText } from '#lib/events/seats/view'
@@ -28,7 +28,7 @@ export function EventPeople({
       {names.length > 0 || count ? (
         <div className="people-row">
           {faces && names.length > 0 ? (
-            <Faces names={names} total={event.going} most={3} />
+            <Avatars names={names} total={event.going} most={3} />
           ) : (
             <span className="people-mark">
               <Icon of={Users} />

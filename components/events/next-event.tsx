@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { EmptyCup } from '#components/ui/empty.tsx'
-import { Faces } from '#components/ui/face.tsx'
+import { Avatars } from '#components/ui/face.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-gathering'
 import { seatsNote } from '#lib/events/seats/view'
@@ -42,7 +42,7 @@ export function NextEvent({
           <WhereRow event={event} words={placeInWords(event)} map={false} />
           <div className="next-event-foot">
             <p className="people-row">
-              {faces ? <Faces names={names} total={event.going} most={3} /> : null}
+              {faces ? <Avatars names={names} total={event.going} most={3} /> : null}
               {numbers.join(' · ')}
             </p>
             {children}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
-import { Faces } from '#components/ui/face.tsx'
+import { Avatars } from '#components/ui/face.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { SiteView } from '#lib/site/view'
@@ -11,7 +11,7 @@ export function HostedBy({ site, faces }: { site: SiteView; faces: boolean }): R
   return (
     <p className="people-row">
       {names.length > 0 ? (
-        <Faces names={names.map((name) => name.trim())} most={3} />
+        <Avatars names={names.map((name) => name.trim())} most={3} />
       ) : (
         <CommunityLogo url={site.logoVersion === null ? null : paths.logo(site.logoVersion)} className="h-7 lg:h-9" />
       )}

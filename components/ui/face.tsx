@@ -26,7 +26,7 @@ export function Avatar({ name, size = 'medium' }: { name: string; size?: Size })
 }
 
 /** A row of the first few avatars, then "+N" for the rest of `total`. Renders nothing if there are no names. */
-export function Faces({
+export function Avatars({
   names,
   total = names.length,
   most = 5,

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { CopyBox } from '#components/desk/copy-box.tsx'
 import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/expected.ts'
 import { Card } from '#components/ui/card.tsx'
-import { Faces } from '#components/ui/face.tsx'
+import { Avatars } from '#components/ui/face.tsx'
 import { Facts } from '#components/ui/facts.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -43,7 +43,7 @@ export function EventSummary({
   ]
   const guests = (
     <span className="flex flex-wrap items-center gap-x-3 gap-y-1 wrap-anywhere">
-      <Faces names={names} most={8} size="small" />
+      <Avatars names={names} most={8} size="small" />
       {names.map(isolateBidi).join(', ')}
       {going > names.length ? `, and ${going - names.length} more` : null}
     </span>

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Faces } from '#components/ui/face.tsx'
+import { Avatars } from '#components/ui/face.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type RoleView, roleNames, roleWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
@@ -37,7 +37,7 @@ export function RoleList({
                 <p className="font-semibold">{roleNames[view.role].one}</p>
                 <p className="text-muted wrap-anywhere">{about(view)}</p>
               </div>
-              {faces ? <Faces names={view.names} most={3} /> : null}
+              {faces ? <Avatars names={view.names} most={3} /> : null}
               {acts && view.open > 0 && !view.mine ? (
                 <ActionForm action={acts.claim} fields={fieldsOf(event, view)} className={form}>
                   <SubmitButton variant="secondary" size="small">

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { Faces, initialsOf } from '#components/ui/face.tsx'
+import { Avatars, initialsOf } from '#components/ui/face.tsx'
 import { DateTile } from '#components/ui/tile.tsx'
 
 it.each([
@@ -21,10 +21,10 @@ it.each([
 
 it('shows five faces, and counts the other people', () => {
   const names = ['Ana', 'Bo', 'Cy', 'Di', 'Ed', 'Flo']
-  const html = renderToStaticMarkup(createElement(Faces, { names, total: 12 }))
+  const html = renderToStaticMarkup(createElement(Avatars, { names, total: 12 }))
   expect([...html.matchAll(/data-initials="(.*?)"/g)].map(([, text]) => text)).toEqual([...'ABCDE', '+7'])
   expect(new Set(html.match(/pale-\d/g)).size).toBeGreaterThan(2)
-  expect(renderToStaticMarkup(createElement(Faces, { names: [], total: 12 }))).toBe('')
+  expect(renderToStaticMarkup(createElement(Avatars, { names: [], total: 12 }))).toBe('')
 })
 
 it('shows the day of a date tile in the zone of the event', () => {
