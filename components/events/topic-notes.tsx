@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Pips } from '#components/ui/pips.tsx'
+import { Dots } from '#components/ui/pips.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { counted } from '#lib/wording'
 
@@ -25,7 +25,7 @@ export function TopicNotes({
           {votes ? (
             <p>
               <b aria-hidden="true">{votes}</b>
-              <Pips filled={votes} own={mine ? 1 : 0} label={counted(votes, 'vote') + (mine ? ', one is yours' : '')} />
+              <Dots filled={votes} own={mine ? 1 : 0} label={counted(votes, 'vote') + (mine ? ', one is yours' : '')} />
             </p>
           ) : null}
         </StickyNote>

@@ -7,7 +7,7 @@ import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { Markdown, topHeadingLevel } from '#components/ui/markdown.tsx'
-import { maxDots, Pips } from '#components/ui/pips.tsx'
+import { Dots, maxDots } from '#components/ui/pips.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import {
   type KnownLink,
@@ -116,7 +116,7 @@ function TopicFacts({ votes, facts }: Omit<TopicBody, 'parts'>): ReactNode {
     <p className="fact flex flex-wrap items-center gap-x-2.5 text-muted">
       {votes && votes <= maxDots ? (
         <span aria-hidden="true" className="flex">
-          <Pips filled={votes} label={facts} />
+          <Dots filled={votes} label={facts} />
         </span>
       ) : null}
       {facts}

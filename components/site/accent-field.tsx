@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { typeInto, watchField } from '#components/editor/field-value.ts'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { Field, type FieldProps } from '#components/ui/field.tsx'
-import { Pips } from '#components/ui/pips.tsx'
+import { Dots } from '#components/ui/pips.tsx'
 import { accentProperties, defaultAccent } from '#lib/site/rules-accent'
 
 const swatches = {
@@ -63,7 +63,7 @@ export function AccentField({
             className="flex items-center gap-3 noscript:hidden"
           >
             <span className={`${buttonClass({ size: 'small' })} pointer-events-none`}>Save a seat</span>
-            <Pips filled={4} total={7} label="Seats" />
+            <Dots filled={4} total={7} label="Seats" />
           </div>
         </div>
       )}

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { bidiIsolate } from '#components/board/live/words.ts'
 import { ownVoteCount } from '#components/board/voting/vote-button.tsx'
-import { Pips } from '#components/ui/pips.tsx'
+import { Dots } from '#components/ui/pips.tsx'
 import type { Id } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
 
@@ -18,7 +18,7 @@ export function TopicVotes({ topicId }: { topicId: Id }): ReactNode {
   const own = useBoard((state) => ownVoteCount(state, topicId))
   const idle = useBoard(({ view }) => view.phase === 'collecting' && !view.voting)
   if (votes === undefined)
-    return own ? <Pips filled={own} own={own} label={own === 1 ? 'Your vote' : `Your ${own} votes`} /> : null
+    return own ? <Dots filled={own} own={own} label={own === 1 ? 'Your vote' : `Your ${own} votes`} /> : null
   // Don't show "0" before voting has opened.
   if (votes === 0 && idle) return null
   const yours = own === 0 ? '' : own === 1 ? ', 1 is yours' : `, ${own} are yours`
@@ -27,7 +27,7 @@ export function TopicVotes({ topicId }: { topicId: Id }): ReactNode {
   const count = own > 0 && !pips ? 'vote-count own' : 'vote-count'
   return (
     <span className="topic-votes">
-      {pips ? <Pips filled={votes} own={own} label={label} /> : null}
+      {pips ? <Dots filled={votes} own={own} label={label} /> : null}
       <span {...(pips ? { 'aria-hidden': true } : { role: 'img', 'aria-label': label })} className={count}>
         {votes}
       </span>

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { Pips } from '#components/ui/pips.tsx'
+import { Dots } from '#components/ui/pips.tsx'
 import { counted } from '#lib/wording'
 import { DoneButton } from './voting-progress.tsx'
 
@@ -14,7 +14,7 @@ export function VotesLeft(): ReactNode {
   if (!voting || left === null) return null
   return (
     <div className="votes-left needs-script">
-      <Pips size="large" filled={left} total={each} own={left} label={`${left} of ${each}`} />
+      <Dots size="large" filled={left} total={each} own={left} label={`${left} of ${each}`} />
       <span>{left === 0 ? 'No votes left' : `${counted(left, 'vote')} left`}</span>
       <DoneButton />
     </div>

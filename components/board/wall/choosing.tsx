@@ -7,7 +7,7 @@ import { waitingTopicsOf } from '#components/board/live/waiting.ts'
 import { PhaseTimerCup, VotingProgressCup } from '#components/board/stage/clock.tsx'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { cx } from '#components/ui/cx.ts'
-import { Pips } from '#components/ui/pips.tsx'
+import { Dots } from '#components/ui/pips.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isSecret } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
@@ -37,7 +37,7 @@ export function ProposeAndVoteWall({ address, table }: { address: string; table:
                 <p dir="auto" className="heading text-wrap">
                   {title}
                 </p>
-                {votes ? <Pips filled={votes} label={counted(votes, 'vote')} /> : null}
+                {votes ? <Dots filled={votes} label={counted(votes, 'vote')} /> : null}
               </StickyNote>
             ))}
           </ul>

@@ -6,7 +6,7 @@ import { sameItems } from '#components/board/live/index.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting.ts'
 import { manualOrderSuffix } from '#components/board/live/words.ts'
 import { type MeetingEnd, useEventEnd, useFinishLine } from '#components/board/stage/use-finish-line.ts'
-import { Pips } from '#components/ui/pips.tsx'
+import { Dots } from '#components/ui/pips.tsx'
 import { counted } from '#lib/wording'
 import { FittedPages } from './pages.tsx'
 
@@ -40,7 +40,7 @@ export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean 
         {topics.slice(0, shown).map(({ id, title, votes }) => (
           <li key={id}>
             <span dir="auto">{title}</span>
-            {votes ? <Pips filled={votes} label={counted(votes, 'vote')} /> : null}
+            {votes ? <Dots filled={votes} label={counted(votes, 'vote')} /> : null}
           </li>
         ))}
       </ol>

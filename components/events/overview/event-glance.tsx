@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/expected.ts'
 import { Badge } from '#components/ui/badge.tsx'
-import { Pips } from '#components/ui/pips.tsx'
+import { Dots } from '#components/ui/pips.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatEventTime } from '#lib/date-format'
 import type { DeskEvent } from '#lib/events/queries'
@@ -65,7 +65,7 @@ function PoolGlance({
   if (capacity === null) return past ? null : <span className="fact max-sm:hidden">{taken}</span>
   return (
     <span className="flex flex-wrap items-center gap-x-3 max-sm:hidden">
-      <Pips filled={Math.min(going, capacity)} total={capacity} label={taken} />
+      <Dots filled={Math.min(going, capacity)} total={capacity} label={taken} />
       {capacity <= 24 || going >= capacity ? <span className="fact">{taken}</span> : null}
     </span>
   )
