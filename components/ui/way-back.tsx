@@ -4,7 +4,7 @@ import { Icon } from './icon.tsx'
 import { TextLink } from './text-link.tsx'
 
 /** Breadcrumb links to the parent pages, outermost first. Pass it as the `kicker` of a `PageHeader`. */
-export function WayBack({ to }: { to: readonly (readonly [label: string, href: string])[] }): ReactNode {
+export function BackLink({ to }: { to: readonly (readonly [label: string, href: string])[] }): ReactNode {
   return (
     <span className="way-back">
       <Icon of={ArrowLeft} />

@@ -6,7 +6,7 @@ import { AdoptionCurve } from '#components/resources/adoption-curve.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
-import { WayBack } from '#components/ui/way-back.tsx'
+import { BackLink } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
@@ -25,7 +25,7 @@ export default async function TagsPage({ searchParams }: PageProps<'/tags'>): Pr
   const mayPlace = mayEditLibrary(actor) && tags.length > 0
   return (
     <Page>
-      <PageHeader kicker={<WayBack to={[['Library', paths.resources()]]} />} title="Tags" />
+      <PageHeader kicker={<BackLink to={[['Library', paths.resources()]]} />} title="Tags" />
       <div>
         {page === 1 && (placed.length > 0 || mayPlace) ? (
           <Section id="curve" title="Adoption curve" aside="How widely each is used, in our view">

@@ -11,7 +11,7 @@ import { NotesText } from '#components/notes/notes-text.tsx'
 import { BacklinkSection } from '#components/resources/backlinks.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { WayBack } from '#components/ui/way-back.tsx'
+import { BackLink } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
 import { getPrivacy } from '#lib/board/privacy'
 import { getDiscussedTopics } from '#lib/board/queries'
@@ -71,7 +71,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
         </div>
         <PageHeader
           className="mb-0! [grid-area:head]"
-          kicker={<WayBack to={[['Notes', paths.allNotes()]]} />}
+          kicker={<BackLink to={[['Notes', paths.allNotes()]]} />}
           title={event.title}
           lead={<span className="-mt-2 block text-body">{formatDay(new Date(event.startsAt), event.timeZone)}</span>}
           actions={

@@ -11,7 +11,7 @@ import { TagLinks } from '#components/resources/tag-links.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { JsonLd } from '#components/ui/json-ld.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { WayBack } from '#components/ui/way-back.tsx'
+import { BackLink } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
 import { env } from '#lib/env'
 import { decodePathParam, paths } from '#lib/paths'
@@ -53,7 +53,7 @@ export default async function EntryPage({ params, searchParams }: Props): Promis
       <article aria-labelledby="entry-title">
         <PageHeader
           kicker={
-            <WayBack
+            <BackLink
               to={[
                 ['Library', paths.resources()],
                 [libraryKinds.page.many, paths.resources('page')],

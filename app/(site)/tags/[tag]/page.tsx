@@ -10,7 +10,7 @@ import { DiscussionList, TagDefinition } from '#components/resources/tag-parts.t
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { WayBack } from '#components/ui/way-back.tsx'
+import { BackLink } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
 import { decodePathParam, paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
@@ -42,7 +42,7 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
       {mayEdit ? <DoneNotice done={(await searchParams).done} /> : null}
       <PageHeader
         kicker={
-          <WayBack
+          <BackLink
             to={[
               ['Library', paths.resources()],
               ['Tags', paths.tags()],

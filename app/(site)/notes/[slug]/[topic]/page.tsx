@@ -10,7 +10,7 @@ import { BacklinkList, BacklinkSection, dayInWords } from '#components/resources
 import { ProposeLink } from '#components/resources/propose-link.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { WayBack } from '#components/ui/way-back.tsx'
+import { BackLink } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
 import { getTopic } from '#lib/notes/topics/queries'
 import { anchorOf, type TopicItem } from '#lib/notes/topics/view'
@@ -65,7 +65,7 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
     <Page>
       <PageHeader
         kicker={
-          <WayBack
+          <BackLink
             to={[
               ['Notes', paths.allNotes()],
               [event.title, `${paths.notes(event.slug)}#${anchorOf(slug)}`],

@@ -12,7 +12,7 @@ import { TagLinks } from '#components/resources/tag-links.tsx'
 import { KindIcon } from '#components/search/kind-icon.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { WayBack } from '#components/ui/way-back.tsx'
+import { BackLink } from '#components/ui/way-back.tsx'
 import { currentActor } from '#lib/auth/current'
 import { decodePathParam, paths } from '#lib/paths'
 import { getNextBoard, getResourcePage } from '#lib/resources/mentions/queries'
@@ -46,7 +46,7 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
     <Page>
       <PageHeader
         kicker={
-          <WayBack
+          <BackLink
             to={[
               ['Library', paths.resources()],
               [resourceKinds[kind].many, paths.resources(kind)],
