@@ -3,7 +3,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
 import { viewKind } from '#lib/board/rules/policy'
-import { judge } from '#lib/board/view/optimism'
+import { check } from '#lib/board/view/optimism'
 import { formatStreamPosition } from '#lib/board/view/place'
 import { newId } from '#lib/ids'
 import { tabStorage } from './browser-storage.ts'
@@ -201,9 +201,9 @@ export function createBoardLive(
   }
 
   /** Predicts whether the server will accept a command, taking pending phase changes into account. */
-  function verdictOn(command: BoardCommand): ReturnType<typeof judge> {
+  function verdictOn(command: BoardCommand): ReturnType<typeof check> {
     const { view, me } = store.get()
-    return judge({ ...view, phase: pendingPhase(store.get()) }, me, command, clock.now())
+    return check({ ...view, phase: pendingPhase(store.get()) }, me, command, clock.now())
   }
 
   /** Gives a draft its id. In a split room, `start-topic` also gets the table that the page shows. */

@@ -5,7 +5,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Meeting } from '#lib/board/model/state'
 import { participantLimitsOf } from '#lib/board/rules/caps'
 import { atTable, withTableQueue } from '#lib/board/view/at-table'
-import { applyPending, type ClientState, judge, tableChosen } from '#lib/board/view/optimism'
+import { applyPending, type ClientState, check, tableChosen } from '#lib/board/view/optimism'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import { withOwnNames } from '#lib/board/view/unnamed'
@@ -172,7 +172,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
   }
 
   function verdictOn(command: BoardCommand, { view, me }: ClientState): string | null {
-    const verdict = judge(view, me, command, now())
+    const verdict = check(view, me, command, now())
     return verdict.ok ? null : verdict.failure.code
   }
 
