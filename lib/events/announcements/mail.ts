@@ -12,7 +12,7 @@ import { paths } from '#lib/paths'
 import { unsubscribeToken, whySubscribed } from '#lib/people/subscriptions/queries'
 import { getSite } from '#lib/site/queries'
 import { invitationToken } from './invitation.ts'
-import { judgeAnnouncement } from './rules.ts'
+import { checkAnnouncement } from './rules.ts'
 import { approvedTeaser } from './seen-topics.ts'
 import { isRecipient, type Recipient } from './store.ts'
 
@@ -91,7 +91,7 @@ function testMail(event: Event, teaser: MailBlock[]): Promise<RenderedMail> {
 export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-announced'> => ({
   'event-announced': async ({ eventId, subscriptionId }, to) => {
     const event = await store.findEvent(eventId)
-    if (!event || !judgeAnnouncement(event, new Date()).ok) return null
+    if (!event || !checkAnnouncement(event, new Date()).ok) return null
     if (!subscriptionId) return testMail(event, await approvedTeaser(event, teaser))
     const reader = { id: subscriptionId, email: to }
     return (await isRecipient(eventId, reader))

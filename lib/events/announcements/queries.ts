@@ -9,7 +9,7 @@ import { isId } from '#lib/ids'
 import type { RenderedMail } from '#lib/mail/kinds'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { announcementMail } from './mail.ts'
-import { judgeAnnouncement } from './rules.ts'
+import { checkAnnouncement } from './rules.ts'
 import { approvedTeaser, previewTeaser } from './seen-topics.ts'
 import { countRecipients, findAnnouncement, listUnannounced } from './store.ts'
 
@@ -29,7 +29,7 @@ export async function getAnnouncementState(
 ): Promise<AnnouncementState | null> {
   if (!mayEditEvents(actor)) return null
   const sent = await findAnnouncement(event.id)
-  const possible = judgeAnnouncement(event, new Date())
+  const possible = checkAnnouncement(event, new Date())
   const recipients = possible.ok ? await countRecipients(db(), event.id) : 0
   if (sent) {
     const finished = sent.finishedAt !== null
