@@ -9,7 +9,7 @@ import {
   publicIcsOf,
   rsvpToken,
 } from '#lib/events/calendar/queries'
-import { judgeDoorHost } from '#lib/events/check-in/queries'
+import { checkMayCheckIn } from '#lib/events/check-in/queries'
 import { countAttendance } from '#lib/events/check-in/store-came'
 import { judgeHost } from '#lib/events/guests/queries'
 import { type GuestState, guestState, isActiveRsvp } from '#lib/events/guests/rules'
@@ -255,7 +255,7 @@ export async function getDeskEvent(actor: Actor, id: string): Promise<Result<Des
 
 /** An event with its guest counts for the check-in page, which its hosts may see too. */
 export async function getCheckInEvent(actor: Actor, id: string): Promise<Result<DeskEvent>> {
-  const event = await judgeDoorHost(actor, id)
+  const event = await checkMayCheckIn(actor, id)
   return event.ok ? ok(await withNumbers({ ...event.value, moderators: await rows.listModerators(id) })) : event
 }
 

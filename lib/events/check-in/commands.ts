@@ -9,7 +9,7 @@ import { type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { lockPerson, lockPersonByEmail, savePerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
-import { judgeDoorHost } from './queries.ts'
+import { checkMayCheckIn } from './queries.ts'
 import { checkInRefused, judgeDoor, mayCheckIn, sharesName } from './rules.ts'
 import { setCheckIn } from './store.ts'
 import * as walkIns from './store-walk-ins.ts'
@@ -24,7 +24,7 @@ export async function checkIn(
   eventId: string,
   { personId, came }: { personId: string; came: boolean },
 ): Promise<Result<null>> {
-  const event = await judgeDoorHost(actor, eventId)
+  const event = await checkMayCheckIn(actor, eventId)
   if (!event.ok) return event
   return transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
@@ -77,7 +77,7 @@ export async function addWalkIn(
   eventId: string,
   { id, name, email }: { id: string; name: string; email?: string | undefined },
 ): Promise<Result<{ personId: string }>> {
-  const event = await judgeDoorHost(actor, eventId)
+  const event = await checkMayCheckIn(actor, eventId)
   if (!event.ok) return event
   // A refusal rolls back, so that no newly created person remains.
   return allOrNothing(async (tx) => {

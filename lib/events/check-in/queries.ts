@@ -13,7 +13,7 @@ import type { DoorGuest } from './view.ts'
  * Returns the event if the actor may check its guests in. Organizers always may. Once it is published, so may its
  * moderators, and the hosts whom an organizer assigned or accepted.
  */
-export async function judgeDoorHost(actor: Actor, eventId: string): Promise<Result<Event>> {
+export async function checkMayCheckIn(actor: Actor, eventId: string): Promise<Result<Event>> {
   const event = await judgeHost(actor, eventId)
   if (event.ok || event.failure.kind !== 'forbidden' || actor.kind !== 'member') return event
   const found = await findEvent(eventId)
@@ -27,7 +27,7 @@ export async function judgeDoorHost(actor: Actor, eventId: string): Promise<Resu
 
 /** The check-in list of an event, for everyone who may check guests in. Only organizers see email addresses. */
 export async function getCheckInList(actor: Actor, eventId: string): Promise<Result<{ guests: DoorGuest[] }>> {
-  const event = await judgeDoorHost(actor, eventId)
+  const event = await checkMayCheckIn(actor, eventId)
   return event.ok ? ok({ guests: await listDoorGuests(eventId, actor) }) : event
 }
 
