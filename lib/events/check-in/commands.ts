@@ -10,7 +10,7 @@ import { findRsvp, lockSeats } from '#lib/events/store'
 import { lockPerson, lockPersonByEmail, savePerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { checkMayCheckIn } from './queries.ts'
-import { checkInRefused, judgeDoor, mayCheckIn, sharesName } from './rules.ts'
+import { checkInRefused, checkWalkInsOpen, mayCheckIn, sharesName } from './rules.ts'
 import { setCheckIn } from './store.ts'
 import * as walkIns from './store-walk-ins.ts'
 
@@ -52,7 +52,7 @@ async function markHere(
   // A guest must not bypass approval by canceling their RSVP.
   const judged = state === 'cancelled' && rsvp.awaitsApproval ? 'to-approve' : state
   if (!mayCheckIn(judged, isOrganizer(actor))) return checkInRefused(isOrganizer(actor))
-  if (judgeDoor(event, now).ok) {
+  if (checkWalkInsOpen(event, now).ok) {
     await walkIns.seatAtDoor(tx, rsvp)
     await releaseHeldTopics(tx, [rsvp])
   }
@@ -84,7 +84,7 @@ export async function addWalkIn(
     const owner = email ? (await lockPersonByEmail(tx, email, name)).person : null
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
-    const open = judgeDoor(seats.event, seats.now)
+    const open = checkWalkInsOpen(seats.event, seats.now)
     if (!open.ok) return open
     if (owner?.removedAt) return checkInRefused(isOrganizer(actor))
     const rsvp = owner && (await findRsvp(tx, eventId, owner.id))

@@ -13,7 +13,7 @@ export function doorOpensAt({ status, startsAt }: { status: string; startsAt: Da
 }
 
 /** Checks that the event is published, and close enough to its start to seat people at check-in. */
-export function judgeDoor(event: { status: string; startsAt: Date }, now: Date): Result<null> {
+export function checkWalkInsOpen(event: { status: string; startsAt: Date }, now: Date): Result<null> {
   if (event.status === 'draft') return noSuchEvent()
   const opensAt = doorOpensAt(event)
   if (!opensAt) return fail('conflict', 'event-cancelled', 'This event was canceled.')
