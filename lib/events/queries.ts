@@ -11,7 +11,7 @@ import {
 } from '#lib/events/calendar/queries'
 import { checkMayCheckIn } from '#lib/events/check-in/queries'
 import { countAttendance } from '#lib/events/check-in/store-came'
-import { judgeHost } from '#lib/events/guests/queries'
+import { checkIsHost } from '#lib/events/guests/queries'
 import { type GuestState, guestState, isActiveRsvp } from '#lib/events/guests/rules'
 import { isNamed } from '#lib/events/guests/store-names'
 import { asksStillComing } from '#lib/events/reminders/rules'
@@ -249,7 +249,7 @@ export type DeskEvent = NonNullable<Awaited<ReturnType<typeof findEvent>>> & {
 
 /** An event with its guest counts, for organizers, and for its moderators once it is published. */
 export async function getDeskEvent(actor: Actor, id: string): Promise<Result<DeskEvent>> {
-  const event = await judgeHost(actor, id)
+  const event = await checkIsHost(actor, id)
   return event.ok ? ok(await withNumbers(event.value)) : event
 }
 

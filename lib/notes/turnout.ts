@@ -3,7 +3,7 @@ import { averageRatingOf } from '#lib/board/view/ratings'
 import { db } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared'
 import { addsToCount, hasCheckIns, isAttendanceKnown, knownVisits } from '#lib/events/check-in/store-came'
-import { judgeHost } from '#lib/events/guests/queries'
+import { checkIsHost } from '#lib/events/guests/queries'
 import { getEventsById } from '#lib/events/queries-lists'
 import type { EventView } from '#lib/events/view'
 import { readRatings } from './feedback.ts'
@@ -51,7 +51,7 @@ export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutP
 
 /** How many topics are on an event's board. For organizers and its moderators. */
 export async function getTopicCount(actor: Actor, eventId: string): Promise<number> {
-  if (!isOrganizer(actor) && !(await judgeHost(actor, eventId)).ok) return 0
+  if (!isOrganizer(actor) && !(await checkIsHost(actor, eventId)).ok) return 0
   return db().topic.count({ where: { boardId: eventId, hidden: false, status: { notIn: ['merged', 'removed'] } } })
 }
 

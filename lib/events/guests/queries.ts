@@ -16,7 +16,7 @@ type ListedModerator = Awaited<ReturnType<typeof listModerators>>[number]
 
 /** A page of an event's guests, for organizers. Its moderators get it once it is published, without email addresses. */
 export async function getGuests(actor: Actor, eventId: string, wish: GuestListOptions): Promise<Result<GuestsPage>> {
-  const event = await judgeHost(actor, eventId)
+  const event = await checkIsHost(actor, eventId)
   return event.ok ? ok(await store.listGuestsPage(eventId, wish, actor)) : event
 }
 
@@ -25,7 +25,7 @@ export async function getAllGuests(
   actor: Actor,
   eventId: string,
 ): Promise<Result<{ slug: string; questions: Question[]; guests: DeskGuest[] }>> {
-  const event = await judgeHost(actor, eventId)
+  const event = await checkIsHost(actor, eventId)
   if (!event.ok) return event
   return ok({
     slug: event.value.slug,
@@ -36,7 +36,7 @@ export async function getAllGuests(
 
 /** The guests who await approval. Empty if the actor may not see the guests. */
 export async function getGuestsToApprove(actor: Actor, eventId: string): Promise<DeskGuest[]> {
-  return (await judgeHost(actor, eventId)).ok ? store.listGuestsToApprove(eventId, actor) : []
+  return (await checkIsHost(actor, eventId)).ok ? store.listGuestsToApprove(eventId, actor) : []
 }
 
 /** The guest whom an organizer is about to remove or decline; null if there is none. */
@@ -47,7 +47,10 @@ export async function getRemovableGuest(actor: Actor, eventId: string, personId:
 }
 
 /** Returns an event with its moderators if the actor is an organizer, or one of them and the event is published. */
-export async function judgeHost(actor: Actor, id: string): Promise<Result<Event & { moderators: ListedModerator[] }>> {
+export async function checkIsHost(
+  actor: Actor,
+  id: string,
+): Promise<Result<Event & { moderators: ListedModerator[] }>> {
   if (actor.kind !== 'member') return signInFirst()
   const event = isId(id) ? await findEvent(id) : null
   if (!event) return noSuchEvent()
@@ -70,6 +73,6 @@ export async function getLatestGuests(
   actor: Actor,
   eventId: string,
 ): Promise<{ names: string[]; unconfirmed: number }> {
-  if (!(await judgeHost(actor, eventId)).ok) return { names: [], unconfirmed: 0 }
+  if (!(await checkIsHost(actor, eventId)).ok) return { names: [], unconfirmed: 0 }
   return { names: await listLatestNames(actor, eventId), unconfirmed: await store.countUnconfirmed(eventId) }
 }

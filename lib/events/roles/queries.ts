@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { judgeHost } from '#lib/events/guests/queries'
+import { checkIsHost } from '#lib/events/guests/queries'
 import { getInvitedModerators } from '#lib/events/moderators/queries'
 import { maySeeAddresses, maySeeEvent } from '#lib/events/policy'
 import type { EventView } from '#lib/events/view'
@@ -45,7 +45,7 @@ export type DeskRoles = {
 
 /** Who does what at an event, and whom it still needs. */
 export async function getDeskRoles(actor: Actor, eventId: string): Promise<Result<DeskRoles>> {
-  const event = await judgeHost(actor, eventId)
+  const event = await checkIsHost(actor, eventId)
   if (!event.ok) return event
   const { holders, taken } = await store.readRoles(db(), eventId)
   return ok({
