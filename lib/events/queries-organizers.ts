@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { getAllGuests } from '#lib/events/guests/queries'
-import type { DeskGuest } from '#lib/events/guests/view'
+import type { ManagedGuest } from '#lib/events/guests/view'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { mayEditEvents } from './policy.ts'
 import { noSuchEvent } from './rules.ts'
@@ -15,7 +15,7 @@ export async function getEditableEvent(actor: Actor, id: string): Promise<Result
 }
 
 type ListedGuest = Omit<
-  DeskGuest,
+  ManagedGuest,
   'id' | 'askedAt' | 'came' | 'cameAt' | 'cameOnline' | 'stillComing' | 'heldTopics' | 'offeredUntil'
 > & {
   awaitsApproval: boolean

@@ -6,7 +6,7 @@ import { attendanceCount } from '#lib/events/check-in/store-came'
 import { walkIns } from '#lib/events/check-in/store-walk-ins'
 import type { RsvpState } from '#lib/events/guests/rules'
 import { guestStateSql, onWaitlistSql } from '#lib/events/guests/store-state'
-import type { DeskGuest } from '#lib/events/guests/view'
+import type { ManagedGuest } from '#lib/events/guests/view'
 import { coverJson, generatedCoverJson } from '#lib/events/pictures/store'
 import {
   headcount,
@@ -290,7 +290,7 @@ export async function listMyRsvps(personId: string): Promise<MyRsvp[]> {
 }
 
 /** The number of RSVPs with this state and mode, and the number of people including plus-ones. */
-export type PartyCount = Pick<DeskGuest, 'state' | 'mode'> & { rsvps: number; people: number }
+export type PartyCount = Pick<ManagedGuest, 'state' | 'mode'> & { rsvps: number; people: number }
 
 /** Counts an event's RSVPs by state and mode in SQL, so that its pages need not load every guest. */
 export async function countParties(eventId: string): Promise<PartyCount[]> {

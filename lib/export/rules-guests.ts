@@ -1,5 +1,5 @@
 import type { RsvpState } from '#lib/events/guests/rules'
-import type { DeskGuest } from '#lib/events/guests/view'
+import type { ManagedGuest } from '#lib/events/guests/view'
 import { type Answer, answerTo, hasWording, type Question } from '#lib/events/rules-questions'
 import { spreadsheetTime } from './rules-csv.ts'
 
@@ -34,7 +34,7 @@ const noRsvp = 'no RSVP'
 /** An event's guests, and those who came without an RSVP or email address. */
 export type GuestList = {
   questions: readonly Question[]
-  guests: readonly DeskGuest[]
+  guests: readonly ManagedGuest[]
   walkIns: readonly { name: string; cameAt: Date }[]
 }
 

@@ -5,7 +5,7 @@ import { Section } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Avatar } from '#components/ui/face.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { type DeskGuest, guestDisplayName } from '#lib/events/guests/view'
+import { guestDisplayName, type ManagedGuest } from '#lib/events/guests/view'
 import type { DeskEvent } from '#lib/events/queries'
 import { peopleText } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
@@ -19,7 +19,7 @@ export function Approvals({
   approve,
 }: {
   event: Pick<DeskEvent, 'id'>
-  guests: readonly DeskGuest[]
+  guests: readonly ManagedGuest[]
   /** How many RSVPs await approval, including those not in `guests`. */
   total: number
   approve: FormAction | null

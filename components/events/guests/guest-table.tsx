@@ -10,11 +10,11 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { isActiveRsvp, isEndedByOrganizer, isOnWaitlist } from '#lib/events/guests/rules'
 import {
-  type DeskGuest,
   type GuestListOptions,
   type GuestsPage,
   guestDisplayName,
   guestStateLabels,
+  type ManagedGuest,
 } from '#lib/events/guests/view'
 import { peopleText } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
@@ -126,7 +126,7 @@ function Status({
   past,
   counted,
 }: {
-  guest: DeskGuest
+  guest: ManagedGuest
   past: boolean
   /** Whether it is known who did not come: see `hasCheckIns`. */
   counted: boolean

@@ -10,7 +10,7 @@ import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { isActiveRsvp } from './rules.ts'
 import * as store from './store.ts'
 import { listLatestNames, listPublicGuestNames } from './store-names.ts'
-import type { DeskGuest, GuestListOptions, GuestsPage } from './view.ts'
+import type { GuestListOptions, GuestsPage, ManagedGuest } from './view.ts'
 
 type ListedModerator = Awaited<ReturnType<typeof listModerators>>[number]
 
@@ -24,7 +24,7 @@ export async function getGuests(actor: Actor, eventId: string, wish: GuestListOp
 export async function getAllGuests(
   actor: Actor,
   eventId: string,
-): Promise<Result<{ slug: string; questions: Question[]; guests: DeskGuest[] }>> {
+): Promise<Result<{ slug: string; questions: Question[]; guests: ManagedGuest[] }>> {
   const event = await checkIsHost(actor, eventId)
   if (!event.ok) return event
   return ok({
@@ -35,12 +35,16 @@ export async function getAllGuests(
 }
 
 /** The guests who await approval. Empty if the actor may not see the guests. */
-export async function getGuestsToApprove(actor: Actor, eventId: string): Promise<DeskGuest[]> {
+export async function getGuestsToApprove(actor: Actor, eventId: string): Promise<ManagedGuest[]> {
   return (await checkIsHost(actor, eventId)).ok ? store.listGuestsToApprove(eventId, actor) : []
 }
 
 /** The guest whom an organizer is about to remove or decline; null if there is none. */
-export async function getRemovableGuest(actor: Actor, eventId: string, personId: unknown): Promise<DeskGuest | null> {
+export async function getRemovableGuest(
+  actor: Actor,
+  eventId: string,
+  personId: unknown,
+): Promise<ManagedGuest | null> {
   if (!mayEditEvents(actor) || typeof personId !== 'string' || !isId(personId)) return null
   const guest = await store.readGuest(eventId, personId, actor)
   return isActiveRsvp(guest?.state) ? guest : null

@@ -7,12 +7,12 @@ import { isPersonLike, isPersonNamed } from '#lib/search/store'
 import { joinPerson } from './store-names.ts'
 import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from './store-state.ts'
 import {
-  type DeskGuest,
   type GuestListFilter,
   type GuestListOptions,
   type GuestSort,
   type GuestsPage,
   guestListFilters,
+  type ManagedGuest,
   maxToApprove,
 } from './view.ts'
 
@@ -58,7 +58,7 @@ export async function listGuestsPage(
   const pages = Math.max(1, Math.ceil(found / pageSize))
   const at = Math.min(page, pages)
   const before = (at - 1) * pageSize
-  const guests = await db().$queryRaw<DeskGuest[]>`
+  const guests = await db().$queryRaw<ManagedGuest[]>`
     SELECT ${columns} FROM "Rsvp" r ${person} JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid AND ${isShown(eventId, show)} AND ${where}
      ORDER BY ${orders[sort]} LIMIT ${pageSize} OFFSET ${before}`
@@ -97,16 +97,16 @@ export async function countUnconfirmed(eventId: string): Promise<number> {
 }
 
 /** All guests of an event, in the order of the list. */
-export async function listAllGuests(eventId: string, viewer: Actor): Promise<DeskGuest[]> {
-  return db().$queryRaw<DeskGuest[]>`
+export async function listAllGuests(eventId: string, viewer: Actor): Promise<ManagedGuest[]> {
+  return db().$queryRaw<ManagedGuest[]>`
     SELECT ${columns} FROM "Rsvp" r ${joinPerson(viewer)}
       JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid ORDER BY ${orders.order}`
 }
 
 /** The RSVPs that wait for approval, oldest first. */
-export async function listGuestsToApprove(eventId: string, viewer: Actor): Promise<DeskGuest[]> {
-  return db().$queryRaw<DeskGuest[]>`
+export async function listGuestsToApprove(eventId: string, viewer: Actor): Promise<ManagedGuest[]> {
+  return db().$queryRaw<ManagedGuest[]>`
     SELECT ${columns} FROM "Rsvp" r ${joinPerson(viewer)}
       JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid AND ${awaitsApprovalSql('r')}
@@ -114,8 +114,8 @@ export async function listGuestsToApprove(eventId: string, viewer: Actor): Promi
 }
 
 /** One guest of an event, for organizers; null if that person has no RSVP. */
-export async function readGuest(eventId: string, personId: string, viewer: Actor): Promise<DeskGuest | null> {
-  const [guest = null] = await db().$queryRaw<DeskGuest[]>`
+export async function readGuest(eventId: string, personId: string, viewer: Actor): Promise<ManagedGuest | null> {
+  const [guest = null] = await db().$queryRaw<ManagedGuest[]>`
     SELECT ${columns} FROM "Rsvp" r ${joinPerson(viewer)} JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid AND r."personId" = ${personId}::uuid`
   return guest

@@ -37,7 +37,7 @@ export type GuestSort = (typeof guestSorts)[number]
 export type GuestListOptions = { search: string; show: GuestListFilter; sort: GuestSort; page: number }
 
 /** An RSVP with its person, for organizers and the event's moderators. */
-export type DeskGuest = {
+export type ManagedGuest = {
   /** The person's id. */
   id: string
   name: string
@@ -71,7 +71,7 @@ export function guestDisplayName({ name, email }: { name: string; email: string 
 }
 
 export type GuestsPage = {
-  guests: DeskGuest[]
+  guests: ManagedGuest[]
   page: number
   pages: number
   /** The number of search results. */
