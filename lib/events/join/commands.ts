@@ -2,7 +2,7 @@ import { clockTimestamp, transaction } from '#lib/db/client'
 import { setCheckIn } from '#lib/events/check-in/store'
 import { fail, ok, type Result } from '#lib/result'
 import { resolveJoinLink } from './queries.ts'
-import { type JoinBarrier, judgeJoin } from './rules.ts'
+import { type JoinBarrier, joinTargetOf } from './rules.ts'
 import { joinBarrierMessages } from './view.ts'
 
 const codes: Readonly<Record<JoinBarrier, string>> = {
@@ -25,7 +25,7 @@ export async function joinByLink(text: string): Promise<Result<{ to: string }>> 
     const rsvp = await resolveJoinLink(tx, text)
     if (!rsvp) return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
     const now = await clockTimestamp(tx)
-    const judged = judgeJoin(rsvp, rsvp.event, now)
+    const judged = joinTargetOf(rsvp, rsvp.event, now)
     if ('barrier' in judged) return fail('conflict', codes[judged.barrier], joinBarrierMessages[judged.barrier])
     if (now < rsvp.event.overAt) await setCheckIn(tx, rsvp.eventId, rsvp.personId, now, true)
     return ok(judged)

@@ -4,7 +4,7 @@ import { db, type Tx } from '#lib/db/client'
 import { asAttendedBy, joinDetailsOf } from '#lib/events/rules'
 import type { EventPageView } from '#lib/events/view'
 import { joinPath } from './queries-link.ts'
-import { type JoinBarrier, joinScope, judgeJoin, meetingOpensAt } from './rules.ts'
+import { type JoinBarrier, joinScope, joinTargetOf, meetingOpensAt } from './rules.ts'
 import { findRsvpForJoin, findSeatOf } from './store.ts'
 
 type Joining = NonNullable<Awaited<ReturnType<typeof findRsvpForJoin>>>
@@ -46,7 +46,7 @@ export async function getJoinLink(_actor: Actor, text: string): Promise<JoinView
   const rsvp = await resolveJoinLink(db(), text)
   if (!rsvp) return null
   const { event, person } = rsvp
-  const judged = judgeJoin(rsvp, event, new Date())
+  const judged = joinTargetOf(rsvp, event, new Date())
   const barrier = 'barrier' in judged ? judged.barrier : null
   return {
     name: person.name,

@@ -41,7 +41,7 @@ type Meeting = {
 }
 
 /** The meeting's URL if the guest can join now, or else the reason why not. */
-export function judgeJoin(rsvp: Seat, whole: Meeting, now: Date): { to: string } | { barrier: JoinBarrier } {
+export function joinTargetOf(rsvp: Seat, whole: Meeting, now: Date): { to: string } | { barrier: JoinBarrier } {
   const event = asAttendedBy(whole, rsvp.mode)
   if (event.status === 'cancelled') return { barrier: 'event-canceled' }
   if (event.overAt.getTime() + staysOpenMs <= now.getTime()) return { barrier: 'over' }
