@@ -32,7 +32,7 @@ export function messageStateOf({ sendAt, reached, finishedAt }: Standing, now: D
 }
 
 /** Whether a message can be sent to these people. */
-export function judgeMessage(
+export function checkMessage(
   event: { status: string } | null,
   audience: readonly string[],
   recipients: number,
