@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { getCovers, getDeskCover, getVenuePhoto } from '#lib/events/pictures/queries'
+import { getCoverForForm, getCovers, getVenuePhoto } from '#lib/events/pictures/queries'
 import type { CoverOwner } from '#lib/events/pictures/schema'
 import { type CoverSpec, coverSpecOf } from '#lib/events/pictures/view'
 import { getVenue } from '#lib/events/venue/queries'
@@ -21,7 +21,7 @@ export async function getCoverAndVenue(
   owner: CoverOwner | null,
   place: string | null | undefined,
 ): Promise<SavedCoverAndVenue> {
-  const cover = owner && (await getDeskCover(actor, owner))
+  const cover = owner && (await getCoverForForm(actor, owner))
   const [venue, photo] = place ? [await getVenue(actor, place), await getVenuePhoto(actor, { place })] : [null, null]
   const texts = Object.entries({
     coverAlt: cover?.alt,

@@ -12,7 +12,7 @@ import { type CoverSpec, coverSpecOf, type EventWithCover, generatedCoverUrl } f
 import { drawCover } from './view-table.ts'
 
 /** The cover picture of an event or a series, for its page in Organize; null if there is none. */
-export async function getDeskCover(actor: Actor, owner: CoverOwner): Promise<PictureView | null> {
+export async function getCoverForForm(actor: Actor, owner: CoverOwner): Promise<PictureView | null> {
   return mayEditEvents(actor) ? store.readCover(owner, 'form') : null
 }
 

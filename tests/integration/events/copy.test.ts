@@ -6,7 +6,7 @@ import { db } from '#lib/db/client'
 import { createEvent, publishEvent } from '#lib/events/commands'
 import { assignModerator } from '#lib/events/moderators/commands'
 import { saveCover } from '#lib/events/pictures/commands'
-import { getDeskCover, getVenuePhoto } from '#lib/events/pictures/queries'
+import { getCoverForForm, getVenuePhoto } from '#lib/events/pictures/queries'
 import { copiedFrom } from '#lib/events/pictures/schema'
 import { getDeskEvent, getEvent } from '#lib/events/queries'
 import { getCopyTitle } from '#lib/events/queries-lists'
@@ -76,7 +76,7 @@ it('copies all that an organizer set up for an event, but none of its people and
   })
   expect([slug, startsAt.toISOString()]).toEqual(['2099-08-13-coffee-chat-08', '2099-08-13T16:30:00.000Z'])
   expect(uid).not.toBe(before.uid)
-  expect(await getDeskCover(olga, { of: 'event', id: made.id })).toMatchObject({ alt: 'A table' })
+  expect(await getCoverForForm(olga, { of: 'event', id: made.id })).toMatchObject({ alt: 'A table' })
   expect([await getDirections(visitor, after), (await getVenuePhoto(visitor, after))?.alt]).toEqual([
     'The blue door.',
     'A door',

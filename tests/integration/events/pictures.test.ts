@@ -4,7 +4,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { createEvent, editEvent, publishEvent } from '#lib/events/commands'
 import { removeCover, saveCover } from '#lib/events/pictures/commands'
-import { getCoverImage, getDeskCover, getPicture, getVenuePhoto } from '#lib/events/pictures/queries'
+import { getCoverForForm, getCoverImage, getPicture, getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEvent } from '#lib/events/queries'
 import { eventBody } from '#lib/events/schema'
 import { createSeries, editSeries } from '#lib/events/series/commands'
@@ -29,7 +29,7 @@ const details = {
   place: 'Town library',
 }
 const idOf = (picture: { url: string } | null | undefined) => picture?.url.replace('/pictures/', '') ?? ''
-const coverOf = async (id: string) => getDeskCover(await aMember(id.slice(0, 8), 'organizer'), { of: 'event', id })
+const coverOf = async (id: string) => getCoverForForm(await aMember(id.slice(0, 8), 'organizer'), { of: 'event', id })
 
 it('shows a cover picture with its event: to organizers first, to everyone once it is published', async () => {
   const olga = await aMember('Olga', 'organizer')
@@ -62,17 +62,17 @@ it('replaces and removes a cover picture, and deletes the old file', async () =>
   const none = new Uint8Array()
   expect(codeOf(await saveCover(olga, owner, { bytes: none, alt: 'A table' }))).toBe('no-picture')
   valued(await saveCover(olga, owner, { bytes: await red(), alt: 'A table' }))
-  const first = await getDeskCover(olga, owner)
+  const first = await getCoverForForm(olga, owner)
   valued(await saveCover(olga, owner, { bytes: none, alt: 'A red table' }))
-  expect(await getDeskCover(olga, owner)).toEqual({ ...first, alt: 'A red table' })
+  expect(await getCoverForForm(olga, owner)).toEqual({ ...first, alt: 'A red table' })
   valued(await saveCover(olga, owner, { bytes: await red(), alt: 'Another one' }))
   expect(await getPicture(olga, idOf(first), 'large')).toBeNull()
-  const second = await getDeskCover(olga, owner)
+  const second = await getCoverForForm(olga, owner)
   await cleanUpLater()
   expect(await db().picture.findMany({ select: { id: true } })).toEqual([{ id: idOf(second) }])
   valued(await removeCover(olga, owner))
   valued(await removeCover(olga, owner))
-  expect(await getDeskCover(olga, owner)).toBeNull()
+  expect(await getCoverForForm(olga, owner)).toBeNull()
   expect(await getPicture(olga, idOf(second), 'large')).toBeNull()
   await cleanUpLater()
   expect(await db().picture.count()).toBe(0)
@@ -136,7 +136,7 @@ it('is for organizers', async () => {
   for (const actor of [visitor, ana]) {
     expect(codeOf(await saveCover(actor, owner, { bytes: await red(), alt: 'A table' }))).toBe('organizers-only')
     expect(codeOf(await removeCover(actor, owner))).toBe('organizers-only')
-    expect(await getDeskCover(actor, owner)).toBeNull()
+    expect(await getCoverForForm(actor, owner)).toBeNull()
   }
   const olga = await aMember('Olga', 'organizer')
   for (const of of ['event', 'series'] as const)
