@@ -8,7 +8,7 @@ import { ok, type Result } from '#lib/result'
 import { listMyRsvps, type MyRsvp } from './store-read.ts'
 
 /** A person, their RSVPs to upcoming events, and their past ones. For organizers. */
-export async function getPersonAtDesk(
+export async function getPersonForOrganizer(
   actor: Actor,
   id: string,
 ): Promise<Result<{ person: DeskPerson; onlyOrganizer: boolean; rsvps: MyRsvp[]; past: PastSeat[] }>> {

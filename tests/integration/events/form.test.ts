@@ -7,7 +7,7 @@ import { getCoverAndVenue } from '#lib/events/form/queries'
 import { coverAndVenueBody } from '#lib/events/form/schema'
 import { removeCover } from '#lib/events/pictures/commands'
 import { getEvent } from '#lib/events/queries'
-import { getPersonAtDesk } from '#lib/events/queries-people'
+import { getPersonForOrganizer } from '#lib/events/queries-people'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { anyEventBody } from '#lib/events/schema'
 import { createSeries } from '#lib/events/series/commands'
@@ -132,8 +132,8 @@ it('lists what waits for organizers until it is done', async () => {
 it('shows organizers the past events of a person', async () => {
   const [olga, ana, { id }] = [await aMember('Olga', 'organizer'), await aMember('Ana'), await anEvent()]
   valued(await rsvpAsMember(ana, id))
-  expect(valued(await getPersonAtDesk(olga, ana.id)).past).toEqual([])
+  expect(valued(await getPersonForOrganizer(olga, ana.id)).past).toEqual([])
   await db().event.updateMany({ data: { startsAt: fromNow(-2 * day), endsAt: fromNow(-day) } })
   await db().rsvp.updateMany({ data: { cameAt: fromNow(-2 * day) } })
-  expect(valued(await getPersonAtDesk(olga, ana.id)).past).toMatchObject([{ id, came: true }])
+  expect(valued(await getPersonForOrganizer(olga, ana.id)).past).toMatchObject([{ id, came: true }])
 })

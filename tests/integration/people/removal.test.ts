@@ -4,7 +4,7 @@ import { actorOf, sessionCookie } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { assignModerator } from '#lib/events/moderators/commands'
-import { getPersonAtDesk } from '#lib/events/queries-people'
+import { getPersonForOrganizer } from '#lib/events/queries-people'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { getPeople } from '#lib/people/queries'
@@ -67,9 +67,9 @@ it('needs an organizer and a known person', async () => {
     expect(codeOf(await command(mia, olga.id))).toBe('organizers-only')
     expect(codeOf(await command(olga, newId()))).toBe('no-such-person')
   }
-  expect(codeOf(await getPersonAtDesk(mia, mia.id))).toBe('organizers-only')
-  expect(codeOf(await getPersonAtDesk(olga, 'x'))).toBe('no-such-person')
-  expect(valued(await getPersonAtDesk(olga, mia.id))).toMatchObject({ person: { name: 'Mia' }, rsvps: [] })
+  expect(codeOf(await getPersonForOrganizer(mia, mia.id))).toBe('organizers-only')
+  expect(codeOf(await getPersonForOrganizer(olga, 'x'))).toBe('no-such-person')
+  expect(valued(await getPersonForOrganizer(olga, mia.id))).toMatchObject({ person: { name: 'Mia' }, rsvps: [] })
 })
 
 it('makes no removed person a moderator, also not for after they are reinstated', async () => {

@@ -14,7 +14,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Facts } from '#components/ui/facts.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { isActiveRsvp } from '#lib/events/guests/rules'
-import { getPersonAtDesk } from '#lib/events/queries-people'
+import { getPersonForOrganizer } from '#lib/events/queries-people'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import { changeName, changeRole, changeTags, remove } from './actions.ts'
@@ -27,7 +27,7 @@ export default async function PersonPage({
 }: PageProps<'/organize/people/[id]'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizePerson(id))
-  const found = await getPersonAtDesk(actor, id)
+  const found = await getPersonForOrganizer(actor, id)
   if (!found.ok) return refusedPage(found.failure)
   const { person, onlyOrganizer, rsvps, past } = found.value
   const zone = actor.timeZone ?? (await currentSite()).timeZone
