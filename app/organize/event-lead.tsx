@@ -8,12 +8,12 @@ import { Card } from '#components/ui/card.tsx'
 import { currentActor } from '#lib/auth/current'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
 import { mayEditEvents } from '#lib/events/policy'
-import { type DeskEvent, getEvent } from '#lib/events/queries'
+import { getEvent, type ManagedEvent } from '#lib/events/queries'
 import type { EventView } from '#lib/events/view'
 import { getEventRatings } from '#lib/notes/feedback'
 import { getTopicCount } from '#lib/notes/turnout'
 
-type Props = { event: DeskEvent; loadedView?: EventView; children: ReactNode }
+type Props = { event: ManagedEvent; loadedView?: EventView; children: ReactNode }
 
 /** The top of Organize's home and of an event's overview: cover, numbers and the next step. `children` is the heading. */
 export async function EventLead({ event, loadedView, children }: Props): Promise<ReactNode> {

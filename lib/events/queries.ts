@@ -239,7 +239,7 @@ async function judgeHolder(
 }
 
 /** An event on its page for organizers. */
-export type DeskEvent = NonNullable<Awaited<ReturnType<typeof findEvent>>> & {
+export type ManagedEvent = NonNullable<Awaited<ReturnType<typeof findEvent>>> & {
   parties: rows.PartyCount[]
   /** How many people came; null if it is not over, or no one counted them. */
   came: number | null
@@ -248,18 +248,18 @@ export type DeskEvent = NonNullable<Awaited<ReturnType<typeof findEvent>>> & {
 }
 
 /** An event with its guest counts, for organizers, and for its moderators once it is published. */
-export async function getDeskEvent(actor: Actor, id: string): Promise<Result<DeskEvent>> {
+export async function getDeskEvent(actor: Actor, id: string): Promise<Result<ManagedEvent>> {
   const event = await checkIsHost(actor, id)
   return event.ok ? ok(await withNumbers(event.value)) : event
 }
 
 /** An event with its guest counts for the check-in page, which its hosts may see too. */
-export async function getCheckInEvent(actor: Actor, id: string): Promise<Result<DeskEvent>> {
+export async function getCheckInEvent(actor: Actor, id: string): Promise<Result<ManagedEvent>> {
   const event = await checkMayCheckIn(actor, id)
   return event.ok ? ok(await withNumbers({ ...event.value, moderators: await rows.listModerators(id) })) : event
 }
 
-async function withNumbers(event: Omit<DeskEvent, 'parties' | 'came' | 'boardIsClosed'>): Promise<DeskEvent> {
+async function withNumbers(event: Omit<ManagedEvent, 'parties' | 'came' | 'boardIsClosed'>): Promise<ManagedEvent> {
   const { id } = event
   const [parties, came, boardIsClosed] = await Promise.all([
     rows.countParties(id),

@@ -2,14 +2,17 @@ import type { FormState, FormValues } from '#components/desk/form-state.ts'
 import { mergeConcurrentEdit } from '#components/desk/saved-values.ts'
 import { currentZoneName, formatTimeInput } from '#lib/date-format'
 import { questionRows } from '#lib/events/form/rules'
-import type { DeskEvent } from '#lib/events/queries'
+import type { ManagedEvent } from '#lib/events/queries'
 import { wantedFields } from '#lib/events/roles/rules'
 import type { EventMode } from '#lib/events/schema'
 import { type EventSettings, eventSettings, mapSettings } from '#lib/events/schema-settings'
 import { type EventView, modeLabel } from '#lib/events/view'
 import type { Failure } from '#lib/result'
 
-type Shared = Pick<DeskEvent, 'id' | 'revision' | 'title' | 'summary' | 'startTime' | 'endTime' | 'timeZone' | 'mode'>
+type Shared = Pick<
+  ManagedEvent,
+  'id' | 'revision' | 'title' | 'summary' | 'startTime' | 'endTime' | 'timeZone' | 'mode'
+>
 
 /** The values that the forms of an event and of a series share. */
 export function eventAndSeriesValues(saved: Shared & EventSettings): FormValues {
@@ -40,7 +43,7 @@ function fieldValue(value: string | number | boolean | null | undefined): string
 const seatsChoice = (mode: string | undefined, separate: boolean) => (separate || mode !== 'hybrid' ? 'yes' : 'no')
 
 /** The form’s values for an event. `links` has one link per line: a label, then its URL. */
-export function eventValues(event: DeskEvent): FormValues {
+export function eventValues(event: ManagedEvent): FormValues {
   const links = (event.links as { label: string; url: string }[]).map(({ label, url }) => `${label} ${url}`)
   return { ...eventAndSeriesValues(event), date: event.date, links: links.join('\n') }
 }
@@ -49,7 +52,7 @@ export function eventValues(event: DeskEvent): FormValues {
  * The form’s values for a copy of an event, without its date and links. `copyOf` makes the server copy the cover and
  * privacy settings too. Times get defaults, since a past event may have none.
  */
-export function copiedEventValues(event: DeskEvent): FormValues {
+export function copiedEventValues(event: ManagedEvent): FormValues {
   const { id: copyOf = '', revision: _revision, ...values } = eventAndSeriesValues(event)
   return { ...values, startTime: event.startTime ?? '18:00', endTime: event.endTime ?? '19:00', copyOf }
 }

@@ -6,7 +6,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Avatar } from '#components/ui/face.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { guestDisplayName, type ManagedGuest } from '#lib/events/guests/view'
-import type { DeskEvent } from '#lib/events/queries'
+import type { ManagedEvent } from '#lib/events/queries'
 import { peopleText } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
@@ -18,7 +18,7 @@ export function Approvals({
   total,
   approve,
 }: {
-  event: Pick<DeskEvent, 'id'>
+  event: Pick<ManagedEvent, 'id'>
   guests: readonly ManagedGuest[]
   /** How many RSVPs await approval, including those not in `guests`. */
   total: number

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { EventNav, type EventPageKey } from '#components/layout/desk-nav.tsx'
 import { Page } from '#components/layout/page.tsx'
-import type { DeskEvent } from '#lib/events/queries'
+import type { ManagedEvent } from '#lib/events/queries'
 import { EventStatusLine } from './event-glance.tsx'
 
 /** The layout of an event’s pages in Organize: navigation, title and status. The overview renders its own title. */
@@ -15,7 +15,7 @@ export function EventFrame({
   alone = false,
   children,
 }: {
-  event: DeskEvent
+  event: ManagedEvent
   room: EventPageKey
   /** True for organizers. Moderators see only guests and roles. */
   edits: boolean

@@ -4,7 +4,7 @@ import { Badge } from '#components/ui/badge.tsx'
 import { Dots } from '#components/ui/pips.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatEventTime } from '#lib/date-format'
-import type { DeskEvent } from '#lib/events/queries'
+import type { ManagedEvent } from '#lib/events/queries'
 import { seatModes } from '#lib/events/schema'
 import { seatsTaken } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
@@ -16,7 +16,7 @@ export function EventStatusLine({
   now,
   seats = true,
 }: {
-  event: DeskEvent
+  event: ManagedEvent
   now: Date
   seats?: boolean
 }): ReactNode {

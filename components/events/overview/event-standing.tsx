@@ -8,12 +8,12 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
-import type { DeskEvent } from '#lib/events/queries'
+import type { ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import type { Result } from '#lib/result'
 
 /** Whether an upcoming online or hybrid event has no link to join yet. */
-export function lacksJoinLink(event: Pick<DeskEvent, 'mode' | 'joinUrl'>, past: boolean): boolean {
+export function lacksJoinLink(event: Pick<ManagedEvent, 'mode' | 'joinUrl'>, past: boolean): boolean {
   return event.mode !== 'in-person' && !event.joinUrl && !past
 }
 
@@ -24,7 +24,7 @@ export function EventStatusNotice({
   acts,
   restoring,
 }: {
-  event: DeskEvent
+  event: ManagedEvent
   past: boolean
   acts: { publish: FormAction; restore: FormAction }
   /** What restoring the event would do; null if it cannot be restored. */
@@ -75,7 +75,7 @@ export function EventStatusNotice({
 }
 
 /** Warns that the guests' personal links won't work until the event has a link to join. */
-function NoLinkYet({ event }: { event: DeskEvent }): ReactNode {
+function NoLinkYet({ event }: { event: ManagedEvent }): ReactNode {
   return (
     <Notice tone="warning" title="There’s no link to join yet." className="mb-5">
       <div className="grid justify-items-start gap-3">
@@ -96,7 +96,7 @@ export function CancelOrDeleteEvent({
   withdraw,
   remove,
 }: {
-  event: DeskEvent
+  event: ManagedEvent
   past: boolean
   /** The consequences of unpublishing or deleting the event, or the reason why that isn't allowed. */
   removing: Result<Confirmation>

@@ -7,7 +7,7 @@ import { Avatars } from '#components/ui/face.tsx'
 import { Facts } from '#components/ui/facts.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { DeskEvent } from '#lib/events/queries'
+import type { ManagedEvent } from '#lib/events/queries'
 import { peopleText } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
 import { isolateBidi } from '#lib/mail/layout'
@@ -22,7 +22,7 @@ export function EventSummary({
   names,
   unconfirmed,
 }: {
-  event: DeskEvent
+  event: ManagedEvent
   past: boolean
   edits: boolean
   url: string

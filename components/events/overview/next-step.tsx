@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
 import { countExpectedGuests } from '#components/events/guests/expected.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
-import type { DeskEvent } from '#lib/events/queries'
+import type { ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 
 /** Suggests the organizer's next step, from when subscribers are invited until after the event. */
-export function NextStep({ event, edits, now }: { event: DeskEvent; edits: boolean; now: Date }): ReactNode {
+export function NextStep({ event, edits, now }: { event: ManagedEvent; edits: boolean; now: Date }): ReactNode {
   const { toApprove } = countExpectedGuests(event.parties)
   const isSoon = +event.startsAt - +now < 2 * 3_600_000
   const [text, button, href] =

@@ -4,7 +4,7 @@ import type { FormAction } from '#components/desk/form-state.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { DeskEvent } from '#lib/events/queries'
+import type { ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { lacksJoinLink } from './event-standing.tsx'
 
@@ -14,7 +14,7 @@ export function PreviewNotice({
   past,
   publish,
 }: {
-  event: DeskEvent
+  event: ManagedEvent
   past: boolean
   publish: FormAction
 }): ReactNode {

@@ -6,7 +6,7 @@ import {
   newEventValues,
 } from '#components/events/edit/event-values.ts'
 import { dayAfter, dayOf } from '#lib/dates'
-import type { DeskEvent } from '#lib/events/queries'
+import type { ManagedEvent } from '#lib/events/queries'
 import type { DeskSeries } from '#lib/events/series/queries'
 import type { Pattern } from '#lib/events/series/rules'
 import { monthlyPatternOf, patternOf, repeats } from '#lib/events/series/rules'
@@ -50,7 +50,7 @@ export function seriesValues(series: DeskSeries): FormValues {
  */
 export function newSeriesValues(
   given: { timeZone: string; today: string; last: EventView | null },
-  repeated: (DeskEvent & { nextTitle: string }) | null,
+  repeated: (ManagedEvent & { nextTitle: string }) | null,
 ): FormValues {
   const last = given.last && dayOf(new Date(given.last.startsAt), given.last.timeZone)
   const day = repeated?.date ?? last ?? given.today

@@ -2,14 +2,14 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { EventStatusNotice } from '#components/events/overview/event-standing.tsx'
-import type { DeskEvent } from '#lib/events/queries'
+import type { ManagedEvent } from '#lib/events/queries'
 
 const act = async () => ({ failure: null, values: {} })
 const shown = (change: object, past = false) => {
   const event = { id: 'e', status: 'draft', mode: 'online', joinUrl: null, parties: [], ...change }
   return renderToStaticMarkup(
     createElement(EventStatusNotice, {
-      event: event as unknown as DeskEvent,
+      event: event as unknown as ManagedEvent,
       past,
       restoring: null,
       acts: { publish: act, restore: act },

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { EventNumbers } from '#components/events/overview/event-numbers.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { EventNav, OrganizeNav } from '#components/layout/desk-nav.tsx'
-import type { DeskEvent } from '#lib/events/queries'
+import type { ManagedEvent } from '#lib/events/queries'
 
 const words = (element: ReactElement) =>
   renderToStaticMarkup(element)
@@ -16,7 +16,7 @@ it('names the guests and counts whom they bring, without repeating how many are 
     const parties = [{ state: 'going', rsvps: 3, people }]
     const event = { id: 'e', slug: 'chat', mode: 'in-person', place: 'Library', moderators: [], parties }
     const props = { past: false, edits: false, url: '', names: ['Ana'], unconfirmed: 0 }
-    return words(createElement(EventSummary, { ...props, event: event as unknown as DeskEvent }))
+    return words(createElement(EventSummary, { ...props, event: event as unknown as ManagedEvent }))
   }
   expect(shown(5)).toMatch(/Ana.*, and 2 more They bring 2 people/s)
   expect(shown(3)).not.toMatch(/They bring|going/)

@@ -7,7 +7,7 @@ import { EventFrame } from '#components/events/overview/event-frame.tsx'
 import { zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/queries'
 import { mayEditEvents } from '#lib/events/policy'
-import { type DeskEvent, getDeskEvent } from '#lib/events/queries'
+import { getDeskEvent, type ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { saveEvent } from './actions.ts'
 
@@ -42,7 +42,7 @@ export default async function EditEventPage({
 }
 
 /** The hint beside the button that says what saving will do. */
-function savingWords(event: DeskEvent, past: boolean): string {
+function savingWords(event: ManagedEvent, past: boolean): string {
   if (event.status === 'draft') return 'It stays a draft.'
   if (past) return 'This event is over, so no one gets an email.'
   if (event.status === 'cancelled') return 'This event is canceled, so no one gets an email.'
