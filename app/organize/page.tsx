@@ -15,7 +15,7 @@ import { Card } from '#components/ui/card.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { mayEditEvents } from '#lib/events/policy'
-import { getDeskEvent, getNextEvent } from '#lib/events/queries'
+import { getManagedEvent, getNextEvent } from '#lib/events/queries'
 import { getToDos } from '#lib/events/to-do'
 import { getProblems } from '#lib/health/queries'
 import { getOpenActions } from '#lib/notes/actions/queries'
@@ -39,7 +39,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
       paths.organizeEvents({ q: [wish.q].flat()[0] ?? '', upcoming: pageNumber.parse(wish.upcoming), page: wanted }),
     )
   const [next, problems, toDos, suggestions, actions, turnout] = await Promise.all([
-    getNextEvent(actor).then(async (view) => view && { view, event: await getDeskEvent(actor, view.id) }),
+    getNextEvent(actor).then(async (view) => view && { view, event: await getManagedEvent(actor, view.id) }),
     getProblems(actor),
     getToDos(actor),
     countWaitingSuggestions(actor),

@@ -248,7 +248,7 @@ export type ManagedEvent = NonNullable<Awaited<ReturnType<typeof findEvent>>> & 
 }
 
 /** An event with its guest counts, for organizers, and for its moderators once it is published. */
-export async function getDeskEvent(actor: Actor, id: string): Promise<Result<ManagedEvent>> {
+export async function getManagedEvent(actor: Actor, id: string): Promise<Result<ManagedEvent>> {
   const event = await checkIsHost(actor, id)
   return event.ok ? ok(await withNumbers(event.value)) : event
 }

@@ -8,7 +8,7 @@ import { assignModerator } from '#lib/events/moderators/commands'
 import { saveCover } from '#lib/events/pictures/commands'
 import { getCoverForForm, getVenuePhoto } from '#lib/events/pictures/queries'
 import { copiedFrom } from '#lib/events/pictures/schema'
-import { getDeskEvent, getEvent } from '#lib/events/queries'
+import { getEvent, getManagedEvent } from '#lib/events/queries'
 import { getCopyTitle } from '#lib/events/queries-lists'
 import { claimRole } from '#lib/events/roles/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -45,7 +45,7 @@ const read = (id: string) => db().event.findUniqueOrThrow({ where: { id } })
 
 /** Saves the form for a copy as it opens, with a date. */
 async function copy(olga: Awaited<ReturnType<typeof aMember>>, id: string) {
-  const event = valued(await getDeskEvent(olga, id))
+  const event = valued(await getManagedEvent(olga, id))
   const values = { ...copiedEventValues(event), title: await getCopyTitle(olga, event.title), date: '2099-08-13' }
   return valued(await createEvent(olga, eventBody.parse(values), copiedFrom.parse(values).copyOf))
 }
@@ -84,13 +84,13 @@ it('copies all that an organizer set up for an event, but none of its people and
 
   expect(await getEvent(ana, slug)).toBeNull()
   valued(await publishEvent(olga, made.id))
-  expect(valued(await getDeskEvent(olga, made.id))).toMatchObject({ parties: [], moderators: [] })
+  expect(valued(await getManagedEvent(olga, made.id))).toMatchObject({ parties: [], moderators: [] })
   expect(await db().eventRole.count({ where: { eventId: made.id } })).toBe(0)
   for (const who of [visitor, ana, mo]) {
     expect(await getEventAccess(who, made.id)).toBeNull()
     expect(JSON.stringify(await getEvent(who, slug))).not.toMatch(/secret-room|QX-7788/)
   }
-  expect(codeOf(await getDeskEvent(mo, made.id))).not.toBe('ok')
+  expect(codeOf(await getManagedEvent(mo, made.id))).not.toBe('ok')
 })
 
 it('suggests a time for the copy of an event whose time no one recorded', async () => {

@@ -11,7 +11,7 @@ import { guestListQuery } from '#lib/events/guests/schema'
 import { joinByLink } from '#lib/events/join/commands'
 import { getJoinLink, getMyJoinPath } from '#lib/events/join/queries'
 import { countMessageRecipients } from '#lib/events/messages/store'
-import { getDeskEvent, getEvent } from '#lib/events/queries'
+import { getEvent, getManagedEvent } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
@@ -177,7 +177,7 @@ it('tells who came last time, or who had a seat if no one counted', async () => 
   const numbers = async () => [
     (await getEvent(visitor, past.slug))?.came,
     (await getEventsPage(visitor, 'past', 1)).events[0]?.came,
-    valued(await getDeskEvent(olga, past.id)).came,
+    valued(await getManagedEvent(olga, past.id)).came,
     await countMessageRecipients(db(), next.id, ['last']),
   ]
   const mark = (guest: Member, cameOnline: boolean) =>

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { getOwnCalendar } from '#lib/events/calendar/queries-feeds'
 import { editEvent } from '#lib/events/commands'
-import { getCallUrl, getDeskEvent, getEvent, getEventCalendar, getRsvpLink } from '#lib/events/queries'
+import { getCallUrl, getEvent, getEventCalendar, getManagedEvent, getRsvpLink } from '#lib/events/queries'
 import { cancelByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
 import { getCalendarToken } from '#lib/people/calendar/queries'
@@ -139,7 +139,7 @@ it('keeps everyone’s seat when an organizer separates seats, and tells guests 
 
   // A program that does not know separate seats leaves them as they are.
   await save({ separateSeats: undefined })
-  expect(valued(await getDeskEvent(olga, event.id))).toMatchObject({ separateSeats: true, onlineSeats: null })
+  expect(valued(await getManagedEvent(olga, event.id))).toMatchObject({ separateSeats: true, onlineSeats: null })
   expect(await seatsOf(event)).toEqual({ ...all, bo: 'going online' })
   await save({ separateSeats: 'no' })
   // The online seats are gone, and the others are taken.

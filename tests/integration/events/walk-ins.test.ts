@@ -5,7 +5,7 @@ import { addWalkIn, checkIn } from '#lib/events/check-in/commands'
 import { getCheckInList } from '#lib/events/check-in/queries'
 import { countUnthanked } from '#lib/events/feedback/store'
 import { seatGuest } from '#lib/events/guests/commands'
-import { getDeskEvent, getEvent } from '#lib/events/queries'
+import { getEvent, getManagedEvent } from '#lib/events/queries'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { getGuestsFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
@@ -65,7 +65,7 @@ it('counts and lists them after the event, and sends the notes to those with an 
     await aMember('Olga', 'organizer'),
   ]
   valued(await addWalkIn(olga, event.id, cy()))
-  expect(valued(await getDeskEvent(olga, event.id)).came).toBe(1)
+  expect(valued(await getManagedEvent(olga, event.id)).came).toBe(1)
   valued(await addWalkIn(olga, event.id, { id: newId(), name: 'Di', email: 'di@example.org' }))
   expect(await getEvent(visitor, event.slug)).toMatchObject({ came: 2 })
   expect(await countUnthanked(event.id)).toBe(1)

@@ -3,7 +3,7 @@ import { getPrivacy } from '#lib/board/privacy'
 import { getTopicsAndGuests } from '#lib/board/queries-gathering'
 import { getInvitation } from '#lib/events/announcements/invitation'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
-import { getDeskEvent, getEvent } from '#lib/events/queries'
+import { getEvent, getManagedEvent } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { getEventRatings } from '#lib/notes/feedback'
 import { getNotes, getNotesForDesk } from '#lib/notes/queries'
@@ -38,7 +38,7 @@ async function* over(world: World, event: StoredEvent): AsyncIterable<Breach> {
   const [upcoming, past, announcement, invitation] = await Promise.all([
     getEventsPage(visitor, 'upcoming', 1, among),
     getEventsPage(visitor, 'past', 1, among),
-    getDeskEvent(world.organizer, event.id).then((desk) => getAnnouncementState(world.organizer, valued(desk))),
+    getManagedEvent(world.organizer, event.id).then((desk) => getAnnouncementState(world.organizer, valued(desk))),
     token ? getInvitation(visitor, token) : null,
   ])
   const says = {
@@ -58,7 +58,7 @@ async function* over(world: World, event: StoredEvent): AsyncIterable<Breach> {
 async function* came(world: World, event: StoredEvent): AsyncIterable<Breach> {
   const [page, desk, editor, notes] = await Promise.all([
     getEvent(visitor, event.slug),
-    getDeskEvent(world.organizer, event.id).then(valued),
+    getManagedEvent(world.organizer, event.id).then(valued),
     getNotesForDesk(world.organizer, event.id).then(valued),
     getNotes(world.organizer, event.slug),
   ])

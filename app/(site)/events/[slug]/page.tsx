@@ -33,7 +33,7 @@ import { env } from '#lib/env'
 import { getRememberedSeat } from '#lib/events/announcements/invitation'
 import { getMyJoinPath } from '#lib/events/join/queries'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
-import { getDeskEvent, getEvent, getMyRsvpLink } from '#lib/events/queries'
+import { getEvent, getManagedEvent, getMyRsvpLink } from '#lib/events/queries'
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'
 import { getMyUndo } from '#lib/events/rsvp/queries-undo'
 import { getDirections, getEventAccess } from '#lib/events/venue/queries'
@@ -87,7 +87,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   if (!found) return notFoundPage('We can’t find that event. It may have moved or been removed.')
   if (found.slug !== slug) redirect(keepQuery(paths.event(found.slug), await searchParams))
   // Only organizers get a draft, and see it as guests will.
-  const draftEvent = found.status === 'draft' ? await getDeskEvent(actor, found.id) : null
+  const draftEvent = found.status === 'draft' ? await getManagedEvent(actor, found.id) : null
   const preview = draftEvent?.ok ? draftEvent.value : null
   const event = preview ? asPublished(found) : found
   const { draft, sent, said } = await searchParams

@@ -10,7 +10,7 @@ import { eventUrl } from '#lib/events/calendar/queries'
 import { previewRemoval, previewRequest } from '#lib/events/changes/queries'
 import { getLatestGuests } from '#lib/events/guests/queries'
 import { mayEditEvents } from '#lib/events/policy'
-import { getDeskEvent } from '#lib/events/queries'
+import { getManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { getPlannedOffers } from '#lib/people/offers/queries'
 import { publish, remove, restore, withdraw } from './actions.ts'
@@ -23,7 +23,7 @@ export default async function OrganizeEventPage({
 }: PageProps<'/organize/events/[id]'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeEvent(id))
-  const found = await getDeskEvent(actor, id)
+  const found = await getManagedEvent(actor, id)
   if (!found.ok) return refusedPage(found.failure)
   const event = found.value
   const edits = mayEditEvents(actor)

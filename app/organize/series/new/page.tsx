@@ -8,7 +8,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { dayOf, zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/queries'
 import { mayEditEvents } from '#lib/events/policy'
-import { getDeskEvent } from '#lib/events/queries'
+import { getManagedEvent } from '#lib/events/queries'
 import { getCopyTitle, getLatestEvent } from '#lib/events/queries-lists'
 import { isId } from '#lib/ids'
 import { paths } from '#lib/paths'
@@ -21,7 +21,7 @@ export default async function NewSeriesPage({ searchParams }: PageProps<'/organi
   const actor = await requireMember(paths.organizeNewSeries())
   if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
   const { from } = await searchParams
-  const found = typeof from === 'string' && isId(from) ? await getDeskEvent(actor, from) : null
+  const found = typeof from === 'string' && isId(from) ? await getManagedEvent(actor, from) : null
   const repeated = found?.ok ? { ...found.value, nextTitle: await getCopyTitle(actor, found.value.title) } : null
   const [{ timeZone }, last] = await Promise.all([currentSite(), getLatestEvent(actor)])
   const values = newSeriesValues({ timeZone, today: dayOf(new Date(), timeZone), last }, repeated)

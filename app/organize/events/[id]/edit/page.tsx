@@ -7,7 +7,7 @@ import { EventFrame } from '#components/events/overview/event-frame.tsx'
 import { zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/queries'
 import { mayEditEvents } from '#lib/events/policy'
-import { getDeskEvent, type ManagedEvent } from '#lib/events/queries'
+import { getManagedEvent, type ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { saveEvent } from './actions.ts'
 
@@ -20,7 +20,7 @@ export default async function EditEventPage({
   const { id } = await params
   const actor = await requireMember(paths.organizeEdit(id))
   if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
-  const found = await getDeskEvent(actor, id)
+  const found = await getManagedEvent(actor, id)
   if (!found.ok) return refusedPage(found.failure)
   const event = found.value
   const now = new Date()

@@ -12,7 +12,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { FlashMessage } from '#components/ui/said-once.tsx'
 import { formatDay } from '#lib/date-format'
 import { mayEditEvents } from '#lib/events/policy'
-import { getDeskEvent } from '#lib/events/queries'
+import { getManagedEvent } from '#lib/events/queries'
 import { getPendingThanks } from '#lib/events/reminders/queries'
 import { isPast } from '#lib/events/view'
 import { getBoardRecord } from '#lib/notes/board-privacy'
@@ -40,7 +40,7 @@ export default async function EditNotesPage({
   if (!desk.ok) return refusedPage(desk.failure)
   const { event, notes, mayPublish, hiddenWords, recap } = desk.value
   // Note-takers see no other page of the event.
-  const hosts = (await getDeskEvent(actor, id)).ok
+  const hosts = (await getManagedEvent(actor, id)).ok
   const { done, at } = await searchParams
   const said = typeof done === 'string' && Object.hasOwn(words, done) ? words[done] : null
   return (
