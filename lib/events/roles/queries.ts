@@ -35,7 +35,7 @@ export async function getEventRoles(actor: Actor, eventId: string): Promise<Role
 }
 
 /** Who does what at an event, for organizers, and for its moderators once it is published. */
-export type DeskRoles = {
+export type ManagedRoles = {
   /** How many more people each role needs. */
   open: Record<EventRole, number>
   people: RoleHolderView[]
@@ -44,7 +44,7 @@ export type DeskRoles = {
 }
 
 /** Who does what at an event, and whom it still needs. */
-export async function getDeskRoles(actor: Actor, eventId: string): Promise<Result<DeskRoles>> {
+export async function getDeskRoles(actor: Actor, eventId: string): Promise<Result<ManagedRoles>> {
   const event = await checkIsHost(actor, eventId)
   if (!event.ok) return event
   const { holders, taken } = await store.readRoles(db(), eventId)
