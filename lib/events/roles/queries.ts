@@ -44,7 +44,7 @@ export type ManagedRoles = {
 }
 
 /** Who does what at an event, and whom it still needs. */
-export async function getDeskRoles(actor: Actor, eventId: string): Promise<Result<ManagedRoles>> {
+export async function getManagedRoles(actor: Actor, eventId: string): Promise<Result<ManagedRoles>> {
   const event = await checkIsHost(actor, eventId)
   if (!event.ok) return event
   const { holders, taken } = await store.readRoles(db(), eventId)

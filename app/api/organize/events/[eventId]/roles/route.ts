@@ -2,14 +2,14 @@ import type { Actor } from '#lib/auth/actor'
 import { withdrawModeratorInvitation } from '#lib/events/moderators/commands'
 import { changeEventRoles, listEventRoles } from '#lib/events/roles/api'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
-import { getDeskRoles } from '#lib/events/roles/queries'
+import { getManagedRoles } from '#lib/events/roles/queries'
 import type { RoleAction } from '#lib/events/roles/schema'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 import type { Result } from '#lib/result'
 
 /** Who does what at an event, for organizers and its moderators. */
-export const GET = handle(listEventRoles, ({ actor, params }) => getDeskRoles(actor, params.eventId))
+export const GET = handle(listEventRoles, ({ actor, params }) => getManagedRoles(actor, params.eventId))
 
 function act(actor: Actor, eventId: string, wish: RoleAction): Promise<Result<null>> {
   if (wish.action === 'assign') return assignRole(actor, eventId, wish)
