@@ -138,7 +138,7 @@ export function answerTo(question: Question, answers: readonly Answer[]): Answer
  * choice was removed. If no question texts are sent, answers are matched by position.
  * @param blank - what a blank field does to a saved answer
  */
-export function judgeAnswers(
+export function checkRsvpAnswers(
   questions: readonly Question[],
   given: AnswerFields,
   saved: readonly Answer[] = [],

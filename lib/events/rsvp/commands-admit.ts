@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
 import { saveGuestTimeZone } from '#lib/events/reminders/store'
 import { judgeInTime, judgeOpen, judgeParty, judgeReturn, nextSequence } from '#lib/events/rules'
-import { type Answer, type AnswerFields, judgeAnswers, questionsOf } from '#lib/events/rules-questions'
+import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { decideSeatStatus, poolOf, type SeatStatus, withParty } from '#lib/events/seats/rules'
@@ -74,7 +74,7 @@ export async function admitGuests<G extends Guest>(
     const { personId, email, timeZone = null } = guest
     const known = rsvps.find((rsvp) => rsvp.personId === personId)
     // The form for a new RSVP doesn't show earlier answers, so a blank field keeps them.
-    const answers = judgeAnswers(questionsOf(event), guest, (known?.answers ?? []) as Answer[], 'keeps')
+    const answers = checkRsvpAnswers(questionsOf(event), guest, (known?.answers ?? []) as Answer[], 'keeps')
     if (!answers.ok) return answers
     if (known && known.status !== 'cancelled') {
       await saveDetails(tx, known.id, answers.value, timeZone)

@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { markStillComing } from '#lib/events/reminders/store'
 import { judgeInTime, judgeOpen, judgeParty, judgeReturn } from '#lib/events/rules'
-import { type Answer, type AnswerFields, judgeAnswers, questionsOf } from '#lib/events/rules-questions'
+import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import { reconcileSeats } from '#lib/events/seats/commands'
 import { decideSeatStatus, poolOf } from '#lib/events/seats/rules'
@@ -111,7 +111,7 @@ export async function answerQuestions(tx: Tx, text: string, given: AnswerFields)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value
   if (rsvp.status === 'cancelled') return cancelled()
-  const answers = judgeAnswers(questionsOf(seats.event), given, rsvp.answers as Answer[])
+  const answers = checkRsvpAnswers(questionsOf(seats.event), given, rsvp.answers as Answer[])
   if (!answers.ok) return answers
   await saveAnswers(tx, rsvp.id, answers.value)
   return ok(null)

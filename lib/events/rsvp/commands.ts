@@ -14,7 +14,7 @@ import {
   noSuchEvent,
   rsvpScope,
 } from '#lib/events/rules'
-import { type AnswerFields, judgeAnswers, questionsOf, sawQuestions } from '#lib/events/rules-questions'
+import { type AnswerFields, checkRsvpAnswers, questionsOf, sawQuestions } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import { type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
 import { statusAfterUndo } from '#lib/events/seats/rules'
@@ -55,7 +55,7 @@ export async function requestRsvp(
     const { name, email, topic = null, mode = null, plusOnes = 0, subscribe = false } = wish
     const allowed = judgeParty(event, plusOnes)
     if (!allowed.ok) return allowed
-    const answers = sawQuestions(wish) ? judgeAnswers(questionsOf(event), wish) : ok(null)
+    const answers = sawQuestions(wish) ? checkRsvpAnswers(questionsOf(event), wish) : ok(null)
     if (!answers.ok) return answers
     const request = {
       eventId: event.id,

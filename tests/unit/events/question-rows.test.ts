@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { questionRows, questionsFromRows } from '#lib/events/form/rules'
-import { judgeAnswers, reviseQuestions } from '#lib/events/rules-questions'
+import { checkRsvpAnswers, reviseQuestions } from '#lib/events/rules-questions'
 
 it.each([
   '',
@@ -26,7 +26,7 @@ it.each([
 it('needs an answer to a required question where a form asked it', () => {
   const questions = reviseQuestions([], 'Company? [required]')
   const asked = { question1: 'Company?' }
-  expect(judgeAnswers(questions, asked, [], 'keeps')).toHaveProperty('failure.fields.answer1')
-  expect(judgeAnswers(questions, { ...asked, answer1: 'None' }).ok).toBe(true)
-  expect(judgeAnswers(questions, {}, [], 'keeps').ok).toBe(true)
+  expect(checkRsvpAnswers(questions, asked, [], 'keeps')).toHaveProperty('failure.fields.answer1')
+  expect(checkRsvpAnswers(questions, { ...asked, answer1: 'None' }).ok).toBe(true)
+  expect(checkRsvpAnswers(questions, {}, [], 'keeps').ok).toBe(true)
 })

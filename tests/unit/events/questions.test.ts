@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import {
+  checkRsvpAnswers,
   hasWording,
-  judgeAnswers,
   parseQuestions,
   type Question,
   questionsErrorOf,
@@ -28,13 +28,13 @@ it.each([
 ])('checks %j: %s', (text, trouble) => expect(questionsErrorOf(text)).toBe(trouble))
 
 it('keeps the answers that are given, and only choices that exist', () => {
-  expect(judgeAnswers(questions, { answer2: 'Yes', answer3: 'Ana', answer5: 'Not asked' })).toMatchObject({
+  expect(checkRsvpAnswers(questions, { answer2: 'Yes', answer3: 'Ana', answer5: 'Not asked' })).toMatchObject({
     value: [
       { question: 'Lunch?', answer: 'Yes' },
       { question: 'Who sent you? Tell us.', answer: 'Ana' },
     ],
   })
-  expect(judgeAnswers(questions, { answer2: 'Maybe' })).toMatchObject({
+  expect(checkRsvpAnswers(questions, { answer2: 'Maybe' })).toMatchObject({
     failure: { code: 'invalid', fields: { answer2: ['Choose one of the answers.'] } },
   })
 })
@@ -71,7 +71,7 @@ it('files an answer under the question that the guest read, whatever is edited w
       const now = after(...[read, ...edits].map((each) => each.join('\n')))
       for (const question of read) {
         expect(now.filter((one) => hasWording(one, question))).toHaveLength(1)
-        expect(judgeAnswers(now, { question1: question, answer1: 'Yes' })).toEqual({
+        expect(checkRsvpAnswers(now, { question1: question, answer1: 'Yes' })).toEqual({
           ok: true,
           value: [{ question, answer: 'Yes' }],
         })
@@ -86,9 +86,9 @@ it('changes only the answers that the guest changed', () => {
     { question: 'Who sent you?', answer: 'Bo' },
     { question: 'Lunch?', answer: 'Vegan' },
   ]
-  const send = (answer1?: string) => judgeAnswers(now, { question1: 'Your lunch?', answer1 }, [sender, lunch])
+  const send = (answer1?: string) => checkRsvpAnswers(now, { question1: 'Your lunch?', answer1 }, [sender, lunch])
   expect(send('Vegan')).toMatchObject({ value: [sender, lunch] })
   expect(send('Meat')).toMatchObject({ value: [sender, { question: 'Your lunch?', answer: 'Meat' }] })
   expect(send()).toMatchObject({ value: [sender] })
-  expect(judgeAnswers(now, { question1: 'Never asked?', answer1: 'Yes' }).ok).toBe(false)
+  expect(checkRsvpAnswers(now, { question1: 'Never asked?', answer1: 'Yes' }).ok).toBe(false)
 })
