@@ -4,7 +4,7 @@ import { allOrNothing, clockTimestamp, type Tx, transaction } from '#lib/db/clie
 import type { GuestMessage } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
-import { judgeClocks, timesOf, wrongField } from '#lib/events/rules-row'
+import { checkClockChange, timesOf, wrongField } from '#lib/events/rules-row'
 import { lockSeats } from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
@@ -94,7 +94,7 @@ function timeToSend({ date, time }: MessageInput, timeZone: string, now: Date): 
   if (!date && !time) return ok(now)
   if (!date || !time) return wrongField(date ? 'time' : 'date', 'Enter both a date and a time, or leave both blank.')
   const wall = { date, startTime: time, timeZone }
-  const wrong = judgeClocks(wall)
+  const wrong = checkClockChange(wall)
   if (wrong) return wrongField('time', wrong.failure.message)
   const at = timesOf(wall)?.startsAt
   return at && at > now ? ok(at) : wrongField('date', 'That’s in the past. Leave both blank to send it now.')

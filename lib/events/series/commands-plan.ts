@@ -4,7 +4,7 @@ import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { planChange } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
-import { judgeClocks, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
+import { checkClockChange, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
 import { ok, type Result } from '#lib/result'
 import { listTitlesLike, missingDays, renumberSeries } from './commands-occurrences.ts'
 import { isSkippedOrCanceled } from './rules.ts'
@@ -41,7 +41,7 @@ export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.Se
     if (date < today) continue
     last ??= addDays(date, checkedDays)
     if (date > last) break
-    const trouble = judgeClocks({ ...fields, date })
+    const trouble = checkClockChange({ ...fields, date })
     if (trouble) return trouble
   }
   const event = toEventRow({ ...fields, date: firstDate, links: [] })
