@@ -93,7 +93,7 @@ export function eventRowOf(event: Event): EventRow {
 }
 
 /** The refusal for an event that lacks a time or a place; null if it has both, or its day is past. */
-export function judgeComplete(
+export function checkComplete(
   { date, timeZone, startTime, mode, place }: EventRow,
   now: Date,
 ): { ok: false; failure: Failure } | null {

@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { noSuchEvent } from '#lib/events/rules'
-import { checkClockChange, judgeComplete, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
+import { checkClockChange, checkComplete, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
 import { judgeMove, judgeOnOff } from '#lib/events/rules-status'
 import type { AnyEventInput, EventInput } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
@@ -56,7 +56,7 @@ function editOf({ event, now }: LockedSeats, { revision, input }: Edit, isExpect
   )
   const possible =
     (isMoved && checkClockChange(input)) ||
-    judgeComplete(row.value, now) ||
+    checkComplete(row.value, now) ||
     judgeMove(event, row.value, isExpected, now)
   return possible.ok ? ok({ event, row: { ...row.value, ...mergeSettings(input, event) } }) : possible
 }
