@@ -7,7 +7,7 @@ type Standing = { status: 'draft' | 'published' | 'cancelled'; endsAt: Date; ove
  * would learn of it too late, nor a past one into the future, which would invite them again. It uses the planned end,
  * so that an event that was closed early can still be postponed.
  */
-export function judgeMove(before: Standing, after: { endsAt: Date }, isExpected: boolean, now: Date): Result<null> {
+export function checkMove(before: Standing, after: { endsAt: Date }, isExpected: boolean, now: Date): Result<null> {
   if (before.status !== 'published' || !isExpected) return ok(null)
   const [wasOver, isOver] = [before.endsAt <= now, after.endsAt <= now]
   if (!wasOver && isOver)

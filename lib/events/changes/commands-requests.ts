@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { noSuchEvent } from '#lib/events/rules'
 import { checkClockChange, checkComplete, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
-import { judgeMove, judgeOnOff } from '#lib/events/rules-status'
+import { checkMove, judgeOnOff } from '#lib/events/rules-status'
 import type { AnyEventInput, EventInput } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { hasGuests } from '#lib/events/seats/rules'
@@ -57,7 +57,7 @@ function editOf({ event, now }: LockedSeats, { revision, input }: Edit, isExpect
   const possible =
     (isMoved && checkClockChange(input)) ||
     checkComplete(row.value, now) ||
-    judgeMove(event, row.value, isExpected, now)
+    checkMove(event, row.value, isExpected, now)
   return possible.ok ? ok({ event, row: { ...row.value, ...mergeSettings(input, event) } }) : possible
 }
 
