@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { noSuchEvent } from '#lib/events/rules'
 import { checkClockChange, checkComplete, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
-import { checkMove, judgeOnOff } from '#lib/events/rules-status'
+import { checkMayCancelOrRestore, checkMove } from '#lib/events/rules-status'
 import type { AnyEventInput, EventInput } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { hasGuests } from '#lib/events/seats/rules'
@@ -81,7 +81,7 @@ function statusChangeOf(
         return event.cancelReason === request.reason
           ? ok(null)
           : fail('conflict', 'event-cancelled', 'This event is already canceled, and we’ve already emailed the reason.')
-      const possible = judgeOnOff(event, now)
+      const possible = checkMayCancelOrRestore(event, now)
       return possible.ok ? ok({ event, status: 'cancelled', cancelReason: request.reason }) : possible
     }
     case 'restore': {
@@ -89,7 +89,7 @@ function statusChangeOf(
       // The series may have changed while the event was canceled.
       const row = series && applySeriesSettings(event, series, event.seriesDate, now, titles).row
       if (row && !row.ok) return row
-      const possible = judgeOnOff({ ...event, ...row?.value }, now)
+      const possible = checkMayCancelOrRestore({ ...event, ...row?.value }, now)
       return possible.ok ? ok({ event, status: 'published', ...(row && { row: row.value }) }) : possible
     }
   }
