@@ -5,7 +5,7 @@ import type { Person, Rsvp } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
 import { admitGuest, type SeatChoices } from '#lib/events/rsvp/commands-admit'
-import { isOtherName, judgeOpen, noSuchEvent } from '#lib/events/rules'
+import { checkTakesRsvps, isOtherName, noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { approveRsvps, type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
 import * as store from '#lib/events/store'
@@ -92,7 +92,7 @@ export async function addGuest(
 export async function approveGuest(actor: Actor, eventId: string, personId: string): Promise<Result<ChangedGuest>> {
   return withGuest(actor, eventId, personId, async (tx, { seats, state }) => {
     if (state !== 'to-approve') return ok(null)
-    const open = judgeOpen(seats.event, seats.now)
+    const open = checkTakesRsvps(seats.event, seats.now)
     if (!open.ok) return open
     await approveRsvps(tx, eventId, [personId])
     await recordAct(tx, actor, { act: 'guest-approved', subject: 'event', subjectId: eventId, detail: { personId } })
@@ -122,7 +122,7 @@ export async function approveGuests(
 export async function seatGuest(actor: Actor, eventId: string, personId: string): Promise<Result<ChangedGuest>> {
   return withGuest(actor, eventId, personId, async (tx, { seats, person, rsvp, state }) => {
     if (!isOnWaitlist(state)) return ok(null)
-    const open = judgeOpen(seats.event, seats.now)
+    const open = checkTakesRsvps(seats.event, seats.now)
     if (!open.ok) return open
     await reconcileSeats(tx, eventId, [rsvp.id])
     if ((await readChanged(tx, eventId, person)).state !== 'going')

@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
 import { saveGuestTimeZone } from '#lib/events/reminders/store'
-import { judgeInTime, judgeOpen, judgeParty, judgeReturn, nextSequence } from '#lib/events/rules'
+import { checkTakesRsvps, judgeInTime, judgeParty, judgeReturn, nextSequence } from '#lib/events/rules'
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
@@ -58,7 +58,7 @@ export async function admitGuests<G extends Guest>(
   why: Why = {},
 ): Promise<Result<(G & Admitted)[]>> {
   if (guests.length === 0) return ok([])
-  const open = judgeOpen(before, now)
+  const open = checkTakesRsvps(before, now)
   if (!open.ok) return open
   const rsvps = await findRsvps(
     tx,

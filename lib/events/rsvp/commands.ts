@@ -6,9 +6,9 @@ import type { Rsvp } from '#lib/db/generated/client'
 import { releaseRoles, restoreRoles } from '#lib/events/roles/commands-give-back'
 import {
   badLink,
+  checkTakesRsvps,
   isLinkValid,
   judgeInTime,
-  judgeOpen,
   judgeParty,
   nextSequence,
   noSuchEvent,
@@ -48,7 +48,7 @@ export async function requestRsvp(
   if (!event) return noSuchEvent()
   return transaction(async (tx) => {
     const now = await clockTimestamp(tx)
-    const open = judgeOpen(event, now)
+    const open = checkTakesRsvps(event, now)
     if (!open.ok) return open
     const inTime = judgeInTime(event, now)
     if (!inTime.ok) return inTime
@@ -204,7 +204,7 @@ async function undoLocked(
   if (rsvp.status !== 'cancelled') return ok(null)
   if (rsvp.cancelledFrom === null)
     return fail('conflict', 'canceled-by-organizer', 'An organizer canceled your RSVP, so you can’t undo this.')
-  const open = judgeOpen(seats.plan, seats.now)
+  const open = checkTakesRsvps(seats.plan, seats.now)
   if (!open.ok) return open
   const back = await checkRejoinLimit(tx, email)
   if (!back.ok) return back

@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { clockTimestamp, db, transaction } from '#lib/db/client'
 import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { eventCard, guestTimeZoneOf, rsvpFooterReason, rsvpForMail, subjectOf } from '#lib/events/mail-parts'
-import { judgeOpen, noSuchEvent } from '#lib/events/rules'
+import { checkTakesRsvps, noSuchEvent } from '#lib/events/rules'
 import { findEventBySlug } from '#lib/events/store'
 import type { RenderedMail } from '#lib/mail/kinds'
 import { renderMail } from '#lib/mail/layout'
@@ -18,7 +18,7 @@ export async function resendRsvpLink(slug: string, email: string): Promise<Resul
   const event = await findEventBySlug(slug)
   if (!event) return noSuchEvent()
   return transaction(async (tx) => {
-    const open = judgeOpen(event, await clockTimestamp(tx))
+    const open = checkTakesRsvps(event, await clockTimestamp(tx))
     if (!open.ok) return open
     await enqueueMail(tx, { kind: 'rsvp-link', to: email, payload: { eventId: event.id }, limit: 'request' })
     return ok(null)

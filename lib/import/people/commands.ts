@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import { judgeInTime, judgeOpen, noSuchEvent } from '#lib/events/rules'
+import { checkTakesRsvps, judgeInTime, noSuchEvent } from '#lib/events/rules'
 import { decideSeatStatus, freeSeats, poolOf } from '#lib/events/seats/rules'
 import { lockSeats, readSeats } from '#lib/events/store'
 import type { ImportOptions } from '#lib/import/schema'
@@ -53,7 +53,7 @@ async function destinationOf(tx: Tx, options: ImportOptions): Promise<Result<Des
       `${event.status === 'draft' ? 'Publish' : 'Restore'} this event before you import guests.`,
     )
   const mode = event.separateSeats ? (options.mode ?? 'in-person') : null
-  const open = judgeOpen(event, now)
+  const open = checkTakesRsvps(event, now)
   if (options.consent === 'ask') {
     const inTime = open.ok ? judgeInTime(event, now) : open
     return inTime.ok ? ok({ target: 'guests', mode }) : inTime

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import {
   asAttendedBy,
-  judgeOpen,
+  checkTakesRsvps,
   linkExpiry,
   mayLinkActForGuest,
   nextSequence,
@@ -18,7 +18,7 @@ it.each([
   [{ status: 'cancelled', overAt: later }, 'event-cancelled'],
   [{ status: 'published', overAt: now }, 'event-over'],
 ] as const)('is open for RSVPs: %j %s', (event, code) => {
-  const judged = judgeOpen(event, now)
+  const judged = checkTakesRsvps(event, now)
   expect(judged.ok ? 'ok' : judged.failure.code).toBe(code)
 })
 
