@@ -37,7 +37,7 @@ export function rsvpDeadline({ startsAt, rsvpHours }: { startsAt: Date; rsvpHour
 export const rsvpsClosed = (): Result<never> => fail('conflict', 'rsvps-closed', 'RSVPs are closed.')
 
 /** Checks that a new RSVP or an added plus-one comes before the RSVP deadline. */
-export function judgeInTime(event: { startsAt: Date; rsvpHours: number | null }, at: Date): Result<null> {
+export function checkRsvpDeadline(event: { startsAt: Date; rsvpHours: number | null }, at: Date): Result<null> {
   const deadline = rsvpDeadline(event)
   return deadline === null || at < deadline ? ok(null) : rsvpsClosed()
 }

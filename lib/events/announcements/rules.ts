@@ -1,4 +1,4 @@
-import { judgeInTime } from '#lib/events/rules'
+import { checkRsvpDeadline } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { fail, ok, type Result } from '#lib/result'
 
@@ -21,5 +21,7 @@ export function checkInviteDays(
 ): Result<null> {
   const at = new Date(event.startsAt.getTime() - days * 86_400_000)
   if (at <= now) return wrongField('inviteDays', 'That’s in the past. Enter fewer days, or send it now.')
-  return judgeInTime(event, at).ok ? ok(null) : wrongField('inviteDays', 'RSVPs are closed by then. Enter more days.')
+  return checkRsvpDeadline(event, at).ok
+    ? ok(null)
+    : wrongField('inviteDays', 'RSVPs are closed by then. Enter more days.')
 }

@@ -15,7 +15,7 @@ import {
   rsvpForMail,
   subscriberFooter,
 } from '#lib/events/mail-parts'
-import { checkTakesRsvps, judgeInTime } from '#lib/events/rules'
+import { checkRsvpDeadline, checkTakesRsvps } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
 import { type MailBlock, organizerFooter, renderMail } from '#lib/mail/layout'
@@ -73,7 +73,7 @@ async function readerOf(
 
 /** A subscriber who can still RSVP gets the button of an invitation. */
 async function buttonFor(event: Event, { subscriber }: Reader): Promise<MailBlock> {
-  const isOpen = checkTakesRsvps(event, new Date()).ok && judgeInTime(event, new Date()).ok
+  const isOpen = checkTakesRsvps(event, new Date()).ok && checkRsvpDeadline(event, new Date()).ok
   if (isOpen && subscriber && (await isRecipient(event.id, subscriber))) return seatButton(event, subscriber)
   return { link: { label: 'Event details', url: env().siteUrl + paths.event(event.slug) } }
 }

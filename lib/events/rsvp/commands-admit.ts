@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
 import { saveGuestTimeZone } from '#lib/events/reminders/store'
-import { checkTakesRsvps, judgeInTime, judgeParty, judgeReturn, nextSequence } from '#lib/events/rules'
+import { checkRsvpDeadline, checkTakesRsvps, judgeParty, judgeReturn, nextSequence } from '#lib/events/rules'
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
@@ -122,7 +122,7 @@ function judgeSeat(
   why: Why,
 ): Result<Seat> {
   const { plusOnes = 0, askedAt = now } = guest
-  const inTime = judgeInTime(event, askedAt)
+  const inTime = checkRsvpDeadline(event, askedAt)
   if (!inTime.ok) return inTime
   const allowed = judgeParty(event, plusOnes)
   if (!allowed.ok) return allowed

@@ -6,9 +6,9 @@ import type { Rsvp } from '#lib/db/generated/client'
 import { releaseRoles, restoreRoles } from '#lib/events/roles/commands-give-back'
 import {
   badLink,
+  checkRsvpDeadline,
   checkTakesRsvps,
   isLinkValid,
-  judgeInTime,
   judgeParty,
   nextSequence,
   noSuchEvent,
@@ -50,7 +50,7 @@ export async function requestRsvp(
     const now = await clockTimestamp(tx)
     const open = checkTakesRsvps(event, now)
     if (!open.ok) return open
-    const inTime = judgeInTime(event, now)
+    const inTime = checkRsvpDeadline(event, now)
     if (!inTime.ok) return inTime
     const { name, email, topic = null, mode = null, plusOnes = 0, subscribe = false } = wish
     const allowed = judgeParty(event, plusOnes)
