@@ -43,7 +43,7 @@ export function checkRsvpDeadline(event: { startsAt: Date; rsvpHours: number | n
 }
 
 /** Whether a guest can bring this many people along. */
-export function judgeParty(event: { plusOnes: number }, plusOnes: number): Result<null> {
+export function checkPlusOnes(event: { plusOnes: number }, plusOnes: number): Result<null> {
   if (plusOnes <= event.plusOnes) return ok(null)
   const most = counted(event.plusOnes, 'person', 'people')
   const message = event.plusOnes === 0 ? 'You can’t bring anyone along to this event.' : `You can bring up to ${most}.`

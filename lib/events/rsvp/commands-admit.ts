@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
 import { saveGuestTimeZone } from '#lib/events/reminders/store'
-import { checkRsvpDeadline, checkTakesRsvps, judgeParty, judgeReturn, nextSequence } from '#lib/events/rules'
+import { checkPlusOnes, checkRsvpDeadline, checkTakesRsvps, judgeReturn, nextSequence } from '#lib/events/rules'
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
@@ -124,7 +124,7 @@ function judgeSeat(
   const { plusOnes = 0, askedAt = now } = guest
   const inTime = checkRsvpDeadline(event, askedAt)
   if (!inTime.ok) return inTime
-  const allowed = judgeParty(event, plusOnes)
+  const allowed = checkPlusOnes(event, plusOnes)
   if (!allowed.ok) return allowed
   const mode = event.separateSeats ? (guest.mode ?? 'in-person') : null
   const awaitsApproval = event.approves && !guest.approved

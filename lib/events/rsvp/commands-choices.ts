@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { markStillComing } from '#lib/events/reminders/store'
-import { checkRsvpDeadline, checkTakesRsvps, judgeParty, judgeReturn } from '#lib/events/rules'
+import { checkPlusOnes, checkRsvpDeadline, checkTakesRsvps, judgeReturn } from '#lib/events/rules'
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import { reconcileSeats } from '#lib/events/seats/commands'
@@ -89,7 +89,7 @@ export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Pr
   if (!open.ok) return open
   if (rsvp.status === 'cancelled') return cancelled()
   const more = plusOnes - rsvp.plusOnes
-  const allowed = more > 0 ? judgeParty(event, plusOnes) : ok(null)
+  const allowed = more > 0 ? checkPlusOnes(event, plusOnes) : ok(null)
   if (!allowed.ok) return allowed
   const inTime = more > 0 ? checkRsvpDeadline(event, now) : ok(null)
   if (!inTime.ok) return inTime

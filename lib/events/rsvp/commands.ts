@@ -6,10 +6,10 @@ import type { Rsvp } from '#lib/db/generated/client'
 import { releaseRoles, restoreRoles } from '#lib/events/roles/commands-give-back'
 import {
   badLink,
+  checkPlusOnes,
   checkRsvpDeadline,
   checkTakesRsvps,
   isLinkValid,
-  judgeParty,
   nextSequence,
   noSuchEvent,
   rsvpScope,
@@ -53,7 +53,7 @@ export async function requestRsvp(
     const inTime = checkRsvpDeadline(event, now)
     if (!inTime.ok) return inTime
     const { name, email, topic = null, mode = null, plusOnes = 0, subscribe = false } = wish
-    const allowed = judgeParty(event, plusOnes)
+    const allowed = checkPlusOnes(event, plusOnes)
     if (!allowed.ok) return allowed
     const answers = sawQuestions(wish) ? checkRsvpAnswers(questionsOf(event), wish) : ok(null)
     if (!answers.ok) return answers
