@@ -60,7 +60,7 @@ const returnsAnHour = 6
  * Whether a person can RSVP again after a cancellation.
  * @param cancellations - cancellation emails to them in the last hour
  */
-export function judgeReturn(cancellations: number): Result<null> {
+export function checkMayRsvpAgain(cancellations: number): Result<null> {
   if (cancellations < returnsAnHour) return ok(null)
   const message = 'You’ve changed your RSVP too many times this hour. Try again later.'
   return fail('limited', 'too-many-changes', message, { retryAfter: 3_600 })

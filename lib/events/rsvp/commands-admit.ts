@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
 import { saveGuestTimeZone } from '#lib/events/reminders/store'
-import { checkPlusOnes, checkRsvpDeadline, checkTakesRsvps, judgeReturn, nextSequence } from '#lib/events/rules'
+import { checkMayRsvpAgain, checkPlusOnes, checkRsvpDeadline, checkTakesRsvps, nextSequence } from '#lib/events/rules'
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
@@ -146,7 +146,7 @@ async function saveDetails(tx: Tx, id: string, answers: readonly Answer[], timeZ
 
 /** Rate limit on RSVPing again after canceling, based on the cancellation emails of the last hour. */
 export async function checkRejoinLimit(tx: Tx, email: string): Promise<Result<null>> {
-  return judgeReturn(await countMailsInLastHour(tx, 'rsvp-cancelled', email))
+  return checkMayRsvpAgain(await countMailsInLastHour(tx, 'rsvp-cancelled', email))
 }
 
 /** The email that tells a guest of their seat, or of their place on the waitlist. */

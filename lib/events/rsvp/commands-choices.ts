@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { markStillComing } from '#lib/events/reminders/store'
-import { checkPlusOnes, checkRsvpDeadline, checkTakesRsvps, judgeReturn } from '#lib/events/rules'
+import { checkMayRsvpAgain, checkPlusOnes, checkRsvpDeadline, checkTakesRsvps } from '#lib/events/rules'
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import { reconcileSeats } from '#lib/events/seats/commands'
@@ -40,7 +40,7 @@ export async function switchModeByLink(
   const isFree = decideSeatStatus(plan, { pool, size: 1 + rsvp.plusOnes }) === 'going'
   if (!wait && !isFree && !rsvp.awaitsApproval) return full(rsvp.status === 'going', mode)
   // Rate-limited, because each switch sends an email.
-  const often = judgeReturn(await countMailsInLastHour(tx, 'rsvp-seated', email))
+  const often = checkMayRsvpAgain(await countMailsInLastHour(tx, 'rsvp-seated', email))
   if (!often.ok) return often
   await requestModeSwitch(tx, rsvp, mode, seats.queueEnd)
   await reconcileSeats(tx, event.id, isFree ? [rsvp.id] : [])
