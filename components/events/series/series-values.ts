@@ -7,7 +7,7 @@ import {
 } from '#components/events/edit/event-values.ts'
 import { dayAfter, dayOf } from '#lib/dates'
 import type { ManagedEvent } from '#lib/events/queries'
-import type { DeskSeries } from '#lib/events/series/queries'
+import type { ManagedSeries } from '#lib/events/series/queries'
 import type { Pattern } from '#lib/events/series/rules'
 import { monthlyPatternOf, patternOf, repeats } from '#lib/events/series/rules'
 import type { SeriesPlan } from '#lib/events/series/view'
@@ -31,7 +31,7 @@ export function repeatPatternOfForm({ repeats: chosen, date = '' }: FormValues):
 }
 
 /** The initial form values for a saved series. */
-export function seriesValues(series: DeskSeries): FormValues {
+export function seriesValues(series: ManagedSeries): FormValues {
   const { repeat, weekday, until } = patternOf(series.rule)
   return {
     ...eventAndSeriesValues(series),

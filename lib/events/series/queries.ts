@@ -40,10 +40,10 @@ export async function getEditableSeries(actor: Actor, id: string): Promise<Resul
 }
 
 /** A series with its upcoming days, for its page in Organize. */
-export type DeskSeries = Series & { dates: SeriesDate[]; hasRsvps: boolean }
+export type ManagedSeries = Series & { dates: SeriesDate[]; hasRsvps: boolean }
 
 /** A series for organizers. */
-export async function getDeskSeries(actor: Actor, id: string): Promise<Result<DeskSeries>> {
+export async function getDeskSeries(actor: Actor, id: string): Promise<Result<ManagedSeries>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const series = isId(id) ? await store.findSeries(id) : null
   if (!series) return noSuchSeries()
