@@ -10,7 +10,7 @@ import { getEventsPage, getUpcomingEvents } from '#lib/events/queries-lists'
 import { requestRsvp, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { createSeries } from '#lib/events/series/commands'
-import { getDeskSeries } from '#lib/events/series/queries'
+import { getManagedSeries } from '#lib/events/series/queries'
 import { listSeries } from '#lib/events/series/store'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes } from '#lib/notes/commands'
@@ -71,7 +71,7 @@ describe('closing the board during the event', () => {
     await db().event.update({ where: { id: first?.id ?? '' }, data: thisHour() })
     await close(first?.id ?? '')
     expect(await listSeries()).toMatchObject([{ next: rest[0]?.startsAt, upcoming: 2 }])
-    expect(accepted(await getDeskSeries(organizer, id)).dates.map(({ event }) => event?.id)).toEqual(idsOf(rest))
+    expect(accepted(await getManagedSeries(organizer, id)).dates.map(({ event }) => event?.id)).toEqual(idsOf(rest))
   })
 
   it('sends notes that were published meanwhile, and waits again if the board is reopened first', async () => {

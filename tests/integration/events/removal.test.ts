@@ -12,7 +12,7 @@ import { publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/se
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { extendAllSeries } from '#lib/events/series/commands-occurrences'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
-import { getDeskSeries, planSeries, previewSeriesEnd } from '#lib/events/series/queries'
+import { getManagedSeries, planSeries, previewSeriesEnd } from '#lib/events/series/queries'
 import { getToDos } from '#lib/events/to-do'
 import { importFile } from '#lib/import/commands'
 import { seedEmpty } from '#lib/sample/seed'
@@ -56,7 +56,7 @@ describe('a skipped date', () => {
       await getToDos(olga),
     ]
     expect(JSON.stringify(lists)).not.toContain(first)
-    expect(valued(await getDeskSeries(olga, id)).dates[0]).toMatchObject({
+    expect(valued(await getManagedSeries(olga, id)).dates[0]).toMatchObject({
       event: null,
       skippedEvent: { id: first, title: own.title },
     })

@@ -12,8 +12,8 @@ import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { extendAllSeries } from '#lib/events/series/commands-occurrences'
 import { seatRegulars, setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import {
-  getDeskSeries,
   getEditableSeries,
+  getManagedSeries,
   getSeriesList,
   listSeries,
   planSeries,
@@ -242,7 +242,7 @@ it('skips a date, makes up for it, and restores it', async () => {
   expect(await datesOf(id)).toEqual(['2099-01-08', '2099-03-12', '2099-04-09'])
   const numbers = async () => (await eventsOf(id)).map(({ title }) => title.slice(-2))
   expect(await numbers()).toEqual(['07', '09', '10'])
-  const shown = valued(await getDeskSeries(olga, id)).dates.map(({ date, event }) => [date, event !== null])
+  const shown = valued(await getManagedSeries(olga, id)).dates.map(({ date, event }) => [date, event !== null])
   expect(shown).toEqual([
     ['2099-01-08', true],
     ['2099-02-12', false],
@@ -348,7 +348,7 @@ it('is for organizers', async () => {
   const { id } = await aSeries()
   for (const actor of [visitor, await aMember('Mia')]) {
     expect(codeOf(await planSeries(actor, null, seriesInput()))).toBe('organizers-only')
-    expect(codeOf(await getDeskSeries(actor, id))).toBe('organizers-only')
+    expect(codeOf(await getManagedSeries(actor, id))).toBe('organizers-only')
     expect(await listSeries(actor)).toEqual([])
   }
 })

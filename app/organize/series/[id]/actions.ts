@@ -12,7 +12,7 @@ import { getCoverAndVenue } from '#lib/events/form/queries'
 import { readEventForm } from '#lib/events/form/submit'
 import { editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
-import { getDeskSeries, planSeries, previewSeriesEnd } from '#lib/events/series/queries'
+import { getManagedSeries, planSeries, previewSeriesEnd } from '#lib/events/series/queries'
 import { seriesBody, seriesDateBody, seriesEndBody } from '#lib/events/series/schema'
 import { planFingerprint } from '#lib/events/series/view'
 import { parse } from '#lib/http/handler/parse'
@@ -51,7 +51,7 @@ export async function saveSeries(_before: SeriesState, form: FormData): Promise<
 
 /** Adds to the form what another organizer has saved in the meantime. */
 async function meanwhile(typed: FormValues, seriesId: string, failure: Failure): Promise<SeriesState> {
-  const found = await getDeskSeries(await currentActor(), seriesId)
+  const found = await getManagedSeries(await currentActor(), seriesId)
   if (!found.ok) return { failure: found.failure, values: typed, plan: null }
   const extras = await getCoverAndVenue(await currentActor(), { of: 'series', id: seriesId }, found.value.place)
   return stateAfterEditConflict(failure, typed, { ...seriesValues(found.value), ...extras.values }, seriesFieldLabels)
