@@ -10,7 +10,7 @@ import { correctStatus } from '#lib/http/status'
 import { paths } from '#lib/paths'
 import { clientAddress, isThisMachine, isTrusted, trustedProxies } from './address.ts'
 import type { Verdict } from './guard.ts'
-import { judgeRequest, type RequestCheckSettings } from './judge.ts'
+import { checkRequest, type RequestCheckSettings } from './judge.ts'
 import type { PageCache } from './page-cache.ts'
 import { forwardedBy, watchForProxies } from './proxies.ts'
 import { isStopping } from './stopping.ts'
@@ -47,7 +47,7 @@ export function makeRequestHandler(
     response.setHeader('Cross-Origin-Resource-Policy', resourcePolicy(pathOf(url)))
     if (isStopping()) response.setHeader('Connection', 'close')
     const inside = internalClientAddress(request)
-    const verdict = inside === null ? judgeRequest(request, url, site) : ({ go: true } as const)
+    const verdict = inside === null ? checkRequest(request, url, site) : ({ go: true } as const)
     if (!('go' in verdict)) return refuse(request, response, verdict)
     if (request.method === 'OPTIONS') {
       response.writeHead(204, { allow: 'GET, HEAD, POST, OPTIONS' }).end()

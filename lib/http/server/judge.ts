@@ -25,7 +25,7 @@ const go: Verdict = { go: true }
 const inner = /^\/_(?:error|not-found|global-error)\b/
 
 /** Checks a request before Next sees it, so that client input never causes a 5xx. */
-export function judgeRequest(request: RequestHead, url: string, site: RequestCheckSettings): Verdict {
+export function checkRequest(request: RequestHead, url: string, site: RequestCheckSettings): Verdict {
   const method = request.method ?? 'GET'
   if (!methods.includes(method)) return wrongMethod(methods)
   const address = guardUrl(url)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { judgeRequest, type RequestCheckSettings, type RequestHead } from '#lib/http/server/judge'
+import { checkRequest, type RequestCheckSettings, type RequestHead } from '#lib/http/server/judge'
 
 const local: RequestCheckSettings = {
   mode: 'local',
@@ -18,7 +18,7 @@ const judge = (
   site = local,
   httpVersion = '1.1',
 ) => {
-  const verdict = judgeRequest({ method, httpVersion, headers: { host, ...headers } } satisfies RequestHead, url, site)
+  const verdict = checkRequest({ method, httpVersion, headers: { host, ...headers } } satisfies RequestHead, url, site)
   return 'go' in verdict ? 'go' : 'redirect' in verdict ? verdict.redirect : `${verdict.status} ${verdict.code}`
 }
 
