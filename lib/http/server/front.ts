@@ -14,7 +14,7 @@ import { checkRequest, type RequestCheckSettings } from './judge.ts'
 import type { PageCache } from './page-cache.ts'
 import { forwardedBy, watchForProxies } from './proxies.ts'
 import { isStopping } from './stopping.ts'
-import { Turns } from './turns.ts'
+import { RenderQueue } from './turns.ts'
 import { closeIfBodyUnread } from './unread.ts'
 import { errorBodyFor } from './wait-page.ts'
 import { bufferPage } from './whole-page.ts'
@@ -38,7 +38,7 @@ export function makeRequestHandler(
   const watch = watchForProxies({ mode, trustProxy }, (address) => isTrusted(trusted, address))
   const https = siteUrl.startsWith('https:')
   const headers = securityHeaders(https)
-  const turns = new Turns()
+  const turns = new RenderQueue()
   return (request, response) => {
     const url = request.url ?? '/'
     closeIfBodyUnread(request, response)

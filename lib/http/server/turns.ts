@@ -14,7 +14,7 @@ type Turn = { request: IncomingMessage; response: ServerResponse; begin: () => P
  * Renders a few pages at a time, first come, first served, so that boards stay fast while many people load pages. Skips
  * requests whose client has disconnected.
  */
-export class Turns {
+export class RenderQueue {
   readonly #waiting: Turn[] = []
   readonly #size: typeof usual
   #busy = 0

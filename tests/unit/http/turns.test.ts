@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer, type Server } from 'node:http'
 import { type AddressInfo, connect, type Socket } from 'node:net'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { Turns } from '#lib/http/server/turns'
+import { RenderQueue } from '#lib/http/server/turns'
 
 let server: Server
 let begun: string[]
@@ -15,7 +15,7 @@ beforeEach(async () => {
   open = []
   finish = []
   gone = 0
-  const turns = new Turns({ atOnce: 2, mostWaiting: 6 })
+  const turns = new RenderQueue({ atOnce: 2, mostWaiting: 6 })
   server = createServer((request, response) => {
     const begin = () => {
       begun.push(request.url ?? '')
