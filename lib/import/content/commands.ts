@@ -21,7 +21,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { lockSite } from '#lib/site/store'
 import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSeries } from './events.ts'
 import { pictureSaver } from './pictures.ts'
-import { judgeSuggestions, resourceRow, writeResources } from './resources.ts'
+import { checkSuggestions, resourceRow, writeResources } from './resources.ts'
 import { compareTexts, writeTexts } from './texts.ts'
 import { unwrapOrAbort, type WriteContext } from './writing.ts'
 
@@ -181,7 +181,7 @@ async function compare(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]
     )
     for (const [index, verdict] of batch.entries()) if (found[index]) verdict.outcome = 'known'
   }
-  judgeSuggestions(fresh(verdicts, 'resource'))
+  checkSuggestions(fresh(verdicts, 'resource'))
   return matchEventsWithSite(tx, fresh(verdicts, 'event'), problems)
 }
 

@@ -12,7 +12,7 @@ export function resourceRow({ title, url, type, author, year, description, tags 
 }
 
 /** Excludes would-be suggestions without a valid URL, since suggestions are approved and dismissed by URL. */
-export function judgeSuggestions(verdicts: readonly Verdict<PlannedResource>[]): void {
+export function checkSuggestions(verdicts: readonly Verdict<PlannedResource>[]): void {
   const note = 'It isn’t for the public yet, and a suggestion needs a web address of up to 500 characters.'
   for (const verdict of verdicts)
     if (verdict.item.status && !addressBody.safeParse(verdict.item).success)
