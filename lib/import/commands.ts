@@ -6,7 +6,7 @@ import { importItems } from '#lib/import/content/commands'
 import { openUpload } from '#lib/import/files/open'
 import { catchUnreadable } from '#lib/import/files/refusal'
 import { importPeople } from '#lib/import/people/commands'
-import { judgeConsent } from '#lib/import/people/rules'
+import { checkConsent } from '#lib/import/people/rules'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readSite } from '#lib/site/store'
 import type { Source } from './model.ts'
@@ -56,7 +56,7 @@ export async function importSource(
   const read = await readPlan(source, options, site, onProgress)
   if (!read.ok) return read
   const plan = read.value
-  const ready = options.dryRun ? ok(null) : plan.people ? judgeConsent(options) : judgeAnswers(plan)
+  const ready = options.dryRun ? ok(null) : plan.people ? checkConsent(options) : judgeAnswers(plan)
   if (!ready.ok) return ready
   const work = async (tx: Tx): Promise<Result<Report>> => {
     if (!options.dryRun) await beginImport(tx)

@@ -31,7 +31,7 @@ export type SkipReason = keyof typeof verdicts
 export type ImportTarget = 'subscribers' | 'guests' | 'past-guests'
 
 /** Refuses an import that does not say where the people are from, and whether they agreed. */
-export function judgeConsent({ consent, source, message }: ImportOptions): Result<null> {
+export function checkConsent({ consent, source, message }: ImportOptions): Result<null> {
   const fields = {
     ...(!consent && { consent: ['Say whether these people agreed, or ask them first.'] }),
     ...(!source && { source: ['Say where this list is from.'] }),
