@@ -45,7 +45,7 @@ export function checkConsent({ consent, source, message }: ImportOptions): Resul
  * Decides a person's outcome from their status in the file and their standing on the site.
  * @param asks - whether the import asks people to confirm
  */
-export function judgeEntry(
+export function classifyEntry(
   entry: PersonEntry,
   standing: SkipReason | undefined,
   target: ImportTarget,
