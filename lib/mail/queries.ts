@@ -63,7 +63,7 @@ export type MailDelivery = {
 }
 
 /** The delivery status of an email, without its content. For organizers. */
-export async function getMailFate(actor: Actor, id: string): Promise<Result<MailDelivery>> {
+export async function getDeliveryStatus(actor: Actor, id: string): Promise<Result<MailDelivery>> {
   if (!isOrganizer(actor)) return organizersOnly('see this')
   const mail = isId(id) ? await findMail(id) : null
   if (!mail) return fail('not-found', 'no-such-mail', 'We can’t find that email. We keep delivery records for 30 days.')

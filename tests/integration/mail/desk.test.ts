@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { newId } from '#lib/ids'
 import { resendFailedMails, resendMail, sendTestMail } from '#lib/mail/commands'
-import { getFailedMails, getMailCounts, getMailFate, getSender } from '#lib/mail/queries'
+import { getDeliveryStatus, getFailedMails, getMailCounts, getSender } from '#lib/mail/queries'
 import { requestSignIn } from '#lib/people/commands'
 import { sendOffer } from '#lib/people/offers/commands'
 import { answerOffer } from '#lib/people/offers/commands-organizers'
@@ -91,11 +91,11 @@ it('resends a failed mail once, with the same Message-ID', async () => {
   expect(pressed.map(codeOf)).toEqual(['ok', 'ok', 'ok'])
   expect(await db().auditEntry.count()).toBe(1)
   expect((await jobs()).length).toBe(before)
-  expect(valued(await getMailFate(olga, id))).toMatchObject({ fate: 'waiting' })
+  expect(valued(await getDeliveryStatus(olga, id))).toMatchObject({ fate: 'waiting' })
   await deliver()
   expect(smtp.messages).toHaveLength(1)
   expect(smtp.messages[0]).toContain(`<${id}@127.0.0.1>`)
-  expect(valued(await getMailFate(olga, id))).toMatchObject({ fate: 'sent', lastError: null })
+  expect(valued(await getDeliveryStatus(olga, id))).toMatchObject({ fate: 'sent', lastError: null })
   expect(codeOf(await resendMail(olga, id))).toBe('mail-sent')
   expect(valued(await getFailedMails(olga)).mails).toEqual([])
 })
@@ -106,7 +106,7 @@ it('drops an outdated mail instead of resending it, and says so', async () => {
   valued(await resendMail(olga, id))
   await deliver()
   expect(smtp.messages).toEqual([])
-  expect(valued(await getMailFate(olga, id))).toMatchObject({ fate: 'dropped' })
+  expect(valued(await getDeliveryStatus(olga, id))).toMatchObject({ fate: 'dropped' })
   expect(codeOf(await resendMail(olga, id))).toBe('mail-dropped')
 })
 
@@ -138,9 +138,12 @@ it('never resends a sign-in mail', async () => {
 
 it("sends test mails, three an hour, and shows the server's response", async () => {
   const { mailId } = valued(await sendTestMail(olga))
-  expect(valued(await getMailFate(olga, mailId))).toMatchObject({ fate: 'waiting', recipient: 'olga@example.org' })
+  expect(valued(await getDeliveryStatus(olga, mailId))).toMatchObject({
+    fate: 'waiting',
+    recipient: 'olga@example.org',
+  })
   await deliver()
-  expect(valued(await getMailFate(olga, mailId))).toMatchObject({
+  expect(valued(await getDeliveryStatus(olga, mailId))).toMatchObject({
     fate: 'sent',
     response: expect.stringMatching(/^250/),
   })
@@ -155,7 +158,7 @@ it('shows why the server rejected a test mail', async () => {
   smtp.replies.message = '554 5.7.1 message has no SPF'
   const { mailId } = valued(await sendTestMail(olga))
   await expect(deliver()).rejects.toThrow('was not accepted')
-  expect(valued(await getMailFate(olga, mailId))).toMatchObject({
+  expect(valued(await getDeliveryStatus(olga, mailId))).toMatchObject({
     fate: 'retrying',
     lastError: expect.stringContaining('has no SPF'),
   })
@@ -194,7 +197,7 @@ it('is for organizers', async () => {
   const id = await aFailedMail()
   for (const actor of [visitor, await aMember('Mia')])
     for (const asked of [
-      getMailFate(actor, id),
+      getDeliveryStatus(actor, id),
       getMailCounts(actor),
       getSender(actor),
       sendTestMail(actor),
@@ -202,7 +205,7 @@ it('is for organizers', async () => {
     ])
       expect(codeOf(await asked)).toBe('organizers-only')
   expect(codeOf(await resendMail(olga, newId()))).toBe('no-such-mail')
-  expect(codeOf(await getMailFate(olga, 'x'))).toBe('no-such-mail')
+  expect(codeOf(await getDeliveryStatus(olga, 'x'))).toBe('no-such-mail')
   expect(valued(await getMailCounts(olga))).toEqual([
     { kind: 'rsvp-request', sent: 0, failed: 1, dropped: 0, waiting: 0 },
   ])
