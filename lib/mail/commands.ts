@@ -4,7 +4,7 @@ import { allOrNothing, transaction } from '#lib/db/client'
 import { enqueueJob, enqueueJobs, retryJobsNow } from '#lib/jobs/queue'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { enqueueMail } from './outbox.ts'
-import { judgeAgain } from './rules.ts'
+import { checkMayResend } from './rules.ts'
 import * as store from './store.ts'
 import { unsuppress } from './store-suppressed.ts'
 
@@ -17,7 +17,7 @@ export async function resendMail(actor: Actor, mailId: string): Promise<Result<n
   return transaction(async (tx) => {
     const mail = await store.lockMail(tx, mailId)
     if (!mail) return noSuchMail()
-    const verdict = judgeAgain(mail)
+    const verdict = checkMayResend(mail)
     if (!verdict.ok) return verdict
     if (verdict.value === 'waiting') return ok(null)
     await store.reopenMail(tx, mailId)

@@ -14,7 +14,7 @@ export function mayResend(kind: string): boolean {
 type MailState = { kind: string; sentAt: Date | null; droppedAt: Date | null; failedAt: Date | null }
 
 /** Checks whether an email can be resent. Returns `waiting` if it is already queued. */
-export function judgeAgain(mail: MailState): Result<'again' | 'waiting'> {
+export function checkMayResend(mail: MailState): Result<'again' | 'waiting'> {
   if (!mayResend(mail.kind))
     return fail('conflict', 'never-again', 'We don’t resend sign-in emails. People can ask for a new one.')
   if (mail.sentAt) return fail('conflict', 'mail-sent', 'This email has already been sent.')
