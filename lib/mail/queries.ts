@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import { fateOf, type MailFate, mayResend, type SenderRecord, senderOf, senderRecords } from './rules.ts'
+import { type DeliveryStatus, fateOf, mayResend, type SenderRecord, senderOf, senderRecords } from './rules.ts'
 import {
   countLocalMail,
   countMails,
@@ -54,7 +54,7 @@ export type MailDelivery = {
   id: string
   kind: string
   recipient: string
-  fate: MailFate
+  fate: DeliveryStatus
   attempts: number
   at: Date
   /** The mail server’s response when it accepted the email. */

@@ -23,10 +23,10 @@ export function checkMayResend(mail: MailState): Result<'again' | 'waiting'> {
 }
 
 /** The delivery status. `dropped` emails were out of date or past a limit. */
-export type MailFate = 'waiting' | 'retrying' | 'sent' | 'failed' | 'dropped'
+export type DeliveryStatus = 'waiting' | 'retrying' | 'sent' | 'failed' | 'dropped'
 
 /** Derives an email's delivery status from its timestamps and its last error. */
-export function fateOf(mail: MailState & { lastError: string | null }): MailFate {
+export function fateOf(mail: MailState & { lastError: string | null }): DeliveryStatus {
   if (mail.sentAt) return 'sent'
   if (mail.failedAt) return 'failed'
   if (mail.droppedAt) return 'dropped'

@@ -3,7 +3,7 @@ import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
-import type { MailFate } from '#lib/mail/rules'
+import type { DeliveryStatus } from '#lib/mail/rules'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { countAudiences, getMessage, getMessages, type ListedMessage } from './queries.ts'
 import { type Audience, audiences, type MessageState, noSuchMessage } from './rules.ts'
@@ -38,7 +38,7 @@ export type ApiMessage = Record<Audience, boolean> & {
   email: { subject: string; text: string; html: string }
   outcome:
     | (DeliveryCounts & {
-        recipients: { email: string; state: MailFate; error: string | null }[]
+        recipients: { email: string; state: DeliveryStatus; error: string | null }[]
         page: number
         pages: number
       })

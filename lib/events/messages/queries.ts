@@ -10,7 +10,7 @@ import { noSuchEvent } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
 import type { RenderedMail } from '#lib/mail/kinds'
-import { fateOf, type MailFate } from '#lib/mail/rules'
+import { type DeliveryStatus, fateOf } from '#lib/mail/rules'
 import { toPlainText } from '#lib/markdown/plain'
 import { paths } from '#lib/paths'
 import { ok, organizersOnly, type Result } from '#lib/result'
@@ -48,7 +48,7 @@ export async function getMessages(actor: Actor, eventId: string | null): Promise
 }
 
 /** One recipient of a message, and what happened to the email. */
-export type RecipientDelivery = { id: string; recipient: string; fate: MailFate; reason: string | null }
+export type RecipientDelivery = { id: string; recipient: string; fate: DeliveryStatus; reason: string | null }
 
 /** A message with all that its page shows. `saved` is null until it is saved for the first time. */
 export type MessageView = {
