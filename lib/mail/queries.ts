@@ -3,7 +3,14 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import { type DeliveryStatus, fateOf, mayResend, type SenderRecord, senderOf, senderRecords } from './rules.ts'
+import {
+  type DeliveryStatus,
+  deliveryStatusOf,
+  mayResend,
+  type SenderRecord,
+  senderOf,
+  senderRecords,
+} from './rules.ts'
 import {
   countLocalMail,
   countMails,
@@ -69,7 +76,7 @@ export async function getDeliveryStatus(actor: Actor, id: string): Promise<Resul
   if (!mail) return fail('not-found', 'no-such-mail', 'We can’t find that email. We keep delivery records for 30 days.')
   const { kind, recipient, attempts, response, lastError, createdAt, sentAt, failedAt, droppedAt } = mail
   const at = sentAt ?? failedAt ?? droppedAt ?? createdAt
-  return ok({ id, kind, recipient, fate: fateOf(mail), attempts, at, response, lastError })
+  return ok({ id, kind, recipient, fate: deliveryStatusOf(mail), attempts, at, response, lastError })
 }
 
 /** The sender’s address, the mail server (null in local mode), and the DNS records that delivery depends on. */

@@ -26,7 +26,7 @@ export function checkMayResend(mail: MailState): Result<'again' | 'waiting'> {
 export type DeliveryStatus = 'waiting' | 'retrying' | 'sent' | 'failed' | 'dropped'
 
 /** Derives an email's delivery status from its timestamps and its last error. */
-export function fateOf(mail: MailState & { lastError: string | null }): DeliveryStatus {
+export function deliveryStatusOf(mail: MailState & { lastError: string | null }): DeliveryStatus {
   if (mail.sentAt) return 'sent'
   if (mail.failedAt) return 'failed'
   if (mail.droppedAt) return 'dropped'

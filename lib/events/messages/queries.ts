@@ -10,7 +10,7 @@ import { noSuchEvent } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
 import type { RenderedMail } from '#lib/mail/kinds'
-import { type DeliveryStatus, fateOf } from '#lib/mail/rules'
+import { type DeliveryStatus, deliveryStatusOf } from '#lib/mail/rules'
 import { toPlainText } from '#lib/markdown/plain'
 import { paths } from '#lib/paths'
 import { ok, organizersOnly, type Result } from '#lib/result'
@@ -126,7 +126,7 @@ async function outcomeOf(id: string, wanted: number): Promise<NonNullable<Messag
   const rows = found.map((mail) => ({
     id: mail.id,
     recipient: mail.recipient,
-    fate: fateOf(mail),
+    fate: deliveryStatusOf(mail),
     reason: mail.lastError,
   }))
   return { counts, rows, page, pages }
