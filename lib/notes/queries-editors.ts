@@ -22,7 +22,7 @@ export async function takesNotes(actor: Actor, eventId: string): Promise<boolean
  * Checks that a person may edit an event's draft as its note-taker. The draft contains the board's notes, and any
  * member can claim the role. So if those notes are private, a self-claimed role counts only for someone who took part.
  */
-export async function judgeNoteTaker(tx: Tx, eventId: string, personId: string): Promise<Result<null>> {
+export async function checkNoteTaker(tx: Tx, eventId: string, personId: string): Promise<Result<null>> {
   const role = await findRole(tx, eventId, personId)
   if (!role) return notAnEditor()
   if (role.accepted || (await readsBoardNotes(tx, eventId, personId))) return ok(null)
@@ -46,5 +46,5 @@ async function readsBoardNotes(tx: Tx, eventId: string, personId: string): Promi
 export async function judgeEditor(tx: Tx, actor: Actor, meeting: Meeting): Promise<Result<null>> {
   if (mayEditNotes(actor, meeting)) return ok(null)
   if (!maySeeEvent(actor, meeting.event)) return refuse('Only organizers see the notes of an unpublished event.')
-  return actor.kind === 'member' ? judgeNoteTaker(tx, meeting.event.id, actor.id) : notAnEditor()
+  return actor.kind === 'member' ? checkNoteTaker(tx, meeting.event.id, actor.id) : notAnEditor()
 }
