@@ -14,7 +14,7 @@ import { createVersions, deleteIdleVersions, saveVersion } from '#lib/site/versi
 import { keepPrivacy } from './board-privacy.ts'
 import { thankAt } from './commands-thanks.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
-import { judgeEditor } from './queries-editors.ts'
+import { checkEditor } from './queries-editors.ts'
 import { type DraftTopic, draftMarkdown, fullDraft, judgePublish, judgeStart } from './rules.ts'
 import { missingFrom } from './rules-offers.ts'
 import type { NotesInput } from './schema.ts'
@@ -136,7 +136,7 @@ type Begun = store.Meeting & { notes: NonNullable<store.Meeting['notes']> }
 async function openMeeting(tx: Tx, actor: Actor, eventId: string): Promise<Result<store.Meeting>> {
   const meeting = isId(eventId) ? await store.readMeeting(tx, { id: eventId }) : null
   if (!meeting) return noSuchEvent()
-  const allowed = await judgeEditor(tx, actor, meeting)
+  const allowed = await checkEditor(tx, actor, meeting)
   return allowed.ok ? ok(meeting) : allowed
 }
 
