@@ -74,7 +74,7 @@ async function recapFor({ event, notes }: store.Meeting, came: number | null): P
 }
 
 /** An event with its notes for editing; `notes` is null if they were not started. */
-export async function getNotesForDesk(actor: Actor, eventId: string): Promise<Result<DeskNotes>> {
+export async function getNotesForEditor(actor: Actor, eventId: string): Promise<Result<DeskNotes>> {
   if (actor.kind !== 'member') return signInFirst()
   const meeting = isId(eventId) ? await store.readMeeting(db(), { id: eventId }) : null
   if (!meeting) return fail('not-found', 'no-such-event', 'We can’t find that event.')

@@ -15,7 +15,7 @@ import { getBoardFile, getGuestsFile } from '#lib/export/queries'
 import { getActionsForBoard } from '#lib/notes/actions/queries'
 import { getBoardRecord } from '#lib/notes/board-privacy'
 import { getHistory, getVersion } from '#lib/notes/editor/queries'
-import { getNotes, getNotesForDesk, getNotesPage } from '#lib/notes/queries'
+import { getNotes, getNotesForEditor, getNotesPage } from '#lib/notes/queries'
 import { getFeed, getSitemap } from '#lib/notes/queries-feeds'
 import { getHighlights } from '#lib/notes/queries-highlights'
 import { getFrequentTopics } from '#lib/notes/queries-similar'
@@ -102,7 +102,7 @@ const sources: Record<string, Source> = {
     needsWorker: true,
   },
   [editor]: {
-    read: ({ actor, event }) => getNotesForDesk(actor, event.id),
+    read: ({ actor, event }) => getNotesForEditor(actor, event.id),
     differsBy: amongEditors,
     often: (is, event) => is.editor && event.notes !== null,
     needsWorker: true,

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { importFile } from '#lib/import/commands'
 import { publishNotes, saveNotes, startNotes } from '#lib/notes/commands'
 import { actByFeedbackLink } from '#lib/notes/feedback'
-import { getNotesForDesk } from '#lib/notes/queries'
+import { getNotesForEditor } from '#lib/notes/queries'
 import { confirmNotesRequest, requestNotes } from '#lib/notes/requests/commands'
 import { hasStarted, meetingOf } from '#tests/season/meetings'
 import { settle, type UserScene, userStep } from '#tests/season/step'
@@ -16,7 +16,7 @@ async function addLine({ world, user, event }: UserScene, save: typeof saveNotes
   const actor = actorOf(user)
   const started = event.notes ? null : await startNotes(actor, event.id)
   if (started?.ok === false) return started
-  const desk = await getNotesForDesk(actor, event.id)
+  const desk = await getNotesForEditor(actor, event.id)
   if (!desk.ok || !desk.value.notes) return desk
   const { markdown: before, revision, status } = desk.value.notes
   const word = newWord(world, 'notes', user.name, event.id)

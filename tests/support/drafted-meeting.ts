@@ -1,6 +1,6 @@
 import { db } from '#lib/db/client'
 import { saveDraft } from '#lib/notes/commands'
-import { getNotesForDesk } from '#lib/notes/queries'
+import { getNotesForEditor } from '#lib/notes/queries'
 import { accepted, aMember, aTopic, joins, run } from '#tests/support/board'
 import { aMeeting } from '#tests/support/closed-meeting'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -20,7 +20,7 @@ export async function aRunningMeeting() {
   await send({ type: 'set-phase', phase: 'discussing' })
   await send({ type: 'start-topic', topicId: rooms })
   await send({ type: 'add-line', topicId: rooms, kind: 'action', text: 'Book the room', ownerId: zoraId })
-  const desk = async () => accepted(await getNotesForDesk(organizer, eventId))
+  const desk = async () => accepted(await getNotesForEditor(organizer, eventId))
   const notes = () => db().notes.findUniqueOrThrow({ where: { eventId } })
   const lastAct = () => db().boardAct.findFirstOrThrow({ where: { undone: false }, orderBy: { position: 'desc' } })
   return {

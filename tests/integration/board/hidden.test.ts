@@ -8,7 +8,7 @@ import { readBoard } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { draftFromBoard, saveNotes } from '#lib/notes/commands'
-import { getNotesForDesk } from '#lib/notes/queries'
+import { getNotesForEditor } from '#lib/notes/queries'
 import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
 import { replay, withoutWords } from '#tests/support/replay'
 
@@ -85,7 +85,7 @@ it("warns the notes' editor about texts that were hidden after the draft, until 
   accepted(await runBoardCommand(moderator, boardId, line))
   accepted(await run(moderator, boardId, { type: 'set-phase', phase: 'closed' }))
   await draftFromBoard(boardId)
-  const desk = async () => accepted(await getNotesForDesk(actor, boardId))
+  const desk = async () => accepted(await getNotesForEditor(actor, boardId))
   expect((await desk()).hiddenWords).toEqual([])
   accepted(await run(moderator, boardId, { type: 'hide', what: 'topic', targetId: rude }))
   accepted(await run(moderator, boardId, { type: 'hide', what: 'line', targetId: line.id }))

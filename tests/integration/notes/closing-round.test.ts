@@ -4,7 +4,7 @@ import { readLinesWithAddresses } from '#lib/board/store/links'
 import { db } from '#lib/db/client'
 import { draftFromBoard, publishNotes, saveDraft } from '#lib/notes/commands'
 import { mergeWithSaved } from '#lib/notes/editor/queries'
-import { getNotesForDesk } from '#lib/notes/queries'
+import { getNotesForEditor } from '#lib/notes/queries'
 import { textOfOffer } from '#lib/notes/rules-offers'
 import { forgetPerson } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
@@ -27,7 +27,7 @@ async function aClosingRound(titles = ['Clocks']) {
   }
   const say = (text: string) => send(zora, { type: 'set-takeaway', text })
   const hide = async () => send(olga, { type: 'hide', what: 'line', targetId: (await db().line.findFirstOrThrow()).id })
-  const desk = async () => accepted(await getNotesForDesk(organizer, eventId))
+  const desk = async () => accepted(await getNotesForEditor(organizer, eventId))
   const draft = async () => (await desk()).notes?.markdown
   return { ...meeting, zora, send, say, hide, desk, draft }
 }

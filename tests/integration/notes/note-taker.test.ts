@@ -6,7 +6,7 @@ import { markAction } from '#lib/notes/actions/commands'
 import { draftFromBoard, publishNotes, saveDraft, saveNotes, unpublishNotes } from '#lib/notes/commands'
 import { autosaveText } from '#lib/notes/editor/commands'
 import { getHistory } from '#lib/notes/editor/queries'
-import { getNotes, getNotesForDesk } from '#lib/notes/queries'
+import { getNotes, getNotesForEditor } from '#lib/notes/queries'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { deliver, mailbox } from '#tests/support/mails'
@@ -25,7 +25,7 @@ it('emails the note-taker a link to the draft, which they can read, autosave and
   const { eventId, slug, ref, nora } = await aDraft()
   await deliver()
   expect((await mailbox(nora.email))[0]?.text).toContain(`/organize/events/${eventId}/notes\n`)
-  expect(valued(await getNotesForDesk(nora, eventId))).toMatchObject({ mayPublish: false })
+  expect(valued(await getNotesForEditor(nora, eventId))).toMatchObject({ mayPublish: false })
   expect(await getNotes(nora, slug)).toMatchObject({ status: 'draft', mayEdit: true })
   valued(await autosaveText(nora, ref, { formId: newId(), markdown: 'Typed', revision: 0 }))
   expect((await getHistory(nora, ref)).resumed).toMatchObject({ markdown: 'Typed' })
@@ -61,24 +61,24 @@ it('refuses other roles, the note-taker of another event, and one who was remove
   valued(await assignRole(organizer, other.eventId, { role: 'note-taker', email: nora.email }))
   for (const role of ['host', 'speaker'] as const)
     valued(await assignRole(organizer, eventId, { role, email: nora.email }))
-  expect(codeOf(await getNotesForDesk(nora, eventId))).toBe('not-your-notes')
+  expect(codeOf(await getNotesForEditor(nora, eventId))).toBe('not-your-notes')
   expect(await getNotes(nora, slug)).toBeNull()
 })
 
 it('opens private notes to a member who claimed the role only if they took part', async () => {
   const { eventId, organizer, nora } = await aDraft()
   await db().eventRole.updateMany({ data: { accepted: false } })
-  expect(codeOf(await getNotesForDesk(nora, eventId))).toBe('ok')
+  expect(codeOf(await getNotesForEditor(nora, eventId))).toBe('ok')
   await db().event.updateMany({ data: { notesHidden: true } })
-  expect(codeOf(await getNotesForDesk(nora, eventId))).toBe('not-your-notes')
+  expect(codeOf(await getNotesForEditor(nora, eventId))).toBe('not-your-notes')
   const cy = await aMember('Cy')
   await db().eventRole.create({ data: { eventId, personId: cy.id, role: 'note-taker' } })
   await db().participant.updateMany({ data: { personId: cy.id, attended: false } })
-  expect(codeOf(await getNotesForDesk(cy, eventId))).toBe('not-your-notes')
+  expect(codeOf(await getNotesForEditor(cy, eventId))).toBe('not-your-notes')
   await db().participant.updateMany({ data: { attended: true } })
-  expect(codeOf(await getNotesForDesk(cy, eventId))).toBe('ok')
+  expect(codeOf(await getNotesForEditor(cy, eventId))).toBe('ok')
   valued(await assignRole(organizer, eventId, { role: 'note-taker', email: nora.email }))
-  expect(codeOf(await getNotesForDesk(nora, eventId))).toBe('ok')
+  expect(codeOf(await getNotesForEditor(nora, eventId))).toBe('ok')
 })
 
 it('shows the notes of an unpublished event to organizers only', async () => {
@@ -87,7 +87,7 @@ it('shows the notes of an unpublished event to organizers only', async () => {
   for (const actor of [nora, moderator]) {
     expect(await getNotes(actor, slug)).toBeNull()
     const answers = [
-      await getNotesForDesk(actor, eventId),
+      await getNotesForEditor(actor, eventId),
       await saveDraft(actor, eventId, { markdown: 'Mine', revision: 0 }),
       await autosaveText(actor, ref, { formId: newId(), markdown: 'Typed', revision: 0 }),
       await markAction(actor, { eventId, text: 'Book', done: true }),

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { draftFromBoard, publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
-import { getNotes, getNotesForDesk, getNotesPage } from '#lib/notes/queries'
+import { getNotes, getNotesForEditor, getNotesPage } from '#lib/notes/queries'
 import { accepted, aMember, run } from '#tests/support/board'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
 
@@ -145,11 +145,11 @@ it("shows a draft only to organizers and the event's moderators", async () => {
   for (const actor of [visitor, member]) {
     expect(await getNotes(actor, slug)).toBeNull()
     expect((await getNotesPage(actor, 1)).notes).toEqual([])
-    expect(await getNotesForDesk(actor, eventId)).toMatchObject({ ok: false })
+    expect(await getNotesForEditor(actor, eventId)).toMatchObject({ ok: false })
   }
   for (const actor of [organizer, moderator]) {
     expect(await getNotes(actor, slug)).toMatchObject({ status: 'draft', mayEdit: true })
-    expect(await getNotesForDesk(actor, eventId)).toMatchObject({ value: { notes: { status: 'draft' } } })
+    expect(await getNotesForEditor(actor, eventId)).toMatchObject({ value: { notes: { status: 'draft' } } })
   }
   expect((await getNotesPage(organizer, 1)).notes, 'lists hold what is published').toEqual([])
 })
@@ -213,7 +213,7 @@ it('refuses missing events and notes', async () => {
   expect(await saveNotes(organizer, eventId, input)).toMatchObject({ failure: { code: 'no-notes' } })
   for (const id of [newId(), 'no-id']) {
     expect(await saveNotes(organizer, id, input)).toMatchObject({ failure: { code: 'no-such-event' } })
-    expect(await getNotesForDesk(organizer, id)).toMatchObject({ failure: { code: 'no-such-event' } })
+    expect(await getNotesForEditor(organizer, id)).toMatchObject({ failure: { code: 'no-such-event' } })
   }
   expect(await getNotes(organizer, 'no\u0000slug')).toBeNull()
 })

@@ -10,7 +10,7 @@ import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/
 import { autosaveText, uploadPicture } from '#lib/notes/editor/commands'
 import type { TextRef } from '#lib/notes/editor/schema'
 import { entryRef } from '#lib/notes/editor/view'
-import { getNotes, getNotesForDesk } from '#lib/notes/queries'
+import { getNotes, getNotesForEditor } from '#lib/notes/queries'
 import { notesBody } from '#lib/notes/schema'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
@@ -141,13 +141,13 @@ it('publishes photos, recording, slides and the number who came, and keeps those
   const form = (revision: number, fields: object) => notesBody.parse({ markdown: '## Clocks', revision, ...fields })
   valued(await saveNotes(organizer, eventId, form(0, { ...links, came: '14', photos: [photo, photo] })))
   expect((await getEvent(visitor, slug))?.came).toBeNull()
-  expect(valued(await getNotesForDesk(organizer, eventId)).recap).toBeNull()
+  expect(valued(await getNotesForEditor(organizer, eventId)).recap).toBeNull()
 
   valued(await publishNotes(organizer, eventId, form(1, { slidesUrl: '' })))
   const photos = [{ ...photo, width: 60, height: 40 }]
   expect((await getNotes(visitor, slug))?.extras).toEqual({ ...links, slidesUrl: null, came: 14, photos })
   expect((await getEvent(visitor, slug))?.came).toBe(14)
-  expect(valued(await getNotesForDesk(organizer, eventId)).recap).toMatch(/the 14 people.*• Clocks/s)
+  expect(valued(await getNotesForEditor(organizer, eventId)).recap).toMatch(/the 14 people.*• Clocks/s)
 
   const gone = form(2, { photos: [{ url: `/pictures/${newId()}`, alt: '' }] })
   expect(codeOf(await saveNotes(organizer, eventId, gone))).toBe('no-such-picture')

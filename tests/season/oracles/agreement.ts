@@ -6,7 +6,7 @@ import { getAnnouncementState } from '#lib/events/announcements/queries'
 import { getEvent, getManagedEvent } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { getEventRatings } from '#lib/notes/feedback'
-import { getNotes, getNotesForDesk } from '#lib/notes/queries'
+import { getNotes, getNotesForEditor } from '#lib/notes/queries'
 import { Breach } from '#tests/season/breach'
 import type { Evidence } from '#tests/season/check'
 import { invitationTokens } from '#tests/season/inbox'
@@ -59,7 +59,7 @@ async function* came(world: World, event: StoredEvent): AsyncIterable<Breach> {
   const [page, desk, editor, notes] = await Promise.all([
     getEvent(visitor, event.slug),
     getManagedEvent(world.organizer, event.id).then(valued),
-    getNotesForDesk(world.organizer, event.id).then(valued),
+    getNotesForEditor(world.organizer, event.id).then(valued),
     getNotes(world.organizer, event.slug),
   ])
   const counts = [page?.came, desk.came, editor.came, ...(notes ? [notes.extras.came] : [])]

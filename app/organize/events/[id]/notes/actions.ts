@@ -16,7 +16,7 @@ import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import { publishNotes, saveDraft, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { uploadPicture } from '#lib/notes/editor/commands'
 import type { TextRef } from '#lib/notes/editor/schema'
-import { getNotesForDesk } from '#lib/notes/queries'
+import { getNotesForEditor } from '#lib/notes/queries'
 import { notesBody, notesIntent } from '#lib/notes/schema'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
@@ -49,7 +49,7 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
   const saved = await runAction((actor) => acts[intent](actor, eventId, input.value))
   if (saved.ok) return finishText(text, values, paths.organizeNotes(eventId), done[intent])
   const answer = await refused(saved.failure)
-  const desk = saved.failure.code === 'edited-meanwhile' ? await getNotesForDesk(await currentActor(), eventId) : null
+  const desk = saved.failure.code === 'edited-meanwhile' ? await getNotesForEditor(await currentActor(), eventId) : null
   if (!desk?.ok || !desk.value.notes) return answer
   return afterConflict(text, { failure: answer.failure, values }, notesValues(desk.value.notes), notesConflict)
 }
@@ -76,7 +76,7 @@ async function takenBack(
   if (!done.ok) return { failure, values }
   refresh()
   const message = 'The notes are unpublished, so only their editors can see them. Your changes aren’t saved yet.'
-  const desk = await getNotesForDesk(await currentActor(), eventId)
+  const desk = await getNotesForEditor(await currentActor(), eventId)
   return { failure: { ...failure, message }, values: afterUnpublishing(values, desk.ok ? desk.value.notes : null) }
 }
 

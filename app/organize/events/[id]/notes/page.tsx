@@ -17,7 +17,7 @@ import { getPendingThanks } from '#lib/events/reminders/queries'
 import { isPast } from '#lib/events/view'
 import { getBoardRecord } from '#lib/notes/board-privacy'
 import { getHistory } from '#lib/notes/editor/queries'
-import { getNotesForDesk } from '#lib/notes/queries'
+import { getNotesForEditor } from '#lib/notes/queries'
 import { paths } from '#lib/paths'
 import { begin, writeNotes } from './actions.ts'
 
@@ -36,7 +36,7 @@ export default async function EditNotesPage({
 }: PageProps<'/organize/events/[id]/notes'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeNotes(id))
-  const desk = await getNotesForDesk(actor, id)
+  const desk = await getNotesForEditor(actor, id)
   if (!desk.ok) return refusedPage(desk.failure)
   const { event, notes, mayPublish, hiddenWords, recap } = desk.value
   // Note-takers see no other page of the event.

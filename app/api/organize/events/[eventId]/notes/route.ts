@@ -3,13 +3,13 @@ import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 import { changeNotes, readNotes } from '#lib/notes/api-organizers'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
-import { getNotesForDesk } from '#lib/notes/queries'
+import { getNotesForEditor } from '#lib/notes/queries'
 import type { NotesAction } from '#lib/notes/schema'
 import { ok, type Result } from '#lib/result'
 
 /** The notes of an event for their editors, also as a draft. */
 export const GET = handle(readNotes, async ({ actor, params }) => {
-  const found = await getNotesForDesk(actor, params.eventId)
+  const found = await getNotesForEditor(actor, params.eventId)
   if (!found.ok) return found
   const { notes, hiddenWords } = found.value
   if (!notes) return ok({ notes, hiddenWords })
