@@ -15,7 +15,7 @@ import { keepPrivacy } from './board-privacy.ts'
 import { thankAt } from './commands-thanks.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { checkEditor } from './queries-editors.ts'
-import { type DraftTopic, draftMarkdown, fullDraft, judgePublish, judgeStart } from './rules.ts'
+import { checkMayStartNotes, type DraftTopic, draftMarkdown, fullDraft, judgePublish } from './rules.ts'
 import { missingFrom } from './rules-offers.ts'
 import type { NotesInput } from './schema.ts'
 import * as store from './store.ts'
@@ -155,7 +155,7 @@ export async function startNotes(actor: Actor, eventId: string): Promise<Result<
     if (!meeting.ok) return meeting
     const { event, board } = meeting.value
     const state = { startsAt: new Date(event.startsAt), status: event.status, board }
-    const start = judgeStart(state, await clockTimestamp(tx))
+    const start = checkMayStartNotes(state, await clockTimestamp(tx))
     if (!start.ok) return start
     if ((await keepDraft(tx, eventId, true)).written)
       await recordAct(tx, actor, { act: 'notes-begun', subject: 'notes', subjectId: eventId })

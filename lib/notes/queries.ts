@@ -14,7 +14,7 @@ import { copyPicture, type PictureCopy } from '#lib/site/pictures/queries'
 import { storedSlug } from '#lib/slugs'
 import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
 import { checkEditor } from './queries-editors.ts'
-import { judgeStart } from './rules.ts'
+import { checkMayStartNotes } from './rules.ts'
 import { missingFrom } from './rules-offers.ts'
 import { recapOf } from './rules-recap.ts'
 import * as store from './store.ts'
@@ -81,7 +81,7 @@ export async function getNotesForEditor(actor: Actor, eventId: string): Promise<
   const allowed = await checkEditor(db(), actor, meeting)
   if (!allowed.ok) return allowed
   const { event, board, notes } = meeting
-  const start = judgeStart({ startsAt: new Date(event.startsAt), status: event.status, board }, new Date())
+  const start = checkMayStartNotes({ startsAt: new Date(event.startsAt), status: event.status, board }, new Date())
   const hiddenWords = notes ? foundIn(notes.tree, await store.readHidden(db(), event.id)) : []
   const onBoard = board === 'closed' && notes && !notes.fromBoard ? await store.readBoardNotes(db(), event.id) : null
   const came = await countAttendance(db(), event.id)

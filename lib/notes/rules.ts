@@ -223,7 +223,7 @@ export function draftMarkdown(
 }
 
 /** Checks that notes can be started by hand. Fails while the board is open, since its draft would not replace them. */
-export function judgeStart(
+export function checkMayStartNotes(
   meeting: { startsAt: Date; status: string; board: 'before' | 'running' | 'closed' | null },
   now: Date,
 ): Result<null> {

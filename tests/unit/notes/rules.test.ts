@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { mayReadNotes } from '#lib/notes/policy'
-import { judgeStart } from '#lib/notes/rules'
+import { checkMayStartNotes } from '#lib/notes/rules'
 
 const startsAt = new Date('2026-12-11T02:00:00Z')
 const after = new Date('2026-12-11T04:00:00Z')
@@ -9,17 +9,17 @@ const member = (id: string, role: 'member' | 'organizer' = 'member') =>
 
 describe('starting notes by hand', () => {
   it('is possible once the event has begun', () => {
-    const ahead = judgeStart({ startsAt, status: 'published', board: null }, new Date('2026-12-11T01:59:59Z'))
+    const ahead = checkMayStartNotes({ startsAt, status: 'published', board: null }, new Date('2026-12-11T01:59:59Z'))
     expect(ahead).toMatchObject({ failure: { code: 'meeting-ahead' } })
   })
 
   it('is not possible while the board is open', () => {
-    const running = judgeStart({ startsAt, status: 'published', board: 'running' }, after)
+    const running = checkMayStartNotes({ startsAt, status: 'published', board: 'running' }, after)
     expect(running).toMatchObject({ failure: { code: 'board-running' } })
   })
 
   it.each(['before', 'closed', null] as const)('is possible for an event with its board %s', (board) => {
-    expect(judgeStart({ startsAt, status: 'published', board }, after)).toMatchObject({ ok: true })
+    expect(checkMayStartNotes({ startsAt, status: 'published', board }, after)).toMatchObject({ ok: true })
   })
 })
 
