@@ -15,7 +15,7 @@ import { keepPrivacy } from './board-privacy.ts'
 import { thankAt } from './commands-thanks.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { checkEditor } from './queries-editors.ts'
-import { checkMayStartNotes, type DraftTopic, draftMarkdown, fullDraft, judgePublish } from './rules.ts'
+import { checkMayPublish, checkMayStartNotes, type DraftTopic, draftMarkdown, fullDraft } from './rules.ts'
 import { missingFrom } from './rules-offers.ts'
 import type { NotesInput } from './schema.ts'
 import * as store from './store.ts'
@@ -223,7 +223,7 @@ async function write(
     if (status === null && notes.status === 'published' && text.value.markdown.trim() === '')
       return wrongText('notes-empty', 'These notes are published, so they can’t be empty. Unpublish them instead.')
     const willBePublic = (status ?? notes.status) === 'published'
-    const judged = willBePublic ? judgePublish(text.value.markdown) : ok(null)
+    const judged = willBePublic ? checkMayPublish(text.value.markdown) : ok(null)
     if (!judged.ok) return wrongText(judged.failure.code, judged.failure.message)
     const extras = await extrasOf(tx, input)
     if (!extras.ok) return extras
@@ -271,7 +271,7 @@ export async function putManyNotes(tx: Tx, wanted: readonly store.NewNotes[]): P
   )
   const all = wanted.map((notes) => {
     const own = events.filter(({ id }) => id === notes.eventId)
-    return judgePublish(notes.text.markdown, own).ok ? notes : { ...notes, publishedAt: null }
+    return checkMayPublish(notes.text.markdown, own).ok ? notes : { ...notes, publishedAt: null }
   })
   const saved = { revision: 1, updatedAt: await clockTimestamp(tx) }
   const made = await store.createManyNotes(tx, all, saved)

@@ -13,7 +13,7 @@ import { type KnownEvent, listEventsOn } from '#lib/import/store'
 import { seriesAhead } from '#lib/import/view'
 import { renderMarkdown } from '#lib/markdown/render'
 import { putManyNotes } from '#lib/notes/commands'
-import { judgePublish } from '#lib/notes/rules'
+import { checkMayPublish } from '#lib/notes/rules'
 import { type NewNotes, readConfidential } from '#lib/notes/store'
 import { withAnd } from '#lib/wording'
 import { unwrapOrAbort, type WriteContext, writeInBatches } from './writing.ts'
@@ -96,7 +96,7 @@ async function holdNotes(
   const read = await readConfidential(tx, [...new Set(noted.flatMap(({ ids }) => ids))])
   const events = Map.groupBy(read, ({ id }) => id)
   for (const { item, notes, ids } of noted) {
-    const judged = judgePublish(
+    const judged = checkMayPublish(
       notes,
       ids.flatMap((id) => events.get(id) ?? []),
     )
