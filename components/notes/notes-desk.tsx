@@ -9,7 +9,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { PendingThanks } from '#lib/events/feedback/rules'
 import type { BoardRecord } from '#lib/notes/board-privacy'
-import type { DeskNotes } from '#lib/notes/view'
+import type { NotesForEditor } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import type { TextHistory } from '#lib/site/versions/view'
 import { NotesForm } from './notes-form.tsx'
@@ -27,7 +27,7 @@ export function NotesWorkspace({
 }: {
   /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
-  desk: DeskNotes
+  desk: NotesForEditor
   history: TextHistory
   record?: BoardRecord | null
   write: TextFormAction
@@ -94,7 +94,7 @@ function Recipients({
   )
 }
 
-function NotBegun({ desk, begin }: { desk: DeskNotes; begin: FormAction }): ReactNode {
+function NotBegun({ desk, begin }: { desk: NotesForEditor; begin: FormAction }): ReactNode {
   const { event, board, notYet } = desk
   if (notYet) return <EmptyState>{notYet}</EmptyState>
   const words =

@@ -12,7 +12,7 @@ import { VersionList } from '#components/editor/versions.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { BoardRecord } from '#lib/notes/board-privacy'
-import type { DeskNotes } from '#lib/notes/view'
+import type { NotesForEditor } from '#lib/notes/view'
 import type { TextHistory } from '#lib/site/versions/view'
 import { MissingBoardItems } from './board-offers.tsx'
 import { NamesNotice } from './names-notice.tsx'
@@ -23,7 +23,7 @@ import { BoardPrivacyFields } from './record-fields.tsx'
 
 const scope = 'notes'
 
-function cameHint({ extras }: NonNullable<DeskNotes['notes']>, came: number | null): string | undefined {
+function cameHint({ extras }: NonNullable<NotesForEditor['notes']>, came: number | null): string | undefined {
   return came !== null && extras.came === null ? `If it’s empty, we use our own count: ${came}.` : undefined
 }
 
@@ -48,9 +48,9 @@ export function NotesForm({
   who: string
   action: TextFormAction
   eventId: string
-  notes: NonNullable<DeskNotes['notes']>
-  board: DeskNotes['board']
-  missing: DeskNotes['missing']
+  notes: NonNullable<NotesForEditor['notes']>
+  board: NotesForEditor['board']
+  missing: NotesForEditor['missing']
   history: TextHistory
   /** The attendance that the site counted, or null. */
   came: number | null

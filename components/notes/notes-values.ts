@@ -1,10 +1,10 @@
 import type { FormValues } from '#components/desk/form-state.ts'
 import { type Conflict, mergeConcurrentEdit } from '#components/desk/saved-values.ts'
 import { pictureMarkdown } from '#lib/markdown/links'
-import type { DeskNotes } from '#lib/notes/view'
+import type { NotesForEditor } from '#lib/notes/view'
 
 /** The form’s values for notes. Photos are Markdown, one per line. */
-export function notesValues({ markdown, revision, extras }: NonNullable<DeskNotes['notes']>): FormValues {
+export function notesValues({ markdown, revision, extras }: NonNullable<NotesForEditor['notes']>): FormValues {
   return {
     markdown,
     revision: String(revision),

@@ -18,7 +18,7 @@ import { checkMayStartNotes } from './rules.ts'
 import { missingFrom } from './rules-offers.ts'
 import { recapOf } from './rules-recap.ts'
 import * as store from './store.ts'
-import { type DeskNotes, foundIn, type NotesPage, type NotesView, topicsOf } from './view.ts'
+import { foundIn, type NotesForEditor, type NotesPage, type NotesView, topicsOf } from './view.ts'
 
 const pageSize = 30
 
@@ -74,7 +74,7 @@ async function recapFor({ event, notes }: store.Meeting, came: number | null): P
 }
 
 /** An event with its notes for editing; `notes` is null if they were not started. */
-export async function getNotesForEditor(actor: Actor, eventId: string): Promise<Result<DeskNotes>> {
+export async function getNotesForEditor(actor: Actor, eventId: string): Promise<Result<NotesForEditor>> {
   if (actor.kind !== 'member') return signInFirst()
   const meeting = isId(eventId) ? await store.readMeeting(db(), { id: eventId }) : null
   if (!meeting) return fail('not-found', 'no-such-event', 'We can’t find that event.')

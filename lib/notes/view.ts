@@ -63,7 +63,7 @@ export type NotesView = {
 }
 
 /** The notes in the editor; `notes` is null if they were not started. */
-export type DeskNotes = {
+export type NotesForEditor = {
   event: NotesEvent
   board: 'before' | 'running' | 'closed' | null
   notes: {
