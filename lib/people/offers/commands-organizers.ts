@@ -5,7 +5,7 @@ import type { Offer } from '#lib/db/generated/client'
 import { enqueueMail } from '#lib/mail/outbox'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readSite } from '#lib/site/store'
-import { judgeEmail, judgeMatch, learns, matchTexts, noSuchOffer, offerChanged, speaksAt } from './rules.ts'
+import { checkEmail, judgeMatch, learns, matchTexts, noSuchOffer, offerChanged, speaksAt } from './rules.ts'
 import * as store from './store.ts'
 import { addMatch } from './store-matches.ts'
 import { setPublicTopic } from './store-wanted.ts'
@@ -32,7 +32,7 @@ export async function answerOffer(
   { id, text, seen = 0 }: { id: string; text: string; seen?: number },
 ): Promise<Result<null>> {
   return withOffer(actor, id, async (tx, offer, by) => {
-    const verdict = judgeEmail(await store.emailTexts(tx, offer), { text, seen })
+    const verdict = checkEmail(await store.emailTexts(tx, offer), { text, seen })
     if (!verdict.ok) return verdict
     if (verdict.value === 'again') return ok(null)
     await emailOffer(tx, offer, text, by.id)

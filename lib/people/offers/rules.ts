@@ -34,7 +34,7 @@ export function noSuchOfferEvent(): ReturnType<typeof fail> {
  * Checks that an organizer has read all emails `sent` so far before sending another. `seen` is how many they have read.
  * Returns `again` if this same text was already sent.
  */
-export function judgeEmail(
+export function checkEmail(
   sent: readonly string[],
   { text, seen }: { text: string; seen: number },
 ): Result<'next' | 'again'> {
