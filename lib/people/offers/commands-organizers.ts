@@ -5,7 +5,7 @@ import type { Offer } from '#lib/db/generated/client'
 import { enqueueMail } from '#lib/mail/outbox'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readSite } from '#lib/site/store'
-import { checkEmail, judgeMatch, learns, matchTexts, noSuchOffer, offerChanged, speaksAt } from './rules.ts'
+import { checkEmail, checkMatch, learns, matchTexts, noSuchOffer, offerChanged, speaksAt } from './rules.ts'
 import * as store from './store.ts'
 import { addMatch } from './store-matches.ts'
 import { setPublicTopic } from './store-wanted.ts'
@@ -113,7 +113,7 @@ export async function matchOffers(
     const locked = new Map<string, Offer | null>()
     for (const id of [learnId, explainId].toSorted()) locked.set(id, await store.lockOffer(tx, id))
     const [learn, explain] = [locked.get(learnId) ?? null, locked.get(explainId) ?? null]
-    const verdict = judgeMatch(learn, explain)
+    const verdict = checkMatch(learn, explain)
     if (!verdict.ok || !learn || !explain) return verdict
     if (!(await addMatch(tx, { learnId, explainId }, await clockTimestamp(tx)))) return ok(null)
     const texts = matchTexts(topicOf(learn), topicOf(explain), Boolean((await readSite(tx))?.contactEmail))

@@ -58,7 +58,7 @@ export function learns({ kind, answers }: { kind: string; answers: unknown }): b
 }
 
 /** Checks that two offers are a talk request and a talk offer, and that both are still open. */
-export function judgeMatch(learn: Talk | null, explain: Talk | null): Result<null> {
+export function checkMatch(learn: Talk | null, explain: Talk | null): Result<null> {
   const fits = learn && explain && learns(learn) && explain.kind === 'speaker' && !learns(explain)
   if (!fits) return fail('not-found', 'no-such-match', 'We can’t find both offers. Reload the page.')
   if (isOpen(learn) && isOpen(explain)) return ok(null)
