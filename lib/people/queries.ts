@@ -43,7 +43,7 @@ export async function getPeople(
 }
 
 /** A person's details, for organizers. Also finds blocked people. */
-export async function getDeskPerson(actor: Actor, id: string): Promise<Result<DeskPerson>> {
+export async function getManagedPerson(actor: Actor, id: string): Promise<Result<DeskPerson>> {
   if (!isOrganizer(actor)) return organizersOnly('see this')
   const person = isId(id) ? await readDeskPerson(id) : null
   return person ? ok(person) : noSuchPerson()

@@ -7,7 +7,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import { getDeskPerson } from '#lib/people/queries'
+import { getManagedPerson } from '#lib/people/queries'
 import { forget } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: erase data', robots: { index: false } }
@@ -15,7 +15,7 @@ export const metadata: Metadata = { title: 'Organize: erase data', robots: { ind
 export default async function ErasePage({ params }: PageProps<'/organize/people/[id]/erase'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeErase(id))
-  const person = await getDeskPerson(actor, id)
+  const person = await getManagedPerson(actor, id)
   if (!person.ok) return refusedPage(person.failure)
   const { name, email } = person.value
   return (
