@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { judgeProfile } from '#lib/people/rules-providers'
+import { checkProfile } from '#lib/people/rules-providers'
 
 const judged = (profile: object) => {
-  const result = judgeProfile(profile, 'Example ID')
+  const result = checkProfile(profile, 'Example ID')
   return result.ok ? result.value : result.failure.code
 }
 const email = 'ana@example.org'

@@ -14,8 +14,8 @@ import { finishProviderSignIn } from '#lib/people/api'
 import { signInByProvider } from '#lib/people/commands'
 import { nameNeeded } from '#lib/people/rules'
 import {
+  checkProfile,
   cookiesNeeded,
-  judgeProfile,
   type ProviderProfile,
   providerExpired,
   providerFailed,
@@ -46,7 +46,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   const limited = await limitProviders(address)
   const answered = limited.ok ? await readAnswer(provider, query, pending) : limited
   if (!answered.ok) return refuse(answered.failure)
-  const judged = judgeProfile(answered.value, provider.name)
+  const judged = checkProfile(answered.value, provider.name)
   if (!judged.ok) {
     log().warn(
       { provider: provider.id, code: judged.failure.code },
