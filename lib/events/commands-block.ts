@@ -6,7 +6,7 @@ import { releaseRoles } from '#lib/events/roles/commands-give-back'
 import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
 import { listActiveRsvpEventIds } from '#lib/events/seats/store-rsvps'
 import { removeRegularEverywhere } from '#lib/events/series/store-regulars'
-import { judgeRoleChange, noSuchPerson } from '#lib/people/rules'
+import { checkRoleChange, noSuchPerson } from '#lib/people/rules'
 import { deleteSessions, lockOrganizers, lockPerson, setRemoved } from '#lib/people/store'
 import { deleteSubscriptionsOf } from '#lib/people/subscriptions/store'
 import { notify } from '#lib/realtime/port'
@@ -27,7 +27,7 @@ export async function blockPerson(actor: Actor, personId: string): Promise<Resul
     const person = await lockPerson(tx, personId)
     if (!person) return noSuchPerson()
     if (person.removedAt) return ok(null)
-    const verdict = judgeRoleChange(organizers, { personId, role: 'member' })
+    const verdict = checkRoleChange(organizers, { personId, role: 'member' })
     if (!verdict.ok) return verdict
     await setRemoved(tx, personId, await clockTimestamp(tx))
     await deleteSessions(tx, personId)

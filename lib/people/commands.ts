@@ -11,9 +11,9 @@ import { notify } from '#lib/realtime/port'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
 import { counted } from '#lib/wording'
 import {
+  checkRoleChange,
   endedRequest,
   isOpenRequest,
-  judgeRoleChange,
   nameNeeded,
   noSuchPerson,
   signInMinutes,
@@ -75,7 +75,7 @@ export async function setRole(
     if (!organizers.includes(actor.id)) return organizersOnly('change roles')
     const person = await store.lockPerson(tx, change.personId)
     if (!person || person.removedAt) return noSuchPerson()
-    const verdict = judgeRoleChange(organizers, change)
+    const verdict = checkRoleChange(organizers, change)
     if (!verdict.ok) return verdict
     await giveRole(tx, actor, person, change.role)
     return ok(null)

@@ -37,7 +37,7 @@ export function nameNeeded(): ReturnType<typeof fail> {
 }
 
 /** Refuses to demote the last organizer. */
-export function judgeRoleChange(
+export function checkRoleChange(
   organizerIds: readonly string[],
   change: { personId: string; role: 'member' | 'organizer' },
 ): Result<null> {

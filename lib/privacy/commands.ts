@@ -13,7 +13,7 @@ import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail } from '#lib/mail/outbox'
 import { isUntouchedDraft } from '#lib/notes/store'
-import { judgeRoleChange, noSuchPerson } from '#lib/people/rules'
+import { checkRoleChange, noSuchPerson } from '#lib/people/rules'
 import { lockOrganizers, lockPerson } from '#lib/people/store'
 import { notify } from '#lib/realtime/port'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
@@ -64,7 +64,7 @@ export async function forgetPerson(
 }
 
 function judgeLeaving(person: Person, organizers: readonly string[]): Result<Person> {
-  const verdict = judgeRoleChange(organizers, { personId: person.id, role: 'member' })
+  const verdict = checkRoleChange(organizers, { personId: person.id, role: 'member' })
   return verdict.ok ? ok(person) : verdict
 }
 

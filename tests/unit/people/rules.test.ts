@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isOpenRequest, judgeRoleChange, signInScope, signInTries } from '#lib/people/rules'
+import { checkRoleChange, isOpenRequest, signInScope, signInTries } from '#lib/people/rules'
 
 const now = new Date('2026-11-20T12:00:00Z')
 const open = { endedAt: null, expiresAt: new Date(now.getTime() + 1), tries: signInTries - 1 }
@@ -20,7 +20,7 @@ it.each<[string[], 'member' | 'organizer', boolean]>([
   [['ana'], 'organizer', true],
   [[], 'organizer', true],
 ])('with the organizers %j, lets ana become %s: %s', (organizers, role, fine) => {
-  expect(judgeRoleChange(organizers, { personId: 'ana', role }).ok).toBe(fine)
+  expect(checkRoleChange(organizers, { personId: 'ana', role }).ok).toBe(fine)
 })
 
 it('binds a sign-in link to its email address', () => {
