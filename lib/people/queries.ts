@@ -6,7 +6,7 @@ import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { isOpenRequest, noSuchPerson, signInScope } from './rules.ts'
 import { findByRole, findPersonByEmail, findSignInRequest } from './store.ts'
-import { readDeskPerson, searchPeople } from './store-organizers.ts'
+import { readManagedPerson, searchPeople } from './store-organizers.ts'
 import type { DeskPerson, PeoplePage, PeopleWish } from './view-organizers.ts'
 
 /** The person that a sign-in link is for. `name` is null for someone new. Null if the link no longer works. */
@@ -45,7 +45,7 @@ export async function getPeople(
 /** A person's details, for organizers. Also finds blocked people. */
 export async function getManagedPerson(actor: Actor, id: string): Promise<Result<DeskPerson>> {
   if (!isOrganizer(actor)) return organizersOnly('see this')
-  const person = isId(id) ? await readDeskPerson(id) : null
+  const person = isId(id) ? await readManagedPerson(id) : null
   return person ? ok(person) : noSuchPerson()
 }
 

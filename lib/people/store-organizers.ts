@@ -66,7 +66,7 @@ export async function searchPeople({ search, show, page: wanted }: PeopleWish): 
 }
 
 /** A person's details for organizers. Also finds blocked people. */
-export async function readDeskPerson(id: string): Promise<DeskPerson | null> {
+export async function readManagedPerson(id: string): Promise<DeskPerson | null> {
   return db().person.findUnique({ where: { id }, select: columns })
 }
 
