@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { DeskPerson } from '#lib/people/view-organizers'
+import type { ManagedPerson } from '#lib/people/view-organizers'
 import { ActionForm } from './action-form.tsx'
 import type { FormAction } from './form-state.ts'
 
@@ -9,7 +9,7 @@ export function NameForm({
   person: { id, nameHidden },
   changeName,
 }: {
-  person: DeskPerson
+  person: ManagedPerson
   changeName: FormAction
 }): ReactNode {
   return (

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
-import type { DeskPerson } from '#lib/people/view-organizers'
+import type { ManagedPerson } from '#lib/people/view-organizers'
 import { ActionForm } from './action-form.tsx'
 import type { FormAction } from './form-state.ts'
 
@@ -10,7 +10,7 @@ export function RoleForm({
   only,
   changeRole,
 }: {
-  person: DeskPerson
+  person: ManagedPerson
   /** The id of the signed-in organizer. */
   self: string
   /** Whether this person is the only organizer. */

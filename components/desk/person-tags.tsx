@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { DeskPerson } from '#lib/people/view-organizers'
+import type { ManagedPerson } from '#lib/people/view-organizers'
 import { ErrorSummary } from './error-summary.tsx'
 import type { FormAction } from './form-state.ts'
 import { useForm } from './use-form.ts'
@@ -13,7 +13,7 @@ export function TagsForm({
   person: { id, tags },
   changeTags,
 }: {
-  person: Pick<DeskPerson, 'id' | 'tags'>
+  person: Pick<ManagedPerson, 'id' | 'tags'>
   changeTags: FormAction
 }): ReactNode {
   const { failure, submit, field, typed } = useForm(changeTags, { scope: 'tags' })

@@ -3,7 +3,7 @@ import type { PastSeat } from '#lib/events/guests/store'
 import { listPastSeats } from '#lib/events/guests/store'
 import { getManagedPerson } from '#lib/people/queries'
 import { countReaders } from '#lib/people/reports/queries'
-import type { DeskPerson } from '#lib/people/view-organizers'
+import type { ManagedPerson } from '#lib/people/view-organizers'
 import { ok, type Result } from '#lib/result'
 import { listMyRsvps, type MyRsvp } from './store-read.ts'
 
@@ -11,7 +11,7 @@ import { listMyRsvps, type MyRsvp } from './store-read.ts'
 export async function getPersonForOrganizer(
   actor: Actor,
   id: string,
-): Promise<Result<{ person: DeskPerson; onlyOrganizer: boolean; rsvps: MyRsvp[]; past: PastSeat[] }>> {
+): Promise<Result<{ person: ManagedPerson; onlyOrganizer: boolean; rsvps: MyRsvp[]; past: PastSeat[] }>> {
   const person = await getManagedPerson(actor, id)
   if (!person.ok) return person
   const onlyOrganizer = person.value.role === 'organizer' && (await countReaders(actor)) === 1

@@ -7,7 +7,7 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 import { isOpenRequest, noSuchPerson, signInScope } from './rules.ts'
 import { findByRole, findPersonByEmail, findSignInRequest } from './store.ts'
 import { readManagedPerson, searchPeople } from './store-organizers.ts'
-import type { DeskPerson, PeoplePage, PeopleWish } from './view-organizers.ts'
+import type { ManagedPerson, PeoplePage, PeopleWish } from './view-organizers.ts'
 
 /** The person that a sign-in link is for. `name` is null for someone new. Null if the link no longer works. */
 export async function getSignInLink(
@@ -43,7 +43,7 @@ export async function getPeople(
 }
 
 /** A person's details, for organizers. Also finds blocked people. */
-export async function getManagedPerson(actor: Actor, id: string): Promise<Result<DeskPerson>> {
+export async function getManagedPerson(actor: Actor, id: string): Promise<Result<ManagedPerson>> {
   if (!isOrganizer(actor)) return organizersOnly('see this')
   const person = isId(id) ? await readManagedPerson(id) : null
   return person ? ok(person) : noSuchPerson()

@@ -1,7 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { isPersonLike, isPersonNamed } from '#lib/search/store'
-import type { DeskPerson, ListedPerson, PeoplePage, PeopleShown, PeopleWish } from './view-organizers.ts'
+import type { ListedPerson, ManagedPerson, PeoplePage, PeopleShown, PeopleWish } from './view-organizers.ts'
 
 const pageSize = 50
 
@@ -66,7 +66,7 @@ export async function searchPeople({ search, show, page: wanted }: PeopleWish): 
 }
 
 /** A person's details for organizers. Also finds blocked people. */
-export async function readManagedPerson(id: string): Promise<DeskPerson | null> {
+export async function readManagedPerson(id: string): Promise<ManagedPerson | null> {
   return db().person.findUnique({ where: { id }, select: columns })
 }
 

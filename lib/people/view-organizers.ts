@@ -2,7 +2,7 @@ export const peopleShown = ['everybody', 'organizers', 'subscribers', 'removed']
 export type PeopleShown = (typeof peopleShown)[number]
 
 /** A person as organizers see them. */
-export type DeskPerson = {
+export type ManagedPerson = {
   id: string
   name: string
   email: string
@@ -14,8 +14,8 @@ export type DeskPerson = {
 }
 
 /** A row in the organizers' list of people. For a subscriber without an account, `id` is the subscription's id. */
-export type ListedPerson = Omit<DeskPerson, 'role' | 'removedAt'> & {
-  role: DeskPerson['role'] | 'subscriber'
+export type ListedPerson = Omit<ManagedPerson, 'role' | 'removedAt'> & {
+  role: ManagedPerson['role'] | 'subscriber'
   subscribed: boolean
 }
 
