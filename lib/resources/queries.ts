@@ -31,7 +31,7 @@ export async function getEntry(actor: Actor, slug: string): Promise<EntryView | 
 }
 
 /** An entry for editing. */
-export async function getEntryForDesk(actor: Actor, id: string): Promise<Result<DeskEntry>> {
+export async function getEntryForEditor(actor: Actor, id: string): Promise<Result<DeskEntry>> {
   if (!mayEditLibrary(actor)) return notYours()
   const entry = isId(id) ? await entries.readEntry(db(), { id }) : null
   return entry ? ok(entry) : fail('not-found', 'no-such-entry', 'We can’t find that page.')

@@ -5,7 +5,7 @@ import { previewText } from '#lib/notes/editor/queries'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
 import { addResource, editResource, removeResource } from '#lib/resources/commands-resources'
 import { getNamedPath } from '#lib/resources/mentions/queries'
-import { getEntry, getEntryForDesk, getResourceForDesk, listEntries } from '#lib/resources/queries'
+import { getEntry, getEntryForEditor, getResourceForDesk, listEntries } from '#lib/resources/queries'
 import { getLibrary } from '#lib/resources/queries-library'
 import { anEntry, aResource } from '#tests/support/desk-commands-library'
 import { aMember, codeOf, valued } from '#tests/support/factories'
@@ -96,7 +96,7 @@ it('accepts one of two concurrent saves, and reports the conflict', async () => 
     ['One', 'Two', 'Three'].map((markdown) => saveEntry(olga, { id, revision: 0 }, { ...anEntry, markdown }, 'save')),
   )
   expect(answers.map(codeOf).sort()).toEqual(['edited-meanwhile', 'edited-meanwhile', 'ok'])
-  expect(valued(await getEntryForDesk(olga, id)).revision).toBe(1)
+  expect(valued(await getEntryForEditor(olga, id)).revision).toBe(1)
 })
 
 it('refuses other roles, missing entries and unreadable text', async () => {
@@ -104,7 +104,7 @@ it('refuses other roles, missing entries and unreadable text', async () => {
   const { id } = valued(await createEntry(olga, anEntry, 'save'))
   for (const actor of [visitor, mia]) {
     expect(codeOf(await getResourceForDesk(actor, gone))).toBe('organizers-only')
-    expect(codeOf(await getEntryForDesk(actor, id))).toBe('organizers-only')
+    expect(codeOf(await getEntryForEditor(actor, id))).toBe('organizers-only')
     const preview = await previewText(actor, { textKind: 'page' }, 'x')
     expect(codeOf(preview)).toBe(actor === visitor ? 'sign-in-first' : 'organizers-only')
   }

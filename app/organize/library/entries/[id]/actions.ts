@@ -11,7 +11,7 @@ import { runAction } from '#lib/http/run-action'
 import { entryRef } from '#lib/notes/editor/view'
 import { paths } from '#lib/paths'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
-import { getEntryForDesk } from '#lib/resources/queries'
+import { getEntryForEditor } from '#lib/resources/queries'
 import { entryBody, entryIntent } from '#lib/resources/schema'
 import type { Failure } from '#lib/result'
 import { revisionNumber } from '#lib/text'
@@ -41,7 +41,7 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
   const saved = await runAction((actor) => saveEntry(actor, { id, revision: revision.value }, said.value, intent))
   if (saved.ok) return finishText(entryRef(id), values, paths.organizeEntry(id), done[intent])
   const answer = await refused(saved.failure)
-  const theirs = saved.failure.code === 'edited-meanwhile' ? await getEntryForDesk(await currentActor(), id) : null
+  const theirs = saved.failure.code === 'edited-meanwhile' ? await getEntryForEditor(await currentActor(), id) : null
   if (!theirs?.ok) return answer
   return afterConflict(entryRef(id), { failure: answer.failure, values }, entryValues(theirs.value), libraryConflict)
 }
@@ -52,6 +52,6 @@ async function takenBack(values: FormValues, failure: Failure): Promise<{ failur
   if (!done.ok) return { failure, values }
   refresh()
   const message = 'The page is unpublished, so only organizers can see it. Your changes aren’t saved yet.'
-  const entry = await getEntryForDesk(await currentActor(), values.id ?? '')
+  const entry = await getEntryForEditor(await currentActor(), values.id ?? '')
   return { failure: { ...failure, message }, values: afterUnpublishing(values, entry.ok ? entry.value : null) }
 }

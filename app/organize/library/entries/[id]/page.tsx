@@ -14,7 +14,7 @@ import { getHistory } from '#lib/notes/editor/queries'
 import { entryRef } from '#lib/notes/editor/view'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
-import { getEntryForDesk } from '#lib/resources/queries'
+import { getEntryForEditor } from '#lib/resources/queries'
 import { currentSite } from '#lib/site/current'
 import { writeEntry } from './actions.ts'
 
@@ -48,7 +48,7 @@ export default async function EditEntryPage({
       </Page>
     )
   }
-  const entry = await getEntryForDesk(actor, id)
+  const entry = await getEntryForEditor(actor, id)
   if (!entry.ok) return refusedPage(entry.failure)
   const { title, status, slug } = entry.value
   return (
