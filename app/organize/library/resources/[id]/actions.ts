@@ -8,7 +8,7 @@ import { libraryConflict, resourceValues } from '#components/resources/library-v
 import { currentActor } from '#lib/auth/current'
 import { paths } from '#lib/paths'
 import { addResource, editResource, mergeResource, removeResource } from '#lib/resources/commands-resources'
-import { getResourceForDesk } from '#lib/resources/queries'
+import { getManagedResource } from '#lib/resources/queries'
 import { getResourceAt } from '#lib/resources/queries-library'
 import { resourceBody } from '#lib/resources/schema'
 import type { Result } from '#lib/result'
@@ -26,7 +26,7 @@ export async function writeResource(_before: FormState, form: FormData): Promise
         : editResource(actor, id, input, revisionNumber.catch(0).parse(revision)),
     done: () => redirect(`${paths.organizeLibrary()}?done=saved`),
     stale: async (actor, _input, values) => {
-      const theirs = await getResourceForDesk(actor, id)
+      const theirs = await getManagedResource(actor, id)
       return theirs.ok ? libraryConflict(values, resourceValues(theirs.value)) : null
     },
     refused: async ({ failure, values }, { url }) => {

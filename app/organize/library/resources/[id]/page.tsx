@@ -15,7 +15,7 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { Member } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
-import { getResourceForDesk } from '#lib/resources/queries'
+import { getManagedResource } from '#lib/resources/queries'
 import { getLookalikes } from '#lib/resources/queries-library'
 import { lookUpAddress } from '#lib/resources/suggestions/queries'
 import { searchText } from '#lib/text'
@@ -32,7 +32,7 @@ export default async function EditResourcePage({
   if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
   const asked = await searchParams
   if (id === 'new') return <NewResource actor={actor} url={asked.url} title={searchText.parse(asked.title)} />
-  const resource = await getResourceForDesk(actor, id)
+  const resource = await getManagedResource(actor, id)
   if (!resource.ok) return refusedPage(resource.failure)
   const like = searchText.parse(asked.q) || resource.value.title
   const lookalikes = await getLookalikes(actor, id, like)
