@@ -1,10 +1,10 @@
 import type { FormValues } from '#components/desk/form-state.ts'
 import { type Conflict, mergeConcurrentEdit } from '#components/desk/saved-values.ts'
 import type { SavedResource } from '#lib/resources/view'
-import type { DeskEntry } from '#lib/resources/view-entry'
+import type { EntryForEditor } from '#lib/resources/view-entry'
 
 /** The form’s values for an entry. Sources and questions are one per line. */
-export function entryValues(entry: DeskEntry): FormValues {
+export function entryValues(entry: EntryForEditor): FormValues {
   return {
     id: entry.id,
     revision: String(entry.revision),

@@ -10,7 +10,7 @@ import { librarySlugOf, numberedSlug } from '#lib/slugs'
 import { mayEditLibrary } from './policy.ts'
 import type { EntryInput } from './schema.ts'
 import * as store from './store-entries.ts'
-import type { DeskEntry, EntryStatus } from './view-entry.ts'
+import type { EntryForEditor, EntryStatus } from './view-entry.ts'
 
 export const notYours = () => organizersOnly('edit the library')
 const noSuchEntry = () => fail('not-found', 'no-such-entry', 'We can’t find that page.')
@@ -93,7 +93,7 @@ async function add(tx: Tx, entry: WholeEntry, authorId: string | null): Promise<
  */
 async function revise(
   tx: Tx,
-  before: DeskEntry & { updatedAt: Date },
+  before: EntryForEditor & { updatedAt: Date },
   change: store.EntryChange,
   authorId: string | null,
 ): Promise<string | null> {
@@ -110,7 +110,7 @@ async function revise(
  */
 async function namesAfter(
   tx: Tx,
-  before: DeskEntry,
+  before: EntryForEditor,
   title: string,
 ): Promise<{ slug?: string; formerTitles?: string[] }> {
   const isRenamed = before.title !== title

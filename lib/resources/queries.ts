@@ -10,7 +10,7 @@ import * as store from './store.ts'
 import * as entries from './store-entries.ts'
 import { readNeighbors } from './store-entries.ts'
 import type { SavedResource } from './view.ts'
-import type { DeskEntry, EntryItem, EntryView } from './view-entry.ts'
+import type { EntryForEditor, EntryItem, EntryView } from './view-entry.ts'
 
 /** Entries without their text, latest first. Only organizers get drafts. */
 export async function listEntries(actor: Actor): Promise<EntryItem[]> {
@@ -31,7 +31,7 @@ export async function getEntry(actor: Actor, slug: string): Promise<EntryView | 
 }
 
 /** An entry for editing. */
-export async function getEntryForEditor(actor: Actor, id: string): Promise<Result<DeskEntry>> {
+export async function getEntryForEditor(actor: Actor, id: string): Promise<Result<EntryForEditor>> {
   if (!mayEditLibrary(actor)) return notYours()
   const entry = isId(id) ? await entries.readEntry(db(), { id }) : null
   return entry ? ok(entry) : fail('not-found', 'no-such-entry', 'We can’t find that page.')

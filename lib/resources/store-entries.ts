@@ -5,7 +5,14 @@ import { json } from '#lib/db/json'
 import type { Rendered } from '#lib/markdown/render'
 import { numberedSlug } from '#lib/slugs'
 import { lockLibrary } from './store.ts'
-import { type DeskEntry, type EntryItem, type EntrySource, type EntryView, isEntryKind, wordsIn } from './view-entry.ts'
+import {
+  type EntryForEditor,
+  type EntryItem,
+  type EntrySource,
+  type EntryView,
+  isEntryKind,
+  wordsIn,
+} from './view-entry.ts'
 
 const itemColumns = {
   id: true,
@@ -39,7 +46,7 @@ export async function listEntries(tx: Tx, drafts: boolean): Promise<EntryItem[]>
 export async function readEntry(
   tx: Tx,
   which: { slug: string } | { id: string },
-): Promise<(DeskEntry & { updatedAt: Date }) | null> {
+): Promise<(EntryForEditor & { updatedAt: Date }) | null> {
   const row = await tx.entry.findUnique({ where: which })
   if (!row) return null
   const { id, slug, title, description, author, day, words, status, formerTitles, markdown, revision, updatedAt } = row
@@ -62,7 +69,7 @@ export async function lockEntry(tx: Tx, id: string): Promise<void> {
 
 /** The columns of an entry that organizers edit. */
 export type EntryText = Pick<
-  DeskEntry,
+  EntryForEditor,
   'kind' | 'title' | 'description' | 'author' | 'day' | 'sources' | 'ideas' | 'tags'
 > & { text: Rendered; placeholderDay?: string | null }
 

@@ -41,7 +41,7 @@ export type EntryView = EntryItem & {
 }
 
 /** An entry in the editor. */
-export type DeskEntry = EntryItem & {
+export type EntryForEditor = EntryItem & {
   markdown: string
   tree: Root
   sources: EntrySource[]
