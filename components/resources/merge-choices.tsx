@@ -4,7 +4,7 @@ import type { FormAction } from '#components/desk/form-state.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import { type DeskResource, resourceKinds } from '#lib/resources/view'
+import { type ManagedResource, resourceKinds } from '#lib/resources/view'
 
 /** Lists the resources that resource `id` can be merged into, each with a Merge button. */
 export function MergeChoices({
@@ -13,7 +13,7 @@ export function MergeChoices({
   merge,
 }: {
   id: string
-  others: readonly DeskResource[]
+  others: readonly ManagedResource[]
   merge: FormAction
 }): ReactNode {
   if (others.length === 0) return <p className="text-muted">No other resource has a title like that.</p>

@@ -9,7 +9,7 @@ import { noSuchResource } from './commands-resources.ts'
 import { mayEditLibrary } from './policy.ts'
 import { listLookalikes, listNewAddresses } from './store.ts'
 import * as store from './store-library.ts'
-import { type DeskResource, kindOrder } from './view.ts'
+import { kindOrder, type ManagedResource } from './view.ts'
 import {
   type Library,
   type LibraryChoices,
@@ -91,7 +91,7 @@ export async function getResourceAt(_actor: Actor, url: string): Promise<{ slug:
 }
 
 /** Possible duplicates of a resource, which it could be merged into. Only for organizers. */
-export async function getLookalikes(actor: Actor, id: string, words: string): Promise<Result<DeskResource[]>> {
+export async function getLookalikes(actor: Actor, id: string, words: string): Promise<Result<ManagedResource[]>> {
   if (!mayEditLibrary(actor)) return notYours()
   return isId(id) ? ok(await transaction((tx) => listLookalikes(tx, id, words, lookalikesShown))) : noSuchResource()
 }

@@ -3,12 +3,12 @@ import { Prisma } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { forceTrigramIndex, isSimilarTitle, similarityOf } from '#lib/search/store'
-import { type DeskResource, kindOf, type ResourceFields, type SavedResource } from './view.ts'
+import { kindOf, type ManagedResource, type ResourceFields, type SavedResource } from './view.ts'
 
 const columns = { slug: true, title: true, url: true, kind: true, author: true, year: true, line: true } as const
 
 /** Adds resources, and skips those whose slug exists. Returns how many were added. */
-export async function addResources(tx: Tx, resources: readonly Omit<DeskResource, 'id'>[]): Promise<number> {
+export async function addResources(tx: Tx, resources: readonly Omit<ManagedResource, 'id'>[]): Promise<number> {
   const data = resources.map((resource) => ({ id: newId(), ...resource }))
   const added = await tx.resource.createMany({ data, skipDuplicates: true })
   return added.count
@@ -29,7 +29,7 @@ export async function lockLibrary(tx: Tx): Promise<void> {
 }
 
 /** Adds a resource. Returns false if its slug is taken, even by a resource that was merged into another. */
-export async function addResource(tx: Tx, resource: DeskResource): Promise<boolean> {
+export async function addResource(tx: Tx, resource: ManagedResource): Promise<boolean> {
   if (await tx.libraryKey.count({ where: { key: paths.resource(resource.slug) } })) return false
   return (await tx.resource.createMany({ data: [resource], skipDuplicates: true })).count === 1
 }
@@ -72,11 +72,11 @@ export async function listNewAddresses(tx: Tx, urls: readonly string[]): Promise
  * Possible duplicates of a resource: those with the same URL, then those with a title similar to `words`. Needs its own
  * transaction, because it changes planner settings.
  */
-export async function listLookalikes(tx: Tx, id: string, words: string, limit: number): Promise<DeskResource[]> {
+export async function listLookalikes(tx: Tx, id: string, words: string, limit: number): Promise<ManagedResource[]> {
   const title = Prisma.sql`r."title"`
   const isSame = Prisma.sql`r."urlKey" = (SELECT "urlKey" FROM "Resource" WHERE "id" = ${id}::uuid)`
   await forceTrigramIndex(tx)
-  const rows = await tx.$queryRaw<DeskResource[]>`
+  const rows = await tx.$queryRaw<ManagedResource[]>`
     SELECT "id", "slug", "title", "url", "kind", "author", "year", "line", "tags" FROM "Resource" r
     WHERE r."id" <> ${id}::uuid AND (${isSame} OR ${isSimilarTitle(title, words)})
     ORDER BY (${isSame}) IS TRUE DESC, ${similarityOf(title, words)} DESC, r."id" LIMIT ${limit}`

@@ -42,9 +42,9 @@ export type ResourceView = {
 }
 
 /** A resource in the editor. */
-export type DeskResource = ResourceView & { id: string; tags: string[] }
+export type ManagedResource = ResourceView & { id: string; tags: string[] }
 
-export type SavedResource = DeskResource & { otherNames: string[]; revision: number }
+export type SavedResource = ManagedResource & { otherNames: string[]; revision: number }
 
 /** The fields of a resource that an organizer can edit. If `otherNames` is omitted, the saved names are kept. */
-export type ResourceFields = Omit<DeskResource, 'id' | 'slug'> & { otherNames?: string[] }
+export type ResourceFields = Omit<ManagedResource, 'id' | 'slug'> & { otherNames?: string[] }

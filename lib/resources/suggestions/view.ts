@@ -1,7 +1,7 @@
-import type { DeskResource, ResourceKind } from '#lib/resources/view'
+import type { ManagedResource, ResourceKind } from '#lib/resources/view'
 
 /** A suggestion that waits for an organizer. `by` is the member's name, or null for an import. */
-export type Suggestion = Omit<DeskResource, 'slug' | 'url'> & { url: string; by: string | null }
+export type Suggestion = Omit<ManagedResource, 'slug' | 'url'> & { url: string; by: string | null }
 
 /** The initial values of the form that adds or suggests a URL. */
 export type Prefilled = {
