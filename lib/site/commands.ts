@@ -3,7 +3,7 @@ import { recordAct } from '#lib/auth/audit'
 import { clockTimestamp, transaction } from '#lib/db/client'
 import { renderMarkdown } from '#lib/markdown/render'
 import { editedMeanwhile, type Failure, fail, ok, organizersOnly, type Result } from '#lib/result'
-import { judgePicture } from '#lib/site/pictures/rules'
+import { checkPicture } from '#lib/site/pictures/rules'
 import { mayEditSite } from './policy.ts'
 import { customAccentOf } from './rules-accent.ts'
 import type { SiteSettings } from './schema.ts'
@@ -49,7 +49,7 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promi
 /** Replaces the logo, unless it has changed since the version `seen`. The caller has resized it with `prepareLogo`. */
 export async function saveLogo(actor: Actor, bytes: Uint8Array<ArrayBuffer>, seen?: number): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly('change site settings')
-  const type = judgePicture(bytes, 'logo')
+  const type = checkPicture(bytes, 'logo')
   if (!type.ok) return type
   return transaction(async (tx) => {
     if (seen !== undefined && seen !== (await store.lockLogo(tx))) return logoChanged()

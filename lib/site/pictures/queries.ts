@@ -4,7 +4,7 @@ import { lruCache } from '#lib/lru'
 import { ok, type Result } from '#lib/result'
 import {
   brokenPicture,
-  judgePicture,
+  checkPicture,
   judgePictureMemory,
   judgePictureSize,
   maxPictureBytes,
@@ -41,7 +41,7 @@ export async function convertPicture<T>(
   use: PictureUse,
   draw: (upload: Upload) => Promise<T>,
 ): Promise<Result<T>> {
-  const type = judgePicture(bytes, use)
+  const type = checkPicture(bytes, use)
   if (!type.ok) return type
   const mine = last.then(() => convert(bytes, use, draw))
   last = mine.catch(() => undefined)

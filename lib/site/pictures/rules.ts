@@ -41,7 +41,7 @@ const refuse = (use: PictureUse, kind: 'invalid' | 'too-large', code: string, me
   fail(kind, code, message, { fields: { [use]: [message] } })
 
 /** Returns a picture's type. Refuses files that are too large or are not pictures. */
-export function judgePicture(bytes: Uint8Array, use: PictureUse): Result<PictureType> {
+export function checkPicture(bytes: Uint8Array, use: PictureUse): Result<PictureType> {
   if (bytes.length === 0) return noPicture(use)
   if (bytes.length > maxPictureBytes) return refuse(use, 'too-large', `${use}-too-large`, pictureTooLarge)
   const type = pictureTypeOf(bytes)

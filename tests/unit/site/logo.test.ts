@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { judgePicture, maxPictureBytes, pictureTypeOf } from '#lib/site/pictures/rules'
+import { checkPicture, maxPictureBytes, pictureTypeOf } from '#lib/site/pictures/rules'
 
 const bytes = (...values: (number | string)[]) =>
   Uint8Array.from(values.flatMap((value) => (typeof value === 'string' ? [...Buffer.from(value)] : [value])))
@@ -18,7 +18,7 @@ describe('the logo', () => {
     ['a WebP without its RIFF', bytes('NOPE', 1, 2, 3, 4, 'WEBPVP8 ')],
     ['the beginning of a sign', bytes(0x89, 'PNG')],
   ])('is not %s', (_what, data) => {
-    expect(judgePicture(data, 'logo')).toMatchObject({
+    expect(checkPicture(data, 'logo')).toMatchObject({
       ok: false,
       failure: { code: 'not-a-logo', fields: { logo: [/PNG/] } },
     })
@@ -27,8 +27,8 @@ describe('the logo', () => {
   it('may have up to 256 KB', () => {
     const heavy = new Uint8Array(maxPictureBytes + 1)
     heavy.set(bytes(0xff, 0xd8, 0xff))
-    expect(judgePicture(heavy, 'logo')).toMatchObject({ failure: { kind: 'too-large', code: 'logo-too-large' } })
-    expect(judgePicture(heavy.subarray(0, maxPictureBytes), 'logo')).toEqual({ ok: true, value: 'image/jpeg' })
-    expect(judgePicture(new Uint8Array(), 'logo')).toMatchObject({ failure: { code: 'no-logo' } })
+    expect(checkPicture(heavy, 'logo')).toMatchObject({ failure: { kind: 'too-large', code: 'logo-too-large' } })
+    expect(checkPicture(heavy.subarray(0, maxPictureBytes), 'logo')).toEqual({ ok: true, value: 'image/jpeg' })
+    expect(checkPicture(new Uint8Array(), 'logo')).toMatchObject({ failure: { code: 'no-logo' } })
   })
 })
