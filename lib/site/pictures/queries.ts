@@ -5,8 +5,8 @@ import { ok, type Result } from '#lib/result'
 import {
   brokenPicture,
   checkPicture,
+  checkPictureSize,
   judgePictureMemory,
-  judgePictureSize,
   maxPictureBytes,
   maxPicturePixels,
   type PictureUse,
@@ -55,7 +55,7 @@ async function convert<T>(bytes: Bytes, use: PictureUse, draw: (upload: Upload) 
     const options = { sequentialRead: true, failOn: 'error' } as const
     const header = await open(bytes, { ...options, limitInputPixels: false }).metadata()
     const { width, height, hasAlpha } = header
-    const size = judgePictureSize(width, height, use)
+    const size = checkPictureSize(width, height, use)
     if (!size.ok) return size
     const fits = judgePictureMemory(header, freeMemory(), use)
     if (!fits.ok) return fits

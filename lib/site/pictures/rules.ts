@@ -73,7 +73,7 @@ export function brokenPicture(use: PictureUse): Result<never> {
 }
 
 /** Checks a picture’s size in pixels, as given in its header. */
-export function judgePictureSize(width: number, height: number, use: PictureUse): Result<null> {
+export function checkPictureSize(width: number, height: number, use: PictureUse): Result<null> {
   if (width * height <= maxPicturePixels) return ok(null)
   const millions = Math.round((width * height) / 1_000_000)
   const message = `That picture has ${millions.toLocaleString('en')} megapixels. Choose one with up to 100.`
