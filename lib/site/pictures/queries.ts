@@ -5,8 +5,8 @@ import { ok, type Result } from '#lib/result'
 import {
   brokenPicture,
   checkPicture,
+  checkPictureMemory,
   checkPictureSize,
-  judgePictureMemory,
   maxPictureBytes,
   maxPicturePixels,
   type PictureUse,
@@ -57,7 +57,7 @@ async function convert<T>(bytes: Bytes, use: PictureUse, draw: (upload: Upload) 
     const { width, height, hasAlpha } = header
     const size = checkPictureSize(width, height, use)
     if (!size.ok) return size
-    const fits = judgePictureMemory(header, freeMemory(), use)
+    const fits = checkPictureMemory(header, freeMemory(), use)
     if (!fits.ok) return fits
     const upright = () =>
       open(bytes, { ...options, limitInputPixels: maxPicturePixels, autoOrient: true }).timeout(patience)

@@ -94,7 +94,7 @@ type Header = {
  * are decoded in strips.
  * @param free - the free memory in bytes
  */
-export function judgePictureMemory(header: Header, free: number, use: PictureUse): Result<null> {
+export function checkPictureMemory(header: Header, free: number, use: PictureUse): Result<null> {
   const perPixel = bytesPerPixel(header)
   if (perPixel === 0 || header.width * header.height * perPixel <= free) return ok(null)
   const message = 'This server has too little memory for that picture. Make it smaller, then choose it again.'
