@@ -14,8 +14,8 @@ import { getSite } from '#lib/site/queries'
 import {
   convertWebhookBody,
   deliveryErrorOf,
+  deliveryOutcomeOf,
   isAllowedHost,
-  judgeAnswer,
   notPublicReason,
   retryAfterDate,
   webhookBody,
@@ -101,7 +101,7 @@ async function deliver(deliveryId: string, last: boolean): Promise<void> {
   }
   const isOwn = isAllowedHost(url, env().webhookHosts)
   const { outcome, error, pausedUntil } = await postExternal(url, headers, body, isOwn).then(
-    (answer) => ({ ...judgeAnswer(answer), pausedUntil: retryAfterDate(answer.retryAfter, new Date()) }),
+    (answer) => ({ ...deliveryOutcomeOf(answer), pausedUntil: retryAfterDate(answer.retryAfter, new Date()) }),
     (failure: unknown) => ({ outcome: 'failed' as const, error: deliveryErrorOf(failure), pausedUntil: null }),
   )
   if (outcome === 'sent') {

@@ -30,7 +30,7 @@ export function deliveryErrorOf(error: unknown): string {
 const deleted = /Unknown Webhook|^no_service$/
 
 /** Classifies a webhook's response. Only 2xx means that the message arrived; 410 means that no more are wanted. */
-export function judgeAnswer({ status, text }: { status: number; text: string }): {
+export function deliveryOutcomeOf({ status, text }: { status: number; text: string }): {
   outcome: 'sent' | 'gone' | 'failed'
   error: string | null
 } {

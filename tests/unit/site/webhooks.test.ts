@@ -1,6 +1,12 @@
 import { createHmac } from 'node:crypto'
 import { expect, it } from 'vitest'
-import { convertWebhookBody, deliveryErrorOf, judgeAnswer, retryAfterDate, webhookBody } from '#lib/site/webhooks/rules'
+import {
+  convertWebhookBody,
+  deliveryErrorOf,
+  deliveryOutcomeOf,
+  retryAfterDate,
+  webhookBody,
+} from '#lib/site/webhooks/rules'
 import { webhookBody as form } from '#lib/site/webhooks/schema'
 import { shortUrl } from '#lib/site/webhooks/view'
 
@@ -18,9 +24,9 @@ it('has the sentence where Slack and Discord look for it', () => {
 })
 
 it('counts only 2xx as delivered, and stops at 410', () => {
-  const outcome = (status: number) => judgeAnswer({ status, text: 'Sorry' }).outcome
+  const outcome = (status: number) => deliveryOutcomeOf({ status, text: 'Sorry' }).outcome
   expect([200, 204, 302, 404, 410, 500].map(outcome)).toEqual(['sent', 'sent', 'failed', 'failed', 'gone', 'failed'])
-  expect(judgeAnswer({ status: 404, text: 'no_service\n' })).toEqual({
+  expect(deliveryOutcomeOf({ status: 404, text: 'no_service\n' })).toEqual({
     outcome: 'gone',
     error: 'The server answered 404: no_service',
   })
