@@ -5,7 +5,7 @@ import { Client } from '#tests/faults/client'
 import { noDamage, runGremlins } from '#tests/faults/gremlins'
 import { type Sent, sayingOf } from '#tests/faults/history'
 import { aQuickBoard, Host } from '#tests/faults/host'
-import { judgeBoard, judgeCarried, judgeClients } from '#tests/faults/judge'
+import { checkBoard, judgeCarried, judgeClients } from '#tests/faults/judge'
 import { aBoard, anEarlierBoard, aPerson, boardNow, type Earlier, type Role } from '#tests/faults/people'
 import { faultsOf, stepsOf } from '#tests/faults/plan'
 import { comeToRest } from '#tests/faults/rest'
@@ -63,7 +63,7 @@ export async function runChaos(
   await Promise.all([...acts, ...harm, host.run(isOver)])
 
   const rested = await comeToRest(site, clients, boards)
-  const judged = await Promise.all(boards.map((boardId, at) => judgeBoard(boardId, starts[at] as Board, clients)))
+  const judged = await Promise.all(boards.map((boardId, at) => checkBoard(boardId, starts[at] as Board, clients)))
   const { breaches: twice, carried } = await judgeCarried(earlier)
   const unhurt = seconds < WHOLE_SECONDS ? [] : everythingWentWrong({ ...covered(), 'bringing topics along': carried })
   const breaches = [...rested, ...judged.flat(), ...twice, ...judgeClients(clients, Math.min(20, seconds)), ...unhurt]

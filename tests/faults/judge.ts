@@ -14,7 +14,7 @@ import type { LogLine } from '#tests/faults/history'
 import { boardNow, type Earlier, type Person } from '#tests/faults/people'
 
 /** Compares the log and the tables of a board with what its clients sent and received. */
-export async function judgeBoard(boardId: Id, start: Board, all: readonly Client[]): Promise<string[]> {
+export async function checkBoard(boardId: Id, start: Board, all: readonly Client[]): Promise<string[]> {
   const clients = all.filter((client) => client.boardId === boardId)
   const sent = clients.flatMap((client) => client.sent)
   const log = await readLog(boardId)
