@@ -5,7 +5,7 @@ import { Client } from '#tests/faults/client'
 import { noDamage, runGremlins } from '#tests/faults/gremlins'
 import { type Sent, sayingOf } from '#tests/faults/history'
 import { aQuickBoard, Host } from '#tests/faults/host'
-import { checkBoard, judgeCarried, judgeClients } from '#tests/faults/judge'
+import { checkBoard, checkClients, judgeCarried } from '#tests/faults/judge'
 import { aBoard, anEarlierBoard, aPerson, boardNow, type Earlier, type Role } from '#tests/faults/people'
 import { faultsOf, stepsOf } from '#tests/faults/plan'
 import { comeToRest } from '#tests/faults/rest'
@@ -66,7 +66,7 @@ export async function runChaos(
   const judged = await Promise.all(boards.map((boardId, at) => checkBoard(boardId, starts[at] as Board, clients)))
   const { breaches: twice, carried } = await judgeCarried(earlier)
   const unhurt = seconds < WHOLE_SECONDS ? [] : everythingWentWrong({ ...covered(), 'bringing topics along': carried })
-  const breaches = [...rested, ...judged.flat(), ...twice, ...judgeClients(clients, Math.min(20, seconds)), ...unhurt]
+  const breaches = [...rested, ...judged.flat(), ...twice, ...checkClients(clients, Math.min(20, seconds)), ...unhurt]
   const sent = clients.flatMap((client) => client.sent)
   const connections = clients.reduce((sum, { follower }) => sum + follower.connections, 0)
   const went = Object.entries(covered()).map(([what, times]) => `${what} ${times}`)

@@ -40,7 +40,7 @@ function idsOf({ participants }: Board, { role, personId, guestId }: Person): Re
 }
 
 /** Checks the clients' records of the whole run. At least `least` commands must have been accepted, and as many refused. */
-export function judgeClients(clients: readonly Client[], least: number): string[] {
+export function checkClients(clients: readonly Client[], least: number): string[] {
   const orders = clients.flatMap(({ name, follower }) => versionsInOrder(name, follower.arrivals))
   const sent = clients.flatMap((client) => client.sent)
   return [...orders, ...enoughHappened(sent, least)]
