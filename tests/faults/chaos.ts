@@ -5,7 +5,7 @@ import { Client } from '#tests/faults/client'
 import { noDamage, runGremlins } from '#tests/faults/gremlins'
 import { type Sent, sayingOf } from '#tests/faults/history'
 import { aQuickBoard, Host } from '#tests/faults/host'
-import { checkBoard, checkClients, judgeCarried } from '#tests/faults/judge'
+import { checkBoard, checkCarried, checkClients } from '#tests/faults/judge'
 import { aBoard, anEarlierBoard, aPerson, boardNow, type Earlier, type Role } from '#tests/faults/people'
 import { faultsOf, stepsOf } from '#tests/faults/plan'
 import { comeToRest } from '#tests/faults/rest'
@@ -64,7 +64,7 @@ export async function runChaos(
 
   const rested = await comeToRest(site, clients, boards)
   const judged = await Promise.all(boards.map((boardId, at) => checkBoard(boardId, starts[at] as Board, clients)))
-  const { breaches: twice, carried } = await judgeCarried(earlier)
+  const { breaches: twice, carried } = await checkCarried(earlier)
   const unhurt = seconds < WHOLE_SECONDS ? [] : everythingWentWrong({ ...covered(), 'bringing topics along': carried })
   const breaches = [...rested, ...judged.flat(), ...twice, ...checkClients(clients, Math.min(20, seconds)), ...unhurt]
   const sent = clients.flatMap((client) => client.sent)

@@ -47,7 +47,7 @@ export function checkClients(clients: readonly Client[], least: number): string[
 }
 
 /** A topic of an earlier board is carried over to only one board, and only once. */
-export async function judgeCarried({ boardId }: Earlier): Promise<{ breaches: string[]; carried: number }> {
+export async function checkCarried({ boardId }: Earlier): Promise<{ breaches: string[]; carried: number }> {
   const copies = await db().topic.findMany({
     where: { carriedBoardId: boardId, status: { not: 'removed' } },
     select: { carriedTopicId: true },
