@@ -164,7 +164,7 @@ export async function aBoard(db: Client, boardId: string, scene: Scene): Promise
 }
 
 /** Creates open tasks for organizers: reports, offers, undelivered mails. Returns the ids of an offer and a mail. */
-export async function aDesk(db: Client): Promise<{ offerId: string; mailId: string }> {
+export async function organizeData(db: Client): Promise<{ offerId: string; mailId: string }> {
   const [offerId, mailId] = [randomUUID(), randomUUID()]
   const places = [null, 'The board of last month, third topic']
   for (const [n, place] of places.entries()) {

@@ -2,7 +2,18 @@ import { type Browser, expect, type Page } from '@playwright/test'
 import { Client } from 'pg'
 import { paths } from '#lib/paths'
 import type { Site } from '#tests/bench/site'
-import { aBoard, aDesk, ahead, aMeeting, aPerson, aSeat, long, over, type Scene, whoIs } from '#tests/pictures/scenes'
+import {
+  aBoard,
+  ahead,
+  aMeeting,
+  aPerson,
+  aSeat,
+  long,
+  organizeData,
+  over,
+  type Scene,
+  whoIs,
+} from '#tests/pictures/scenes'
 import { enter, shoot, type Wanted } from '#tests/pictures/shoot'
 import { everybody, live, refuse, type State, usual, visit, wider } from '#tests/pictures/state'
 import { deskStates } from '#tests/pictures/states-desk'
@@ -28,7 +39,7 @@ export async function takeStates(
       ...(await links(browser, site, db)),
       ...formStates,
       ...(await ownBoards(db)),
-      ...(await deskStates(db, await aDesk(db))),
+      ...(await deskStates(db, await organizeData(db))),
       ...(await mediaStates(db)),
     ]
     let taken = 0
