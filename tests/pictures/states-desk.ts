@@ -7,7 +7,7 @@ import type { Looker } from '#tests/support/pages'
 const organizer: Looker[] = ['organizer']
 
 /** The organizers' pages with open tasks. */
-export async function deskStates(db: Client, known: { offerId: string; mailId: string }): Promise<State[]> {
+export async function organizeStates(db: Client, known: { offerId: string; mailId: string }): Promise<State[]> {
   const { offerId, mailId } = known
   const draft = await aMeeting(db, 'Distributed Systems Chat #47', { ...ahead(), status: 'draft' })
   const coming = await aMeeting(db, 'Distributed Systems Chat #53', { ...ahead(), capacity: 20 })

@@ -16,7 +16,7 @@ import {
 } from '#tests/pictures/scenes'
 import { enter, shoot, type Wanted } from '#tests/pictures/shoot'
 import { everybody, live, refuse, type State, usual, visit, wider } from '#tests/pictures/state'
-import { deskStates } from '#tests/pictures/states-desk'
+import { organizeStates } from '#tests/pictures/states-desk'
 import { formStates } from '#tests/pictures/states-forms'
 import { mediaStates } from '#tests/pictures/states-media'
 import { ownBoards } from '#tests/pictures/states-own'
@@ -39,7 +39,7 @@ export async function takeStates(
       ...(await links(browser, site, db)),
       ...formStates,
       ...(await ownBoards(db)),
-      ...(await deskStates(db, await organizeData(db))),
+      ...(await organizeStates(db, await organizeData(db))),
       ...(await mediaStates(db)),
     ]
     let taken = 0
