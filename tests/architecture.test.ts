@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { importsOf, readSources, readTopLevel, type Source } from '#tests/support/architecture-files'
-import { importCycles, judgeImport, misplacedFileProblem } from '#tests/support/architecture-imports'
+import { checkImport, importCycles, misplacedFileProblem } from '#tests/support/architecture-imports'
 import { topLevel } from '#tests/support/architecture-layout'
 import * as check from '#tests/support/architecture-text'
 import { needs } from '#tests/support/needs'
@@ -28,7 +28,7 @@ describe('the file tree', () => {
 
   it('imports only what the layout allows', () => {
     const breaches = sources.flatMap((source) =>
-      importsOf(source).flatMap((one) => judgeImport(source, one, read) ?? []),
+      importsOf(source).flatMap((one) => checkImport(source, one, read) ?? []),
     )
     expect(breaches).toEqual([])
   })
@@ -87,7 +87,7 @@ describe('the documentation', () => {
 describe('the checks', () => {
   const source = (path: string, text = ''): Source => ({ path, text })
   const importing = (path: string, line: string, imported = '') =>
-    importsOf(source(path, line)).flatMap((one) => judgeImport(source(path, line), one, () => imported) ?? [])
+    importsOf(source(path, line)).flatMap((one) => checkImport(source(path, line), one, () => imported) ?? [])
 
   it.each([
     ['app/x/page.tsx', "import { a } from '#lib/events/store'"],

@@ -40,7 +40,7 @@ export function misplacedFileProblem(path: string): string | null {
 }
 
 /** What is wrong with an import; null if the layout allows it. `read` returns the text of a file. */
-export function judgeImport(from: Source, to: Import, read: (path: string) => string): string | null {
+export function checkImport(from: Source, to: Import, read: (path: string) => string): string | null {
   const reason = reasonAgainst(from, to, read)
   return reason && `${from.path} -> ${to.target}: ${reason}`
 }
