@@ -110,7 +110,7 @@ async function aSubscriber() {
 }
 
 /** Every command behind an organizer's server action, prepared to succeed once. */
-export const deskCommands: Record<string, () => Promise<Case>> = {
+export const organizeCommands: Record<string, () => Promise<Case>> = {
   ...libraryCommands,
   ...pictureCommands,
   ...guestCommands,

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { getAuditLog } from '#lib/events/audit/queries'
 import { setRole } from '#lib/people/commands'
 import { importsOf, readSources } from '#tests/support/architecture-files'
-import { type Case, deskCommands } from '#tests/support/desk-commands'
+import { type Case, organizeCommands } from '#tests/support/desk-commands'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { allowLog } from '#tests/support/strict-log'
 
@@ -12,7 +12,7 @@ allowLog('a webhook did not take a message')
 
 const entries = () => db().auditEntry.findMany({ orderBy: [{ at: 'asc' }, { id: 'asc' }] })
 
-describe.each(Object.entries(deskCommands))('%s', (_name, make: () => Promise<Case>) => {
+describe.each(Object.entries(organizeCommands))('%s', (_name, make: () => Promise<Case>) => {
   it('adds one entry to the audit log, and none if it refuses', async () => {
     const olga = await aMember('Olga', 'organizer')
     const { run, act, subjectId, again } = await make()
@@ -40,7 +40,7 @@ it('covers every command that the Organize pages call', () => {
   expect(called.length).toBeGreaterThan(10)
   // These change nothing that readers see. The save that follows them is logged.
   const unlogged = ['autosaveText', 'uploadPicture']
-  expect([...new Set(called)].filter((name) => !Object.hasOwn(deskCommands, name)).sort()).toEqual(unlogged)
+  expect([...new Set(called)].filter((name) => !Object.hasOwn(organizeCommands, name)).sort()).toEqual(unlogged)
 })
 
 async function someEntries(olga: Member, count: number): Promise<void> {
