@@ -4,12 +4,12 @@ import type { Document, Operation } from '#tests/support/openapi/document'
 import type { Answer } from '#tests/support/openapi/send'
 
 /** Returns how a response differs from the document; null if it matches. */
-export type Judge = (operation: Operation, answer: Answer) => string | null
+export type Check = (operation: Operation, answer: Answer) => string | null
 
 const escaped = (part: string) => part.replaceAll('~', '~0').replaceAll('/', '~1')
 
 /** Checks responses against a document, and their bodies against its schemas. */
-export function judgeBy(document: Document): Judge {
+export function judgeBy(document: Document): Check {
   const ajv = new Ajv2020({ strict: false, allErrors: false })
   ;(formats as unknown as { default: typeof formats }).default
     ? (formats as unknown as { default: (to: Ajv2020) => void }).default(ajv)
