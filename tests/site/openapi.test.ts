@@ -5,7 +5,7 @@ import { httpLog, secretsIn } from '#tests/support/log'
 import { chanceOf } from '#tests/support/openapi/chance'
 import { type Asked, badRequest, exampleRequests, goodRequest } from '#tests/support/openapi/derive'
 import { type Document, type Operation, operationsOf } from '#tests/support/openapi/document'
-import { judgeBy } from '#tests/support/openapi/judge'
+import { checkedBy } from '#tests/support/openapi/judge'
 import { send } from '#tests/support/openapi/send'
 import { insert, leaveSite, makeWorld, reachSite, type Site } from '#tests/support/roles/world'
 import { siteUrl } from '#tests/support/shared-site'
@@ -44,7 +44,7 @@ test('answers any input with a documented response, never with a 5xx', async () 
   const chance = chanceOf(seed)
   const document = (await (await fetch(`${siteUrl}/api/openapi.json`)).json()) as Document
   const operations = operationsOf(document).toSorted((a, b) => turnOf(a) - turnOf(b))
-  const judge = judgeBy(document)
+  const judge = checkedBy(document)
   await site.client.query('DELETE FROM "RateLimit"')
   const { event, other, noted, series, resource, cookies } = await makeWorld(site)
   // The guest whom the example of `checkInGuest` names.

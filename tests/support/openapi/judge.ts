@@ -9,7 +9,7 @@ export type Check = (operation: Operation, answer: Answer) => string | null
 const escaped = (part: string) => part.replaceAll('~', '~0').replaceAll('/', '~1')
 
 /** Checks responses against a document, and their bodies against its schemas. */
-export function judgeBy(document: Document): Check {
+export function checkedBy(document: Document): Check {
   const ajv = new Ajv2020({ strict: false, allErrors: false })
   ;(formats as unknown as { default: typeof formats }).default
     ? (formats as unknown as { default: (to: Ajv2020) => void }).default(ajv)
