@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { KindIcon, type ShownKind } from './kind-icon.tsx'
+import { type IconKind, KindIcon } from './kind-icon.tsx'
 
 /** An item of a `ul.entry-rows` list: an icon, a title, one line of details and an optional short text. */
 export function EntryRow({
@@ -11,7 +11,7 @@ export function EntryRow({
   facts,
   children,
 }: {
-  kind: ShownKind
+  kind: IconKind
   title: string
   href: string | null
   as?: 'p' | 'h2' | 'h3'

@@ -26,7 +26,7 @@ import type { ResourceKind } from '#lib/resources/view'
 import type { ItemKind } from '#lib/search/rules-kinds'
 
 /** The kinds of item that have an icon: resource kinds, other search result kinds and tags. */
-export type ShownKind = ResourceKind | Exclude<ItemKind, 'resource'> | 'tag'
+export type IconKind = ResourceKind | Exclude<ItemKind, 'resource'> | 'tag'
 
 /** Background colors, one for each group of related kinds. `ours` is for the site's own content. */
 const [ours, study, read, watch, browse, use] = [
@@ -38,7 +38,7 @@ const [ours, study, read, watch, browse, use] = [
   'bg-(--pale-5)',
 ] as const
 
-const looks: Readonly<Record<ShownKind, readonly [IconNode, string]>> = {
+const looks: Readonly<Record<IconKind, readonly [IconNode, string]>> = {
   book: [BookOpen, study],
   course: [GraduationCap, study],
   paper: [FileText, read],
@@ -60,7 +60,7 @@ const looks: Readonly<Record<ShownKind, readonly [IconNode, string]>> = {
 }
 
 /** The icon of an item kind on a colored background. Screen readers skip it, so name the kind in text beside it. */
-export function KindIcon({ kind, large = false }: { kind: ShownKind; large?: boolean }): ReactNode {
+export function KindIcon({ kind, large = false }: { kind: IconKind; large?: boolean }): ReactNode {
   const [icon, color] = looks[kind]
   return (
     <span className={cx('kind-icon', large && 'kind-icon-large', color)}>

@@ -6,7 +6,7 @@ import { kinds } from '#lib/search/rules-kinds'
 import type { Excerpt, SearchResult } from '#lib/search/schema'
 import { withAnd } from '#lib/wording'
 import { EntryRow } from './entry-row.tsx'
-import type { ShownKind } from './kind-icon.tsx'
+import type { IconKind } from './kind-icon.tsx'
 
 const labels: Readonly<Record<string, string>> = {
   cancelled: 'Canceled',
@@ -42,7 +42,7 @@ export function SearchResults({ results }: { results: readonly SearchResult[] })
 }
 
 /** Chooses which icon a search result gets. */
-export function shownKindOf({ kind, label }: SearchResult): ShownKind {
+export function shownKindOf({ kind, label }: SearchResult): IconKind {
   if (kind === 'resource') return kindOf(label ?? '')
   return label === 'tag' ? 'tag' : kind
 }
