@@ -47,7 +47,7 @@ export function LibraryFilter({
           typed={wish.q ?? ''}
           filter={search}
           action={href({})}
-          kept={Object.fromEntries(new URLSearchParams(unsearched.split('?')[1]))}
+          otherFilters={Object.fromEntries(new URLSearchParams(unsearched.split('?')[1]))}
           all={unsearched}
         />
         <div className="chips-row" hidden={all === 0}>

@@ -17,7 +17,7 @@ export function ListFilter({
   typed,
   filter,
   action,
-  kept = {},
+  otherFilters: kept = {},
   all,
   longest = longestQuery,
 }: {
@@ -25,7 +25,7 @@ export function ListFilter({
   typed: string
   filter: Pick<Filter, 'similar' | 'problem'> | null
   action: string
-  kept?: Readonly<Record<string, string>>
+  otherFilters?: Readonly<Record<string, string>>
   all: string
   longest?: number
 }): ReactNode {

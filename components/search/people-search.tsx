@@ -36,7 +36,7 @@ export function PeopleSearch({
         typed={search}
         filter={{ similar, problem: null }}
         action={paths.organizePeople()}
-        kept={show === 'everybody' ? {} : { show }}
+        otherFilters={show === 'everybody' ? {} : { show }}
         all={paths.organizePeople({ show: shown(show) })}
         longest={100}
       />

@@ -49,7 +49,7 @@ export function GuestFilter({
         typed={q}
         filter={{ similar, problem: null }}
         action={paths.organizeGuests(eventId)}
-        kept={Object.fromEntries(Object.entries(kept).filter(([, value]) => value))}
+        otherFilters={Object.fromEntries(Object.entries(kept).filter(([, value]) => value))}
         all={href({ q: '' })}
         longest={100}
       />
