@@ -19,7 +19,7 @@ export function ListFilter({
   action,
   otherFilters: kept = {},
   all,
-  longest = longestQuery,
+  maxLength: longest = longestQuery,
 }: {
   label: string
   typed: string
@@ -27,7 +27,7 @@ export function ListFilter({
   action: string
   otherFilters?: Readonly<Record<string, string>>
   all: string
-  longest?: number
+  maxLength?: number
 }): ReactNode {
   return (
     <search>

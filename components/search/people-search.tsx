@@ -38,7 +38,7 @@ export function PeopleSearch({
         action={paths.organizePeople()}
         otherFilters={show === 'everybody' ? {} : { show }}
         all={paths.organizePeople({ show: shown(show) })}
-        longest={100}
+        maxLength={100}
       />
       <FilterLinks label="Show" links={links} />
     </>

@@ -51,7 +51,7 @@ export function GuestFilter({
         action={paths.organizeGuests(eventId)}
         otherFilters={Object.fromEntries(Object.entries(kept).filter(([, value]) => value))}
         all={href({ q: '' })}
-        longest={100}
+        maxLength={100}
       />
       <FilterLinks
         label="Show"
