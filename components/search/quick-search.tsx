@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useState } from 'react'
-import { opensSearch } from './search-key.ts'
+import { isSearchShortcut } from './search-key.ts'
 
 type Dialog = typeof import('./search-dialog.tsx')['SearchDialog']
 
@@ -11,7 +11,7 @@ export function QuickSearch(): ReactNode {
   const [open, setOpen] = useState(false)
   useEffect(() => {
     const hear = (event: KeyboardEvent): void => {
-      if (!opensSearch(event, navigator.platform)) return
+      if (!isSearchShortcut(event, navigator.platform)) return
       event.preventDefault()
       // If loading the dialog fails, the next key press retries.
       import('./search-dialog.tsx').then(

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest'
-import { opensSearch } from '#components/search/search-key.ts'
+import { isSearchShortcut } from '#components/search/search-key.ts'
 
 const none = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false, repeat: false, defaultPrevented: false }
 const ctrl = { ...none, key: 'k', ctrlKey: true }
 const cmd = { ...none, key: 'k', metaKey: true }
 
 it('opens the search with Ctrl+K, and with Cmd+K on a Mac, where Ctrl+K deletes to the end of the line', () => {
-  expect([opensSearch(ctrl, 'Linux x86_64'), opensSearch(ctrl, 'Win32'), opensSearch(cmd, 'MacIntel')]).toEqual([
-    true,
-    true,
-    true,
-  ])
-  expect([opensSearch(ctrl, 'MacIntel'), opensSearch(cmd, 'Win32')]).toEqual([false, false])
+  expect([
+    isSearchShortcut(ctrl, 'Linux x86_64'),
+    isSearchShortcut(ctrl, 'Win32'),
+    isSearchShortcut(cmd, 'MacIntel'),
+  ]).toEqual([true, true, true])
+  expect([isSearchShortcut(ctrl, 'MacIntel'), isSearchShortcut(cmd, 'Win32')]).toEqual([false, false])
 })
 
 it('leaves other keys alone', () => {
@@ -22,6 +22,6 @@ it('leaves other keys alone', () => {
     { repeat: true },
     { defaultPrevented: true },
   ])
-    expect(opensSearch({ ...ctrl, ...other }, 'Win32'), JSON.stringify(other)).toBe(false)
-  expect(opensSearch({ ...none, key: 'k' }, 'Win32')).toBe(false)
+    expect(isSearchShortcut({ ...ctrl, ...other }, 'Win32'), JSON.stringify(other)).toBe(false)
+  expect(isSearchShortcut({ ...none, key: 'k' }, 'Win32')).toBe(false)
 })
