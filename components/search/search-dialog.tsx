@@ -6,7 +6,7 @@ import { paths } from '#lib/paths'
 import { longestQuery } from '#lib/search/rules'
 import { counted } from '#lib/wording'
 import { KindIcon } from './kind-icon.tsx'
-import { factsOf, shownKindOf } from './search-results.tsx'
+import { factsOf, iconKindOf } from './search-results.tsx'
 import { type Suggestion, useSuggestions } from './use-suggestions.ts'
 
 /**
@@ -112,7 +112,7 @@ function Option({
       className={`flex gap-3.5 rounded-field p-2 text-ink no-underline wrap-anywhere hover:bg-soft ${chosen ? 'bg-rim-soft' : ''}`}
       onClick={onOpen}
     >
-      <KindIcon kind={shownKindOf(result)} />
+      <KindIcon kind={iconKindOf(result)} />
       <span className="min-w-0">
         <bdi className="entry-title">{result.title}</bdi>
         <span className="fact block text-muted">{factsOf(result)}</span>

@@ -23,7 +23,7 @@ export function SearchResults({ results }: { results: readonly SearchResult[] })
         <EntryRow
           key={`${result.kind} ${result.id}`}
           as="h2"
-          kind={shownKindOf(result)}
+          kind={iconKindOf(result)}
           title={result.title}
           href={result.href}
           facts={
@@ -42,7 +42,7 @@ export function SearchResults({ results }: { results: readonly SearchResult[] })
 }
 
 /** Chooses which icon a search result gets. */
-export function shownKindOf({ kind, label }: SearchResult): IconKind {
+export function iconKindOf({ kind, label }: SearchResult): IconKind {
   if (kind === 'resource') return kindOf(label ?? '')
   return label === 'tag' ? 'tag' : kind
 }
