@@ -6,7 +6,7 @@ import { paths } from '#lib/paths'
 import { longestQuery } from '#lib/search/rules'
 import { counted } from '#lib/wording'
 import { KindIcon } from './kind-icon.tsx'
-import { factsOf, iconKindOf } from './search-results.tsx'
+import { iconKindOf, resultDetailsOf } from './search-results.tsx'
 import { type Suggestion, useSuggestions } from './use-suggestions.ts'
 
 /**
@@ -115,7 +115,7 @@ function Option({
       <KindIcon kind={iconKindOf(result)} />
       <span className="min-w-0">
         <bdi className="entry-title">{result.title}</bdi>
-        <span className="fact block text-muted">{factsOf(result)}</span>
+        <span className="fact block text-muted">{resultDetailsOf(result)}</span>
       </span>
     </a>
   )

@@ -28,7 +28,7 @@ export function SearchResults({ results }: { results: readonly SearchResult[] })
           href={result.href}
           facts={
             <>
-              {factsOf(result)}
+              {resultDetailsOf(result)}
               {result.missing.length > 0 ? ` · Doesn’t match: ${result.missing.join(', ')}` : null}{' '}
               {result.draft ? <Badge>Draft</Badge> : null}
             </>
@@ -48,7 +48,7 @@ export function iconKindOf({ kind, label }: SearchResult): IconKind {
 }
 
 /** The line of details under a result: its kind, event and date, and the months in which it was mentioned. */
-export function factsOf({ kind, label, event, date, mentioned }: SearchResult): string {
+export function resultDetailsOf({ kind, label, event, date, mentioned }: SearchResult): string {
   const what = label === null || label === 'member' ? kinds[kind].name : (labels[label] ?? capital(label))
   const day = date && (kind === 'resource' ? date.slice(0, 4) : formatDay(startOf(date), 'UTC'))
   return [what, event, day, mentionsOf(mentioned)].filter(Boolean).join(' · ')
