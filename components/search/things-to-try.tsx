@@ -8,7 +8,7 @@ import { asTopic } from '#lib/resources/mentions/view'
 import { withoutFilters } from '#lib/search/rules-query'
 
 /** Shown when a search has no results. Suggests removing the filters, proposing a topic, or browsing by tag. */
-export function ThingsToTry({
+export function NoSearchResults({
   typed,
   wider,
   board,

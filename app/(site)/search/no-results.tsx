@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ThingsToTry } from '#components/search/things-to-try.tsx'
+import { NoSearchResults } from '#components/search/things-to-try.tsx'
 import { currentActor } from '#lib/auth/current'
 import { getNextBoard } from '#lib/resources/mentions/queries'
 import { getCommonTags } from '#lib/resources/tags/queries'
@@ -13,5 +13,5 @@ export async function NoResults({ typed }: { typed: string }): Promise<ReactNode
     getNextBoard(actor),
     getCommonTags(actor, 10),
   ])
-  return <ThingsToTry typed={typed} wider={wider} board={next?.slug ?? null} tags={tags} />
+  return <NoSearchResults typed={typed} wider={wider} board={next?.slug ?? null} tags={tags} />
 }
