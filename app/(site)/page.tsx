@@ -16,7 +16,7 @@ import { SubscribeOffer } from '#components/layout/subscribe-form.tsx'
 import { StartNotice } from '#components/sample/start-notice.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { readerZone } from '#lib/auth/actor'
+import { timeZoneOfActor } from '#lib/auth/actor'
 import { currentActor, currentCookies } from '#lib/auth/current'
 import { getWaitingTopics } from '#lib/board/queries-carry'
 import { getTopicsAndGuests } from '#lib/board/queries-gathering'
@@ -70,7 +70,7 @@ export default async function HomePage(): Promise<ReactNode> {
         }
         figure={
           next && gathering ? (
-            <NextEvent event={next} gathering={gathering} readerZone={readerZone(actor)}>
+            <NextEvent event={next} gathering={gathering} readerZone={timeZoneOfActor(actor)}>
               {board?.stage === 'running' ? (
                 <BoardLink slug={next.slug} board={board} />
               ) : (

@@ -15,7 +15,7 @@ export type Actor = { kind: 'visitor' } | Member
 export const visitor: Actor = { kind: 'visitor' }
 
 /** The time zone in the actor's settings. Null means that the device's time zone is used. */
-export function readerZone(actor: Actor): string | null {
+export function timeZoneOfActor(actor: Actor): string | null {
   return actor.kind === 'member' ? actor.timeZone : null
 }
 

@@ -12,7 +12,7 @@ import { Page, Section } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { Card } from '#components/ui/card.tsx'
-import { readerZone } from '#lib/auth/actor'
+import { timeZoneOfActor } from '#lib/auth/actor'
 import { currentActor, currentCookies } from '#lib/auth/current'
 import { getTopicsAndGuests } from '#lib/board/queries-gathering'
 import { calendarLinks } from '#lib/calendar/subscribe'
@@ -68,7 +68,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
         </details>
       </header>
       {next && gathering ? (
-        <NextEvent event={next} gathering={gathering} readerZone={readerZone(actor)}>
+        <NextEvent event={next} gathering={gathering} readerZone={timeZoneOfActor(actor)}>
           {board?.stage === 'running' ? (
             <BoardLink slug={next.slug} board={board} />
           ) : (

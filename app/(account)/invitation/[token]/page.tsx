@@ -12,7 +12,7 @@ import { Page, Section } from '#components/layout/page.tsx'
 import { privacyFacts } from '#components/site/privacy-words.ts'
 import { Facts } from '#components/ui/facts.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
-import { readerZone } from '#lib/auth/actor'
+import { timeZoneOfActor } from '#lib/auth/actor'
 import { currentActor, currentDraft } from '#lib/auth/current'
 import { getWaitingTopics } from '#lib/board/queries-carry'
 import { getTopicsAndGuests } from '#lib/board/queries-gathering'
@@ -58,7 +58,7 @@ export default async function InvitationPage({
         kicker={<p className="eyebrow">You’re invited</p>}
         facts={
           <>
-            <WhenRow event={event} past={past} readerZone={readerZone(actor)} />
+            <WhenRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
             <WhereRow event={event} words={placeInWords(event)} map={!over} />
           </>
         }

@@ -9,7 +9,7 @@ import { RsvpLinkCard } from '#components/events/rsvp/rsvp-link-card.tsx'
 import { WhenRow } from '#components/events/when.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { Facts } from '#components/ui/facts.tsx'
-import { readerZone } from '#lib/auth/actor'
+import { timeZoneOfActor } from '#lib/auth/actor'
 import { currentActor, currentDraft } from '#lib/auth/current'
 import { getTopicsOf } from '#lib/board/queries'
 import { getCarryQuestions } from '#lib/board/queries-carry'
@@ -54,7 +54,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   return (
     <Page width="narrow">
       <RsvpHeader kicker="Your RSVP" event={event}>
-        <WhenRow event={event} past={past} readerZone={readerZone(actor)} />
+        <WhenRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
         {confirmed ? null : <WhereRow event={event} words={placeInWords(event)} map={false} />}
       </RsvpHeader>
       <RsvpLinkCard
@@ -66,7 +66,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
         changeId={draft?.values.id || newId()}
         changing={change !== undefined || draft?.values.action === 'change'}
         signedInAs={actor.kind === 'member' ? actor.email : null}
-        readerZone={readerZone(actor)}
+        readerZone={timeZoneOfActor(actor)}
         past={past}
         soon={soon}
         joinUrl={joinUrl}

@@ -26,7 +26,7 @@ import { cx } from '#components/ui/cx.ts'
 import { Facts } from '#components/ui/facts.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { isOrganizer, readerZone } from '#lib/auth/actor'
+import { isOrganizer, timeZoneOfActor } from '#lib/auth/actor'
 import { currentActor, currentCookies, currentDraft } from '#lib/auth/current'
 import { getTopicsAndGuests } from '#lib/board/queries-gathering'
 import { env } from '#lib/env'
@@ -170,7 +170,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
       ? [
           {
             label: 'RSVP by',
-            value: <Deadline until={event.rsvpsUntil} timeZone={event.timeZone} readerZone={readerZone(actor)} />,
+            value: <Deadline until={event.rsvpsUntil} timeZone={event.timeZone} readerZone={timeZoneOfActor(actor)} />,
           },
         ]
       : []),
@@ -193,7 +193,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
                 {event.cancelReason ? <CancelReason text={event.cancelReason} /> : null}
               </Notice>
             ) : null}
-            <WhenRow event={event} past={past} readerZone={readerZone(actor)}>
+            <WhenRow event={event} past={past} readerZone={timeZoneOfActor(actor)}>
               {over ? null : (
                 <a href={paths.eventCalendar(event.slug)} inert={inert}>
                   Add to calendar
