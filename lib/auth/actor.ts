@@ -25,4 +25,4 @@ export function isOrganizer(actor: Actor): actor is Member & { role: 'organizer'
 }
 
 /** Whether this is the actor's own email address. Used to avoid emailing people about their own actions. */
-export const isSelf = (actor: Actor, email: string): boolean => actor.kind === 'member' && actor.email === email
+export const isOwnEmail = (actor: Actor, email: string): boolean => actor.kind === 'member' && actor.email === email

@@ -1,4 +1,4 @@
-import { type Actor, isSelf, type Member } from '#lib/auth/actor'
+import { type Actor, isOwnEmail, type Member } from '#lib/auth/actor'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
 import { db, type Tx } from '#lib/db/client'
 import { linkParticipant } from '#lib/events/check-in/store-came'
@@ -48,7 +48,7 @@ async function openInvitation(text: string): Promise<Invited | null> {
 
 /** The signed-in member, if the invitation is for someone else. The RSVP is then made for that member. */
 const otherMember = (actor: Actor, { email }: Invited): Member | null =>
-  actor.kind === 'member' && !isSelf(actor, email) ? actor : null
+  actor.kind === 'member' && !isOwnEmail(actor, email) ? actor : null
 
 /** The data for an invitation's page. Writes nothing. */
 export async function getInvitation(actor: Actor, text: string): Promise<Result<InvitationView>> {

@@ -1,4 +1,4 @@
-import { type Actor, isSelf } from '#lib/auth/actor'
+import { type Actor, isOwnEmail } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { clockTimestamp, type Tx } from '#lib/db/client'
 import { lockAnnouncement } from '#lib/events/announcements/store'
@@ -35,7 +35,7 @@ export async function planChange(
   choices?: Choices,
 ): Promise<Consequences> {
   const situation = await store.readChangeContext(tx, change, now)
-  const helpers = situation.roleHolders.filter(({ email }) => !actor || !isSelf(actor, email))
+  const helpers = situation.roleHolders.filter(({ email }) => !actor || !isOwnEmail(actor, email))
   return consequencesOf(change, { ...situation, roleHolders: helpers }, choices)
 }
 

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { isSelf } from '#lib/auth/actor'
+import { isOwnEmail } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { transaction } from '#lib/db/client'
 import { mayEditEvents } from '#lib/events/policy'
@@ -73,7 +73,7 @@ export async function assignModerator(
     const isNew = await addModerator(tx, eventId, person.id)
     await deleteModeratorClaim(tx, eventId, person.id)
     if (!isNew) return ok(null)
-    if (!isSelf(actor, email)) await enqueueMail(tx, { kind: 'moderator-chosen', to: email, payload: { eventId } })
+    if (!isOwnEmail(actor, email)) await enqueueMail(tx, { kind: 'moderator-chosen', to: email, payload: { eventId } })
     await notify(tx, 'quorum_person', person.id)
     const detail = { personId: person.id }
     await recordAct(tx, actor, { act: 'moderator-chosen', subject: 'event', subjectId: eventId, detail })
@@ -89,7 +89,7 @@ export async function unassignModerator(actor: Actor, eventId: string, personId:
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
     if (!(await removeModerator(tx, eventId, personId))) return ok(null)
-    if (person && !isSelf(actor, person.email) && seats.now < seats.event.overAt)
+    if (person && !isOwnEmail(actor, person.email) && seats.now < seats.event.overAt)
       await enqueueMail(tx, { kind: 'moderator-released', to: person.email, payload: { eventId } })
     await notify(tx, 'quorum_person', personId)
     const detail = { personId }

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { isSelf } from '#lib/auth/actor'
+import { isOwnEmail } from '#lib/auth/actor'
 import { recordAct } from '#lib/auth/audit'
 import { type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
@@ -74,7 +74,7 @@ export async function giveRole(
   const eventId = seats.event.id
   if (!(await store.acceptRoleHolder(tx, { eventId, personId, role }))) return
   // For a draft, the email is sent when it is published.
-  if (!isSelf(actor, email) && isAhead(seats))
+  if (!isOwnEmail(actor, email) && isAhead(seats))
     await enqueueMail(tx, { kind: 'event-role-assigned', to: email, payload: { eventId, role } })
   const detail = { personId, role }
   await recordAct(tx, actor, { act: 'event-role-assigned', subject: 'event', subjectId: eventId, detail })
@@ -94,7 +94,7 @@ export async function revokeRole(
   const eventId = seats.event.id
   await store.forgetFreedRole(tx, { eventId, personId, role })
   if (!(await store.removeRoleHolder(tx, { eventId, personId, role }))) return false
-  if (!isSelf(actor, email) && isAhead(seats))
+  if (!isOwnEmail(actor, email) && isAhead(seats))
     await enqueueMail(tx, { kind: 'event-role-removed', to: email, payload: { eventId, role } })
   const detail = { personId, role }
   await recordAct(tx, actor, { act: 'event-role-removed', subject: 'event', subjectId: eventId, detail })
