@@ -109,7 +109,7 @@ type Detail<A extends AuditAct> = AuditActs[A] extends { detail: infer D } ? { d
  * address, a name or text that someone wrote.
  * @param actor - null for the command line
  */
-export async function recordAct<A extends AuditAct>(
+export async function recordAuditEntry<A extends AuditAct>(
   tx: Tx,
   actor: Actor | { kind: 'member'; id: string } | null,
   entry: { act: A; subject: AuditActs[A]['subject']; subjectId?: string } & Detail<A>,

@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { boardsByNameHidden } from '#lib/board/store/read'
 import { runOnBoard } from '#lib/board/write/batch'
 import { commandHashOf } from '#lib/board/write/intake'
@@ -20,7 +20,7 @@ export async function hideName(actor: Actor, change: { personId: string; hidden:
     if (!person || person.nameHidden === hidden) return person !== null
     await setNameHidden(tx, personId, hidden)
     const act = hidden ? 'name-hidden' : 'name-restored'
-    await recordAct(tx, actor, { act, subject: 'person', subjectId: personId })
+    await recordAuditEntry(tx, actor, { act, subject: 'person', subjectId: personId })
     return true
   })
   if (!there) return fail('not-found', 'no-such-person', 'We can’t find that person.')

@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { takeInvitations } from '#lib/events/moderators/store'
 import { releaseRoles } from '#lib/events/roles/commands-give-back'
@@ -37,14 +37,14 @@ export async function blockPerson(actor: Actor, personId: string): Promise<Resul
     await removeRegularEverywhere(tx, personId)
     const moderated = await store.removeModeratorEverywhere(tx, personId)
     for (const eventId of new Set([...moderated, ...(await takeInvitations(tx, person.email))]))
-      await recordAct(tx, actor, {
+      await recordAuditEntry(tx, actor, {
         act: 'moderator-released',
         subject: 'event',
         subjectId: eventId,
         detail: { personId },
       })
     await notify(tx, 'quorum_person', personId)
-    await recordAct(tx, actor, { act: 'person-removed', subject: 'person', subjectId: personId })
+    await recordAuditEntry(tx, actor, { act: 'person-removed', subject: 'person', subjectId: personId })
     return ok(null)
   })
 }
@@ -57,7 +57,7 @@ export async function unblockPerson(actor: Actor, personId: string): Promise<Res
     if (!person) return noSuchPerson()
     if (!person.removedAt) return ok(null)
     await setRemoved(tx, personId, null)
-    await recordAct(tx, actor, { act: 'person-reinstated', subject: 'person', subjectId: personId })
+    await recordAuditEntry(tx, actor, { act: 'person-reinstated', subject: 'person', subjectId: personId })
     return ok(null)
   })
 }

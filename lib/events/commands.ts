@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { allOrNothing, transaction } from '#lib/db/client'
 import { calendarHost } from '#lib/events/calendar/queries'
 import { applyChanges, longTransaction } from '#lib/events/changes/commands'
@@ -45,7 +45,7 @@ export async function createEvent(
     if (!(await store.createEvent(tx, { ...row.value, ...cover, ...privacy, id, slug })))
       throw new Error('A free address was taken.')
     await storeEventUids(tx, calendarHost(), id)
-    await recordAct(tx, actor, { act: 'event-created', subject: 'event', subjectId: id })
+    await recordAuditEntry(tx, actor, { act: 'event-created', subject: 'event', subjectId: id })
     const saved = await saveCoverAndVenue(tx, { of: 'event', id }, input, extras)
     return saved.ok ? ok({ id, slug }) : saved
   })
@@ -131,7 +131,7 @@ export async function deleteDraft(actor: Actor, id: string): Promise<Result<null
     if (plan?.refusal) return { ok: false, failure: plan.refusal }
     if (series && event.seriesDate)
       await fillSeries(tx, await setSkipped(tx, series.id, [...series.skipped, event.seriesDate]), now)
-    await recordAct(tx, actor, { act: 'event-deleted', subject: 'event', subjectId: id })
+    await recordAuditEntry(tx, actor, { act: 'event-deleted', subject: 'event', subjectId: id })
     return ok(null)
   })
 }

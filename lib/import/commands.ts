@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { allOrNothing, clockTimestamp, db, type Tx } from '#lib/db/client'
 import { importCommunity } from '#lib/import/community/commands'
 import { importItems } from '#lib/import/content/commands'
@@ -96,8 +96,8 @@ function record(
   { eventId, consent }: ImportOptions,
   count: number,
 ): Promise<unknown> {
-  if (!plan.people) return recordAct(tx, actor, { act: 'files-imported', subject: 'site', detail: { count } })
-  return recordAct(tx, actor, {
+  if (!plan.people) return recordAuditEntry(tx, actor, { act: 'files-imported', subject: 'site', detail: { count } })
+  return recordAuditEntry(tx, actor, {
     act: 'people-imported',
     subject: eventId ? 'event' : 'site',
     ...(eventId && { subjectId: eventId }),

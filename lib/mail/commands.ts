@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { allOrNothing, transaction } from '#lib/db/client'
 import { enqueueJob, enqueueJobs, retryJobsNow } from '#lib/jobs/queue'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
@@ -23,7 +23,7 @@ export async function resendMail(actor: Actor, mailId: string): Promise<Result<n
     await store.reopenMail(tx, mailId)
     await enqueueJob(tx, 'send-mail', { mailId }, { key: `mail:${mailId}` })
     const detail = { kind: mail.kind }
-    await recordAct(tx, actor, { act: 'mail-sent-again', subject: 'mail', subjectId: mailId, detail })
+    await recordAuditEntry(tx, actor, { act: 'mail-sent-again', subject: 'mail', subjectId: mailId, detail })
     return ok(null)
   })
 }
@@ -35,7 +35,7 @@ export async function resendFailedMails(actor: Actor): Promise<Result<null>> {
     const ids = await store.reopenFailedMails(tx)
     const jobs = ids.map((mailId) => ({ payload: { mailId }, key: `mail:${mailId}` }))
     await enqueueJobs(tx, 'send-mail', jobs, { bulk: true })
-    if (ids.length > 0) await recordAct(tx, actor, { act: 'mails-sent-again', subject: 'mail' })
+    if (ids.length > 0) await recordAuditEntry(tx, actor, { act: 'mails-sent-again', subject: 'mail' })
     return ok(null)
   })
 }
@@ -44,7 +44,8 @@ export async function resendFailedMails(actor: Actor): Promise<Result<null>> {
 export async function tryWaitingMails(actor: Actor): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {
-    if ((await retryJobsNow(tx, 'send-mail')) > 0) await recordAct(tx, actor, { act: 'mails-tried', subject: 'mail' })
+    if ((await retryJobsNow(tx, 'send-mail')) > 0)
+      await recordAuditEntry(tx, actor, { act: 'mails-tried', subject: 'mail' })
     return ok(null)
   })
 }
@@ -67,7 +68,12 @@ export async function sendTestMail(actor: Actor): Promise<Result<{ mailId: strin
           retryAfter: 3600,
         },
       )
-    await recordAct(tx, actor, { act: 'test-mail-sent', subject: 'mail', subjectId: id, detail: { kind: 'test' } })
+    await recordAuditEntry(tx, actor, {
+      act: 'test-mail-sent',
+      subject: 'mail',
+      subjectId: id,
+      detail: { kind: 'test' },
+    })
     return ok({ mailId: id })
   })
 }
@@ -76,7 +82,7 @@ export async function sendTestMail(actor: Actor): Promise<Result<{ mailId: strin
 export async function allowAddress(actor: Actor, email: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {
-    if (await unsuppress(tx, email)) await recordAct(tx, actor, { act: 'address-allowed', subject: 'mail' })
+    if (await unsuppress(tx, email)) await recordAuditEntry(tx, actor, { act: 'address-allowed', subject: 'mail' })
     return ok(null)
   })
 }

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import type { Privacy } from '#lib/board/model/state'
 import { readPrivacy, setPrivacy } from '#lib/board/privacy'
 import { db, type Tx } from '#lib/db/client'
@@ -49,5 +49,5 @@ async function listOtherNames(eventId: string): Promise<string[]> {
 /** Saves the board privacy settings that were sent with the notes, and logs a change. The caller checks permission. */
 export async function keepPrivacy(tx: Tx, actor: Actor, eventId: string, privacy: Partial<Privacy>): Promise<void> {
   if (await setPrivacy(tx, eventId, privacy))
-    await recordAct(tx, actor, { act: 'notes-privacy-changed', subject: 'notes', subjectId: eventId })
+    await recordAuditEntry(tx, actor, { act: 'notes-privacy-changed', subject: 'notes', subjectId: eventId })
 }

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
 import { moderatorAddresses } from '#lib/events/moderators/store-roles'
 import { noSuchEvent } from '#lib/events/rules'
@@ -158,7 +158,7 @@ export async function startNotes(actor: Actor, eventId: string): Promise<Result<
     const start = checkMayStartNotes(state, await clockTimestamp(tx))
     if (!start.ok) return start
     if ((await keepDraft(tx, eventId, true)).written)
-      await recordAct(tx, actor, { act: 'notes-begun', subject: 'notes', subjectId: eventId })
+      await recordAuditEntry(tx, actor, { act: 'notes-begun', subject: 'notes', subjectId: eventId })
     return ok(null)
   })
 }
@@ -190,7 +190,7 @@ export async function unpublishNotes(actor: Actor, eventId: string, input: Notes
     const allowed = mayWrite(actor, meeting.value.notes.status, 'draft')
     if (!allowed.ok) return allowed
     if (!(await withdrawNotes(tx, eventId, await clockTimestamp(tx)))) return notPublished()
-    await recordAct(tx, actor, { act: 'notes-withdrawn', subject: 'notes', subjectId: eventId })
+    await recordAuditEntry(tx, actor, { act: 'notes-withdrawn', subject: 'notes', subjectId: eventId })
     return ok(null)
   })
 }
@@ -240,7 +240,7 @@ async function write(
     // Schedule on every save, for guests and requesters who haven't received the notes yet, as after an import.
     if (willBePublic) await thankAt(tx, eventId, new Date(meeting.value.event.overAt))
     const act = status === 'published' ? 'notes-published' : status === 'draft' ? 'notes-withdrawn' : 'notes-saved'
-    await recordAct(tx, actor, { act, subject: 'notes', subjectId: eventId })
+    await recordAuditEntry(tx, actor, { act, subject: 'notes', subjectId: eventId })
     return ok(null)
   })
 }

@@ -1,4 +1,4 @@
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { makeToken } from '#lib/auth/token'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
@@ -39,7 +39,7 @@ async function promote(tx: Tx, email: string): Promise<void> {
   await store.reinstateOrganizer(tx, person.id)
   await notify(tx, 'quorum_person', person.id)
   const detail = { role: 'organizer' } as const
-  await recordAct(tx, null, { act: 'role-changed', subject: 'person', subjectId: person.id, detail })
+  await recordAuditEntry(tx, null, { act: 'role-changed', subject: 'person', subjectId: person.id, detail })
 }
 
 async function makeLink(tx: Tx, email: string): Promise<string> {

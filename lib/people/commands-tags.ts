@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { transaction } from '#lib/db/client'
 import { editedMeanwhile, ok, organizersOnly, type Result } from '#lib/result'
 import { noSuchPerson } from './rules.ts'
@@ -23,7 +23,7 @@ export async function setTags(
     if (person.tags.join() !== seen)
       return editedMeanwhile('changed these tags', 'Saving again replaces theirs with yours.')
     await saveTags(tx, personId, tags)
-    await recordAct(tx, actor, { act: 'person-tagged', subject: 'person', subjectId: personId })
+    await recordAuditEntry(tx, actor, { act: 'person-tagged', subject: 'person', subjectId: personId })
     return ok(null)
   })
 }

@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { isCodeFor } from '#lib/auth/code'
 import { checkToken, makeToken, readToken } from '#lib/auth/token'
 import { allOrNothing, clockTimestamp, type Tx, transaction } from '#lib/db/client'
@@ -109,7 +109,7 @@ async function giveRole(tx: Tx, actor: Member, person: Person, role: Person['rol
   await store.setPersonRole(tx, person.id, role)
   if (person.id !== actor.id) await enqueueMail(tx, { kind: 'role-changed', to: person.email, payload: { role } })
   await notify(tx, 'quorum_person', person.id)
-  await recordAct(tx, actor, { act: 'role-changed', subject: 'person', subjectId: person.id, detail: { role } })
+  await recordAuditEntry(tx, actor, { act: 'role-changed', subject: 'person', subjectId: person.id, detail: { role } })
 }
 
 /**

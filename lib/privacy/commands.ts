@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { forgetOnBoard } from '#lib/board/commands-forget'
 import { copiesOf } from '#lib/board/store/carry'
 import { boardsOfPerson } from '#lib/board/store/forget'
@@ -114,7 +114,7 @@ async function forget(
     await notify(tx, 'quorum_person', personId)
     for (const payload of seats) await enqueueMail(tx, { kind: 'seat-returned', to: person.email, payload })
     await enqueueMail(tx, { kind: 'farewell', to: person.email, payload: {} })
-    await recordAct(tx, by, { act: 'person-forgotten', subject: 'person', subjectId: personId })
+    await recordAuditEntry(tx, by, { act: 'person-forgotten', subject: 'person', subjectId: personId })
     return ok(null)
   })
 }

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { renderArticle } from '#lib/markdown/article'
@@ -49,8 +49,8 @@ export async function createEntry(
     const id = newId()
     const publishedAt = act === 'publish' ? await clockTimestamp(tx) : null
     const slug = await add(tx, { ...said(input, text.value), id, publishedAt }, authorOf(actor))
-    await recordAct(tx, actor, { act: 'entry-created', subject: 'library', subjectId: id })
-    if (publishedAt) await recordAct(tx, actor, { act: 'entry-published', subject: 'library', subjectId: id })
+    await recordAuditEntry(tx, actor, { act: 'entry-created', subject: 'library', subjectId: id })
+    if (publishedAt) await recordAuditEntry(tx, actor, { act: 'entry-published', subject: 'library', subjectId: id })
     return ok({ id, slug })
   })
 }
@@ -156,7 +156,7 @@ export async function saveEntry(
     }
     const slug = await revise(tx, entry, change, authorOf(actor))
     if (slug === null) return editedMeanwhile('saved this page')
-    await recordAct(tx, actor, { act: acts[act], subject: 'library', subjectId: which.id })
+    await recordAuditEntry(tx, actor, { act: acts[act], subject: 'library', subjectId: which.id })
     return ok({ slug })
   })
 }
@@ -167,7 +167,7 @@ async function withdraw(actor: Actor, id: string): Promise<Result<{ slug: string
     const entry = await store.readEntry(tx, { id })
     if (!entry) return noSuchEntry()
     if (!(await store.withdrawEntry(tx, id, await clockTimestamp(tx)))) return notPublished()
-    await recordAct(tx, actor, { act: acts.withdraw, subject: 'library', subjectId: id })
+    await recordAuditEntry(tx, actor, { act: acts.withdraw, subject: 'library', subjectId: id })
     return ok({ slug: entry.slug })
   })
 }

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { type Tx, transaction } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { findResourceByUrl, mergeMentions, urlKeys } from '#lib/resources/mentions/store'
@@ -45,7 +45,7 @@ export async function addResource(actor: Actor, input: ResourceInput): Promise<R
       const id = newId()
       const slug = numberedSlug(wanted, attempt)
       if (!(await store.addResource(tx, { id, slug, ...resourceRow(input) }))) continue
-      await recordAct(tx, actor, { act: 'resource-added', subject: 'library', subjectId: id })
+      await recordAuditEntry(tx, actor, { act: 'resource-added', subject: 'library', subjectId: id })
       return ok({ id, slug })
     }
   })
@@ -69,7 +69,7 @@ export async function editResource(
     if (!claimed.ok) return claimed
     if (!(await store.updateResource(tx, id, revision, resourceRow(input))))
       return editedMeanwhile('saved this resource', 'Check the marked fields: saving again replaces theirs with yours.')
-    await recordAct(tx, actor, { act: 'resource-edited', subject: 'library', subjectId: id })
+    await recordAuditEntry(tx, actor, { act: 'resource-edited', subject: 'library', subjectId: id })
     return ok(null)
   })
 }
@@ -86,7 +86,7 @@ export async function mergeResource(actor: Actor, id: string, intoId: string): P
     await mergeMentions(tx, from.id, into.id)
     await store.removeResource(tx, from.id)
     await store.updateResource(tx, into.id, into.revision, mergedFields(from, into))
-    await recordAct(tx, actor, { act: 'resource-merged', subject: 'library', subjectId: into.id })
+    await recordAuditEntry(tx, actor, { act: 'resource-merged', subject: 'library', subjectId: into.id })
     return ok(null)
   })
 }
@@ -96,7 +96,7 @@ export async function declineAddress(actor: Actor, url: string): Promise<Result<
   if (!mayEditLibrary(actor)) return notYours()
   return transaction(async (tx) => {
     const changes = [await deleteSuggestionsAt(tx, url), await store.declineAddress(tx, url)]
-    if (changes.includes(true)) await recordAct(tx, actor, { act: 'address-declined', subject: 'library' })
+    if (changes.includes(true)) await recordAuditEntry(tx, actor, { act: 'address-declined', subject: 'library' })
     return ok(null)
   })
 }
@@ -107,7 +107,7 @@ export async function removeResource(actor: Actor, id: string): Promise<Result<n
   if (!isId(id)) return noSuchResource()
   return transaction(async (tx) => {
     if (await store.removeResource(tx, id))
-      await recordAct(tx, actor, { act: 'resource-removed', subject: 'library', subjectId: id })
+      await recordAuditEntry(tx, actor, { act: 'resource-removed', subject: 'library', subjectId: id })
     return ok(null)
   })
 }

@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { backupService } from '#lib/db/backup/port'
 import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
@@ -94,7 +94,7 @@ export async function startCommunity(
       },
     })
     if (logo.value) await saveLogo(tx, { bytes: logo.value, type: 'image/webp' }, now)
-    await recordAct(tx, { kind: 'member', id }, { act: 'settings-saved', subject: 'site' })
+    await recordAuditEntry(tx, { kind: 'member', id }, { act: 'settings-saved', subject: 'site' })
     return ok({ sessionId: organizer ? null : await createSession(tx, id, userAgent, now) })
   })
 }

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { clockTimestamp, transaction } from '#lib/db/client'
 import { renderMarkdown } from '#lib/markdown/render'
 import { editedMeanwhile, type Failure, fail, ok, organizersOnly, type Result } from '#lib/result'
@@ -41,7 +41,7 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promi
       return editedMeanwhile('saved the settings', 'Check the marked fields: saving again replaces theirs with yours.')
     await store.saveSite(tx, { ...row, contactEmail, accent }, await clockTimestamp(tx))
     for (const key of siteTextKeys) await store.saveText(tx, key, texts.value[key])
-    await recordAct(tx, actor, { act: 'settings-saved', subject: 'site' })
+    await recordAuditEntry(tx, actor, { act: 'settings-saved', subject: 'site' })
     return ok(null)
   })
 }
@@ -55,7 +55,7 @@ export async function saveLogo(actor: Actor, bytes: Uint8Array<ArrayBuffer>, see
     if (seen !== undefined && seen !== (await store.lockLogo(tx))) return logoChanged()
     const saved = await store.saveLogo(tx, { bytes, type: type.value }, await clockTimestamp(tx))
     if (!saved) return noSite()
-    await recordAct(tx, actor, { act: 'logo-saved', subject: 'site' })
+    await recordAuditEntry(tx, actor, { act: 'logo-saved', subject: 'site' })
     return ok(null)
   })
 }
@@ -68,7 +68,7 @@ export async function removeLogo(actor: Actor, seen?: number): Promise<Result<nu
     if (version === 0) return ok(null)
     if (seen !== undefined && seen !== version) return logoChanged()
     await store.saveLogo(tx, null, await clockTimestamp(tx))
-    await recordAct(tx, actor, { act: 'logo-removed', subject: 'site' })
+    await recordAuditEntry(tx, actor, { act: 'logo-removed', subject: 'site' })
     return ok(null)
   })
 }

@@ -1,4 +1,4 @@
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { diffMaps } from '#lib/board/model/entries'
 import type { Board, Id, Participant } from '#lib/board/model/state'
 import { lockSources } from '#lib/board/store/carry'
@@ -113,7 +113,7 @@ async function saveLedger(
   if (entries.length === 0) return
   await saveBoard(tx, boardId, before, board, entries)
   for (const { personId, act, what } of care)
-    await recordAct(
+    await recordAuditEntry(
       tx,
       { kind: 'member', id: personId },
       { act, subject: 'event', subjectId: boardId, detail: { what } },

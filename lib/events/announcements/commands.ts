@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
 import { noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
@@ -37,7 +37,7 @@ export async function announceEvent(
       await store.saveInvitation(tx, id, { ...words, inviteDays })
       if (action === 'try')
         await enqueueMail(tx, { kind: 'event-announced', to: actor.email, payload: { eventId: id } })
-      await recordAct(tx, actor, { act: 'invitation-saved', subject: 'event', subjectId: id })
+      await recordAuditEntry(tx, actor, { act: 'invitation-saved', subject: 'event', subjectId: id })
       return ok(null)
     }
     if (!(await startAnnouncement(tx, id)))
@@ -45,7 +45,7 @@ export async function announceEvent(
         ? ok(null)
         : fail('conflict', 'no-recipients', 'There’s no one to email yet. You can come back later.')
     await store.saveInvitation(tx, id, words)
-    await recordAct(tx, actor, { act: 'event-announced', subject: 'event', subjectId: id })
+    await recordAuditEntry(tx, actor, { act: 'event-announced', subject: 'event', subjectId: id })
     return ok(null)
   })
 }

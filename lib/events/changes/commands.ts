@@ -1,5 +1,5 @@
 import { type Actor, isOwnEmail } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { clockTimestamp, type Tx } from '#lib/db/client'
 import { lockAnnouncement } from '#lib/events/announcements/store'
 import { clearCheckIns } from '#lib/events/check-in/store'
@@ -133,13 +133,16 @@ async function carryOut(tx: Tx, plan: Consequences, now: Date, post: QueueMails)
 function record(tx: Tx, actor: Actor, { before, after, changes }: Consequences): Promise<void> {
   const about = { subject: 'event', subjectId: after.id } as const
   if (before.status === after.status)
-    return recordAct(tx, actor, {
+    return recordAuditEntry(tx, actor, {
       act: 'event-edited',
       ...about,
       detail: { moved: changes.some((what) => what !== 'title') },
     })
   const acts = { draft: 'event-withdrawn', published: 'event-published', cancelled: 'event-cancelled' } as const
-  return recordAct(tx, actor, { act: before.status === 'cancelled' ? 'event-restored' : acts[after.status], ...about })
+  return recordAuditEntry(tx, actor, {
+    act: before.status === 'cancelled' ? 'event-restored' : acts[after.status],
+    ...about,
+  })
 }
 
 /**

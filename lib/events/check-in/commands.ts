@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { allOrNothing, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { guestState } from '#lib/events/guests/rules'
@@ -34,7 +34,7 @@ export async function checkIn(
     if (!changed.ok) return changed
     const detail = { personId, came }
     if (changed.value)
-      await recordAct(tx, actor, { act: 'guest-checked-in', subject: 'event', subjectId: eventId, detail })
+      await recordAuditEntry(tx, actor, { act: 'guest-checked-in', subject: 'event', subjectId: eventId, detail })
     return ok(null)
   })
 }
@@ -100,7 +100,8 @@ export async function addWalkIn(
       : ok(await walkIns.createWalkIn(tx, { id, eventId, name, cameAt: seats.now }))
     if (!added.ok) return added
     const detail = { personId: person?.id ?? null }
-    if (added.value) await recordAct(tx, actor, { act: 'walk-in-added', subject: 'event', subjectId: eventId, detail })
+    if (added.value)
+      await recordAuditEntry(tx, actor, { act: 'walk-in-added', subject: 'event', subjectId: eventId, detail })
     return ok({ personId: person?.id ?? id })
   })
 }

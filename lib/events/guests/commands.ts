@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { allOrNothing, type Tx, transaction } from '#lib/db/client'
 import type { Person, Rsvp } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
@@ -80,7 +80,7 @@ export async function addGuest(
     const after = await readChanged(tx, eventId, person)
     const detail = { personId: person.id }
     if (after.state !== before.state)
-      await recordAct(tx, actor, { act: 'guest-added', subject: 'event', subjectId: eventId, detail })
+      await recordAuditEntry(tx, actor, { act: 'guest-added', subject: 'event', subjectId: eventId, detail })
     return ok(after)
   })
 }
@@ -95,7 +95,12 @@ export async function approveGuest(actor: Actor, eventId: string, personId: stri
     const open = checkTakesRsvps(seats.event, seats.now)
     if (!open.ok) return open
     await approveRsvps(tx, eventId, [personId])
-    await recordAct(tx, actor, { act: 'guest-approved', subject: 'event', subjectId: eventId, detail: { personId } })
+    await recordAuditEntry(tx, actor, {
+      act: 'guest-approved',
+      subject: 'event',
+      subjectId: eventId,
+      detail: { personId },
+    })
     return ok(null)
   })
 }
@@ -127,7 +132,12 @@ export async function seatGuest(actor: Actor, eventId: string, personId: string)
     await reconcileSeats(tx, eventId, [rsvp.id])
     if ((await readChanged(tx, eventId, person)).state !== 'going')
       return fail('conflict', 'event-full', 'There aren’t enough free seats. Add seats under Edit, or remove a guest.')
-    await recordAct(tx, actor, { act: 'guest-seated', subject: 'event', subjectId: eventId, detail: { personId } })
+    await recordAuditEntry(tx, actor, {
+      act: 'guest-seated',
+      subject: 'event',
+      subjectId: eventId,
+      detail: { personId },
+    })
     return ok(null)
   })
 }
@@ -164,6 +174,7 @@ async function turnAway(tx: Tx, actor: Actor, guest: LockedGuest, reason?: strin
   if (!isActiveRsvp(state)) return ok(null)
   const done = await cancelLockedRsvp(tx, seats, rsvp, person.email, { byDesk: true, ...(reason && { reason }) })
   const detail = { personId: person.id }
-  if (done.ok) await recordAct(tx, actor, { act: 'guest-removed', subject: 'event', subjectId: rsvp.eventId, detail })
+  if (done.ok)
+    await recordAuditEntry(tx, actor, { act: 'guest-removed', subject: 'event', subjectId: rsvp.eventId, detail })
   return done
 }

@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { allOrNothing, clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import type { GuestMessage } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
@@ -85,8 +85,8 @@ export async function writeMessage(actor: Actor, input: MessageInput): Promise<R
 
 function record(tx: Tx, actor: Actor, what: 'saved' | 'sent' | 'stopped', eventId: string | null): Promise<void> {
   return eventId
-    ? recordAct(tx, actor, { act: `message-${what}`, subject: 'event', subjectId: eventId })
-    : recordAct(tx, actor, { act: `news-${what}`, subject: 'site' })
+    ? recordAuditEntry(tx, actor, { act: `message-${what}`, subject: 'event', subjectId: eventId })
+    : recordAuditEntry(tx, actor, { act: `news-${what}`, subject: 'site' })
 }
 
 /** When to send a message: now, or at the time in the form. */

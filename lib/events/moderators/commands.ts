@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { isOwnEmail } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { transaction } from '#lib/db/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { claimNoLongerOpen } from '#lib/events/roles/rules'
@@ -21,7 +21,7 @@ export async function withdrawModeratorInvitation(actor: Actor, eventId: string,
   return transaction(async (tx) => {
     const detail = { personId: null }
     if (await store.removeInvitation(tx, eventId, email))
-      await recordAct(tx, actor, { act: 'moderator-released', subject: 'event', subjectId: eventId, detail })
+      await recordAuditEntry(tx, actor, { act: 'moderator-released', subject: 'event', subjectId: eventId, detail })
     return ok(null)
   })
 }
@@ -65,7 +65,7 @@ export async function assignModerator(
       if (!(await addInvitation(tx, eventId, email))) return ok(null)
       await enqueueMail(tx, { kind: 'moderator-chosen', to: email, payload: { eventId } })
       const detail = { personId: null }
-      await recordAct(tx, actor, { act: 'moderator-chosen', subject: 'event', subjectId: eventId, detail })
+      await recordAuditEntry(tx, actor, { act: 'moderator-chosen', subject: 'event', subjectId: eventId, detail })
       return ok(null)
     }
     // Deletes an invitation from before they had an account. It would make them a moderator again after their removal.
@@ -76,7 +76,7 @@ export async function assignModerator(
     if (!isOwnEmail(actor, email)) await enqueueMail(tx, { kind: 'moderator-chosen', to: email, payload: { eventId } })
     await notify(tx, 'quorum_person', person.id)
     const detail = { personId: person.id }
-    await recordAct(tx, actor, { act: 'moderator-chosen', subject: 'event', subjectId: eventId, detail })
+    await recordAuditEntry(tx, actor, { act: 'moderator-chosen', subject: 'event', subjectId: eventId, detail })
     return ok(null)
   })
 }
@@ -93,7 +93,7 @@ export async function unassignModerator(actor: Actor, eventId: string, personId:
       await enqueueMail(tx, { kind: 'moderator-released', to: person.email, payload: { eventId } })
     await notify(tx, 'quorum_person', personId)
     const detail = { personId }
-    await recordAct(tx, actor, { act: 'moderator-released', subject: 'event', subjectId: eventId, detail })
+    await recordAuditEntry(tx, actor, { act: 'moderator-released', subject: 'event', subjectId: eventId, detail })
     return ok(null)
   })
 }

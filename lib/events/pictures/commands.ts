@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent, noSuchSeries } from '#lib/events/rules'
@@ -46,7 +46,12 @@ export async function shuffleCover(actor: Actor, id: string): Promise<Result<nul
   return transaction(async (tx) => {
     if (!(await store.lockEvent(tx, id))) return noSuchEvent()
     await store.updateCoverSeed(tx, id, nextCoverSeed)
-    await recordAct(tx, actor, { act: 'event-edited', subject: 'event', subjectId: id, detail: { moved: false } })
+    await recordAuditEntry(tx, actor, {
+      act: 'event-edited',
+      subject: 'event',
+      subjectId: id,
+      detail: { moved: false },
+    })
     return ok(null)
   })
 }
@@ -73,8 +78,14 @@ async function changeCover(
     if (!cover.ok) return cover
     if (before.coverId === null && cover.value.coverId === null) return ok(null)
     await writeCover(tx, owner, cover.value)
-    if (of === 'series') await recordAct(tx, actor, { act: 'series-edited', subject: 'series', subjectId: id })
-    else await recordAct(tx, actor, { act: 'event-edited', subject: 'event', subjectId: id, detail: { moved: false } })
+    if (of === 'series') await recordAuditEntry(tx, actor, { act: 'series-edited', subject: 'series', subjectId: id })
+    else
+      await recordAuditEntry(tx, actor, {
+        act: 'event-edited',
+        subject: 'event',
+        subjectId: id,
+        detail: { moved: false },
+      })
     return ok(null)
   })
 }

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { transaction } from '#lib/db/client'
 import { startAllDueAnnouncements } from '#lib/events/announcements/commands'
 import { mayEditEvents } from '#lib/events/policy'
@@ -59,8 +59,9 @@ export async function switchReminder(actor: Actor, { id, reminder, to }: Reminde
     const muted = to === 'off'
     const found = id ? await store.muteForEvent(tx, id, reminder, muted) : await store.muteForSite(tx, reminder, muted)
     if (!found) return id ? noSuchEvent() : fail('conflict', 'no-site', 'Name the site first, then change its emails.')
-    if (id) await recordAct(tx, actor, { act: 'reminder-switched', subject: 'event', subjectId: id, detail: { to } })
-    else await recordAct(tx, actor, { act: 'settings-saved', subject: 'site' })
+    if (id)
+      await recordAuditEntry(tx, actor, { act: 'reminder-switched', subject: 'event', subjectId: id, detail: { to } })
+    else await recordAuditEntry(tx, actor, { act: 'settings-saved', subject: 'site' })
     return ok(null)
   })
 }

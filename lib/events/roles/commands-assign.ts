@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { isOwnEmail } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { assignModerator, unassignModerator } from '#lib/events/moderators/commands'
@@ -77,7 +77,7 @@ export async function giveRole(
   if (!isOwnEmail(actor, email) && isAhead(seats))
     await enqueueMail(tx, { kind: 'event-role-assigned', to: email, payload: { eventId, role } })
   const detail = { personId, role }
-  await recordAct(tx, actor, { act: 'event-role-assigned', subject: 'event', subjectId: eventId, detail })
+  await recordAuditEntry(tx, actor, { act: 'event-role-assigned', subject: 'event', subjectId: eventId, detail })
 }
 
 /**
@@ -97,6 +97,6 @@ export async function revokeRole(
   if (!isOwnEmail(actor, email) && isAhead(seats))
     await enqueueMail(tx, { kind: 'event-role-removed', to: email, payload: { eventId, role } })
   const detail = { personId, role }
-  await recordAct(tx, actor, { act: 'event-role-removed', subject: 'event', subjectId: eventId, detail })
+  await recordAuditEntry(tx, actor, { act: 'event-role-removed', subject: 'event', subjectId: eventId, detail })
   return true
 }

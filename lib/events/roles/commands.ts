@@ -1,5 +1,5 @@
 import type { Actor, Member } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { allOrNothing, type Tx, transaction } from '#lib/db/client'
 import { limitConcurrency } from '#lib/db/concurrency'
 import { setNamed } from '#lib/events/guests/store-names'
@@ -66,7 +66,7 @@ export async function giveUpRole(actor: Actor, eventId: string, role: EventRole)
     if (moderated) {
       await notify(tx, 'quorum_person', actor.id)
       const detail = { personId: actor.id }
-      await recordAct(tx, actor, { act: 'moderator-released', subject: 'event', subjectId: eventId, detail })
+      await recordAuditEntry(tx, actor, { act: 'moderator-released', subject: 'event', subjectId: eventId, detail })
     }
     await notifyOrganizersOfRoles(tx, { eventId, roles: [role], change: 'returned' }, actor.email)
     return ok(null)

@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { allOrNothing, clockTimestamp, db, type Tx } from '#lib/db/client'
 import type { Offer, Person } from '#lib/db/generated/client'
 import { releaseHeldTopics } from '#lib/events/rsvp/held-topics'
@@ -96,7 +96,7 @@ async function savePlan(
   await setOfferEvent(tx, id, eventId)
   // A talk is published for one event only, so moving it unpublishes it.
   if (speaksAt(offer) !== speaksAt({ ...offer, ...storedStates[state], eventId })) await setPublicTopic(tx, id, null)
-  await recordAct(tx, actor, { act: 'offer-moved', subject: 'offer', subjectId: id, detail: { to: state } })
+  await recordAuditEntry(tx, actor, { act: 'offer-moved', subject: 'offer', subjectId: id, detail: { to: state } })
   return ok(null)
 }
 

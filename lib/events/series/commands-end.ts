@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { dayOf } from '#lib/dates'
 import { allOrNothing, type Tx, transaction } from '#lib/db/client'
 import { applyChanges, longTransaction, planChange } from '#lib/events/changes/commands'
@@ -49,7 +49,7 @@ export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promi
     // Skip the dates of deleted drafts, so that one that was moved past the end isn't recreated on its original date.
     const skipped = [...series.skipped, ...deleted.map(({ seriesDate }) => seriesDate)].filter((day) => day <= until)
     await store.updateSeries(tx, id, { rule: recurrenceRuleOf({ ...pattern, until }), skipped }, now)
-    await recordAct(tx, actor, { act: 'series-ended', subject: 'series', subjectId: id })
+    await recordAuditEntry(tx, actor, { act: 'series-ended', subject: 'series', subjectId: id })
     return ok(null)
   }, longTransaction)
 }
@@ -76,7 +76,7 @@ export async function deleteSeries(actor: Actor, id: string): Promise<Result<nul
       upcoming.map((event) => ({ event, removal: 'delete-series' })),
     )
     await store.deleteSeries(tx, id)
-    await recordAct(tx, actor, { act: 'series-deleted', subject: 'series', subjectId: id })
+    await recordAuditEntry(tx, actor, { act: 'series-deleted', subject: 'series', subjectId: id })
     return ok(null)
   })
 }

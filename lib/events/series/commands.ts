@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { allOrNothing, clockTimestamp, transaction } from '#lib/db/client'
 import { startDueAnnouncements } from '#lib/events/announcements/commands'
 import { applyChanges, longTransaction } from '#lib/events/changes/commands'
@@ -38,7 +38,7 @@ export async function createSeries(
     const made = await fillSeries(tx, series, await clockTimestamp(tx), copyOf)
     if (made.length === 0) return allDatesPassed()
     await startDueAnnouncements(tx, { seriesId: series.id })
-    await recordAct(tx, actor, { act: 'series-created', subject: 'series', subjectId: series.id })
+    await recordAuditEntry(tx, actor, { act: 'series-created', subject: 'series', subjectId: series.id })
     const saved = await saveCoverAndVenue(tx, { of: 'series', id: series.id }, input, extras)
     return saved.ok ? ok({ id: series.id }) : saved
   })
@@ -72,7 +72,7 @@ export async function editSeries(
     await applyChanges(tx, actor, changes, choices)
     await fillSeries(tx, await store.updateSeries(tx, id, { ...next.value, skipped }, now), now)
     await startDueAnnouncements(tx, { seriesId: id })
-    await recordAct(tx, actor, { act: 'series-edited', subject: 'series', subjectId: id })
+    await recordAuditEntry(tx, actor, { act: 'series-edited', subject: 'series', subjectId: id })
     return saveCoverAndVenue(tx, { of: 'series', id }, input, extras)
   }, longTransaction)
 }
@@ -94,7 +94,7 @@ export async function skipSeriesDate(actor: Actor, id: string, date: string): Pr
     const [plan] = event ? await applyChanges(tx, actor, [{ event, removal: 'skip' }]) : []
     if (plan?.refusal) return { ok: false, failure: plan.refusal }
     await fillSeries(tx, event ? series : await store.setSkipped(tx, id, [...series.skipped, date]), now)
-    await recordAct(tx, actor, { act: 'series-date-skipped', subject: 'series', subjectId: id })
+    await recordAuditEntry(tx, actor, { act: 'series-date-skipped', subject: 'series', subjectId: id })
     return ok(null)
   })
 }
@@ -120,7 +120,7 @@ export async function restoreSeriesDate(actor: Actor, id: string, date: string):
     }
     const rest = series.skipped.filter((other) => other !== date)
     await fillSeries(tx, await store.setSkipped(tx, id, rest), now)
-    await recordAct(tx, actor, { act: 'series-date-restored', subject: 'series', subjectId: id })
+    await recordAuditEntry(tx, actor, { act: 'series-date-restored', subject: 'series', subjectId: id })
     return ok(null)
   })
 }

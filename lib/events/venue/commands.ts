@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { prepareUpload } from '#lib/events/pictures/commands'
 import { readVenuePhoto } from '#lib/events/pictures/store'
@@ -36,7 +36,12 @@ export async function saveVenue(
     if (!(await saveVenueRow(tx, place, { directions, doorCode }, await clockTimestamp(tx), input.revision)))
       return editedMeanwhile('saved this place')
     if (photo.value) await changePhoto(tx, place, photo.value)
-    await recordAct(tx, actor, { act: 'event-edited', subject: 'event', subjectId: id, detail: { moved: false } })
+    await recordAuditEntry(tx, actor, {
+      act: 'event-edited',
+      subject: 'event',
+      subjectId: id,
+      detail: { moved: false },
+    })
     return ok(null)
   })
 }

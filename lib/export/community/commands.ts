@@ -1,6 +1,6 @@
 import { ReadableStream as NodeStream } from 'node:stream/web'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { transaction } from '#lib/db/client'
 import { isOutage } from '#lib/db/outage'
 import { log } from '#lib/log'
@@ -15,7 +15,7 @@ import { readme, type SaveFile } from './view.ts'
 import { streamZip } from './zip.ts'
 
 const record = (actor: Actor | null) =>
-  transaction((tx) => recordAct(tx, actor, { act: 'community-exported', subject: 'site' }))
+  transaction((tx) => recordAuditEntry(tx, actor, { act: 'community-exported', subject: 'site' }))
 
 /** The whole community as a ZIP file, for organizers. */
 export async function exportAsZip(actor: Actor): Promise<Result<{ name: string; body: ReadableStream }>> {

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { renderMarkdown } from '#lib/markdown/render'
@@ -30,7 +30,11 @@ export async function markAction(actor: Actor, { eventId, text, done }: ActionCh
     if (!rendered.ok) return rendered
     const change = { text: rendered.value, now: await clockTimestamp(tx) }
     await reviseNotes(tx, eventId, meeting.notes, change, actor.kind === 'member' ? actor.id : null)
-    await recordAct(tx, actor, { act: done ? 'action-done' : 'action-reopened', subject: 'notes', subjectId: eventId })
+    await recordAuditEntry(tx, actor, {
+      act: done ? 'action-done' : 'action-reopened',
+      subject: 'notes',
+      subjectId: eventId,
+    })
     return ok(null)
   })
 }

@@ -1,6 +1,6 @@
 import { newAccessToken } from '#lib/auth/access-token'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { transaction } from '#lib/db/client'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
@@ -16,7 +16,7 @@ export async function makeAccessToken(actor: Actor, name: string): Promise<Resul
       return fail('conflict', 'too-many-tokens', `You already have ${mostTokens} access tokens. Revoke one first.`)
     const { token, hash } = newAccessToken()
     await store.createToken(tx, { personId: actor.id, name, hash })
-    await recordAct(tx, actor, { act: 'token-made', subject: 'site' })
+    await recordAuditEntry(tx, actor, { act: 'token-made', subject: 'site' })
     return ok({ token })
   })
 }
@@ -25,7 +25,7 @@ export async function makeAccessToken(actor: Actor, name: string): Promise<Resul
 export async function revokeAccessToken(actor: Actor, id: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('manage access tokens')
   return transaction(async (tx) => {
-    if (await store.deleteToken(tx, id)) await recordAct(tx, actor, { act: 'token-revoked', subject: 'site' })
+    if (await store.deleteToken(tx, id)) await recordAuditEntry(tx, actor, { act: 'token-revoked', subject: 'site' })
     return ok(null)
   })
 }

@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import type { Offer } from '#lib/db/generated/client'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -36,7 +36,7 @@ export async function answerOffer(
     if (!verdict.ok) return verdict
     if (verdict.value === 'again') return ok(null)
     await emailOffer(tx, offer, text, by.id)
-    await recordAct(tx, actor, { act: 'offer-answered', subject: 'offer', subjectId: id })
+    await recordAuditEntry(tx, actor, { act: 'offer-answered', subject: 'offer', subjectId: id })
     return ok(null)
   })
 }
@@ -75,7 +75,7 @@ export async function publishTopic(
       return offerChanged(offer.publicTopic === null ? 'unpublished this' : `published this as “${offer.publicTopic}”`)
     await setPublicTopic(tx, id, topic)
     const act = topic === null ? 'topic-withdrawn' : 'topic-published'
-    await recordAct(tx, actor, { act, subject: 'offer', subjectId: id })
+    await recordAuditEntry(tx, actor, { act, subject: 'offer', subjectId: id })
     return ok(null)
   })
 }
@@ -86,7 +86,7 @@ export async function noteOffer(actor: Actor, { id, text }: { id: string; text: 
     const last = await store.lastNote(tx, id)
     if (last?.text === text && last.authorId === authorId) return ok(null)
     await store.addMessage(tx, { offerId: id, kind: 'note', text, authorId }, await clockTimestamp(tx))
-    await recordAct(tx, actor, { act: 'offer-noted', subject: 'offer', subjectId: id })
+    await recordAuditEntry(tx, actor, { act: 'offer-noted', subject: 'offer', subjectId: id })
     return ok(null)
   })
 }
@@ -98,7 +98,7 @@ export async function deleteOfferNote(
 ): Promise<Result<null>> {
   return withOffer(actor, id, async (tx) => {
     if (await store.deleteNote(tx, id, noteId))
-      await recordAct(tx, actor, { act: 'offer-note-deleted', subject: 'offer', subjectId: id })
+      await recordAuditEntry(tx, actor, { act: 'offer-note-deleted', subject: 'offer', subjectId: id })
     return ok(null)
   })
 }
@@ -119,7 +119,7 @@ export async function matchOffers(
     const texts = matchTexts(topicOf(learn), topicOf(explain), Boolean((await readSite(tx))?.contactEmail))
     await emailOffer(tx, learn, texts.learn, actor.id)
     await emailOffer(tx, explain, texts.explain, actor.id)
-    await recordAct(tx, actor, { act: 'offer-matched', subject: 'offer', subjectId: learnId })
+    await recordAuditEntry(tx, actor, { act: 'offer-matched', subject: 'offer', subjectId: learnId })
     return ok(null)
   })
 }

@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { clockTimestamp, transaction } from '#lib/db/client'
 import { enqueueMail } from '#lib/mail/outbox'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
@@ -36,7 +36,12 @@ export async function answerReport(actor: Actor, answer: ReportAnswer): Promise<
     const { note, state } = answer
     const closedAt = state === 'closed' ? (report.closedAt ?? (await clockTimestamp(tx))) : null
     await store.saveReport(tx, report.id, { note, closedAt })
-    await recordAct(tx, actor, { act: 'report-saved', subject: 'report', subjectId: report.id, detail: { state } })
+    await recordAuditEntry(tx, actor, {
+      act: 'report-saved',
+      subject: 'report',
+      subjectId: report.id,
+      detail: { state },
+    })
     return ok(null)
   })
 }

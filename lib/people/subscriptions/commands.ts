@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { checkToken, readToken } from '#lib/auth/token'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { currentContext } from '#lib/http/context'
@@ -119,7 +119,7 @@ export async function removeSubscriber(actor: Actor, id: string): Promise<Result
   if (!isOrganizer(actor)) return organizersOnly('remove subscribers')
   return transaction(async (tx) => {
     if (await store.deleteSubscription(tx, id))
-      await recordAct(tx, actor, { act: 'subscriber-removed', subject: 'person' })
+      await recordAuditEntry(tx, actor, { act: 'subscriber-removed', subject: 'person' })
     return ok(null)
   })
 }

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { type FetchLimits, fetchExternalPage } from '#lib/http/get-outside'
 import { enqueueJob } from '#lib/jobs/queue'
@@ -24,7 +24,7 @@ export async function startLinkCheck(actor: Actor): Promise<Result<null>> {
   return transaction(async (tx) => {
     await store.resetChecks(tx)
     await enqueueCheck(tx)
-    await recordAct(tx, actor, { act: 'link-check-started', subject: 'library' })
+    await recordAuditEntry(tx, actor, { act: 'link-check-started', subject: 'library' })
     return ok(null)
   })
 }
@@ -33,7 +33,8 @@ export async function startLinkCheck(actor: Actor): Promise<Result<null>> {
 export async function stopLinkCheck(actor: Actor): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return notYours()
   return transaction(async (tx) => {
-    if (await store.dropUnchecked(tx)) await recordAct(tx, actor, { act: 'link-check-stopped', subject: 'library' })
+    if (await store.dropUnchecked(tx))
+      await recordAuditEntry(tx, actor, { act: 'link-check-stopped', subject: 'library' })
     return ok(null)
   })
 }

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { transaction } from '#lib/db/client'
 import { notYours } from '#lib/resources/commands-entries'
 import { mayEditLibrary } from '#lib/resources/policy'
@@ -17,7 +17,7 @@ export async function saveTag(actor: Actor, name: string, input: TagInput): Prom
     if (!tag) return fail('not-found', 'no-such-tag', 'Nothing in the library has that tag anymore.')
     if (!(await store.updateTag(tx, tag.key, revision, { definition, source, stage })))
       return editedMeanwhile('saved this tag', 'Check the marked fields: saving again replaces theirs with yours.')
-    await recordAct(tx, actor, { act: 'tag-saved', subject: 'library' })
+    await recordAuditEntry(tx, actor, { act: 'tag-saved', subject: 'library' })
     return ok(null)
   })
 }

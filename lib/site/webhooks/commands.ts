@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAct } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit'
 import { webhookHeaders } from '#lib/auth/webhook-key'
 import { transaction } from '#lib/db/client'
 import { env } from '#lib/env'
@@ -38,7 +38,7 @@ export async function addWebhook(
     if ((await store.listWebhooks(tx)).length >= maxWebhooks)
       return wrongUrl('too-many-webhooks', `You already have ${maxWebhooks} webhooks. Remove one first.`)
     await store.createWebhook(tx, { url, kinds, format })
-    await recordAct(tx, actor, { act: 'webhook-added', subject: 'site' })
+    await recordAuditEntry(tx, actor, { act: 'webhook-added', subject: 'site' })
     return ok(null)
   })
 }
@@ -47,7 +47,8 @@ export async function addWebhook(
 export async function removeWebhook(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly('manage webhooks')
   return transaction(async (tx) => {
-    if (await store.deleteWebhook(tx, id)) await recordAct(tx, actor, { act: 'webhook-removed', subject: 'site' })
+    if (await store.deleteWebhook(tx, id))
+      await recordAuditEntry(tx, actor, { act: 'webhook-removed', subject: 'site' })
     return ok(null)
   })
 }
@@ -60,7 +61,7 @@ export async function testWebhook(actor: Actor, id: string): Promise<Result<null
   const body = webhookBody('webhook.test', new Date().toISOString(), {}, text)
   const deliveryId = await transaction(async (tx) => {
     const added = await store.addDelivery(tx, id, { messageId: `msg_${newId()}`, kind: 'webhook.test', body })
-    if (added) await recordAct(tx, actor, { act: 'webhook-tested', subject: 'site' })
+    if (added) await recordAuditEntry(tx, actor, { act: 'webhook-tested', subject: 'site' })
     return added
   })
   if (!deliveryId) return fail('not-found', 'no-such-webhook', 'We can’t find that webhook.')
@@ -74,7 +75,7 @@ export async function resendWebhook(actor: Actor, deliveryId: string): Promise<R
   return transaction(async (tx) => {
     if (!(await store.retryDelivery(tx, deliveryId)))
       return fail('conflict', 'not-failed', 'That message arrived, or is still on its way.')
-    await recordAct(tx, actor, { act: 'webhook-sent-again', subject: 'site' })
+    await recordAuditEntry(tx, actor, { act: 'webhook-sent-again', subject: 'site' })
     return ok(null)
   })
 }
