@@ -4,7 +4,7 @@ import { newId } from '#lib/ids'
 import type { Actor } from './actor.ts'
 
 /** Every action that the audit log records, with the kind of its subject and the details that are stored. */
-export type AuditActs = {
+export type AuditActions = {
   'event-created': { subject: 'event' }
   'event-edited': { subject: 'event'; detail: { moved: boolean } }
   'event-published': { subject: 'event' }
@@ -100,9 +100,9 @@ export type AuditActs = {
   'person-forgotten': { subject: 'person' }
 }
 
-export type AuditAct = keyof AuditActs
+export type AuditAct = keyof AuditActions
 
-type Detail<A extends AuditAct> = AuditActs[A] extends { detail: infer D } ? { detail: D } : { detail?: never }
+type Detail<A extends AuditAct> = AuditActions[A] extends { detail: infer D } ? { detail: D } : { detail?: never }
 
 /**
  * Adds an entry to the audit log, in the same transaction as the action. Stores only ids and codes, never an email
@@ -112,7 +112,7 @@ type Detail<A extends AuditAct> = AuditActs[A] extends { detail: infer D } ? { d
 export async function recordAuditEntry<A extends AuditAct>(
   tx: Tx,
   actor: Actor | { kind: 'member'; id: string } | null,
-  entry: { act: A; subject: AuditActs[A]['subject']; subjectId?: string } & Detail<A>,
+  entry: { act: A; subject: AuditActions[A]['subject']; subjectId?: string } & Detail<A>,
 ): Promise<void> {
   const { act, subject, subjectId = null } = entry
   const facts: object = entry.detail ?? {}

@@ -1,4 +1,4 @@
-import type { AuditAct, AuditActs } from '#lib/auth/audit'
+import type { AuditAct, AuditActions } from '#lib/auth/audit'
 
 /** The filters of the audit log. */
 export const auditSubjects = [
@@ -15,7 +15,7 @@ export const auditSubjects = [
 export type AuditSubject = (typeof auditSubjects)[number]
 
 // Compile-time check that `auditSubjects` lists the subject of every action.
-type Known = AuditActs[AuditAct]['subject'] extends AuditSubject ? true : never
+type Known = AuditActions[AuditAct]['subject'] extends AuditSubject ? true : never
 const complete: Known = true
 void complete
 
