@@ -100,16 +100,16 @@ export type AuditActions = {
   'person-forgotten': { subject: 'person' }
 }
 
-export type AuditAct = keyof AuditActions
+export type AuditAction = keyof AuditActions
 
-type Detail<A extends AuditAct> = AuditActions[A] extends { detail: infer D } ? { detail: D } : { detail?: never }
+type Detail<A extends AuditAction> = AuditActions[A] extends { detail: infer D } ? { detail: D } : { detail?: never }
 
 /**
  * Adds an entry to the audit log, in the same transaction as the action. Stores only ids and codes, never an email
  * address, a name or text that someone wrote.
  * @param actor - null for the command line
  */
-export async function recordAuditEntry<A extends AuditAct>(
+export async function recordAuditEntry<A extends AuditAction>(
   tx: Tx,
   actor: Actor | { kind: 'member'; id: string } | null,
   entry: { act: A; subject: AuditActions[A]['subject']; subjectId?: string } & Detail<A>,

@@ -1,4 +1,4 @@
-import type { AuditAct, AuditActions } from '#lib/auth/audit'
+import type { AuditAction, AuditActions } from '#lib/auth/audit'
 
 /** The filters of the audit log. */
 export const auditSubjects = [
@@ -15,7 +15,7 @@ export const auditSubjects = [
 export type AuditSubject = (typeof auditSubjects)[number]
 
 // Compile-time check that `auditSubjects` lists the subject of every action.
-type Known = AuditActions[AuditAct]['subject'] extends AuditSubject ? true : never
+type Known = AuditActions[AuditAction]['subject'] extends AuditSubject ? true : never
 const complete: Known = true
 void complete
 
@@ -27,7 +27,7 @@ export type AuditRow = {
   at: Date
   /** Who did it. `gone` is a person who was deleted. */
   by: { kind: 'person'; name: string } | { kind: 'command-line' } | { kind: 'gone' }
-  act: AuditAct
+  act: AuditAction
   subject: AuditSubject
   subjectId: string | null
   /** The event’s title or the person’s name; null if there is none, or it was deleted. */
