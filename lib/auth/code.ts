@@ -1,11 +1,11 @@
 import { sameBytes, sign } from './key.ts'
 
 /** The six-digit code of a sign-in email. Derived from the request's id and the site key, so it is not stored. */
-export function codeFor(requestId: string): string {
+export function signInCodeFor(requestId: string): string {
   return String(sign('code', requestId).readUInt32BE(0) % 1_000_000).padStart(6, '0')
 }
 
 /** Whether the typed text is the code of this sign-in request. Ignores spaces. */
 export function isCodeFor(requestId: string, typed: string): boolean {
-  return sameBytes(Buffer.from(codeFor(requestId)), Buffer.from(typed.replace(/\s/g, '')))
+  return sameBytes(Buffer.from(signInCodeFor(requestId)), Buffer.from(typed.replace(/\s/g, '')))
 }

@@ -1,5 +1,5 @@
 import { visitor } from '#lib/auth/actor'
-import { codeFor } from '#lib/auth/code'
+import { signInCodeFor } from '#lib/auth/code'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import type { AddressChange } from '#lib/db/generated/client'
@@ -47,7 +47,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
         { text: 'Here’s your sign-in link.' },
         { link: { label: 'Sign in on this device', url: link } },
         { text: 'Signing in on another device? Type this code there:' },
-        { code: codeFor(request.id) },
+        { code: signInCodeFor(request.id) },
         {
           small:
             'The link and the code work for 10 minutes. Not you? Ignore this email. No one can sign in without it.',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { codeFor } from '#lib/auth/code'
+import { signInCodeFor } from '#lib/auth/code'
 import { readToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { requestSignIn, signInByCode, signInByLink } from '#lib/people/commands'
@@ -64,7 +64,7 @@ it('lets a link of the command line work once, for ten minutes, until a newer on
   const { expiresAt, browser } = await db().signInRequest.findUniqueOrThrow({ where: { id: request } })
   expect(expiresAt.getTime()).toBeLessThanOrEqual(Date.now() + 600_000)
   expect(browser).not.toMatch(/^[\w-]+$/)
-  const byCode = { request, code: codeFor(request), name: 'Eve' }
+  const byCode = { request, code: signInCodeFor(request), name: 'Eve' }
   expect(codeOf(await signInByCode(byCode, 'some browser', 'a test'))).toBe('sign-in-ended')
   await db().signInRequest.update({ where: { id: request }, data: { expiresAt: fromNow(-1) } })
   expect(codeOf(await follow(late))).toBe('sign-in-ended')

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest'
-import { codeFor, isCodeFor } from '#lib/auth/code'
+import { isCodeFor, signInCodeFor } from '#lib/auth/code'
 import { sign } from '#lib/auth/key'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
 import { newId } from '#lib/ids'
@@ -76,10 +76,10 @@ it('signs the boundaries between parts', () => {
 })
 
 it('makes a six-digit code for each request, and ignores spaces in it', () => {
-  const codes = Array.from({ length: 300 }, () => codeFor(newId()))
+  const codes = Array.from({ length: 300 }, () => signInCodeFor(newId()))
   expect(codes.every((code) => /^\d{6}$/.test(code))).toBe(true)
   expect(new Set(codes).size).toBeGreaterThan(290)
-  const code = codeFor(id)
+  const code = signInCodeFor(id)
   expect(isCodeFor(id, `${code.slice(0, 3)} ${code.slice(3)}`)).toBe(true)
   expect(isCodeFor(newId(), code)).toBe(false)
   expect(isCodeFor(id, `${code}0`)).toBe(false)
