@@ -6,6 +6,6 @@ export function signInCodeFor(requestId: string): string {
 }
 
 /** Whether the typed text is the code of this sign-in request. Ignores spaces. */
-export function isCodeFor(requestId: string, typed: string): boolean {
+export function isSignInCodeFor(requestId: string, typed: string): boolean {
   return sameBytes(Buffer.from(signInCodeFor(requestId)), Buffer.from(typed.replace(/\s/g, '')))
 }

@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { isCodeFor } from '#lib/auth/code'
+import { isSignInCodeFor } from '#lib/auth/code'
 import { checkToken, makeToken, readToken } from '#lib/auth/token'
 import { allOrNothing, clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
@@ -157,7 +157,7 @@ export async function signInByCode(
     // Reject even the right code if its email was never sent. Otherwise requests over the limit would allow more
     // guesses.
     const unsent = await wasDropped(tx, { kind: 'sign-in', to: request.email, payload: { requestId: request.id } })
-    if (!isCodeFor(request.id, attempt.code) || unsent) {
+    if (!isSignInCodeFor(request.id, attempt.code) || unsent) {
       await store.countTry(tx, request.id)
       return wrongCode(signInTries - request.tries - 1)
     }

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest'
-import { isCodeFor, signInCodeFor } from '#lib/auth/code'
+import { isSignInCodeFor, signInCodeFor } from '#lib/auth/code'
 import { sign } from '#lib/auth/key'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
 import { newId } from '#lib/ids'
@@ -80,8 +80,8 @@ it('makes a six-digit code for each request, and ignores spaces in it', () => {
   expect(codes.every((code) => /^\d{6}$/.test(code))).toBe(true)
   expect(new Set(codes).size).toBeGreaterThan(290)
   const code = signInCodeFor(id)
-  expect(isCodeFor(id, `${code.slice(0, 3)} ${code.slice(3)}`)).toBe(true)
-  expect(isCodeFor(newId(), code)).toBe(false)
-  expect(isCodeFor(id, `${code}0`)).toBe(false)
-  expect(isCodeFor(id, '')).toBe(false)
+  expect(isSignInCodeFor(id, `${code.slice(0, 3)} ${code.slice(3)}`)).toBe(true)
+  expect(isSignInCodeFor(newId(), code)).toBe(false)
+  expect(isSignInCodeFor(id, `${code}0`)).toBe(false)
+  expect(isSignInCodeFor(id, '')).toBe(false)
 })
