@@ -17,7 +17,7 @@ export const currentActor: () => Promise<Actor> = cache(async () => {
 })
 
 /** The hash of the cookie that identifies this request's browser, or null if there is no such cookie. */
-export async function currentBrowser(): Promise<string | null> {
+export async function currentBrowserHash(): Promise<string | null> {
   return browserHashOf((await headers()).get('cookie'))
 }
 

@@ -7,7 +7,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor, currentBrowser, currentDraft } from '#lib/auth/current'
+import { currentActor, currentBrowserHash, currentDraft } from '#lib/auth/current'
 import { env } from '#lib/env'
 import { markTokenPage } from '#lib/http/context'
 import { paths } from '#lib/paths'
@@ -18,7 +18,7 @@ export const metadata: Metadata = { title: 'Enter your code' }
 export default async function SignInCodePage({ searchParams }: PageProps<'/sign-in/code'>): Promise<ReactNode> {
   markTokenPage()
   const { request, draft: draftId } = await searchParams
-  const browser = await currentBrowser()
+  const browser = await currentBrowserHash()
   const open = await getSignInRequest(await currentActor(), request, browser)
   const draft = await currentDraft('sign-in-code', draftId)
   if (!open && browser === null)

@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
 import type { Actor } from '#lib/auth/actor'
-import { currentBrowser } from '#lib/auth/current'
+import { currentBrowserHash } from '#lib/auth/current'
 import { timeZone } from '#lib/dates'
 import { publishEvent } from '#lib/events/commands'
 import { claimRole, giveUpRole, setNamedInRole } from '#lib/events/roles/commands'
@@ -78,7 +78,7 @@ async function answer(
     return counted.ok && subscribe ? switchSubscription(actor, 'on', 'rsvp') : counted
   })
   if (!done.ok && done.failure.kind === 'unauthenticated') redirect(paths.signIn(paths.event(slug)))
-  const browser = await currentBrowser()
+  const browser = await currentBrowserHash()
   if (!done.ok && done.failure.kind === 'invalid' && browser) {
     // The organizer changed the choices while the form was open.
     const values = Object.fromEntries(Object.entries(read.data).map(([name, value]) => [name, String(value ?? '')]))
