@@ -9,7 +9,7 @@ const markOf = (email: string) => sign('known-browser', email).toString('base64u
  * A Set-Cookie line that marks a browser as having signed in with this email address. Such a browser has its own rate
  * limit for sign-in emails. Otherwise a stranger could lock someone out by using up the limit.
  */
-export function knownCookie(email: string): string {
+export function knownBrowserCookie(email: string): string {
   return setCookie(name, markOf(email), year)
 }
 

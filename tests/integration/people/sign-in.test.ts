@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { isKnownHere, knownCookie } from '#lib/auth/known'
+import { isKnownHere, knownBrowserCookie } from '#lib/auth/known'
 import { actorOf, sessionCookie } from '#lib/auth/session'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
@@ -213,7 +213,7 @@ it('has a separate limit for a known browser, so that no stranger can lock a mem
   await aPerson('Ana')
   for (let ask = 0; ask < 4; ask++) valued(await requestSignIn({ email: ana }, `a stranger's ${ask}`))
   expect((await outbox('sign-in')).filter(({ droppedAt }) => droppedAt === null)).toHaveLength(3)
-  const cookie = knownCookie(ana).split(';')[0] ?? ''
+  const cookie = knownBrowserCookie(ana).split(';')[0] ?? ''
   expect([isKnownHere(cookie, ana), isKnownHere(cookie, 'bo@example.org'), isKnownHere(null, ana)]).toEqual([
     true,
     false,

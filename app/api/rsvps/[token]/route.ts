@@ -1,4 +1,4 @@
-import { knownCookie } from '#lib/auth/known'
+import { knownBrowserCookie } from '#lib/auth/known'
 import { sessionCookie } from '#lib/auth/session'
 import { guestTopics } from '#lib/board/commands-carry'
 import { actByLink } from '#lib/events/api'
@@ -17,7 +17,7 @@ export const POST = handleForm(
     const done = await runRsvpLinkAction(actor, params.token, body, { userAgent, topics: guestTopics })
     if (!done.ok) return done
     const { session, outcome = body.action } = done.value
-    const cookies = session ? [await sessionCookie(session.id), knownCookie(session.email)] : []
+    const cookies = session ? [await sessionCookie(session.id), knownBrowserCookie(session.email)] : []
     return ok({ to: `${paths.rsvp(params.token)}?done=${outcome}`, json: { done: body.action }, cookies })
   },
 )

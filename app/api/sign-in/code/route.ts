@@ -1,4 +1,4 @@
-import { knownCookie } from '#lib/auth/known'
+import { knownBrowserCookie } from '#lib/auth/known'
 import { sessionCookie } from '#lib/auth/session'
 import { acceptModeratorInvitations } from '#lib/events/moderators/commands'
 import { handleForm } from '#lib/http/handler/handle-form'
@@ -20,6 +20,6 @@ export const POST = handleForm(
     if (!done.ok) return done
     const { to, sessionId, email } = done.value
     await acceptModeratorInvitations(email)
-    return ok({ to, json: {}, cookies: [await sessionCookie(sessionId), knownCookie(email)] })
+    return ok({ to, json: {}, cookies: [await sessionCookie(sessionId), knownBrowserCookie(email)] })
   },
 )

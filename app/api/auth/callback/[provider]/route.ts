@@ -1,4 +1,4 @@
-import { knownCookie } from '#lib/auth/known'
+import { knownBrowserCookie } from '#lib/auth/known'
 import { findProvider, finishOAuth, forgetPending, type PendingSignIn, pendingSignIn } from '#lib/auth/oauth'
 import { sessionCookie } from '#lib/auth/session'
 import type { SignInProvider } from '#lib/env'
@@ -64,7 +64,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   }
   const { sessionId, email, to: next } = done.value
   await acceptModeratorInvitations(email)
-  return reply(303, [forgetPending(), await sessionCookie(sessionId), knownCookie(email)], next)
+  return reply(303, [forgetPending(), await sessionCookie(sessionId), knownBrowserCookie(email)], next)
 })
 
 /** The person's profile from the provider, or an error. */
