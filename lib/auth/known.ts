@@ -14,7 +14,7 @@ export function knownBrowserCookie(email: string): string {
 }
 
 /** Whether the Cookie header shows that this browser has signed in with this email address before. */
-export function isKnownHere(header: string | null, email: string): boolean {
+export function hasSignedInBefore(header: string | null, email: string): boolean {
   const mark = readCookie(header, name)
   return mark !== null && sameBytes(Buffer.from(mark), Buffer.from(markOf(email)))
 }

@@ -1,4 +1,4 @@
-import { isKnownHere } from '#lib/auth/known'
+import { hasSignedInBefore } from '#lib/auth/known'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitMail } from '#lib/http/limits'
 import { paths } from '#lib/paths'
@@ -13,7 +13,7 @@ export const POST = handleForm(
   async ({ body, browser, address, request }) => {
     const limited = await limitMail(address)
     if (!limited.ok) return limited
-    const done = await requestSignIn(body, browser.hash, isKnownHere(request.headers.get('cookie'), body.email))
+    const done = await requestSignIn(body, browser.hash, hasSignedInBefore(request.headers.get('cookie'), body.email))
     if (!done.ok) return done
     const { requestId } = done.value
     return ok({ to: paths.signInCode(requestId), status: 202, json: { request: requestId } })

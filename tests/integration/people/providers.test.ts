@@ -1,7 +1,7 @@
 import { ServerResponse } from 'node:http'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { isKnownHere } from '#lib/auth/known'
+import { hasSignedInBefore } from '#lib/auth/known'
 import { actorOf } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import { env, type SignInProvider, setEnv } from '#lib/env'
@@ -99,7 +99,7 @@ it('signs in the person whose email address the provider has verified, whatever 
   const browser = new Browser()
   expect((await browser.signIn('ana', '/events?past')).href).toBe(`${site}/events?past`)
   expect(await signedIn(browser)).toMatchObject({ kind: 'member', id: ana.id, name: 'Ana' })
-  expect(isKnownHere(browser.cookies, ana.email)).toBe(true)
+  expect(hasSignedInBefore(browser.cookies, ana.email)).toBe(true)
   expect(await db().person.count()).toBe(1)
 })
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { isKnownHere, knownBrowserCookie } from '#lib/auth/known'
+import { hasSignedInBefore, knownBrowserCookie } from '#lib/auth/known'
 import { actorOf, sessionCookie } from '#lib/auth/session'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
@@ -214,12 +214,12 @@ it('has a separate limit for a known browser, so that no stranger can lock a mem
   for (let ask = 0; ask < 4; ask++) valued(await requestSignIn({ email: ana }, `a stranger's ${ask}`))
   expect((await outbox('sign-in')).filter(({ droppedAt }) => droppedAt === null)).toHaveLength(3)
   const cookie = knownBrowserCookie(ana).split(';')[0] ?? ''
-  expect([isKnownHere(cookie, ana), isKnownHere(cookie, 'bo@example.org'), isKnownHere(null, ana)]).toEqual([
-    true,
-    false,
-    false,
-  ])
-  const { requestId } = valued(await requestSignIn({ email: ana }, laptop, isKnownHere(cookie, ana)))
+  expect([
+    hasSignedInBefore(cookie, ana),
+    hasSignedInBefore(cookie, 'bo@example.org'),
+    hasSignedInBefore(null, ana),
+  ]).toEqual([true, false, false])
+  const { requestId } = valued(await requestSignIn({ email: ana }, laptop, hasSignedInBefore(cookie, ana)))
   await deliver()
   const [mail] = await mailbox(ana)
   valued(await byCode(requestId, codeIn(mail)))
