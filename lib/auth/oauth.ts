@@ -55,7 +55,7 @@ export function pendingSignIn(header: string | null): PendingSignIn | null {
 }
 
 /** A Set-Cookie line that deletes the pending sign-in. */
-export function forgetPending(): string {
+export function clearPendingSignInCookie(): string {
   return setCookie('provider', '', 0)
 }
 

@@ -1,5 +1,5 @@
 import { knownBrowserCookie } from '#lib/auth/known'
-import { findProvider, finishOAuth, forgetPending, type PendingSignIn, pendingSignIn } from '#lib/auth/oauth'
+import { clearPendingSignInCookie, findProvider, finishOAuth, type PendingSignIn, pendingSignIn } from '#lib/auth/oauth'
 import { sessionCookie } from '#lib/auth/session'
 import type { SignInProvider } from '#lib/env'
 import { acceptModeratorInvitations } from '#lib/events/moderators/commands'
@@ -37,7 +37,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   const refuse = async (failure: Failure, email?: unknown) => {
     const form = { name: 'sign-in', body: signInBody, params: undefined, back: () => paths.signIn(to) }
     const answer = await redirectToForm(form, undefined, { email }, browser, failure, cookies === null)
-    answer.headers.append('set-cookie', forgetPending())
+    answer.headers.append('set-cookie', clearPendingSignInCookie())
     return answer
   }
 
@@ -60,11 +60,11 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   if ('link' in done.value) {
     const values = { name: judged.value.name ?? '' }
     const draft = await saveRejectedForm(browser.hash, 'provider-name', { values, failure: nameNeeded().failure })
-    return reply(303, [forgetPending()], `${done.value.link}?draft=${draft}`)
+    return reply(303, [clearPendingSignInCookie()], `${done.value.link}?draft=${draft}`)
   }
   const { sessionId, email, to: next } = done.value
   await acceptModeratorInvitations(email)
-  return reply(303, [forgetPending(), await sessionCookie(sessionId), knownBrowserCookie(email)], next)
+  return reply(303, [clearPendingSignInCookie(), await sessionCookie(sessionId), knownBrowserCookie(email)], next)
 })
 
 /** The person's profile from the provider, or an error. */
