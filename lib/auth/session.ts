@@ -27,7 +27,7 @@ export async function sessionCookie(sessionId: string): Promise<string> {
 }
 
 /** The session id in a Cookie header, if its signature is valid. The session may have ended. */
-export async function claimedSession(header: string | null): Promise<string | null> {
+export async function sessionIdFromCookie(header: string | null): Promise<string | null> {
   const token = readCookie(header, 'session')
   if (!token) return null
   const key = [env().secret, salt(), token].join()
@@ -46,7 +46,7 @@ export async function claimedSession(header: string | null): Promise<string | nu
 
 /** The actor of a Cookie header, read from the database: a visitor if the session has ended. */
 export async function actorOf(header: string | null): Promise<Actor> {
-  const sessionId = await claimedSession(header)
+  const sessionId = await sessionIdFromCookie(header)
   if (!sessionId) return visitor
   const [found] = await db().$queryRaw<(Omit<Member, 'kind' | 'sessionId'> & { seenAt: Date })[]>`
     ${prepared} SELECT s."seenAt", p."id", p."name", p."email", p."role"::text, p."timeZone"

@@ -1,5 +1,5 @@
 import { sameBytes, sign } from '#lib/auth/key'
-import { claimedSession } from '#lib/auth/session'
+import { sessionIdFromCookie } from '#lib/auth/session'
 import type { Id } from '#lib/board/model/state'
 import { readCookie, setCookie } from '#lib/http/cookies'
 import { isId } from '#lib/ids'
@@ -29,7 +29,7 @@ export function clearGuestCookie(boardId: Id): string {
 
 /** Reads the session and this board's guest from a Cookie header. Each is null unless its signature is valid. */
 export async function claimOf(header: string | null, boardId: Id): Promise<Claim> {
-  return { sessionId: await claimedSession(header), guest: claimedGuest(header, boardId) }
+  return { sessionId: await sessionIdFromCookie(header), guest: claimedGuest(header, boardId) }
 }
 
 /** The guest that a Cookie header names for this board, if its signature is right. */

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { claimedSession, sessionCookie } from '#lib/auth/session'
+import { sessionCookie, sessionIdFromCookie } from '#lib/auth/session'
 import { sessionSeconds } from '#lib/auth/session-length'
 import { newId } from '#lib/ids'
 import { useEnv } from '#tests/support/env'
@@ -11,16 +11,16 @@ it('reads a session from its cookie each time, until it ends', async () => {
   useEnv()
   const id = newId()
   const [cookie = ''] = (await sessionCookie(id)).split(';')
-  expect([await claimedSession(cookie), await claimedSession(cookie)]).toEqual([id, id])
-  expect(await claimedSession(cookie.slice(0, -4))).toBeNull()
+  expect([await sessionIdFromCookie(cookie), await sessionIdFromCookie(cookie)]).toEqual([id, id])
+  expect(await sessionIdFromCookie(cookie.slice(0, -4))).toBeNull()
   vi.setSystemTime(Date.now() + (sessionSeconds + 60) * 1000)
-  expect(await claimedSession(cookie)).toBeNull()
+  expect(await sessionIdFromCookie(cookie)).toBeNull()
 })
 
 it('does not accept a cookie that another key has signed, even if it was valid before', async () => {
   useEnv()
   const [cookie = ''] = (await sessionCookie(newId())).split(';')
-  expect(await claimedSession(cookie)).not.toBeNull()
+  expect(await sessionIdFromCookie(cookie)).not.toBeNull()
   useEnv({ secret: 'another-key-of-the-site-that-is-long' })
-  expect(await claimedSession(cookie)).toBeNull()
+  expect(await sessionIdFromCookie(cookie)).toBeNull()
 })
