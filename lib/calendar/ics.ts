@@ -61,7 +61,7 @@ function fieldsOf(event: Omit<FeedEvent, 'tentative'>): ICalEventData {
 }
 
 /** An event as iCalendar text (RFC 5545, RFC 5546). */
-export function toCalendar(message: CalendarMessage, event: CalendarEvent, organizer: CalendarPerson): string {
+export function toICalendar(message: CalendarMessage, event: CalendarEvent, organizer: CalendarPerson): string {
   const calendar = ical({ prodId, method: ICalCalendarMethod[message.method] })
   const entry = calendar.createEvent({ ...fieldsOf(event), status: statusOf(message, event), organizer })
   if (message.method !== 'PUBLISH')

@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import { makeToken } from '#lib/auth/token'
 import { googleCalendarUrl } from '#lib/calendar/google'
-import { type CalendarEvent, type CalendarPerson, toCalendar } from '#lib/calendar/ics'
+import { type CalendarEvent, type CalendarPerson, toICalendar } from '#lib/calendar/ics'
 import { type OutlookLinks, outlookEventLinks } from '#lib/calendar/outlook'
 import { dayOf } from '#lib/dates'
 import type { Event } from '#lib/db/generated/client'
@@ -125,7 +125,7 @@ export async function invitationIcsOf(
   ].join('\n\n')
   const attendee = { name: person.name || person.email, email: person.email }
   const entry = { ...calendarEvent(event, sequence, community, joinUrl), description }
-  return toCalendar({ method: 'REQUEST', attendee, replies }, entry, calendarOrganizerOf(community))
+  return toICalendar({ method: 'REQUEST', attendee, replies }, entry, calendarOrganizerOf(community))
 }
 
 /** The iCalendar cancellation (METHOD:CANCEL) that removes a canceled event or RSVP from a guest's calendar. */
@@ -137,7 +137,7 @@ export function cancellationIcsOf(
   const { event, person } = rsvp
   const attendee = { name: person.name || person.email, email: person.email }
   const entry = { ...calendarEvent(event, sequence, community, null), description: eventUrl(event) }
-  return toCalendar({ method: 'CANCEL', attendee }, entry, calendarOrganizerOf(community))
+  return toICalendar({ method: 'CANCEL', attendee }, entry, calendarOrganizerOf(community))
 }
 
 /** The paragraphs of a calendar entry's description: an excerpt, and the link to the event's page. */
@@ -151,5 +151,5 @@ export function publicIcsOf(event: Event, community: string): string {
     '\n\n',
   )
   const entry = { ...calendarEvent(event, event.sequence, community, null), title: event.title, description }
-  return toCalendar({ method: 'PUBLISH' }, entry, calendarOrganizerOf(community))
+  return toICalendar({ method: 'PUBLISH' }, entry, calendarOrganizerOf(community))
 }

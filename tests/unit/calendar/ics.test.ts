@@ -1,7 +1,7 @@
 import ICAL from 'ical.js'
 import { expect, it } from 'vitest'
 import { googleCalendarUrl } from '#lib/calendar/google'
-import { type CalendarEvent, toCalendar } from '#lib/calendar/ics'
+import { type CalendarEvent, toICalendar } from '#lib/calendar/ics'
 import { outlookEventLinks } from '#lib/calendar/outlook'
 
 const event: CalendarEvent = {
@@ -21,7 +21,7 @@ const organizer = { name: 'Coffee Chat', email: 'hello@example.org' }
 const ana = { name: 'Ana "A"; B: C, D', email: 'ana@example.org' }
 
 const make = (method: 'PUBLISH' | 'REQUEST' | 'CANCEL', change: Partial<CalendarEvent> = {}, attendee = ana) =>
-  toCalendar(method === 'PUBLISH' ? { method } : { method, attendee }, { ...event, ...change }, organizer)
+  toICalendar(method === 'PUBLISH' ? { method } : { method, attendee }, { ...event, ...change }, organizer)
 
 function parsed(text: string) {
   const calendar = new ICAL.Component(ICAL.parse(text))
