@@ -84,7 +84,7 @@ const refreshSeconds = 3_600
  * A calendar feed as iCalendar text. The output has no current time in it, so it only changes when an event does.
  * @param name - the name that calendar apps show for the feed
  */
-export function toFeed(name: string, events: readonly FeedEvent[], organizer: CalendarPerson | null): string {
+export function toCalendarFeed(name: string, events: readonly FeedEvent[], organizer: CalendarPerson | null): string {
   const calendar = ical({ prodId, name, method: ICalCalendarMethod.PUBLISH, ttl: refreshSeconds })
   for (const event of events)
     calendar.createEvent({

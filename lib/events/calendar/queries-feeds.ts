@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { type FeedEvent, toFeed } from '#lib/calendar/ics'
+import { type FeedEvent, toCalendarFeed } from '#lib/calendar/ics'
 import { formatEventTime, type HourCycle } from '#lib/date-format'
 import { db } from '#lib/db/client'
 import type { RsvpState } from '#lib/events/guests/rules'
@@ -19,7 +19,7 @@ export async function getPublicCalendar(actor: Actor): Promise<string> {
   const [site, events] = await Promise.all([getSite(actor), store.listPublicEvents(calendarSpan(new Date()))])
   const name = externalSiteName(site)
   const entries = events.map((event) => entryOf(event, name, { sequence: event.sequence }))
-  return toFeed(name, entries, calendarOrganizerOf(name))
+  return toCalendarFeed(name, entries, calendarOrganizerOf(name))
 }
 
 /**
@@ -30,7 +30,7 @@ export async function getOwnCalendar(actor: Actor, token: string): Promise<strin
   const owner = await findCalendarOwner(db(), token)
   if (!owner) return null
   const [{ name }, events] = await Promise.all([getSite(actor), store.listOwnEvents(owner, calendarSpan(new Date()))])
-  return toFeed(
+  return toCalendarFeed(
     `My events, ${name}`,
     events.map((event) => ownEntryOf(event, name)),
     calendarOrganizerOf(name),

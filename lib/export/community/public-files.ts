@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { type FeedEvent, toFeed } from '#lib/calendar/ics'
+import { type FeedEvent, toCalendarFeed } from '#lib/calendar/ics'
 import type { Tx } from '#lib/db/client'
 import { uidOf } from '#lib/events/calendar/queries'
 import { attendanceCount } from '#lib/events/check-in/store-came'
@@ -131,7 +131,7 @@ function calendarOf(name: string, events: readonly EventItem[]): AsyncGenerator<
   async function* batches() {
     for (let at = 0; at < events.length; at += 100) yield nextTurn(events.slice(at, at + 100))
   }
-  return streamBatches(batches(), (some) => toFeed(name, some.map(entryOf), null), 'END:VCALENDAR\r\n')
+  return streamBatches(batches(), (some) => toCalendarFeed(name, some.map(entryOf), null), 'END:VCALENDAR\r\n')
 }
 
 function entryOf(event: EventItem): FeedEvent {

@@ -1,6 +1,6 @@
 import ICAL from 'ical.js'
 import { expect, it } from 'vitest'
-import { type FeedEvent, toFeed } from '#lib/calendar/ics'
+import { type FeedEvent, toCalendarFeed } from '#lib/calendar/ics'
 import { calendarLinks } from '#lib/calendar/subscribe'
 
 const event: FeedEvent = {
@@ -20,7 +20,7 @@ const event: FeedEvent = {
 const organizer = { name: 'Coffee Chat', email: 'hello@example.org' }
 
 it('asks calendars to look again every hour', () => {
-  const text = toFeed('Tea, Cake & Co', [], organizer)
+  const text = toCalendarFeed('Tea, Cake & Co', [], organizer)
   const calendar = new ICAL.Component(ICAL.parse(text))
   expect(calendar.getFirstPropertyValue('x-wr-calname')).toBe('Tea, Cake & Co')
   expect(calendar.getFirstPropertyValue('method')).toBe('PUBLISH')
@@ -30,7 +30,7 @@ it('asks calendars to look again every hour', () => {
 })
 
 it('says of each event whether it takes place', () => {
-  const text = toFeed(
+  const text = toCalendarFeed(
     'Chats',
     [event, { ...event, uid: 'two', tentative: true }, { ...event, uid: 'three', tentative: true, cancelled: true }],
     organizer,
@@ -45,7 +45,7 @@ it('says of each event whether it takes place', () => {
 })
 
 it('is the same text each time, so that its ETag stays', () => {
-  expect(toFeed('Chats', [event], organizer)).toBe(toFeed('Chats', [event], organizer))
+  expect(toCalendarFeed('Chats', [event], organizer)).toBe(toCalendarFeed('Chats', [event], organizer))
 })
 
 it('subscribes Google Calendar, Outlook.com and calendar programs', () => {
