@@ -5,7 +5,7 @@ import ical from 'ical.js'
  * are dates and not instants, so that 6 PM stays 6 PM when clocks change.
  * @param first - the rule's start date
  */
-export function* daysOf(rule: string, first: string): Generator<string, undefined> {
+export function* recurrenceDays(rule: string, first: string): Generator<string, undefined> {
   const days = ical.Recur.fromString(rule).iterator(ical.Time.fromDateString(first))
   for (let day = days.next(); day && day.year < 3000; day = days.next()) yield day.toString()
 }

@@ -1,5 +1,5 @@
 import { lockSources, type TopicRef } from '#lib/board/store/carry'
-import { daysOf } from '#lib/calendar/recurrence'
+import { recurrenceDays } from '#lib/calendar/recurrence'
 import { dayOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
 import { draftMarkdown, fullDraft } from '#lib/notes/rules'
@@ -61,7 +61,7 @@ export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
 function lastDate(month: number, today: string): string {
   const inYear = (year: number) => {
     const first = `${year}-${String(month).padStart(2, '0')}-01`
-    const [date = first] = daysOf('FREQ=MONTHLY;BYDAY=2TH', first)
+    const [date = first] = recurrenceDays('FREQ=MONTHLY;BYDAY=2TH', first)
     return date
   }
   const year = Number(today.slice(0, 4))

@@ -1,4 +1,4 @@
-import { daysOf } from '#lib/calendar/recurrence'
+import { recurrenceDays } from '#lib/calendar/recurrence'
 import { type Tx, transaction } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { calendarHost } from '#lib/events/calendar/queries'
@@ -24,7 +24,7 @@ export function* upcomingDays(
   series: Pick<Series, 'rule' | 'firstDate' | 'startTime' | 'endTime' | 'timeZone'>,
   now: Date,
 ): Generator<SeriesDay, undefined> {
-  for (const date of daysOf(series.rule, series.firstDate)) {
+  for (const date of recurrenceDays(series.rule, series.firstDate)) {
     const day = upcomingDay(series, date, now)
     if (day) yield day
   }

@@ -1,4 +1,4 @@
-import { daysOf } from '#lib/calendar/recurrence'
+import { recurrenceDays } from '#lib/calendar/recurrence'
 import { dayOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
@@ -37,7 +37,7 @@ export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.Se
     return wrongField('until', 'The series has no date before it ends. Choose a later last date.')
   const today = dayOf(new Date(), fields.timeZone)
   let last: string | undefined
-  for (const date of daysOf(rule, firstDate)) {
+  for (const date of recurrenceDays(rule, firstDate)) {
     if (date < today) continue
     last ??= addDays(date, checkedDays)
     if (date > last) break

@@ -1,5 +1,5 @@
 import ical from 'ical.js'
-import { daysOf } from '#lib/calendar/recurrence'
+import { recurrenceDays } from '#lib/calendar/recurrence'
 import { monthlyPatternOf, type Pattern, recurrenceRuleOf } from '#lib/events/series/rules'
 import { yieldIfBusy } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
@@ -58,7 +58,7 @@ export function findSeriesPattern(days: readonly string[], until: string | null)
   const patterns = (['weekly', 'two-weekly', inMonth, 'last'] as const).map((repeat) => ({ repeat, weekday, until }))
   return (
     patterns.find((pattern) => {
-      const own = daysOf(recurrenceRuleOf(pattern), first)
+      const own = recurrenceDays(recurrenceRuleOf(pattern), first)
       return days.every((day) => own.next().value === day)
     }) ?? null
   )

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { daysOf } from '#lib/calendar/recurrence'
+import { recurrenceDays } from '#lib/calendar/recurrence'
 
-const first = (count: number, rule: string, from: string) => daysOf(rule, from).take(count).toArray()
+const first = (count: number, rule: string, from: string) => recurrenceDays(rule, from).take(count).toArray()
 
 it.each([
   ['2TH', '2026-12-01', '2026-12-10'],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { daysOf } from '#lib/calendar/recurrence'
+import { recurrenceDays } from '#lib/calendar/recurrence'
 import { mergeSettings } from '#lib/events/rules-row'
 import type { Repeat, Weekday } from '#lib/events/series/rules'
 import {
@@ -76,7 +76,7 @@ it('finds the same days as the recurrence rule, for every pattern', () => {
     for (const weekday of weekdays) {
       const schedule = scheduleOf({ repeat, weekday, until: '2028-12-15' }, '2028-01-12')
       const found = new Set(year.flatMap((day) => dayInPeriod(schedule, day) ?? []))
-      expect([...found]).toEqual([...daysOf(schedule.rule, schedule.firstDate)])
+      expect([...found]).toEqual([...recurrenceDays(schedule.rule, schedule.firstDate)])
       expect(schedule.firstDate >= '2028-01-12').toBe(true)
     }
 })
