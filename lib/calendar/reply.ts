@@ -31,7 +31,7 @@ function textOf(component: ICAL.Component, name: string): string {
 const isName = (text: string) => /^[^\p{Cc}\p{Cs}]{1,500}$/u.test(text)
 
 /** Reads a calendar message with METHOD:REPLY (RFC 5546, 3.2.3). Null for anything else. */
-export function readReply(text: string): CalendarReply | null {
+export function parseCalendarReply(text: string): CalendarReply | null {
   if (text.length > longestReply) return null
   try {
     const calendar = new ICAL.Component(ICAL.parse(text))

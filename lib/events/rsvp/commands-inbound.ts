@@ -1,4 +1,4 @@
-import { type CalendarReply, readReply } from '#lib/calendar/reply'
+import { type CalendarReply, parseCalendarReply } from '#lib/calendar/reply'
 import { clockTimestamp, db, transaction } from '#lib/db/client'
 import { limitConcurrency } from '#lib/db/concurrency'
 import type { Prisma } from '#lib/db/generated/client'
@@ -37,7 +37,7 @@ export async function receiveMail({ text, contentType, cut }: InboundBody): Prom
     return fail('invalid', 'not-an-email', refusalAdvice[refusal])
   }
   if (posted.kind === 'email' && posted.bounces.length === 0) {
-    const reply = posted.calendars.map(readReply).find(Boolean)
+    const reply = posted.calendars.map(parseCalendarReply).find(Boolean)
     return ok(reply ? await takeReply(reply, posted.from) : 'ignored')
   }
   let done: InboundOutcome = 'ignored'

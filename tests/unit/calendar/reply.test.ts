@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readReply } from '#lib/calendar/reply'
+import { parseCalendarReply } from '#lib/calendar/reply'
 import { damaged, fuzz, promptly } from '#tests/support/fuzz'
 import { aReply, calendarIn } from '#tests/support/inbound'
 
@@ -9,7 +9,7 @@ const reply = calendarIn(
 )
 
 it('reads who answered what, and when', () => {
-  expect(readReply(reply)).toEqual({
+  expect(parseCalendarReply(reply)).toEqual({
     uid: 'chat@example.org',
     email: 'ana@example.org',
     answer: 'declined',
@@ -24,14 +24,14 @@ it('does not compute a time zone that the reply brings along', async () => {
     ...['TZOFFSETFROM:+0100', 'TZOFFSETTO:+0200', 'END:STANDARD', 'END:VTIMEZONE', 'BEGIN:VEVENT'],
   ].join('\r\n')
   const text = reply.replace('BEGIN:VEVENT', zone).replace(/DTSTAMP:\w+/, 'DTSTAMP;TZID=Restless:20270107T100000')
-  expect((await promptly(() => readReply(text)))?.at).toEqual(at)
+  expect((await promptly(() => parseCalendarReply(text)))?.at).toEqual(at)
 })
 
 it('reads any calendar promptly, into values that the database can store', async () => {
   const pieces = [';A=b', ';A="', '\r\n ', 'BEGIN:VEVENT\r\n', 'END:VEVENT\r\n', '\\,', '^n', '0', '9', '-']
   for (const longestRun of [60_000, 1_000_000])
     await fuzz(damaged([reply], pieces, longestRun), 300, (text) => {
-      const read = readReply(text)
+      const read = parseCalendarReply(text)
       if (!read) return
       const names = read.uid + read.email
       expect([names.includes('\0'), names.isWellFormed(), Number.isInteger(read.sequence)]).toEqual([false, true, true])

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { readReply } from '#lib/calendar/reply'
+import { parseCalendarReply } from '#lib/calendar/reply'
 import { parseInboundPost } from '#lib/mail/inbound/rules-providers'
 import { isDeadAddress } from '#lib/mail/rules-bounce'
 import { damaged, fuzz } from '#tests/support/fuzz'
@@ -31,7 +31,7 @@ const read = ({ body, type }: Post) => parseInboundPost(body, type)
 it.each(Object.entries(replies))('reads a calendar reply from %s', async (_provider, post) => {
   const posted = await read(post)
   expect(posted).toMatchObject({ kind: 'email', from, bounces: [] })
-  expect(posted.kind === 'email' && posted.calendars.map(readReply)).toMatchObject([
+  expect(posted.kind === 'email' && posted.calendars.map(parseCalendarReply)).toMatchObject([
     { email: from, answer: 'declined' },
   ])
 })
