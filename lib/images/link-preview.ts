@@ -90,6 +90,6 @@ function busy(): Response {
 }
 
 /** The 404 response for a picture that doesn't exist or isn't public. */
-export function noPicture(): Response {
+export function pictureNotFound(): Response {
   return new Response('We can’t find that picture.\n', { status: 404, headers: { 'cache-control': 'no-store' } })
 }

@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { getCoverImage } from '#lib/events/pictures/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { fileResponse } from '#lib/http/stored-file'
-import { noPicture } from '#lib/images/link-preview'
+import { pictureNotFound } from '#lib/images/link-preview'
 
 type Context = { params: Promise<{ eventId: string }> }
 
@@ -10,7 +10,7 @@ type Context = { params: Promise<{ eventId: string }> }
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   try {
     const cover = await getCoverImage(visitor, (await params).eventId)
-    return cover ? fileResponse(request, { ...cover, caching: 'asked' }) : noPicture()
+    return cover ? fileResponse(request, { ...cover, caching: 'asked' }) : pictureNotFound()
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

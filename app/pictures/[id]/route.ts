@@ -2,7 +2,7 @@ import { actorOf } from '#lib/auth/session'
 import { getPicture } from '#lib/events/pictures/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { fileResponse } from '#lib/http/stored-file'
-import { noPicture } from '#lib/images/link-preview'
+import { pictureNotFound } from '#lib/images/link-preview'
 
 type Context = { params: Promise<{ id: string }> }
 
@@ -12,7 +12,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     const { id } = await params
     const size = new URL(request.url).searchParams.get('size') === 'small' ? 'small' : 'large'
     const picture = await getPicture(await actorOf(request.headers.get('cookie')), id, size)
-    if (!picture) return noPicture()
+    if (!picture) return pictureNotFound()
     const { bytes, isPublic } = picture
     const kept = isPublic ? 'forever' : 'privately'
     return fileResponse(request, { bytes, type: 'image/webp', version: `${id}-${size}`, caching: kept })

@@ -1,7 +1,7 @@
 import { getGeneratedCover } from '#lib/events/pictures/queries'
 import { parseCoverFileName } from '#lib/events/pictures/view'
 import { fileResponse } from '#lib/http/stored-file'
-import { noPicture } from '#lib/images/link-preview'
+import { pictureNotFound } from '#lib/images/link-preview'
 
 type Context = { params: Promise<{ name: string }> }
 
@@ -9,7 +9,7 @@ type Context = { params: Promise<{ name: string }> }
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   const { name } = await params
   const table = parseCoverFileName(name)
-  if (!table) return noPicture()
+  if (!table) return pictureNotFound()
   const bytes = getGeneratedCover(table)
   return fileResponse(request, { bytes, type: 'image/svg+xml', version: name, caching: 'forever' })
 }

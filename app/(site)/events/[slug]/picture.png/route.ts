@@ -4,7 +4,7 @@ import { visitor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
 import { isPast } from '#lib/events/view'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
-import { noPicture } from '#lib/images/link-preview'
+import { pictureNotFound } from '#lib/images/link-preview'
 import { getSite } from '#lib/site/queries'
 import { slugParams } from '#lib/slugs'
 
@@ -15,7 +15,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
   try {
     const parsed = slugParams.safeParse(await params)
     const event = parsed.success ? await getEvent(visitor, parsed.data.slug) : null
-    if (!event) return noPicture()
+    if (!event) return pictureNotFound()
     const facts = eventPicture(event, await getSite(visitor), isPast(event, new Date()))
     // A picture in a LinkedIn post is never updated, so it leaves out the number of seats.
     return await answerWithPreview(request, isForPost(request) ? { ...facts, count: '' } : facts, event)

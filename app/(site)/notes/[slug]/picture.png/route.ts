@@ -3,7 +3,7 @@ import { notesPicture } from '#components/events/event-picture.ts'
 import { visitor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
-import { noPicture } from '#lib/images/link-preview'
+import { pictureNotFound } from '#lib/images/link-preview'
 import { getNotes } from '#lib/notes/queries'
 import { topicsOf } from '#lib/notes/view'
 import { getSite } from '#lib/site/queries'
@@ -17,7 +17,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     const parsed = slugParams.safeParse(await params)
     const notes = parsed.success ? await getNotes(visitor, parsed.data.slug) : null
     const event = notes && (await getEvent(visitor, notes.event.slug))
-    if (!event) return noPicture()
+    if (!event) return pictureNotFound()
     const facts = notesPicture(event, await getSite(visitor), topicsOf(notes.tree))
     return await answerWithPreview(request, facts, event, notes.extras.photos[0])
   } catch (error) {
