@@ -4,7 +4,7 @@ import { getCoverImage } from '#lib/events/pictures/queries'
 import { coverSpecOf } from '#lib/events/pictures/view'
 import { drawCover } from '#lib/events/pictures/view-table'
 import type { EventView } from '#lib/events/view'
-import { answerWithPicture, pictureSize, postSize } from '#lib/images/link-preview'
+import { answerWithPicture, linkedInPostSize, pictureSize } from '#lib/images/link-preview'
 import { getPhotoCopy } from '#lib/notes/queries'
 import { getPreviewLogo } from '#lib/site/queries-logo'
 
@@ -28,5 +28,5 @@ export function answerWithPreview(
     return LinkPreviewImage(facts, cover ? { logo, cover } : { logo, table: drawCover(table, 'preview') })
   }
   const shown = { ...facts, table, upload: (photo ?? event?.cover)?.url }
-  return answerWithPicture(request, shown, draw, isForPost(request) ? postSize : pictureSize)
+  return answerWithPicture(request, shown, draw, isForPost(request) ? linkedInPostSize : pictureSize)
 }

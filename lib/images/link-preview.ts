@@ -10,7 +10,7 @@ import { lruCache } from '#lib/lru'
 export const pictureSize = { width: 1200, height: 630 }
 
 /** The size at which LinkedIn shows a picture in a post. */
-export const postSize = { width: 1200, height: 627 }
+export const linkedInPostSize = { width: 1200, height: 627 }
 
 type Face = { name: string; data: ArrayBuffer; weight: 400 | 700 }
 
