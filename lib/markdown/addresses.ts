@@ -1,7 +1,7 @@
 import { withoutTracking } from '#lib/tracking'
 
 /** A web address found in a text: its offset, the text as typed, and the full URL. */
-export type Address = { at: number; typed: string; url: string }
+export type FoundUrl = { at: number; typed: string; url: string }
 
 // Without a scheme, only the top-level domain tells a URL from a name such as "Node.js", "ASP.NET" or "main.rs".
 const sureEnding = 'com|org|net|edu|gov|io|dev'
@@ -18,7 +18,7 @@ const pattern = new RegExp(
 export const addressSigns = ['/', 'www.', ...sureEnding.split('|').map((ending) => `.${ending}`)]
 
 /** The web addresses in a text, with or without `https://`. Their URLs have no tracking parameters. */
-export function findAddresses(text: string): Address[] {
+export function findAddresses(text: string): FoundUrl[] {
   return [...text.matchAll(pattern)].flatMap(({ 0: found, index }) => {
     const typed = trimmed(found)
     const url = withoutTracking(/^https?:/i.test(typed) ? typed : `https://${typed}`)
