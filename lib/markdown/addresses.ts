@@ -15,7 +15,7 @@ const pattern = new RegExp(
 )
 
 /** Every web address contains one of these strings, so a database query can use them as a prefilter. */
-export const addressSigns = ['/', 'www.', ...sureEnding.split('|').map((ending) => `.${ending}`)]
+export const urlMarkers = ['/', 'www.', ...sureEnding.split('|').map((ending) => `.${ending}`)]
 
 /** The web addresses in a text, with or without `https://`. Their URLs have no tracking parameters. */
 export function findAddresses(text: string): FoundUrl[] {

@@ -1,6 +1,6 @@
 import { closingRoundTitle } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
-import { addressSigns } from '#lib/markdown/addresses'
+import { urlMarkers } from '#lib/markdown/addresses'
 
 /** A line that contains a web address, with its topic and event. */
 export type LineWithAddress = { kind: string; text: string; topic: string; event: { slug: string; title: string } }
@@ -13,7 +13,7 @@ export async function readLinesWithAddresses(tx: Tx, limit: number): Promise<Lin
   const lines = await tx.line.findMany({
     where: {
       ...{ hidden: false, removed: false },
-      OR: addressSigns.map((contains) => ({ text: { contains } })),
+      OR: urlMarkers.map((contains) => ({ text: { contains } })),
       AND: { OR: [{ topicId: null }, { topic: { hidden: false, status: { not: 'removed' } } }] },
       board: { event: { status: { not: 'draft' } } },
     },
