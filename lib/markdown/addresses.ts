@@ -18,7 +18,7 @@ const pattern = new RegExp(
 export const urlMarkers = ['/', 'www.', ...sureEnding.split('|').map((ending) => `.${ending}`)]
 
 /** The web addresses in a text, with or without `https://`. Their URLs have no tracking parameters. */
-export function findAddresses(text: string): FoundUrl[] {
+export function findUrls(text: string): FoundUrl[] {
   return [...text.matchAll(pattern)].flatMap(({ 0: found, index }) => {
     const typed = trimmed(found)
     const url = withoutTracking(/^https?:/i.test(typed) ? typed : `https://${typed}`)
@@ -40,7 +40,7 @@ export function isWebUrl(text: string): boolean {
 /** Converts a text to a URL if it is exactly one web address, with or without a scheme. Otherwise null. */
 export function asAddress(text: string): string | null {
   if (isWebUrl(text)) return withoutTracking(text)
-  const [first] = findAddresses(text)
+  const [first] = findUrls(text)
   return first?.at === 0 && !/\s/.test(text) ? withoutTracking(`https://${text}`) : null
 }
 
@@ -54,7 +54,7 @@ function trimmed(address: string): string {
 
 /** Removes the tracking parameters from every web address in a text. */
 export function withCleanAddresses(text: string): string {
-  return findAddresses(text).reduceRight(
+  return findUrls(text).reduceRight(
     (before, { at, typed, url }) => before.slice(0, at) + shownAs(typed, url) + before.slice(at + typed.length),
     text,
   )

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { findAddresses, noAddress, withCleanAddresses } from '#lib/markdown/addresses'
+import { findUrls, noAddress, withCleanAddresses } from '#lib/markdown/addresses'
 import { costsTooMuch } from '#lib/markdown/limits'
 import { boardRuleChanges, boardSeconds } from '#lib/site/schema-board'
 import { hasVisibleText, id, label, prose } from '#lib/text'
@@ -16,7 +16,7 @@ const lineKind = z.enum(['note', 'takeaway', 'decision', 'action', 'link'], 'Cho
 
 /** Whether a line of kind `link` has a web address. */
 function linkIsAddress(line: { kind: string; text: string }): boolean {
-  return line.kind !== 'link' || findAddresses(line.text).length > 0
+  return line.kind !== 'link' || findUrls(line.text).length > 0
 }
 /** False if a line that is not an action has an owner or a due date. */
 function onlyActionsAreDone(line: { kind: string; ownerId?: string | null; due?: string | null }): boolean {

@@ -1,8 +1,8 @@
-import { findAddresses, isWebUrl } from '#lib/markdown/addresses'
+import { findUrls, isWebUrl } from '#lib/markdown/addresses'
 
 /** The URLs of the web addresses in a text, without duplicates or the punctuation around them. */
 export function addressesIn(text: string): string[] {
-  return [...new Set(findAddresses(text).map(({ url }) => url))]
+  return [...new Set(findUrls(text).map(({ url }) => url))]
 }
 
 /** The web addresses in a line. If a line of kind `link` is one URL, its punctuation is part of it. */

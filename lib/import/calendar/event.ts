@@ -3,7 +3,7 @@ import { dateInWords } from '#lib/import/dates'
 import { locationOf } from '#lib/import/formats/gathering'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/tidy'
 import type { PlannedEvent, ReaderContext } from '#lib/import/model'
-import { findAddresses, isWebUrl } from '#lib/markdown/addresses'
+import { findUrls, isWebUrl } from '#lib/markdown/addresses'
 import { type CalendarTime, type CalendarZones, calendarTimesOf, wallTimeOf } from './moments.ts'
 
 /** A VEVENT, with the line on which it begins. */
@@ -47,10 +47,9 @@ export function eventBuilder(
     where.mode = 'in-person'
     where.place = /event page/i.test(address ?? '') ? undefined : address?.replaceAll('\n', ', ')
   }
-  const page = [
-    propertyText(event, 'url'),
-    findAddresses(location).find(({ typed }) => typed.startsWith('http'))?.url,
-  ].find((url) => url?.startsWith('http') && url !== where.joinUrl && !where.joinDetails?.includes(url))
+  const page = [propertyText(event, 'url'), findUrls(location).find(({ typed }) => typed.startsWith('http'))?.url].find(
+    (url) => url?.startsWith('http') && url !== where.joinUrl && !where.joinDetails?.includes(url),
+  )
   const isPrivate = isPrivateEntry(event)
   if (isPrivate) reading.warn(line, `“${title}” is private in this calendar, so it becomes a draft.`)
   const status = isPrivate ? 'draft' : /cancel/i.test(propertyText(event, 'status')) ? 'cancelled' : undefined

@@ -1,4 +1,4 @@
-import { findAddresses } from '#lib/markdown/addresses'
+import { findUrls } from '#lib/markdown/addresses'
 import { classifyUrl } from './addresses.ts'
 
 /** A sentence that explains how to join a video call, as plain text. `url` is the link in it. */
@@ -174,7 +174,7 @@ function linesOf(markdown: string): Line[] {
     const line: Line = { at, start, sentences: [], row, isCode, isTop }
     for (const written of sentencesOf(whole.slice(start.length))) {
       const text = plain(written)
-      line.sentences.push({ written, text, urls: findAddresses(text).map(({ url }) => url), line })
+      line.sentences.push({ written, text, urls: findUrls(text).map(({ url }) => url), line })
     }
     return line
   })

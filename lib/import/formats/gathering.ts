@@ -1,7 +1,7 @@
 import type { EventMode } from '#lib/events/schema'
 import { classifyUrl } from '#lib/import/calls/addresses'
 import type { EventDetails } from '#lib/import/model'
-import { findAddresses } from '#lib/markdown/addresses'
+import { findUrls } from '#lib/markdown/addresses'
 
 const online = /\b(?:virtual|online|remote|zoom|google meet|microsoft teams|jitsi|discord|webinar)\b/i
 const inPerson = /\b(?:in[ -]person|live meet|on-?site|offline|irl)\b/i
@@ -24,7 +24,7 @@ export function locationOf(
   summary: string,
   conference = '',
 ): Omit<EventDetails, 'timeZone'> {
-  const addresses = findAddresses(location.replace(/[,;](?= )/g, ' ')).filter(
+  const addresses = findUrls(location.replace(/[,;](?= )/g, ' ')).filter(
     ({ typed, url }) => /^http/i.test(typed) || /call|room/.test(classifyUrl(url)),
   )
   const calls = addresses.map(({ url }) => url).filter((url) => classifyUrl(url) !== 'public')

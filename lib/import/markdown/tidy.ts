@@ -1,7 +1,7 @@
 import type { Image, Link, RootContent } from 'mdast'
 import type { ReaderContext } from '#lib/import/model'
 import { limits } from '#lib/import/view'
-import { findAddresses } from '#lib/markdown/addresses'
+import { findUrls } from '#lib/markdown/addresses'
 import { urlOf } from '#lib/markdown/links'
 import { baseNameOf, htmlFile, parseField } from './document.ts'
 import { holdsInline, joinTexts, lineOf, textNode, textOf, withChildren } from './nodes.ts'
@@ -156,7 +156,7 @@ function wordsOf(text: string, firstLine: number, context: Context): RootContent
   let [from, line] = [0, firstLine]
   for (const match of text.matchAll(special)) {
     const [found, embeds, target, , words = ''] = match
-    const address = found.startsWith('http') ? (findAddresses(found)[0]?.typed ?? '') : null
+    const address = found.startsWith('http') ? (findUrls(found)[0]?.typed ?? '') : null
     if (address === '' || (address && context.inLink)) continue
     nodes.push(textNode(text.slice(from, match.index)))
     from = match.index + (address ?? found).length
