@@ -38,7 +38,7 @@ export function isWebUrl(text: string): boolean {
 }
 
 /** Converts a text to a URL if it is exactly one web address, with or without a scheme. Otherwise null. */
-export function asAddress(text: string): string | null {
+export function asWebUrl(text: string): string | null {
   if (isWebUrl(text)) return withoutTracking(text)
   const [first] = findUrls(text)
   return first?.at === 0 && !/\s/.test(text) ? withoutTracking(`https://${text}`) : null

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { asAddress } from '#lib/markdown/addresses'
+import { asWebUrl } from '#lib/markdown/addresses'
 import { clipped, hasVisibleText, label, optional, prose, tagList, webAddress } from '#lib/text'
 import { kindOrder, type ResourceKind } from './view.ts'
 import { type EntryKind, entryKinds } from './view-entry.ts'
@@ -12,7 +12,7 @@ const linesOf = (text: string) =>
 
 /** Adds a missing `https://`, and drops tracking parameters. */
 const cleaned = (value: unknown) =>
-  (typeof value === 'string' && value.length < 10_000 && asAddress(value.trim())) || value
+  (typeof value === 'string' && value.length < 10_000 && asWebUrl(value.trim())) || value
 
 /** One source per line: a label, then its URL if it has one. */
 const sourceLines = prose('The sources', 4000).transform((text) =>

@@ -1,7 +1,7 @@
 import type { LineKind, Phase, ThumbValue } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 import { formatShortDay } from '#lib/date-format'
-import { asAddress } from '#lib/markdown/addresses'
+import { asWebUrl } from '#lib/markdown/addresses'
 import { counted } from '#lib/wording'
 
 /** Wraps user text in Unicode isolates, so that its direction does not affect the text around it. */
@@ -60,7 +60,7 @@ export function assignedText(owner: string | undefined, due: string | undefined)
 /** The kind and trimmed text to send for a typed line. A note that is just a URL becomes a link. */
 export function lineToSend(kind: LineKind, typed: string): Pick<LineView, 'kind' | 'text'> {
   const text = typed.trim()
-  return { kind: kind === 'note' && asAddress(text) ? 'link' : kind, text }
+  return { kind: kind === 'note' && asWebUrl(text) ? 'link' : kind, text }
 }
 
 /** A URL without its scheme: "meet.example.org/b/7XK2QD". */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { asAddress, withCleanAddresses } from '#lib/markdown/addresses'
+import { asWebUrl, withCleanAddresses } from '#lib/markdown/addresses'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { textOf } from '#lib/markdown/excerpt'
 import { withHeadingLinks } from '#lib/markdown/headings'
@@ -21,7 +21,7 @@ describe('an address without https://', () => {
     'example.org:8080/a',
   ])('becomes a link: %s', (typed) => {
     expect(links(`Read (${typed}), or ${typed}.`)).toEqual(Array(2).fill([typed, `https://${typed}`]))
-    expect(asAddress(typed)).toBe(`https://${typed}`)
+    expect(asWebUrl(typed)).toBe(`https://${typed}`)
   })
 
   it.each([
