@@ -53,7 +53,7 @@ function trimmed(address: string): string {
 }
 
 /** Removes the tracking parameters from every web address in a text. */
-export function withCleanAddresses(text: string): string {
+export function withCleanUrls(text: string): string {
   return findUrls(text).reduceRight(
     (before, { at, typed, url }) => before.slice(0, at) + shownAs(typed, url) + before.slice(at + typed.length),
     text,

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { findUrls, noAddress, withCleanAddresses } from '#lib/markdown/addresses'
+import { findUrls, noAddress, withCleanUrls } from '#lib/markdown/addresses'
 import { costsTooMuch } from '#lib/markdown/limits'
 import { boardRuleChanges, boardSeconds } from '#lib/site/schema-board'
 import { hasVisibleText, id, label, prose } from '#lib/text'
@@ -10,7 +10,7 @@ const details = prose('The details', 2000)
   .refine((text) => !costsTooMuch(text), 'The details have too many brackets or marks inside each other. Remove some.')
   .default('')
 const oneLine = (name: string) =>
-  prose(name, 500, 'one').refine(hasVisibleText, `${name} is missing.`).overwrite(withCleanAddresses)
+  prose(name, 500, 'one').refine(hasVisibleText, `${name} is missing.`).overwrite(withCleanUrls)
 const lineText = oneLine('The note')
 const lineKind = z.enum(['note', 'takeaway', 'decision', 'action', 'link'], 'Choose a kind of note.')
 

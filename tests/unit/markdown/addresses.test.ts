@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { asWebUrl, withCleanAddresses } from '#lib/markdown/addresses'
+import { asWebUrl, withCleanUrls } from '#lib/markdown/addresses'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { textOf } from '#lib/markdown/excerpt'
 import { withHeadingLinks } from '#lib/markdown/headings'
@@ -49,7 +49,7 @@ describe('tracking parameters', () => {
       ['b', 'https://example.org/b'],
       ['example.org/c', 'https://example.org/c'],
     ])
-    expect(withCleanAddresses(`Raft: example.org/c${query}, and more`)).toBe('Raft: example.org/c, and more')
+    expect(withCleanUrls(`Raft: example.org/c${query}, and more`)).toBe('Raft: example.org/c, and more')
   })
 })
 
