@@ -55,13 +55,13 @@ function trimmed(address: string): string {
 /** Removes the tracking parameters from every web address in a text. */
 export function withCleanUrls(text: string): string {
   return findUrls(text).reduceRight(
-    (before, { at, typed, url }) => before.slice(0, at) + shownAs(typed, url) + before.slice(at + typed.length),
+    (before, { at, typed, url }) => before.slice(0, at) + displayUrl(typed, url) + before.slice(at + typed.length),
     text,
   )
 }
 
 /** A URL as it is shown: with a scheme only if one was typed. */
-export function shownAs(typed: string, url: string): string {
+export function displayUrl(typed: string, url: string): string {
   return /^https?:/i.test(typed) ? url : url.replace(/^https?:\/\//, '')
 }
 

@@ -1,5 +1,5 @@
 import { paths } from '#lib/paths'
-import { findUrls, shownAs } from './addresses.ts'
+import { displayUrl, findUrls } from './addresses.ts'
 
 /** A segment of text: plain text or a link. A `[[name#heading]]` link also has its `name` and optional `heading`. */
 export type Piece = { text: string; href?: string; name?: string; heading?: string }
@@ -34,7 +34,7 @@ function withAddresses(text: string): Piece[] {
   const pieces: Piece[] = []
   let from = 0
   for (const { at, typed, url } of findUrls(text)) {
-    pieces.push({ text: text.slice(from, at) }, { text: shownAs(typed, url), href: url })
+    pieces.push({ text: text.slice(from, at) }, { text: displayUrl(typed, url), href: url })
     from = at + typed.length
   }
   return [...pieces, { text: text.slice(from) }]

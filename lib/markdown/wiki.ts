@@ -1,7 +1,7 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { paths } from '#lib/paths'
 import { withoutTracking } from '#lib/tracking'
-import { shownAs } from './addresses.ts'
+import { displayUrl } from './addresses.ts'
 import { type Piece, piecesOf } from './pieces.ts'
 
 /**
@@ -37,7 +37,7 @@ function dropTracking({ properties, children: [words] }: Element): void {
   if (typeof href !== 'string' || withoutTracking(href) === href) return
   properties.href = withoutTracking(href)
   if (words?.type !== 'text' || !/^(?:https?:|www\.)\S+$/i.test(words.value)) return
-  words.value = shownAs(words.value, withoutTracking(words.value.replace(/^www/i, 'http://$&')))
+  words.value = displayUrl(words.value, withoutTracking(words.value.replace(/^www/i, 'http://$&')))
 }
 
 /** The name inside a `[[link]]`, or null if the element is not such a link. */
