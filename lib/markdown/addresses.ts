@@ -66,4 +66,4 @@ export function displayUrl(typed: string, url: string): string {
 }
 
 /** The error for a text that needs a web address and has none. */
-export const noAddress = 'Add the web address, such as https://example.org/paper.'
+export const missingUrlMessage = 'Add the web address, such as https://example.org/paper.'

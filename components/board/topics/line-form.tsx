@@ -9,7 +9,7 @@ import { SendButton } from '#components/board/parts/send-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id, LineKind } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
-import { findUrls, noAddress } from '#lib/markdown/addresses'
+import { findUrls, missingUrlMessage } from '#lib/markdown/addresses'
 import { readAssignment } from './assigned.ts'
 import { AssignmentFields } from './line-assign.tsx'
 import { type LineDraft, useLineDraft } from './use-line-draft.ts'
@@ -61,8 +61,8 @@ export function LineForm({
     const { text } = said
     if (!text) return
     if (said.kind === 'link' && findUrls(text).length === 0) {
-      setError({ message: noAddress, byBoard: false })
-      store.announce(noAddress)
+      setError({ message: missingUrlMessage, byBoard: false })
+      store.announce(missingUrlMessage)
       input.current?.focus()
       return
     }

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { findUrls, noAddress, withCleanUrls } from '#lib/markdown/addresses'
+import { findUrls, missingUrlMessage, withCleanUrls } from '#lib/markdown/addresses'
 import { costsTooMuch } from '#lib/markdown/limits'
 import { boardRuleChanges, boardSeconds } from '#lib/site/schema-board'
 import { hasVisibleText, id, label, prose } from '#lib/text'
@@ -23,7 +23,7 @@ function onlyActionsAreDone(line: { kind: string; ownerId?: string | null; due?:
   return line.kind === 'action' || (!line.ownerId && !line.due)
 }
 const NOT_AN_ACTION = { path: ['kind'], error: 'Only actions can have an owner and a due date.' }
-const NOT_AN_ADDRESS = { path: ['text'], error: noAddress }
+const NOT_AN_ADDRESS = { path: ['text'], error: missingUrlMessage }
 
 /** When an action is due. */
 export const dueDate = z.iso.date('Write the date like 2026-11-30.')
