@@ -18,7 +18,7 @@ export function lowerHeadings(tree: Root): void {
 }
 
 /** Gives headings ids made from their text, with a prefix so that they cannot clash with the page's ids. */
-export function nameHeadings(tree: Root): void {
+export function addHeadingIds(tree: Root): void {
   const slugger = new GithubSlugger()
   for (const node of tree.children.filter(isElement)) {
     if (!/^h[2-4]$/.test(node.tagName)) continue

@@ -3,7 +3,7 @@ import rehypeSanitize from 'rehype-sanitize'
 import remarkRehype from 'remark-rehype'
 import { unified } from 'unified'
 import type { Result } from '#lib/result'
-import { leaveCodePlain, lowerHeadings, nameHeadings } from './article-steps.ts'
+import { addHeadingIds, leaveCodePlain, lowerHeadings } from './article-steps.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
 import { type Rendered, renderBy, schema } from './render.ts'
 import { makeLinks } from './wiki.ts'
@@ -16,7 +16,7 @@ const processor = unified()
   .use(rehypeSanitize, schema)
   .use(() => prefixFootnoteLabel)
   .use(() => lowerHeadings)
-  .use(() => nameHeadings)
+  .use(() => addHeadingIds)
   .use(() => leaveCodePlain)
   .use(rehypeHighlight, { detect: false })
   .use(makeLinks, { strict: false })
