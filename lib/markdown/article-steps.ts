@@ -27,7 +27,7 @@ export function addHeadingIds(tree: Root): void {
 }
 
 /** Removes the language of code blocks that are too long or in an unsupported language, so that they are not highlighted. */
-export function leaveCodePlain(tree: Root): void {
+export function limitHighlighting(tree: Root): void {
   let all = 0
   for (const code of codeBlocks(tree)) {
     const { length } = textOf(code)

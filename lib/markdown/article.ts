@@ -3,7 +3,7 @@ import rehypeSanitize from 'rehype-sanitize'
 import remarkRehype from 'remark-rehype'
 import { unified } from 'unified'
 import type { Result } from '#lib/result'
-import { addHeadingIds, leaveCodePlain, lowerHeadings } from './article-steps.ts'
+import { addHeadingIds, limitHighlighting, lowerHeadings } from './article-steps.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
 import { type Rendered, renderBy, schema } from './render.ts'
 import { makeLinks } from './wiki.ts'
@@ -17,7 +17,7 @@ const processor = unified()
   .use(() => prefixFootnoteLabel)
   .use(() => lowerHeadings)
   .use(() => addHeadingIds)
-  .use(() => leaveCodePlain)
+  .use(() => limitHighlighting)
   .use(rehypeHighlight, { detect: false })
   .use(makeLinks, { strict: false })
   .freeze()
