@@ -7,7 +7,7 @@ export const isHeading = (node: RootContent): node is Element =>
   node.type === 'element' && /^h[1-6]$/.test(node.tagName)
 
 /** Whether a link points to a `#fragment` of the same text. */
-export const isInnerLink = ({ properties }: Element): boolean => String(properties.href).startsWith('#')
+export const isFragmentLink = ({ properties }: Element): boolean => String(properties.href).startsWith('#')
 
 /** The slug of the heading that a `#fragment` link points to. The fragment can be the heading's text or its slug. */
 function wantedBy(link: Element): string {
@@ -20,7 +20,7 @@ function wantedBy(link: Element): string {
  * they can't clash with the page's ids. A linked heading without an id gets one.
  */
 export function withHeadingLinks(tree: Root): Root {
-  const wanted = new Set(linksIn(tree).filter(isInnerLink).map(wantedBy))
+  const wanted = new Set(linksIn(tree).filter(isFragmentLink).map(wantedBy))
   if (wanted.size === 0) return tree
   const slugger = new GithubSlugger()
   const ids = new Map<string, string>()
@@ -33,7 +33,7 @@ export function withHeadingLinks(tree: Root): Root {
     return { ...node, properties: { ...node.properties, id } }
   })
   return withLinks({ ...tree, children }, (link) => {
-    const id = isInnerLink(link) && ids.get(wantedBy(link))
+    const id = isFragmentLink(link) && ids.get(wantedBy(link))
     return [id ? { ...link, properties: { ...link.properties, href: `#${id}` } } : link]
   })
 }

@@ -3,7 +3,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { listCovers } from '#lib/events/pictures/store'
 import { isId } from '#lib/ids'
-import { isInnerLink, withHeadingLinks } from '#lib/markdown/headings'
+import { isFragmentLink, withHeadingLinks } from '#lib/markdown/headings'
 import { linksIn } from '#lib/markdown/wiki'
 import type { NotesView } from '#lib/notes/view'
 import { paths } from '#lib/paths'
@@ -40,7 +40,7 @@ export async function getTopic(
 
 /** A topic's blocks. Loads the whole notes only if the topic has links to headings, which is rare. */
 async function blocksOf({ event, firstBlock, blocks }: store.TopicRow): Promise<RootContent[]> {
-  if (!blocks.flatMap(linksIn).some(isInnerLink)) return blocks
+  if (!blocks.flatMap(linksIn).some(isFragmentLink)) return blocks
   const [tree, headings] = await Promise.all([store.readTree(db(), event.id), store.listHeadings(db(), event.id)])
   return withHeadingLinks(withAnchors(tree, headings, null)).children.slice(firstBlock, firstBlock + blocks.length)
 }
