@@ -23,7 +23,7 @@ const between = /\n[ \t]*\n|\n(?= {0,3}[*+-][ \t]+\S)/
  * Whether parsing would take too long. remark is quadratic in many constructs (40 KB of "a\n=\n" take 20 s) and can overflow
  * its stack. This counts the expensive ones in a single pass each; ordinary text of any length stays far below the limits.
  */
-export function costsTooMuch(markdown: string): boolean {
+export function isTooSlowToParse(markdown: string): boolean {
   // Escaped characters start no markup.
   const bare = markdown.replace(/\\./g, '\\\\')
   return (

@@ -8,7 +8,7 @@ import { type Processor, unified } from 'unified'
 import { fail, ok, type Result } from '#lib/result'
 import { keepAsTyped, type TextKind } from './as-typed.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
-import { costsTooMuch, isTooLarge } from './limits.ts'
+import { isTooLarge, isTooSlowToParse } from './limits.ts'
 import { linkSchemes, storedPictureUrl } from './links.ts'
 import { makeLinks } from './wiki.ts'
 
@@ -70,7 +70,7 @@ export function renderBy(
       'text-too-long',
       `That’s longer than ${longest.toLocaleString('en')} characters. Shorten it and try again.`,
     )
-  if (costsTooMuch(text)) return tooNested()
+  if (isTooSlowToParse(text)) return tooNested()
   const source = parser.parse(text)
   if (isTooLarge(source)) return tooNested()
   keepAsTyped(source, text, kind)

@@ -1,7 +1,7 @@
 import { formatShortDay } from '#lib/date-format'
 import { isWebUrl } from '#lib/markdown/addresses'
 import { escapeAllMarkdown, escapeMarkdown } from '#lib/markdown/escape'
-import { costsTooMuch } from '#lib/markdown/limits'
+import { isTooSlowToParse } from '#lib/markdown/limits'
 import { fail, ok, type Result } from '#lib/result'
 import { counted } from '#lib/wording'
 
@@ -131,7 +131,7 @@ const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [counted(votes
  */
 function quotation(question: string, words: Words, indent = ''): string {
   const lines = question.trim().split(/\r\n?|\n/)
-  const isCheap = words.links && !costsTooMuch(question)
+  const isCheap = words.links && !isTooSlowToParse(question)
   return lines.map((line) => `${indent}> ${isCheap ? line : words(line)}`.trimEnd()).join('\n')
 }
 
@@ -219,7 +219,7 @@ export function draftMarkdown(
   }
   const draft = write(escapeMarkdown)
   // Even brackets that aren't markup slow down the parser. If there are many, escape everything.
-  return costsTooMuch(draft) ? write(escapeAllMarkdown) : draft
+  return isTooSlowToParse(draft) ? write(escapeAllMarkdown) : draft
 }
 
 /** Checks that notes can be started by hand. Fails while the board is open, since its draft would not replace them. */

@@ -1,13 +1,16 @@
 import { z } from 'zod'
 import { findUrls, missingUrlMessage, withCleanUrls } from '#lib/markdown/addresses'
-import { costsTooMuch } from '#lib/markdown/limits'
+import { isTooSlowToParse } from '#lib/markdown/limits'
 import { boardRuleChanges, boardSeconds } from '#lib/site/schema-board'
 import { hasVisibleText, id, label, prose } from '#lib/text'
 import { MAX_TABLES } from './state.ts'
 
 const title = label('The title', 140)
 const details = prose('The details', 2000)
-  .refine((text) => !costsTooMuch(text), 'The details have too many brackets or marks inside each other. Remove some.')
+  .refine(
+    (text) => !isTooSlowToParse(text),
+    'The details have too many brackets or marks inside each other. Remove some.',
+  )
   .default('')
 const oneLine = (name: string) =>
   prose(name, 500, 'one').refine(hasVisibleText, `${name} is missing.`).overwrite(withCleanUrls)

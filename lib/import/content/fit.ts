@@ -3,7 +3,7 @@ import { timesOf } from '#lib/events/rules-row'
 import type { EventDetails, Item, PlannedEvent } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
 import { limits } from '#lib/import/view'
-import { costsTooMuch } from '#lib/markdown/limits'
+import { isTooSlowToParse } from '#lib/markdown/limits'
 import { clipped, hasVisibleText, prose, tagLimits, webAddress } from '#lib/text'
 
 /** Thrown for an item that can't be brought within the site's limits. */
@@ -46,7 +46,7 @@ class Fitting {
   markdown(text: string, most: number = limits.text): string {
     if (text.length > most)
       throw new Unfit(`It has more than ${most.toLocaleString('en-US')} characters. Split it, and import the parts.`)
-    if (costsTooMuch(text)) throw new Unfit('It has too many nested brackets, quotes, lists, or emphasis.')
+    if (isTooSlowToParse(text)) throw new Unfit('It has too many nested brackets, quotes, lists, or emphasis.')
     return cleaned(text)
   }
 

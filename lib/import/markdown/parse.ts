@@ -3,7 +3,7 @@ import remarkGfm from 'remark-gfm'
 import remarkParse from 'remark-parse'
 import { unified } from 'unified'
 import type { ReaderContext } from '#lib/import/model'
-import { costsTooMuch } from '#lib/markdown/limits'
+import { isTooSlowToParse } from '#lib/markdown/limits'
 import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, leadingTagOf } from './html.ts'
 import { holdsInline, joinTexts, lineOf, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
 
@@ -54,7 +54,7 @@ export function parseHtml(piece: Piece, context: Context): RootContent[] {
 /** Parses Markdown into blocks that have no HTML and no references. */
 export function parseMarkdown(piece: Piece, context: Context): RootContent[] {
   const { text, line } = piece
-  if (text.length > longestPiece || costsTooMuch(text)) return tooNested(piece, context)
+  if (text.length > longestPiece || isTooSlowToParse(text)) return tooNested(piece, context)
   // Append placeholder definitions, since the parser sees a reference as a link only if the same piece defines it.
   const labels = [...text.matchAll(/\[([^[\]\n]{1,200})\]/g)].map(([, label = '']) => labelOf(label))
   const borrowed = [...new Set(labels)].filter((label) => context.urls.has(label)).map((label) => `\n\n[${label}]: #`)

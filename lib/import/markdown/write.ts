@@ -2,7 +2,7 @@ import type { ListItem, Parents, RootContent, Text } from 'mdast'
 import remarkGfm from 'remark-gfm'
 import remarkStringify, { type Options } from 'remark-stringify'
 import { unified } from 'unified'
-import { costsTooMuch } from '#lib/markdown/limits'
+import { isTooSlowToParse } from '#lib/markdown/limits'
 import { parseStored } from '#lib/markdown/render'
 
 const handlers: Options['handlers'] = {
@@ -43,7 +43,7 @@ const meaningOf = (markdown: string) =>
 /** Removes the escapes that don't change how the site parses the text. remark escapes anything that could be markup. */
 function plainest(markdown: string): string {
   const barest = withBareAddresses(markdown).replace(escaped, '$1')
-  if (barest === markdown || costsTooMuch(barest) || costsTooMuch(markdown)) return markdown
+  if (barest === markdown || isTooSlowToParse(barest) || isTooSlowToParse(markdown)) return markdown
   const meaning = meaningOf(markdown)
   if (meaningOf(barest) === meaning) return barest
   const signs = [...new Set([...markdown.matchAll(escaped)].map(([, sign]) => sign))].slice(0, 8)

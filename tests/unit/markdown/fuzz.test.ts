@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { renderArticle } from '#lib/markdown/article'
 import { excerptOf } from '#lib/markdown/excerpt'
-import { costsTooMuch } from '#lib/markdown/limits'
+import { isTooSlowToParse } from '#lib/markdown/limits'
 import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain'
 import { renderMarkdown } from '#lib/markdown/render'
@@ -20,7 +20,7 @@ const runs = fc.array(fc.record({ start: pieces(0), repeated: pieces(1) }), { mi
 const texts = runs.map((all) => {
   for (let length = 39_000 / all.length; ; length *= 0.8) {
     const text = all.map(({ start, repeated }) => start + repeated.repeat(length / repeated.length)).join('')
-    if (!costsTooMuch(text)) return text
+    if (!isTooSlowToParse(text)) return text
   }
 })
 

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import type { Nodes } from 'hast'
 import { describe, expect, it } from 'vitest'
 import { escapeMarkdown } from '#lib/markdown/escape'
-import { costsTooMuch } from '#lib/markdown/limits'
+import { isTooSlowToParse } from '#lib/markdown/limits'
 import { mustRender, renderMarkdown } from '#lib/markdown/render'
 import { countSteps } from '#tests/support/steps'
 
@@ -123,7 +123,7 @@ describe('input that takes too long to parse', () => {
     ['long runs of backticks', Array.from({ length: 280 }, (_, at) => '`'.repeat(at + 1)).join(' ')],
   ])('is refused before parsing: %s', (_what, markdown) => {
     expect(renderMarkdown(markdown.slice(0, most))).toMatchObject({ ok: false, failure: { code: 'text-too-nested' } })
-    expect(costsTooMuch(markdown.slice(0, most))).toBe(true)
+    expect(isTooSlowToParse(markdown.slice(0, most))).toBe(true)
   })
 
   it('is refused by its length', () => {
