@@ -1,5 +1,5 @@
 import type * as Md from 'mdast'
-import { storedPictureUrl, urlOf } from './links.ts'
+import { linkTargetToUrl, storedPictureUrl } from './links.ts'
 
 /**
  * A `text` is typed into a form, so its line breaks are preserved. An `article` is often pasted from a file with
@@ -101,7 +101,7 @@ function usedDefinitions(tree: Md.Root, kind: TextKind): Map<string, Definition>
     if (node.type === 'definition' || node.type === 'footnoteDefinition') continue
     const definition = 'identifier' in node ? all.get(keyOf(node)) : undefined
     const target = definition ?? node
-    if ('url' in target && urlOf(target.url, kind === 'article') === null) continue
+    if ('url' in target && linkTargetToUrl(target.url, kind === 'article') === null) continue
     if ('children' in node) waiting.push(...node.children)
     if (!definition || used.has(keyOf(definition))) continue
     used.set(keyOf(definition), definition)
@@ -117,7 +117,7 @@ function usedDefinitions(tree: Md.Root, kind: TextKind): Map<string, Definition>
 function asLink(node: Link, context: Context): Md.RootContent[] {
   const target = 'url' in node ? node : context.definitions.get(keyOf(node))
   if (!target || !('url' in target)) return [text(sourceOf(node, context))]
-  const url = urlOf(target.url, context.kind === 'article')
+  const url = linkTargetToUrl(target.url, context.kind === 'article')
   if (url === null) return [text(sourceOf(node, context))]
   const label = 'children' in node ? node.children : [text(node.alt || 'Picture')]
   const children = label.length > 0 ? label : [text(target.url)]

@@ -8,7 +8,7 @@ const fileName = /^[^./]+\.(?:md|html?|pdf|txt|png|jpe?g|gif|svg|webp|docx?|pptx
  * Completes a link's target to a URL, since people often omit the scheme. Null if it is not a usable target.
  * @param allowsSlug - whether a bare word is a relative link to a page in the same folder
  */
-export function urlOf(target: string, siblings: boolean): string | null {
+export function linkTargetToUrl(target: string, siblings: boolean): string | null {
   if (target.startsWith('//')) return `https:${target}`
   if (/^(?:[/#?]|\.\.?\/)/.test(target)) return target
   // Check only the start, because references can repeat a long target thousands of times.

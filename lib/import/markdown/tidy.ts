@@ -2,7 +2,7 @@ import type { Image, Link, RootContent } from 'mdast'
 import type { ReaderContext } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { findUrls } from '#lib/markdown/addresses'
-import { urlOf } from '#lib/markdown/links'
+import { linkTargetToUrl } from '#lib/markdown/links'
 import { baseNameOf, htmlFile, parseField } from './document.ts'
 import { holdsInline, joinTexts, lineOf, textNode, textOf, withChildren } from './nodes.ts'
 import { writeBlock } from './write.ts'
@@ -103,7 +103,7 @@ export function fileAt(target: string, { reading }: { reading: ReaderContext }):
 /** The URL of an external link; null if the target is relative or looks like a text file's name. */
 export function externalUrlOf(target: string): string | null {
   // Check for a file name first, or 2024.03.02.md would be read as a domain in Moldova.
-  const url = textFile.test(target) && !target.includes('://') ? null : urlOf(target, false)
+  const url = textFile.test(target) && !target.includes('://') ? null : linkTargetToUrl(target, false)
   return url && /^[a-z]+:/.test(url) ? url : null
 }
 
