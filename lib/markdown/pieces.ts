@@ -2,7 +2,7 @@ import { paths } from '#lib/paths'
 import { displayUrl, findUrls } from './addresses.ts'
 
 /** A segment of text: plain text or a link. A `[[name#heading]]` link also has its `name` and optional `heading`. */
-export type Piece = { text: string; href?: string; name?: string; heading?: string }
+export type TextSegment = { text: string; href?: string; name?: string; heading?: string }
 
 // Matches `[[links]]`, but not code that people type without backticks, such as `rows[[1]]` or `[[ -f file ]]`.
 const strictName = /(?<![\w\])])\[\[(?!\s)([^[\]|\n]{1,200})(?:\|([^[\]|\n]{1,200}))?\]\]/g
@@ -12,8 +12,8 @@ const anyName = /\[\[(?!\s*[|\]])([^[\]|\n]{1,200})(?:\|([^[\]|\n]{1,200}))?\]\]
  * Splits plain text into text, `[[links]]` and web addresses. A `[[link]]` points to a page that looks up the name, so
  * it also works in emails and on boards. With `strict`, brackets that look like code are not links.
  */
-export function piecesOf(text: string, { strict = true } = {}): Piece[] {
-  const pieces: Piece[] = []
+export function piecesOf(text: string, { strict = true } = {}): TextSegment[] {
+  const pieces: TextSegment[] = []
   let from = 0
   for (const { 0: found, 1: typed = '', 2: words = '', index } of text.matchAll(strict ? strictName : anyName)) {
     pieces.push(...withAddresses(text.slice(from, index)), named(typed.trim(), words.trim()))
@@ -22,7 +22,7 @@ export function piecesOf(text: string, { strict = true } = {}): Piece[] {
   return [...pieces, ...withAddresses(text.slice(from))].filter((piece) => piece.text !== '')
 }
 
-function named(typed: string, words: string): Piece {
+function named(typed: string, words: string): TextSegment {
   // Split `name#heading`, but not at the # of "C#", "Chat #52" or "Issue#5".
   const [, name = typed, heading] = /^(|[^#]+[^#\s])#(\p{L}.*)$/u.exec(typed) ?? []
   if (heading === undefined) return { text: words || name, href: paths.named(name), name }
@@ -30,8 +30,8 @@ function named(typed: string, words: string): Piece {
   return { text: words || typed, href: paths.named(name), name, heading }
 }
 
-function withAddresses(text: string): Piece[] {
-  const pieces: Piece[] = []
+function withAddresses(text: string): TextSegment[] {
+  const pieces: TextSegment[] = []
   let from = 0
   for (const { at, typed, url } of findUrls(text)) {
     pieces.push({ text: text.slice(from, at) }, { text: displayUrl(typed, url), href: url })

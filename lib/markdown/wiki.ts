@@ -2,7 +2,7 @@ import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { paths } from '#lib/paths'
 import { withoutTracking } from '#lib/tracking'
 import { displayUrl } from './addresses.ts'
-import { type Piece, piecesOf } from './pieces.ts'
+import { piecesOf, type TextSegment } from './pieces.ts'
 
 /**
  * A rehype plugin that turns `[[name]]`, `[[name|words]]` and web addresses into links, except in code and in other
@@ -25,7 +25,7 @@ export function makeLinks({ strict }: { strict: boolean }): (tree: Root) => void
   }
 }
 
-function nodeOf({ text, href, name, heading }: Piece): ElementContent {
+function nodeOf({ text, href, name, heading }: TextSegment): ElementContent {
   const words = { type: 'text', value: text } as const
   if (href === undefined) return words
   const properties = { href, ...(name !== undefined && { dataWiki: name }), ...(heading && { dataHeading: heading }) }
