@@ -12,7 +12,7 @@ const anyName = /\[\[(?!\s*[|\]])([^[\]|\n]{1,200})(?:\|([^[\]|\n]{1,200}))?\]\]
  * Splits plain text into text, `[[links]]` and web addresses. A `[[link]]` points to a page that looks up the name, so
  * it also works in emails and on boards. With `strict`, brackets that look like code are not links.
  */
-export function piecesOf(text: string, { strict = true } = {}): TextSegment[] {
+export function splitAtLinks(text: string, { strict = true } = {}): TextSegment[] {
   const pieces: TextSegment[] = []
   let from = 0
   for (const { 0: found, 1: typed = '', 2: words = '', index } of text.matchAll(strict ? strictName : anyName)) {

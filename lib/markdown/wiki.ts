@@ -2,7 +2,7 @@ import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { paths } from '#lib/paths'
 import { withoutTracking } from '#lib/tracking'
 import { displayUrl } from './addresses.ts'
-import { piecesOf, type TextSegment } from './pieces.ts'
+import { splitAtLinks, type TextSegment } from './pieces.ts'
 
 /**
  * A rehype plugin that turns `[[name]]`, `[[name|words]]` and web addresses into links, except in code and in other
@@ -14,7 +14,7 @@ export function makeLinks({ strict }: { strict: boolean }): (tree: Root) => void
     for (let node = waiting.pop(); node; node = waiting.pop()) {
       const children: RootContent[] = []
       for (const child of node.children) {
-        if (child.type === 'text') children.push(...piecesOf(child.value, { strict }).map(nodeOf))
+        if (child.type === 'text') children.push(...splitAtLinks(child.value, { strict }).map(nodeOf))
         else children.push(child)
         if (child.type !== 'element') continue
         if (child.tagName === 'a') dropTracking(child)

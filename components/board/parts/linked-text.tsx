@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import { isWebUrl } from '#lib/markdown/addresses'
-import { piecesOf } from '#lib/markdown/pieces'
+import { splitAtLinks } from '#lib/markdown/pieces'
 
 /** Renders user text with its URLs and `[[links]]` as links. With `whole`, a text that is one URL is linked in full. */
 export function LinkedText({ text, whole = false }: { text: string; whole?: boolean }): ReactNode {
-  const pieces = whole && isWebUrl(text) ? [{ text, href: text }] : piecesOf(text)
+  const pieces = whole && isWebUrl(text) ? [{ text, href: text }] : splitAtLinks(text)
   return pieces.map((piece, at) =>
     piece.href ? (
       // biome-ignore lint/suspicious/noArrayIndexKey: pieces have no identity but their position

@@ -3,7 +3,7 @@ import { asWebUrl, withCleanUrls } from '#lib/markdown/addresses'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { textOf } from '#lib/markdown/excerpt'
 import { withHeadingLinks } from '#lib/markdown/headings'
-import { piecesOf } from '#lib/markdown/pieces'
+import { splitAtLinks } from '#lib/markdown/pieces'
 import { toPlainText } from '#lib/markdown/plain'
 import { mustRender } from '#lib/markdown/render'
 import { linksIn } from '#lib/markdown/wiki'
@@ -54,7 +54,7 @@ describe('tracking parameters', () => {
 })
 
 it('links the names and addresses in a note on a board', () => {
-  expect(piecesOf('[[Raft|This]] and example.org/a')).toMatchObject([
+  expect(splitAtLinks('[[Raft|This]] and example.org/a')).toMatchObject([
     { text: 'This', href: '/go?to=Raft' },
     { text: ' and ' },
     { text: 'example.org/a', href: 'https://example.org/a' },

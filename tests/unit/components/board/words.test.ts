@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { clockText, lengthText, lineToSend, spokenTime, voteVisibilityText } from '#components/board/live/words.ts'
-import { piecesOf } from '#lib/markdown/pieces'
+import { splitAtLinks } from '#lib/markdown/pieces'
 
 describe('words for times', () => {
   it('rounds up to the next second', () => {
@@ -27,7 +27,7 @@ describe('words for times', () => {
 
 describe('piecesOf', () => {
   it('leaves out the period and the bracket after an address', () => {
-    expect(piecesOf('See (https://example.org/a?b=1). Or not')).toEqual([
+    expect(splitAtLinks('See (https://example.org/a?b=1). Or not')).toEqual([
       { text: 'See (' },
       { text: 'https://example.org/a?b=1', href: 'https://example.org/a?b=1' },
       { text: '). Or not' },
@@ -36,12 +36,12 @@ describe('piecesOf', () => {
 
   it('keeps a bracket that was opened within the address', () => {
     const address = 'https://example.org/wiki/Lean_(coffee)'
-    expect(piecesOf(`(${address})`)).toEqual([{ text: '(' }, { text: address, href: address }, { text: ')' }])
+    expect(splitAtLinks(`(${address})`)).toEqual([{ text: '(' }, { text: address, href: address }, { text: ')' }])
   })
 
   it('only links http and https', () => {
     for (const text of ['javascript:alert(1)', 'data:text/html,x', 'ftp://example.org', 'https://', '//example.org'])
-      expect(piecesOf(text)).toEqual([{ text }])
+      expect(splitAtLinks(text)).toEqual([{ text }])
   })
 })
 
