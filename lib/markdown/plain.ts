@@ -10,7 +10,7 @@ export function toPlainText(tree: Root, siteUrl: string): string {
 }
 
 /** The beginning of a text as plain text. Keeps line breaks and list markers, and drops the URLs of links. */
-export function openingOf(tree: Root, length: number): string {
+export function plainTextExcerpt(tree: Root, length: number): string {
   const lines = blocksOf(tree.children.flatMap(wordsOnly), '').join('\n')
   return cutAtWord(lines.replace(/\n+/g, '\n').replace(/^( *)- /gm, '$1•\u00a0'), length)
 }

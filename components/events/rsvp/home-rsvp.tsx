@@ -5,7 +5,7 @@ import { Card } from '#components/ui/card.tsx'
 import { Cup } from '#components/ui/cup.tsx'
 import { isFull, seatsPrompt, seatsTaken } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
-import { openingOf } from '#lib/markdown/plain'
+import { plainTextExcerpt } from '#lib/markdown/plain'
 import { RsvpForm } from './rsvp-form.tsx'
 
 /** The RSVP form on the home page, beside a cup with a dot for each seat. Submitting leads to the event’s page. */
@@ -25,7 +25,7 @@ export function HomeRsvp({ event, board }: { event: EventPageView; board: BoardS
         </h2>
         {event.summary ? (
           <p dir="auto" className="whitespace-pre-line text-muted wrap-anywhere">
-            {openingOf(event.summaryTree, 320)}
+            {plainTextExcerpt(event.summaryTree, 320)}
           </p>
         ) : null}
         <RsvpForm event={event} board={board} draft={null} />

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { toMailHtml } from '#lib/markdown/mail-html'
-import { openingOf, toPlainText } from '#lib/markdown/plain'
+import { plainTextExcerpt, toPlainText } from '#lib/markdown/plain'
 import { mustRender } from '#lib/markdown/render'
 
 const site = 'https://site.example.org'
@@ -47,6 +47,6 @@ it('writes Markdown as HTML with inline styles, and nothing that is not listed',
 
 it('keeps the lines and lists of a text’s opening, without addresses', () => {
   const tree = treeOf('**Agenda**\n\n- 6:00 Coffee\n- 6:10 [Lean Coffee](https://example.org/)\n\n1. Bring a cup')
-  expect(openingOf(tree, 320)).toBe('Agenda\n•\u00a06:00 Coffee\n•\u00a06:10 Lean Coffee\n1. Bring a cup')
-  expect(openingOf(tree, 25)).toBe('Agenda\n•\u00a06:00 Coffee…')
+  expect(plainTextExcerpt(tree, 320)).toBe('Agenda\n•\u00a06:00 Coffee\n•\u00a06:10 Lean Coffee\n1. Bring a cup')
+  expect(plainTextExcerpt(tree, 25)).toBe('Agenda\n•\u00a06:00 Coffee…')
 })
