@@ -5,7 +5,7 @@ import { unified } from 'unified'
 import type { Result } from '#lib/result'
 import { addHeadingIds, limitHighlighting, lowerHeadings } from './article-steps.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
-import { type Rendered, renderBy, schema } from './render.ts'
+import { type Rendered, renderWithProcessor, schema } from './render.ts'
 import { makeLinks } from './wiki.ts'
 
 const footnotes = { footnoteLabel: 'Footnotes', footnoteLabelTagName: 'h2', footnoteLabelProperties: {} }
@@ -27,7 +27,7 @@ const processor = unified()
  * and gives them ids, highlights code (up to a limit), and puts a heading above the footnotes.
  */
 export function renderArticle(markdown: string): Result<Rendered> {
-  return renderBy(processor, markdown, 'article')
+  return renderWithProcessor(processor, markdown, 'article')
 }
 
 /** Like `renderArticle`, for the site's built-in texts. Throws if the text is rejected, which would be a bug. */

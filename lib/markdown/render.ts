@@ -49,7 +49,7 @@ const processor = unified()
  * HTML stays text, and pictures from elsewhere become links.
  */
 export function renderMarkdown(markdown: string, kind: TextKind = 'text'): Result<Rendered> {
-  return renderBy(processor, markdown, kind)
+  return renderWithProcessor(processor, markdown, kind)
 }
 
 /** Parses a stored text into a syntax tree with positions. Skips the limits, which were checked when it was saved. */
@@ -58,7 +58,7 @@ export function parseStored(markdown: string): Source {
 }
 
 /** Like `renderMarkdown`, but with a custom processor. The same limits apply before and after processing. */
-export function renderBy(
+export function renderWithProcessor(
   processor: Processor<undefined, Source, Root, undefined, undefined>,
   markdown: string,
   kind: TextKind,
