@@ -5,7 +5,7 @@ import { unified } from 'unified'
 import type { Result } from '#lib/result'
 import { addHeadingIds, limitHighlighting, lowerHeadings } from './article-steps.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
-import { type Rendered, renderWithProcessor, schema } from './render.ts'
+import { type Rendered, renderWithProcessor, sanitizeSchema } from './render.ts'
 import { makeLinks } from './wiki.ts'
 
 const footnotes = { footnoteLabel: 'Footnotes', footnoteLabelTagName: 'h2', footnoteLabelProperties: {} }
@@ -13,7 +13,7 @@ const footnotes = { footnoteLabel: 'Footnotes', footnoteLabelTagName: 'h2', foot
 // Sanitizing comes first: the later steps add classes, ids and spans of our own, and no user input.
 const processor = unified()
   .use(remarkRehype, footnotes)
-  .use(rehypeSanitize, schema)
+  .use(rehypeSanitize, sanitizeSchema)
   .use(() => prefixFootnoteLabel)
   .use(() => lowerHeadings)
   .use(() => addHeadingIds)

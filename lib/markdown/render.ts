@@ -21,7 +21,7 @@ const longest = 40_000
  * The allowed elements and attributes. Ids are kept as they are: we create them ourselves, with a prefix, and footnotes
  * refer to them.
  */
-export const schema: Schema = {
+export const sanitizeSchema: Schema = {
   ...defaultSchema,
   clobber: [],
   tagNames: (defaultSchema.tagNames ?? []).filter((name) => name !== 'input'),
@@ -39,7 +39,7 @@ const parser = unified()
 
 const processor = unified()
   .use(remarkRehype)
-  .use(rehypeSanitize, schema)
+  .use(rehypeSanitize, sanitizeSchema)
   .use(() => prefixFootnoteLabel)
   .use(makeLinks, { strict: true })
   .freeze()
