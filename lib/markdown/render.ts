@@ -53,7 +53,7 @@ export function renderMarkdown(markdown: string, kind: TextKind = 'text'): Resul
 }
 
 /** Parses a stored text into a syntax tree with positions. Skips the limits, which were checked when it was saved. */
-export function parseStored(markdown: string): Source {
+export function parseStoredMarkdown(markdown: string): Source {
   return parser.parse(markdown)
 }
 

@@ -3,7 +3,7 @@ import remarkGfm from 'remark-gfm'
 import remarkStringify, { type Options } from 'remark-stringify'
 import { unified } from 'unified'
 import { isTooSlowToParse } from '#lib/markdown/limits'
-import { parseStored } from '#lib/markdown/render'
+import { parseStoredMarkdown } from '#lib/markdown/render'
 
 const handlers: Options['handlers'] = {
   text({ value, data }: Text, _parent, state, info) {
@@ -38,7 +38,7 @@ const escaped = /\\([!-/:-@[-`{-~])/g
 const withBareAddresses = (markdown: string) =>
   markdown.replace(/(?<![^\s(])<(https?:\/\/[^\s<>]*[^\s<>_*~.,:;!?)])>(?=[.,;:!?)]{0,3}(?:\s|$))/g, '$1')
 const meaningOf = (markdown: string) =>
-  JSON.stringify(parseStored(markdown), (key, value) => (key === 'position' ? undefined : value))
+  JSON.stringify(parseStoredMarkdown(markdown), (key, value) => (key === 'position' ? undefined : value))
 
 /** Removes the escapes that don't change how the site parses the text. remark escapes anything that could be markup. */
 function plainest(markdown: string): string {

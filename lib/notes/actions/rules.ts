@@ -1,5 +1,5 @@
 import type { ListItem, Nodes } from 'mdast'
-import { parseStored } from '#lib/markdown/render'
+import { parseStoredMarkdown } from '#lib/markdown/render'
 
 // Action items have no SQL table. They are list items in the notes' Markdown, so the notes always show what is done.
 
@@ -27,7 +27,7 @@ export function actionsIn(markdown: string): Action[] {
     }
   }
   let listed = false
-  for (const node of parseStored(markdown).children) {
+  for (const node of parseStoredMarkdown(markdown).children) {
     if (node.type === 'heading') listed = actionsHeading.test(plain(node))
     visit(node, listed)
   }
