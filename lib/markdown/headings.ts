@@ -1,7 +1,7 @@
 import GithubSlugger, { slug } from 'github-slugger'
 import type { Element, Root, RootContent } from 'hast'
 import { textOf } from './excerpt.ts'
-import { linksIn, withLinks } from './wiki.ts'
+import { linksIn, replaceLinks } from './wiki.ts'
 
 export const isHeading = (node: RootContent): node is Element =>
   node.type === 'element' && /^h[1-6]$/.test(node.tagName)
@@ -32,7 +32,7 @@ export function withHeadingLinks(tree: Root): Root {
     ids.set(name, id)
     return { ...node, properties: { ...node.properties, id } }
   })
-  return withLinks({ ...tree, children }, (link) => {
+  return replaceLinks({ ...tree, children }, (link) => {
     const id = isFragmentLink(link) && ids.get(wantedBy(link))
     return [id ? { ...link, properties: { ...link.properties, href: `#${id}` } } : link]
   })

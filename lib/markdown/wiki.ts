@@ -52,17 +52,17 @@ export function linksIn(node: Root | RootContent): Element[] {
 }
 
 /** Copies a tree, replacing each link with the result of the callback. */
-export function withLinks<T extends Root | Element>(node: T, replace: (link: Element) => ElementContent[]): T {
+export function replaceLinks<T extends Root | Element>(node: T, replace: (link: Element) => ElementContent[]): T {
   const children = node.children.flatMap((child): RootContent[] => {
     if (child.type !== 'element') return [child]
-    return child.tagName === 'a' ? replace(child) : [withLinks(child, replace)]
+    return child.tagName === 'a' ? replace(child) : [replaceLinks(child, replace)]
   })
   return { ...node, children }
 }
 
 /** Adds the event's id to each `[[link]]` in its description, so that the links resolve by that event's bindings. */
 export function withEventLinks(tree: Root, eventId: string): Root {
-  return withLinks(tree, (link) => {
+  return replaceLinks(tree, (link) => {
     const name = wikiNameOf(link)
     return [name === null ? link : { ...link, properties: { href: paths.named(name, eventId) } }]
   })

@@ -3,7 +3,7 @@ import type { Element, Root, RootContent } from 'hast'
 import type { EventWithCover } from '#lib/events/pictures/view'
 import { textOf } from '#lib/markdown/excerpt'
 import { isHeading } from '#lib/markdown/headings'
-import { linksIn, withLinks } from '#lib/markdown/wiki'
+import { linksIn, replaceLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
 import type { Backlinks, LibraryLink } from '#lib/resources/mentions/view'
 import { clipped } from '#lib/text'
@@ -68,7 +68,7 @@ function linked(heading: Element, href: string): Element {
  */
 export function topicText([heading, ...blocks]: RootContent[], eventSlug: string): Root {
   const title = heading && isHeading(heading) && linksIn(heading).length > 0 ? [{ ...heading, tagName: 'p' }] : []
-  return withLinks<Root>({ type: 'root', children: [...title, ...blocks] }, (link) => {
+  return replaceLinks<Root>({ type: 'root', children: [...title, ...blocks] }, (link) => {
     const href = String(link.properties.href)
     return [href.startsWith('#') ? { ...link, properties: { href: paths.notes(eventSlug) + href } } : link]
   })

@@ -1,13 +1,13 @@
 import { slug } from 'github-slugger'
 import type { Element, ElementContent, Root } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
-import { wikiNameOf, withLinks } from '#lib/markdown/wiki'
+import { replaceLinks, wikiNameOf } from '#lib/markdown/wiki'
 import { topicSlugOf } from '#lib/slugs'
 import { type LinkTarget, pathOf } from './view.ts'
 
 /** Points a tree's `[[links]]` at their targets. A broken link becomes plain text, or is marked with `markBroken`. */
 export function withTargets(tree: Root, targets: ReadonlyMap<string, LinkTarget>, markBroken: boolean): Root {
-  return withLinks(tree, (link: Element): ElementContent[] => {
+  return replaceLinks(tree, (link: Element): ElementContent[] => {
     const name = wikiNameOf(link)
     if (name === null) return [link]
     const target = targets.get(name)
@@ -32,7 +32,7 @@ export function bareUrlOf(link: Element): string | null {
 
 /** Replaces the text of bare URL links with the title given for that URL. */
 export function withTitles(tree: Root, titles: ReadonlyMap<string, string>): Root {
-  return withLinks(tree, (link) => {
+  return replaceLinks(tree, (link) => {
     const value = titles.get(bareUrlOf(link) ?? '')
     return [value ? { ...link, children: [{ type: 'text', value }] } : link]
   })
