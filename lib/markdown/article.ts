@@ -6,7 +6,7 @@ import type { Result } from '#lib/result'
 import { addHeadingIds, limitHighlighting, lowerHeadings } from './article-steps.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
 import { type Rendered, renderWithProcessor, sanitizeSchema } from './render.ts'
-import { makeLinks } from './wiki.ts'
+import { linkify } from './wiki.ts'
 
 const footnotes = { footnoteLabel: 'Footnotes', footnoteLabelTagName: 'h2', footnoteLabelProperties: {} }
 
@@ -19,7 +19,7 @@ const processor = unified()
   .use(() => addHeadingIds)
   .use(() => limitHighlighting)
   .use(rehypeHighlight, { detect: false })
-  .use(makeLinks, { strict: false })
+  .use(linkify, { strict: false })
   .freeze()
 
 /**

@@ -10,7 +10,7 @@ import { keepAsTyped, type TextKind } from './as-typed.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
 import { isTooLarge, isTooSlowToParse } from './limits.ts'
 import { linkSchemes, storedPictureUrl } from './links.ts'
-import { makeLinks } from './wiki.ts'
+import { linkify } from './wiki.ts'
 
 /** Markdown source and its sanitized tree, which pages render as React elements. */
 export type Rendered = { markdown: string; tree: Root }
@@ -41,7 +41,7 @@ const processor = unified()
   .use(remarkRehype)
   .use(rehypeSanitize, sanitizeSchema)
   .use(() => prefixFootnoteLabel)
-  .use(makeLinks, { strict: true })
+  .use(linkify, { strict: true })
   .freeze()
 
 /**

@@ -8,7 +8,7 @@ import { splitAtLinks, type TextSegment } from './pieces.ts'
  * A rehype plugin that turns `[[name]]`, `[[name|words]]` and web addresses into links, except in code and in other
  * links. Also removes tracking parameters. With `strict`, brackets that look like code are not links.
  */
-export function makeLinks({ strict }: { strict: boolean }): (tree: Root) => void {
+export function linkify({ strict }: { strict: boolean }): (tree: Root) => void {
   return (tree) => {
     const waiting: (Root | Element)[] = [tree]
     for (let node = waiting.pop(); node; node = waiting.pop()) {
