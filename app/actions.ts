@@ -3,13 +3,13 @@
 import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
-import { markAction } from '#lib/notes/actions/commands'
+import { setActionDone } from '#lib/notes/actions/commands'
 import { actionChange } from '#lib/notes/actions/schema'
 
 /** Checks off an action item, or opens it again. The list is not refreshed, so that a mistake can be undone. */
 export async function checkOff(before: FormState, form: FormData): Promise<FormState> {
   const values = formValues(form)
   const change = parse(actionChange, values)
-  const marked = change.ok ? await runAction((actor) => markAction(actor, change.value)) : change
+  const marked = change.ok ? await runAction((actor) => setActionDone(actor, change.value)) : change
   return marked.ok ? { failure: null, values } : { failure: marked.failure, values: before?.values ?? {} }
 }

@@ -15,7 +15,7 @@ const noSuchAction = () =>
   fail('not-found', 'no-such-action', 'That action is no longer in the notes. Reload the page.')
 
 /** Marks an action item in the notes as done or as open again. Idempotent. */
-export async function markAction(actor: Actor, { eventId, text, done }: ActionChange): Promise<Result<null>> {
+export async function setActionDone(actor: Actor, { eventId, text, done }: ActionChange): Promise<Result<null>> {
   return transaction(async (tx) => {
     await lockNotes(tx, eventId)
     const meeting = await readMeeting(tx, { id: eventId })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { markAction } from '#lib/notes/actions/commands'
+import { setActionDone } from '#lib/notes/actions/commands'
 import { getActionsForBoard, getOpenActions } from '#lib/notes/actions/queries'
 import { publishNotes, saveNotes, startNotes } from '#lib/notes/commands'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
@@ -33,7 +33,7 @@ it('brings back the open actions of a year, and those of drafts only for organiz
 
 it('checks off actions in the notes, also two at once, and opens them again', async () => {
   const { olga, eventId } = await notesOf(30, '## Actions\n\n- One\n- Two')
-  const mark = (text: string, done: boolean) => markAction(olga, { eventId, text, done })
+  const mark = (text: string, done: boolean) => setActionDone(olga, { eventId, text, done })
   expect((await Promise.all([mark('One', true), mark('Two', true), mark('Two', true)])).map(codeOf)).toEqual([
     'ok',
     'ok',
@@ -55,9 +55,10 @@ it('lets the moderator of a later event check off published actions, and no memb
   const [mo, mia] = [await aMember('Mo'), await aMember('Mia')]
   await db().eventModerator.create({ data: { eventId: (await anEvent()).id, personId: mo.id } })
   const change = ({ eventId }: { eventId: string }) => ({ eventId, text: 'One', done: true })
-  for (const actor of [visitor, mia]) expect(codeOf(await markAction(actor, change(published)))).toBe('not-your-notes')
-  expect(codeOf(await markAction(mo, change(draft)))).toBe('not-your-notes')
-  valued(await markAction(mo, change(published)))
+  for (const actor of [visitor, mia])
+    expect(codeOf(await setActionDone(actor, change(published)))).toBe('not-your-notes')
+  expect(codeOf(await setActionDone(mo, change(draft)))).toBe('not-your-notes')
+  valued(await setActionDone(mo, change(published)))
 })
 
 it('publishes no comment that an earlier release hid', async () => {
@@ -65,7 +66,7 @@ it('publishes no comment that an earlier release hid', async () => {
   const markdown = '- [ ] Book room <!-- Bo was rude -->\n\nWe met.<!-- Bo left -->\n\n[//]: # (Bo again)'
   await db().notes.update({ where: { eventId }, data: { markdown } })
   expect(await boardIn(7)).toEqual(['Book room'])
-  valued(await markAction(olga, { eventId, text: 'Book room', done: true }))
+  valued(await setActionDone(olga, { eventId, text: 'Book room', done: true }))
   expect(await boardIn(7)).toEqual([])
   expect(JSON.stringify(await stored(eventId))).not.toMatch(/\bBo\b/)
 })

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { newId } from '#lib/ids'
-import { markAction } from '#lib/notes/actions/commands'
+import { setActionDone } from '#lib/notes/actions/commands'
 import { draftFromBoard, publishNotes, saveDraft, saveNotes, unpublishNotes } from '#lib/notes/commands'
 import { autosaveText } from '#lib/notes/editor/commands'
 import { getHistory } from '#lib/notes/editor/queries'
@@ -42,7 +42,7 @@ it('does not let the note-taker publish, or change published notes', async () =>
     await saveNotes(nora, eventId, { ...input, revision: 1 }),
     await saveDraft(nora, eventId, { ...input, revision: 1 }),
     await unpublishNotes(nora, eventId, null),
-    await markAction(nora, { eventId, text: 'Book', done: true }),
+    await setActionDone(nora, { eventId, text: 'Book', done: true }),
   ]
   expect(answers.map(codeOf)).toEqual(['already-published', 'already-published', 'organizers-only', 'not-your-notes'])
   expect(await getNotes(nora, slug)).toMatchObject({ mayEdit: false })
@@ -90,7 +90,7 @@ it('shows the notes of an unpublished event to organizers only', async () => {
       await getNotesForEditor(actor, eventId),
       await saveDraft(actor, eventId, { markdown: 'Mine', revision: 0 }),
       await autosaveText(actor, ref, { formId: newId(), markdown: 'Typed', revision: 0 }),
-      await markAction(actor, { eventId, text: 'Book', done: true }),
+      await setActionDone(actor, { eventId, text: 'Book', done: true }),
     ]
     expect(answers.map(codeOf)).toEqual(Array(4).fill('not-your-notes'))
   }

@@ -5,7 +5,7 @@ import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { mustRender } from '#lib/markdown/render'
-import { markAction } from '#lib/notes/actions/commands'
+import { setActionDone } from '#lib/notes/actions/commands'
 import { draftFromBoard, publishNotes, putManyNotes, saveDraft, saveNotes, startNotes } from '#lib/notes/commands'
 import { autosaveText, endAutosaves, restoreVersion } from '#lib/notes/editor/commands'
 import { getHistory, getVersion, mergeWithSaved, previewText } from '#lib/notes/editor/queries'
@@ -181,7 +181,7 @@ it('still offers an autosave after its author has checked off an action, and mer
   valued(await saveNotes(organizer, eventId, { markdown: '- [ ] Book\n\nEnd', revision: 0 }))
   const typed = { markdown: '- [ ] Book\n\nThe end', revision: 1 }
   await autosaveText(organizer, ref, { ...typed, formId: newId() })
-  valued(await markAction(organizer, { eventId, text: 'Book', done: true }))
+  valued(await setActionDone(organizer, { eventId, text: 'Book', done: true }))
   expect((await getHistory(organizer, ref)).resumed).toMatchObject(typed)
   expect(valued(await mergeWithSaved(organizer, ref, typed)).markdown).toBe('- [x] Book\n\nThe end')
 })
