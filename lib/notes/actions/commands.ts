@@ -7,7 +7,7 @@ import { reviseNotes } from '#lib/notes/commands'
 import { mayEditNotes } from '#lib/notes/policy'
 import { lockNotes, type Meeting, readMeeting } from '#lib/notes/store'
 import { fail, ok, type Result } from '#lib/result'
-import { withAction } from './rules.ts'
+import { withActionDone } from './rules.ts'
 import type { ActionChange } from './schema.ts'
 import { moderatesLater } from './store.ts'
 
@@ -23,7 +23,7 @@ export async function setActionDone(actor: Actor, { eventId, text, done }: Actio
     if (!(await mayMark(tx, actor, meeting)))
       return fail('forbidden', 'not-your-notes', 'Only organizers and moderators check off actions.')
     const markdown = withoutHiddenComments(meeting.notes)
-    const changed = withAction(markdown, text, done)
+    const changed = withActionDone(markdown, text, done)
     if (changed === null) return noSuchAction()
     if (changed === markdown) return ok(null)
     const rendered = renderMarkdown(changed)

@@ -44,7 +44,7 @@ function actionOf(item: ListItem, markdown: string): Action[] {
 }
 
 /** Returns the Markdown with every action of this text marked as done or open. Null if there is no such action. */
-export function withAction(markdown: string, text: string, done: boolean): string | null {
+export function withActionDone(markdown: string, text: string, done: boolean): string | null {
   const same = actionsIn(markdown).filter((action) => action.text === text)
   if (same.length === 0) return null
   // Edit from the end, so that an inserted checkbox doesn't shift the remaining offsets.

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { actionsIn, withAction } from '#lib/notes/actions/rules'
+import { actionsIn, withActionDone } from '#lib/notes/actions/rules'
 import { draftMarkdown } from '#lib/notes/rules'
 
 const states = (markdown: string) => actionsIn(markdown).map(({ text, done }) => [text, done])
@@ -34,11 +34,11 @@ it('finds items with a box, and items under a heading for actions', () => {
 })
 
 it('changes only the box', () => {
-  expect(withAction(notes, 'Read the NTP spec', true)).toBe(notes.replace('[ ] Read', '[x] Read'))
-  expect(withAction(notes, 'Measure it (Mia, by December 1)', true)).toBe(notes.replace('1. M', '1. [x] M'))
-  expect(withAction(notes, 'Book the room', false)).toBe(notes.replace('[X]', '[ ]'))
-  expect(withAction(notes, 'Book the room', true)).toBe(notes)
-  expect(withAction(notes, 'They drift', true)).toBeNull()
+  expect(withActionDone(notes, 'Read the NTP spec', true)).toBe(notes.replace('[ ] Read', '[x] Read'))
+  expect(withActionDone(notes, 'Measure it (Mia, by December 1)', true)).toBe(notes.replace('1. M', '1. [x] M'))
+  expect(withActionDone(notes, 'Book the room', false)).toBe(notes.replace('[X]', '[ ]'))
+  expect(withActionDone(notes, 'Book the room', true)).toBe(notes)
+  expect(withActionDone(notes, 'They drift', true)).toBeNull()
 })
 
 it('brings back every action of a board, also under a topic that was not reached, and checks it off', () => {
@@ -54,7 +54,7 @@ it('brings back every action of a board, also under a topic that was not reached
       const draft = draftMarkdown([{ title: 'Tea', votes: 1, spentMs: 0, discussedOrder, lines }])
       const open = actionsIn(draft)
       expect(open.map(({ done }) => done)).toEqual(texts.map(() => false))
-      const checked = open.reduce((markdown, action) => withAction(markdown, action.text, true) ?? '', draft)
+      const checked = open.reduce((markdown, action) => withActionDone(markdown, action.text, true) ?? '', draft)
       expect(states(checked)).toEqual(open.map((action) => [action.text, true]))
     }),
   )
