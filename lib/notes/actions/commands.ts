@@ -9,7 +9,7 @@ import { lockNotes, type Meeting, readMeeting } from '#lib/notes/store'
 import { fail, ok, type Result } from '#lib/result'
 import { withActionDone } from './rules.ts'
 import type { ActionChange } from './schema.ts'
-import { moderatesLater } from './store.ts'
+import { moderatesLaterEvent } from './store.ts'
 
 const noSuchAction = () =>
   fail('not-found', 'no-such-action', 'That action is no longer in the notes. Reload the page.')
@@ -42,5 +42,5 @@ export async function setActionDone(actor: Actor, { eventId, text, done }: Actio
 async function mayMark(tx: Tx, actor: Actor, meeting: Meeting): Promise<boolean> {
   if (mayEditNotes(actor, meeting)) return true
   if (actor.kind !== 'member' || meeting.notes?.status !== 'published' || meeting.event.status === 'draft') return false
-  return moderatesLater(tx, actor.id, new Date(meeting.event.startsAt))
+  return moderatesLaterEvent(tx, actor.id, new Date(meeting.event.startsAt))
 }

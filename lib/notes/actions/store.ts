@@ -23,7 +23,7 @@ export async function readRecentNotes(
 }
 
 /** Whether the person moderates a published event after this time. That event's board shows the earlier actions. */
-export async function moderatesLater(tx: Tx, personId: string, after: Date): Promise<boolean> {
+export async function moderatesLaterEvent(tx: Tx, personId: string, after: Date): Promise<boolean> {
   const event = { status: 'published', startsAt: { gt: after } } as const
   return (await tx.eventModerator.count({ where: { personId, event } })) > 0
 }
