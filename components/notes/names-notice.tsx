@@ -3,7 +3,7 @@
 import { type ReactNode, useDeferredValue, useState } from 'react'
 import type { FormValues } from '#components/desk/form-state.ts'
 import { Notice } from '#components/ui/notice.tsx'
-import type { BoardRecord } from '#lib/notes/board-privacy'
+import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { namesIn } from '#lib/notes/rules-names'
 import { withAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
@@ -14,7 +14,7 @@ export function NamesNotice({
   typed,
   onRule,
 }: {
-  record: BoardRecord
+  record: BoardPrivacyInfo
   typed: FormValues
   /** Called with whether the Chatham House Rule checkbox is checked. */
   onRule: (applies: boolean) => void

@@ -8,7 +8,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { PendingThanks } from '#lib/events/feedback/rules'
-import type { BoardRecord } from '#lib/notes/board-privacy'
+import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import type { NotesForEditor } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import type { TextHistory } from '#lib/site/versions/view'
@@ -29,7 +29,7 @@ export function NotesWorkspace({
   who: string
   desk: NotesForEditor
   history: TextHistory
-  record?: BoardRecord | null
+  record?: BoardPrivacyInfo | null
   write: TextFormAction
   begin: FormAction
   thanks?: PendingThanks | null

@@ -11,7 +11,7 @@ import { type TextFormAction, textFormValues } from '#components/editor/text-sta
 import { VersionList } from '#components/editor/versions.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import type { BoardRecord } from '#lib/notes/board-privacy'
+import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import type { NotesForEditor } from '#lib/notes/view'
 import type { TextHistory } from '#lib/site/versions/view'
 import { MissingBoardItems } from './board-offers.tsx'
@@ -54,7 +54,7 @@ export function NotesForm({
   history: TextHistory
   /** The attendance that the site counted, or null. */
   came: number | null
-  record: BoardRecord | null
+  record: BoardPrivacyInfo | null
   mayPublish: boolean
   /** Text below the buttons that says what publishing does. */
   children?: ReactNode

@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import type { FormValues } from '#components/desk/form-state.ts'
 import { chathamHouseCheckbox, notesHiddenCheckbox } from '#components/site/board-boxes.ts'
 import { Checkbox } from '#components/ui/field.tsx'
-import type { BoardRecord } from '#lib/notes/board-privacy'
+import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { useFormData } from './use-form-data.ts'
 
 /**
@@ -19,7 +19,7 @@ export function BoardPrivacyFields({
   mayPublish,
 }: {
   scope: string
-  record: BoardRecord
+  record: BoardPrivacyInfo
   typed: FormValues
   isPublished: boolean
   mayPublish: boolean

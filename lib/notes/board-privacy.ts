@@ -8,10 +8,10 @@ import { mayEditNotes } from './policy.ts'
 import { readMeeting } from './store.ts'
 
 /** What the notes editor needs to explain what is public. It flags the `names` under the Chatham House Rule. */
-export type BoardRecord = Privacy & { hasNotes: boolean; eventIsDraft: boolean; names: string[] }
+export type BoardPrivacyInfo = Privacy & { hasNotes: boolean; eventIsDraft: boolean; names: string[] }
 
 /** The privacy settings of an event's board, and the attendees' names. Null unless the actor may edit the notes. */
-export async function getBoardRecord(actor: Actor, eventId: string): Promise<BoardRecord | null> {
+export async function getBoardRecord(actor: Actor, eventId: string): Promise<BoardPrivacyInfo | null> {
   const meeting = await readMeeting(db(), { id: eventId })
   if (!meeting || !mayEditNotes(actor, meeting)) return null
   const line = await db().line.findFirst({ where: { boardId: eventId, removed: false }, select: { id: true } })
