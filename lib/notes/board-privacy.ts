@@ -11,7 +11,7 @@ import { readMeeting } from './store.ts'
 export type BoardPrivacyInfo = Privacy & { hasNotes: boolean; eventIsDraft: boolean; names: string[] }
 
 /** The privacy settings of an event's board, and the attendees' names. Null unless the actor may edit the notes. */
-export async function getBoardRecord(actor: Actor, eventId: string): Promise<BoardPrivacyInfo | null> {
+export async function getBoardPrivacyInfo(actor: Actor, eventId: string): Promise<BoardPrivacyInfo | null> {
   const meeting = await readMeeting(db(), { id: eventId })
   if (!meeting || !mayEditNotes(actor, meeting)) return null
   const line = await db().line.findFirst({ where: { boardId: eventId, removed: false }, select: { id: true } })

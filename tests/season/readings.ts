@@ -13,7 +13,7 @@ import { getEventRoles } from '#lib/events/roles/queries'
 import { writeExportFiles } from '#lib/export/community/commands'
 import { getBoardFile, getGuestsFile } from '#lib/export/queries'
 import { getActionsForBoard } from '#lib/notes/actions/queries'
-import { getBoardRecord } from '#lib/notes/board-privacy'
+import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { getHistory, getVersion } from '#lib/notes/editor/queries'
 import { getNotes, getNotesForEditor, getNotesPage } from '#lib/notes/queries'
 import { getFeed, getSitemap } from '#lib/notes/queries-feeds'
@@ -108,7 +108,7 @@ const sources: Record<string, Source> = {
     needsWorker: true,
   },
   'the names that the notes editor marks': {
-    read: ({ actor, event }) => getBoardRecord(actor, event.id),
+    read: ({ actor, event }) => getBoardPrivacyInfo(actor, event.id),
     differsBy: amongEditors,
   },
   'the versions of the notes': {

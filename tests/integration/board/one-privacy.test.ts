@@ -11,7 +11,7 @@ import { eventBody } from '#lib/events/schema'
 import { createSeries } from '#lib/events/series/commands'
 import { extendAllSeries } from '#lib/events/series/commands-occurrences'
 import { newId } from '#lib/ids'
-import { getBoardRecord } from '#lib/notes/board-privacy'
+import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { notify } from '#lib/realtime/port'
 import { seedEmpty } from '#lib/sample/seed'
 import { accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
@@ -95,7 +95,7 @@ describe('under the Chatham House Rule', () => {
     const { id } = await running({ chathamHouse: true })
     const [max, olga] = [await aMember('Max'), await aMember('Olga', 'organizer')]
     const topicId = await aTopic(max.claim, id)
-    const names = async () => (await getBoardRecord(actorOf(olga, 'organizer'), id))?.names
+    const names = async () => (await getBoardPrivacyInfo(actorOf(olga, 'organizer'), id))?.names
     expect(await names()).not.toContain('Max')
     accepted(await run(olga.claim, id, { type: 'set-phase', phase: 'voting' }))
     accepted(await run(max.claim, id, { type: 'vote', topicId }))
@@ -148,9 +148,9 @@ it('shows a moderator only the name that they typed beside a member’s address'
   const moderator = actorOf(mo, 'member')
   accepted(await addWalkIn(moderator, id, { id: newId(), name: 'Typed', email: `${zora.personId}@example.org` }))
   expect((await getLatestGuests(moderator, id)).names).toEqual(['Typed'])
-  expect((await getBoardRecord(moderator, id))?.names).toEqual(['Mo', 'Typed'])
+  expect((await getBoardPrivacyInfo(moderator, id))?.names).toEqual(['Mo', 'Typed'])
   const organizer = actorOf(await aMember('Olga', 'organizer'), 'organizer')
-  expect((await getBoardRecord(organizer, id))?.names).toEqual(['Mo', 'Typed', 'Zora'])
+  expect((await getBoardPrivacyInfo(organizer, id))?.names).toEqual(['Mo', 'Typed', 'Zora'])
 })
 
 describe('a copy', () => {

@@ -5,7 +5,7 @@ import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { getBoardFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
-import { getBoardRecord } from '#lib/notes/board-privacy'
+import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { accepted, aGuest, aMember, aTopic, codeOf, joins, run, watch } from '#tests/support/board'
 import { actorOf } from '#tests/support/closed-meeting'
 import { anEvent, day, fromNow, hour } from '#tests/support/factories'
@@ -130,6 +130,6 @@ it('gives the editor the names of walk-ins, of people checked in from the waitli
   await db().eventRole.create({ data: { eventId: id, personId: (await aMember('Sam')).personId, role: 'speaker' } })
   await startIn(-day)
   await aGuest(id, 'Late')
-  const record = await getBoardRecord(actorOf(olga, 'organizer'), id)
+  const record = await getBoardPrivacyInfo(actorOf(olga, 'organizer'), id)
   expect(record?.names).toEqual(['Dorothy', 'Dot', 'Gustav', 'Olga', 'Sam', 'Wanda'])
 })

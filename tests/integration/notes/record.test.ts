@@ -7,7 +7,7 @@ import { getEarlierTopics } from '#lib/board/queries-carry'
 import { db, transaction } from '#lib/db/client'
 import { getBoardFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
-import { getBoardRecord } from '#lib/notes/board-privacy'
+import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { draftFromBoard, publishNotes } from '#lib/notes/commands'
 import { thankGuests } from '#lib/notes/commands-thanks'
 import { getNotes } from '#lib/notes/queries'
@@ -117,11 +117,11 @@ it('attaches no name to what was said under the Chatham House Rule', async () =>
 
 it('gives the names of participants only to editors of the notes', async () => {
   const { eventId, moderator, member } = await aMeetingWith({ chathamHouse: true })
-  expect(await getBoardRecord(moderator, eventId)).toMatchObject({
+  expect(await getBoardPrivacyInfo(moderator, eventId)).toMatchObject({
     ...{ chathamHouse: true, notesHidden: false, hasNotes: true },
     names: expect.arrayContaining(['Zelda', 'Bo']),
   })
-  expect(await getBoardRecord(member, eventId)).toBeNull()
+  expect(await getBoardPrivacyInfo(member, eventId)).toBeNull()
 })
 
 it('leaves the board as it is when a program publishes, unless it says otherwise', async () => {

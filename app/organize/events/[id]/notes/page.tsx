@@ -15,7 +15,7 @@ import { mayEditEvents } from '#lib/events/policy'
 import { getManagedEvent } from '#lib/events/queries'
 import { getPendingThanks } from '#lib/events/reminders/queries'
 import { isPast } from '#lib/events/view'
-import { getBoardRecord } from '#lib/notes/board-privacy'
+import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { getHistory } from '#lib/notes/editor/queries'
 import { getNotesForEditor } from '#lib/notes/queries'
 import { paths } from '#lib/paths'
@@ -94,7 +94,7 @@ export default async function EditNotesPage({
           who={actor.id}
           desk={desk.value}
           history={await getHistory(actor, { textKind: 'notes', textId: event.id })}
-          record={await getBoardRecord(actor, id)}
+          record={await getBoardPrivacyInfo(actor, id)}
           write={writeNotes}
           begin={begin}
           thanks={await getPendingThanks(actor, id)}
