@@ -47,7 +47,12 @@ async function listOtherNames(eventId: string): Promise<string[]> {
 }
 
 /** Saves the board privacy settings that were sent with the notes, and logs a change. The caller checks permission. */
-export async function keepPrivacy(tx: Tx, actor: Actor, eventId: string, privacy: Partial<Privacy>): Promise<void> {
+export async function saveBoardPrivacy(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+  privacy: Partial<Privacy>,
+): Promise<void> {
   if (await setPrivacy(tx, eventId, privacy))
     await recordAuditEntry(tx, actor, { act: 'notes-privacy-changed', subject: 'notes', subjectId: eventId })
 }

@@ -11,7 +11,7 @@ import { organizerAddresses } from '#lib/people/reports/store'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readPictureSizes } from '#lib/site/pictures/store'
 import { createVersions, deleteIdleVersions, saveVersion } from '#lib/site/versions/store'
-import { keepPrivacy } from './board-privacy.ts'
+import { saveBoardPrivacy } from './board-privacy.ts'
 import { thankAt } from './commands-thanks.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { checkEditor } from './queries-editors.ts'
@@ -236,7 +236,7 @@ async function write(
     }
     if (!(await reviseNotes(tx, eventId, notes, change, actor.kind === 'member' ? actor.id : null)))
       return editedMeanwhile('saved these notes')
-    if (input.board) await keepPrivacy(tx, actor, eventId, input.board)
+    if (input.board) await saveBoardPrivacy(tx, actor, eventId, input.board)
     // Schedule on every save, for guests and requesters who haven't received the notes yet, as after an import.
     if (willBePublic) await thankAt(tx, eventId, new Date(meeting.value.event.overAt))
     const act = status === 'published' ? 'notes-published' : status === 'draft' ? 'notes-withdrawn' : 'notes-saved'
