@@ -12,7 +12,7 @@ import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/res
 import { readPictureSizes } from '#lib/site/pictures/store'
 import { createVersions, deleteIdleVersions, saveVersion } from '#lib/site/versions/store'
 import { saveBoardPrivacy } from './board-privacy.ts'
-import { thankAt } from './commands-thanks.ts'
+import { scheduleThanks } from './commands-thanks.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { checkEditor } from './queries-editors.ts'
 import { checkMayPublish, checkMayStartNotes, type DraftTopic, draftMarkdown, fullDraft } from './rules.ts'
@@ -238,7 +238,7 @@ async function write(
       return editedMeanwhile('saved these notes')
     if (input.board) await saveBoardPrivacy(tx, actor, eventId, input.board)
     // Schedule on every save, for guests and requesters who haven't received the notes yet, as after an import.
-    if (willBePublic) await thankAt(tx, eventId, new Date(meeting.value.event.overAt))
+    if (willBePublic) await scheduleThanks(tx, eventId, new Date(meeting.value.event.overAt))
     const act = status === 'published' ? 'notes-published' : status === 'draft' ? 'notes-withdrawn' : 'notes-saved'
     await recordAuditEntry(tx, actor, { act, subject: 'notes', subjectId: eventId })
     return ok(null)
