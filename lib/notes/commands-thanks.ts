@@ -22,7 +22,7 @@ export function scheduleThanks(tx: Tx, eventId: string, runAt: Date): Promise<vo
 }
 
 /** Runs after a board is closed. Sends notes that are already published now, instead of at the event's planned end. */
-export async function thankSooner(eventId: string): Promise<void> {
+export async function sendQueuedThanksNow(eventId: string): Promise<void> {
   const queued = await db().$queryRaw<
     unknown[]
   >`SELECT 1 FROM "Event" e WHERE e."id" = ${eventId}::uuid AND ${notesAreQueued}`
