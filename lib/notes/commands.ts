@@ -91,7 +91,7 @@ const styles = [fullDraft, ...[36_000, 12_000, 3_000].map((longest) => ({ longes
 const nothingFits = '*We couldn’t write down what was said here. It’s on the board.*\n'
 
 /** Renders the draft of the notes. If it exceeds the limits, retries without links and ever shorter. Never fails. */
-export function draftOf(topics: readonly DraftTopic[], closing: readonly string[] = []): Rendered {
+export function renderDraft(topics: readonly DraftTopic[], closing: readonly string[] = []): Rendered {
   for (const style of styles) {
     const draft = renderMarkdown(draftMarkdown(topics, style, closing))
     if (draft.ok) return draft.value
@@ -122,7 +122,7 @@ async function keepDraft(tx: Tx, eventId: string, byHand: boolean): Promise<Refr
   const done = (written: Refreshed['written']) => ({ meeting, board, written })
   const before = meeting?.notes
   if (before ? !before.fromBoard : !board && !byHand) return done(null)
-  const draft = draftOf(board?.topics ?? [], board?.closing)
+  const draft = renderDraft(board?.topics ?? [], board?.closing)
   if (!before) return (await store.createNotes(tx, eventId, draft)) ? done('first') : keepDraft(tx, eventId, byHand)
   if (!(await store.renewDraft(tx, eventId, draft, await clockTimestamp(tx)))) return done(null)
   // Someone may be editing the earlier draft, and a merge needs it.

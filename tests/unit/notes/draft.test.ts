@@ -3,7 +3,7 @@ import type { Element, Nodes } from 'hast'
 import { describe, expect, it } from 'vitest'
 import { mustRender, renderMarkdown } from '#lib/markdown/render'
 import { actionsIn } from '#lib/notes/actions/rules'
-import { draftOf } from '#lib/notes/commands'
+import { renderDraft } from '#lib/notes/commands'
 import { type DraftTopic, draftMarkdown } from '#lib/notes/rules'
 import { topicsOf } from '#lib/notes/view'
 
@@ -213,7 +213,7 @@ describe('the draft of a board with hostile input', () => {
   ])('links URLs full of special characters in %s', (_what, topics) => {
     const rendered = renderMarkdown(draftMarkdown(topics))
     expect(rendered).toMatchObject({ ok: true })
-    const [link] = elements(draftOf(topics).tree, 'a')
+    const [link] = elements(renderDraft(topics).tree, 'a')
     expect(decodeURIComponent(String(link?.properties.href))).toMatch(/^https:\/\/example\.org\/(\*a)+$/)
   })
 
@@ -224,7 +224,7 @@ describe('the draft of a board with hostile input', () => {
       [aTopic({ title: 'Clocks', lines })],
       Array.from({ length: 9000 }, () => aTopic({ title: 'a', discussedOrder: 1 })),
     ])
-      expect(textOf(draftOf(topics).tree)).toMatch(/on the board\./)
+      expect(textOf(renderDraft(topics).tree)).toMatch(/on the board\./)
   })
 
   const signs = fc.array(
@@ -260,7 +260,7 @@ describe('the draft of a board with hostile input', () => {
       fc.property(fc.array(topic, { maxLength: 12 }), (topics) => {
         const markdown = draftMarkdown(topics)
         expect(renderMarkdown(markdown).ok).toBe(true)
-        expect(draftOf(topics).markdown).toBe(markdown)
+        expect(renderDraft(topics).markdown).toBe(markdown)
       }),
       { numRuns: 25 },
     )
