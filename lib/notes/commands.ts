@@ -141,7 +141,7 @@ async function openMeeting(tx: Tx, actor: Actor, eventId: string): Promise<Resul
 }
 
 /** Loads an event with its notes. Fails unless the notes exist and the actor may edit them. */
-export async function openNotes(tx: Tx, actor: Actor, eventId: string): Promise<Result<Begun>> {
+export async function loadNotesForEditor(tx: Tx, actor: Actor, eventId: string): Promise<Result<Begun>> {
   const meeting = await openMeeting(tx, actor, eventId)
   if (!meeting.ok) return meeting
   const { notes } = meeting.value
@@ -185,7 +185,7 @@ export async function publishNotes(actor: Actor, eventId: string, input: NotesIn
 export async function unpublishNotes(actor: Actor, eventId: string, input: NotesInput | null): Promise<Result<null>> {
   if (input) return write(actor, eventId, input, 'unpublish')
   return transaction(async (tx) => {
-    const meeting = await openNotes(tx, actor, eventId)
+    const meeting = await loadNotesForEditor(tx, actor, eventId)
     if (!meeting.ok) return meeting
     const allowed = mayWrite(actor, meeting.value.notes.status, 'draft')
     if (!allowed.ok) return allowed
@@ -205,7 +205,7 @@ async function write(
 ): Promise<Result<null>> {
   const status = statusAfter[intent]
   return transaction(async (tx) => {
-    const meeting = await openNotes(tx, actor, eventId)
+    const meeting = await loadNotesForEditor(tx, actor, eventId)
     if (!meeting.ok) return meeting
     const { notes } = meeting.value
     const allowed = mayWrite(actor, notes.status, status)

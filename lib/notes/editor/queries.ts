@@ -4,7 +4,7 @@ import { db, type Tx } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { renderArticle } from '#lib/markdown/article'
 import { renderMarkdown } from '#lib/markdown/render'
-import { openNotes } from '#lib/notes/commands'
+import { loadNotesForEditor } from '#lib/notes/commands'
 import { readBoardNotes, readHidden } from '#lib/notes/store'
 import { completeLink, resolveLinks } from '#lib/resources/mentions/queries'
 import { mayEditLibrary } from '#lib/resources/policy'
@@ -35,7 +35,7 @@ export async function openText(tx: Tx, actor: Actor, { textKind, textId }: TextR
   if (textKind === 'other')
     return isOrganizer(actor) ? ok({ editorId, owner: null, saved: '' }) : organizersOnly('write this text')
   if (textKind === 'notes') {
-    const meeting = await openNotes(tx, actor, textId ?? '')
+    const meeting = await loadNotesForEditor(tx, actor, textId ?? '')
     if (!meeting.ok) return meeting
     const { event, notes } = meeting.value
     return ok({ editorId, owner: { notesId: event.id, entryId: null }, saved: notes.markdown })
