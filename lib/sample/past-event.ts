@@ -5,7 +5,7 @@ import { type CompleteEvent, createEvents } from '#lib/events/store'
 import { lockSlugs, readTakenSlugs } from '#lib/events/store-slugs'
 import { newId } from '#lib/ids'
 import { mustRender } from '#lib/markdown/render'
-import { putManyNotes } from '#lib/notes/commands'
+import { upsertManyNotes } from '#lib/notes/commands'
 import { unwrapLines } from '#prisma/seed/flowing'
 import type { SeedEvent } from '#prisma/seed/types'
 
@@ -42,7 +42,7 @@ function rowOf(event: Seed & Times): CompleteEvent {
 
 /** Publishes the notes of newly created events, dated at each event's end. */
 export async function loadNotes(tx: Tx, events: readonly (Times & { notes: string | null })[]): Promise<void> {
-  await putManyNotes(
+  await upsertManyNotes(
     tx,
     events.flatMap(({ id, endsAt, notes }) =>
       notes ? { eventId: id, text: mustRender(notes), publishedAt: endsAt } : [],

@@ -5,7 +5,7 @@ import { writeExportFiles } from '#lib/export/community/commands'
 import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { mustRender } from '#lib/markdown/render'
-import { putManyNotes } from '#lib/notes/commands'
+import { upsertManyNotes } from '#lib/notes/commands'
 import { putEntry } from '#lib/resources/commands-entries'
 import { describeTags } from '#lib/resources/tags/store'
 import { preparePicture } from '#lib/site/pictures/queries'
@@ -142,16 +142,16 @@ async function someEvents({ cover, inText, photo, ofDraft, ofVenue }: Pictures) 
     const markdown = `## Clocks\n\n![A sketch](/pictures/${inText})\n\nSee [[On time]], [[Time and clocks]] and [[Half done|our plan]].\n\n<script>alert(1)</script>\n\n## Actions\n\n- [x] Buy tea`
     const photos = [{ url: `/pictures/${photo}`, alt: 'The table', width: 900, height: 300 }]
     const extras = { photos, came: 12, recordingUrl: 'https://example.org/recording', slidesUrl: null }
-    await putManyNotes(tx, [{ eventId: past.id, text: mustRender(markdown), publishedAt: then.endsAt, extras }])
+    await upsertManyNotes(tx, [{ eventId: past.id, text: mustRender(markdown), publishedAt: then.endsAt, extras }])
     const unpublished = {
       photos: [{ ...photos[0], url: `/pictures/${ofDraft}`, alt: 'PRIVATE photo', width: 900, height: 300 }],
       came: 4711,
       slidesUrl: 'https://example.org/PRIVATE-slides',
     }
-    await putManyNotes(tx, [
+    await upsertManyNotes(tx, [
       { eventId: next.id, text: mustRender('## PRIVATE draft notes'), publishedAt: null, extras: unpublished },
     ])
-    await putManyNotes(tx, [
+    await upsertManyNotes(tx, [
       { eventId: draft.id, text: mustRender('PRIVATE notes of a withdrawn event'), publishedAt: then.endsAt },
     ])
   })

@@ -12,7 +12,7 @@ import type { PlannedEvent, PlannedSeries, Problem, Verdict } from '#lib/import/
 import { type KnownEvent, listEventsOn } from '#lib/import/store'
 import { seriesAhead } from '#lib/import/view'
 import { renderMarkdown } from '#lib/markdown/render'
-import { putManyNotes } from '#lib/notes/commands'
+import { upsertManyNotes } from '#lib/notes/commands'
 import { checkMayPublish } from '#lib/notes/rules'
 import { type NewNotes, readConfidential } from '#lib/notes/store'
 import { withAnd } from '#lib/wording'
@@ -166,7 +166,7 @@ export async function writeEventsAndNotes(
     async write(batch) {
       const [events, notes] = [batch.flatMap((rows) => rows.events), batch.flatMap((rows) => rows.notes ?? [])]
       if (!(await createEvents(tx, events))) throw new Error('A free address was taken.')
-      await putManyNotes(tx, notes)
+      await upsertManyNotes(tx, notes)
     },
   })
 }

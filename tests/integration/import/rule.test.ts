@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { db, transaction } from '#lib/db/client'
 import { importFile } from '#lib/import/commands'
 import { mustRender } from '#lib/markdown/render'
-import { draftFromBoard, publishNotes, putManyNotes } from '#lib/notes/commands'
+import { draftFromBoard, publishNotes, upsertManyNotes } from '#lib/notes/commands'
 import { seedEmpty } from '#lib/sample/seed'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
 import { exported } from '#tests/support/community'
@@ -69,7 +69,7 @@ it('publishes neither empty notes nor notes under the rule, whoever puts them', 
   const [ruled, empty] = [await aMeeting(), await aMeeting()]
   await db().event.update({ where: { id: ruled.eventId }, data: { chathamHouse: true } })
   const put = (eventId: string, text: string) => ({ eventId, text: mustRender(text), publishedAt: new Date() })
-  await transaction((tx) => putManyNotes(tx, [put(ruled.eventId, markdown), put(empty.eventId, ' ')]))
+  await transaction((tx) => upsertManyNotes(tx, [put(ruled.eventId, markdown), put(empty.eventId, ' ')]))
   expect(await db().notes.findMany()).toMatchObject(Array(2).fill({ status: 'draft', publishedAt: null }))
 })
 

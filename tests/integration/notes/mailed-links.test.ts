@@ -5,7 +5,7 @@ import { json } from '#lib/db/json'
 import { announcementMail } from '#lib/events/announcements/mail'
 import { renderMail } from '#lib/mail/layout'
 import { mustRender } from '#lib/markdown/render'
-import { putManyNotes } from '#lib/notes/commands'
+import { upsertManyNotes } from '#lib/notes/commands'
 import { notesBlocks } from '#lib/notes/mail-thanks'
 import { readMeeting } from '#lib/notes/store'
 import { getNamedPath } from '#lib/resources/mentions/queries'
@@ -20,7 +20,9 @@ async function aChat(days: number, markdown: string) {
     fromNow(-days * day),
   ]
   const event = await anEvent({ title: 'Coffee chat', date, startsAt: fromNow(-days * day - hour), endsAt })
-  await transaction((tx) => putManyNotes(tx, [{ eventId: event.id, text: mustRender(markdown), publishedAt: endsAt }]))
+  await transaction((tx) =>
+    upsertManyNotes(tx, [{ eventId: event.id, text: mustRender(markdown), publishedAt: endsAt }]),
+  )
   return event
 }
 

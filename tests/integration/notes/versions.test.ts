@@ -6,7 +6,7 @@ import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { mustRender } from '#lib/markdown/render'
 import { setActionDone } from '#lib/notes/actions/commands'
-import { draftFromBoard, publishNotes, putManyNotes, saveDraft, saveNotes, startNotes } from '#lib/notes/commands'
+import { draftFromBoard, publishNotes, saveDraft, saveNotes, startNotes, upsertManyNotes } from '#lib/notes/commands'
 import { autosaveText, endAutosaves, restoreVersion } from '#lib/notes/editor/commands'
 import { getHistory, getVersion, mergeWithSaved, previewText } from '#lib/notes/editor/queries'
 import type { TextRef } from '#lib/notes/editor/schema'
@@ -245,7 +245,7 @@ it('puts notes and pages for an import, without emails, and keeps the text that 
   const { markdown: _markdown, ...entry } = anEntry
   for (const markdown of ['First', 'Second'])
     await transaction(async (tx) => {
-      await putManyNotes(tx, [{ eventId, text: mustRender(markdown), publishedAt, extras: { came: 9 } }])
+      await upsertManyNotes(tx, [{ eventId, text: mustRender(markdown), publishedAt, extras: { came: 9 } }])
       await putEntry(tx, {
         ...entry,
         id,
