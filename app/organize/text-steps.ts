@@ -6,7 +6,7 @@ import type { TextFormState } from '#components/editor/text-state.ts'
 import { currentActor } from '#lib/auth/current'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
-import { endAutosaves, restoreVersion } from '#lib/notes/editor/commands'
+import { clearAutosaves, restoreVersion } from '#lib/notes/editor/commands'
 import { getVersion, mergeWithSaved, previewText } from '#lib/notes/editor/queries'
 import { autosaveBody, ownAutosaves, type TextRef, typedText } from '#lib/notes/editor/schema'
 import { type Failure, ok, type Result } from '#lib/result'
@@ -16,7 +16,7 @@ import { compareTexts, mergeLists } from '#lib/site/versions/rules'
 
 async function endUnsaved(text: TextRef, values: FormValues): Promise<Result<null>> {
   const own = parse(ownAutosaves, values)
-  return own.ok ? endAutosaves(await currentActor(), text, own.value) : own
+  return own.ok ? clearAutosaves(await currentActor(), text, own.value) : own
 }
 
 function reopen(path: string, done: string): never {

@@ -45,7 +45,7 @@ async function keepTyped(actor: Actor, ref: TextRef, input: AutosaveInput, setAs
  * Clears the actor's autosaves after a form was saved or discarded. That form's autosaves are deleted, and those from
  * other tabs move to the version history. Idempotent.
  */
-export async function endAutosaves(actor: Actor, ref: TextRef, own: OwnAutosaves): Promise<Result<null>> {
+export async function clearAutosaves(actor: Actor, ref: TextRef, own: OwnAutosaves): Promise<Result<null>> {
   return transaction(async (tx) => {
     const text = await openText(tx, actor, ref)
     if (!text.ok) return text

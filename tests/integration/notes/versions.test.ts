@@ -7,7 +7,7 @@ import { mustRenderArticle } from '#lib/markdown/article'
 import { mustRender } from '#lib/markdown/render'
 import { setActionDone } from '#lib/notes/actions/commands'
 import { draftFromBoard, publishNotes, saveDraft, saveNotes, startNotes, upsertManyNotes } from '#lib/notes/commands'
-import { autosaveText, endAutosaves, restoreVersion } from '#lib/notes/editor/commands'
+import { autosaveText, clearAutosaves, restoreVersion } from '#lib/notes/editor/commands'
 import { getHistory, getVersion, mergeWithSaved, previewText } from '#lib/notes/editor/queries'
 import type { TextRef } from '#lib/notes/editor/schema'
 import { entryRef } from '#lib/notes/editor/view'
@@ -75,9 +75,9 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
     expect(await textsOf(ana, ref)).toEqual([start])
     expect(await getHistory(bo, ref)).toMatchObject({ resumed: null, versions: [{ author: 'Olga' }] })
     expect(codeOf(await getVersion(bo, ref, resumed?.id ?? ''))).toBe('no-such-version')
-    await endAutosaves(bo, ref, { formId })
+    await clearAutosaves(bo, ref, { formId })
     expect((await getHistory(ana, ref)).resumed).toEqual(resumed)
-    await endAutosaves(ana, ref, { formId: newId(), resumedId: resumed?.id })
+    await clearAutosaves(ana, ref, { formId: newId(), resumedId: resumed?.id })
     expect((await getHistory(ana, ref)).resumed).toBeNull()
   })
 
@@ -89,7 +89,7 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
     await autosaveText(ana, ref, { formId: one, markdown: 'Tea and milk', revision })
     await autosaveText(ana, ref, { formId: other, resumedId, markdown: 'Tea and cake', revision })
     await write(ana, 'Coffee', revision)
-    valued(await endAutosaves(ana, ref, { formId: newId() }))
+    valued(await clearAutosaves(ana, ref, { formId: newId() }))
     expect((await getHistory(ana, ref)).resumed).toBeNull()
     expect(await textsOf(ana, ref)).toEqual(['Coffee', 'Tea and cake', 'Tea and milk', start])
   })
@@ -116,7 +116,7 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
     await autosaveText(ana, ref, { ...typed, markdown: start })
     const { resumed } = await getHistory(ana, ref)
     expect(resumed?.markdown).toBe(start)
-    valued(await endAutosaves(ana, ref, { formId: newId(), resumedId: resumed?.id }))
+    valued(await clearAutosaves(ana, ref, { formId: newId(), resumedId: resumed?.id }))
     expect((await getHistory(ana, ref)).resumed).toBeNull()
     expect(await textsOf(ana, ref)).toEqual(['Typed', 'Other tab', 'Shorter', start])
   })
