@@ -12,7 +12,7 @@ import {
   type OwnAutosaves,
   setAutosavesAside,
 } from '#lib/site/versions/store'
-import { getVersion, openText } from './queries.ts'
+import { getVersion, loadEditableText } from './queries.ts'
 import type { AutosaveInput, TextRef } from './schema.ts'
 
 /** Stores the text that the actor is typing, visible only to them. Never changes the saved text. */
@@ -22,7 +22,7 @@ export async function autosaveText(actor: Actor, ref: TextRef, input: AutosaveIn
 
 async function keepTyped(actor: Actor, ref: TextRef, input: AutosaveInput, setAside: boolean): Promise<Result<null>> {
   return transaction(async (tx) => {
-    const text = await openText(tx, actor, ref)
+    const text = await loadEditableText(tx, actor, ref)
     if (!text.ok) return text
     const { owner, editorId: authorId, saved } = text.value
     if (!owner) return fail('invalid', 'no-autosave', 'Only notes and library pages are saved as you type.')
@@ -47,7 +47,7 @@ async function keepTyped(actor: Actor, ref: TextRef, input: AutosaveInput, setAs
  */
 export async function clearAutosaves(actor: Actor, ref: TextRef, own: OwnAutosaves): Promise<Result<null>> {
   return transaction(async (tx) => {
-    const text = await openText(tx, actor, ref)
+    const text = await loadEditableText(tx, actor, ref)
     if (!text.ok) return text
     const { owner, editorId } = text.value
     await deleteAutosaves(tx, editorId, own)
@@ -65,7 +65,7 @@ export async function restoreVersion(
 ): Promise<Result<string>> {
   const found = await getVersion(actor, ref, id)
   if (!found.ok) return found
-  const text = await openText(db(), actor, ref)
+  const text = await loadEditableText(db(), actor, ref)
   const isKept = text.ok && text.value.owner && (await hasVersion(db(), text.value.owner, typed.markdown))
   // Use a new form id, because the form's next autosave would otherwise replace this one.
   const kept = isKept ? ok(null) : await keepTyped(actor, ref, { ...typed, formId: newId() }, true)
@@ -74,7 +74,7 @@ export async function restoreVersion(
 
 /** Stores a picture for a text and returns its URL. The picture becomes public when the text does. */
 export async function uploadPicture(actor: Actor, ref: TextRef, bytes: Bytes): Promise<Result<string>> {
-  const text = await openText(db(), actor, ref)
+  const text = await loadEditableText(db(), actor, ref)
   if (!text.ok) return text
   const picture = await preparePicture(bytes)
   if (!picture.ok) return picture

@@ -28,7 +28,7 @@ import type { TextRef } from './schema.ts'
 type OpenText = { editorId: string; owner: VersionOwner | null; saved: string }
 
 /** Loads the saved text that an editor works on. Fails unless the actor may edit it. */
-export async function openText(tx: Tx, actor: Actor, { textKind, textId }: TextRef): Promise<Result<OpenText>> {
+export async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: TextRef): Promise<Result<OpenText>> {
   if (actor.kind !== 'member')
     return fail('unauthenticated', 'sign-in-first', 'You’re signed out. Sign in again in a new tab.')
   const editorId = actor.id
@@ -59,7 +59,7 @@ async function readWithdrawn({ owner, saved }: OpenText): Promise<Withdrawn> {
 export async function getHistory(actor: Actor, ref: TextRef): Promise<TextHistory> {
   const { timeZone } = await getSite(actor)
   const none = { formId: newId(), timeZone, versions: [], resumed: null }
-  const text = await openText(db(), actor, ref)
+  const text = await loadEditableText(db(), actor, ref)
   if (!text.ok || !text.value.owner) return none
   const { owner, editorId, saved } = text.value
   const unsaved = await readUnsaved(db(), owner, editorId)
@@ -75,7 +75,7 @@ export async function getVersion(
   ref: TextRef,
   id: string,
 ): Promise<Result<{ version: VersionItem; markdown: string }>> {
-  const text = await openText(db(), actor, ref)
+  const text = await loadEditableText(db(), actor, ref)
   if (!text.ok) return text
   const { owner, editorId } = text.value
   const found = owner && isId(id) ? await readVersion(db(), owner, editorId, id) : null
@@ -95,7 +95,7 @@ export async function mergeWithSaved(
   ref: TextRef,
   typed: { markdown: string; revision: number },
 ): Promise<Result<Merge>> {
-  const text = await openText(db(), actor, ref)
+  const text = await loadEditableText(db(), actor, ref)
   if (!text.ok) return text
   const { owner, saved } = text.value
   const base = owner && (await readRevision(db(), owner, typed.revision))
@@ -113,7 +113,7 @@ export async function mergeWithSaved(
 
 /** Renders a text as its page would, without saving it. */
 export async function previewText(actor: Actor, ref: TextRef, markdown: string): Promise<Result<Root>> {
-  const text = await openText(db(), actor, ref)
+  const text = await loadEditableText(db(), actor, ref)
   if (!text.ok) return text
   const rendered = ref.textKind === 'page' ? renderArticle(markdown) : renderMarkdown(markdown)
   const source = ref.textKind === 'other' ? undefined : (`${ref.textKind}:${ref.textId}` as const)
@@ -126,6 +126,6 @@ export async function listLinkOffers(
   ref: TextRef,
   typed: string,
 ): Promise<Result<{ kind: string; title: string; insert: string }[]>> {
-  const text = await openText(db(), actor, ref)
+  const text = await loadEditableText(db(), actor, ref)
   return text.ok ? ok(await completeLink(actor, typed)) : text
 }
