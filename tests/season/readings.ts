@@ -14,7 +14,7 @@ import { writeExportFiles } from '#lib/export/community/commands'
 import { getBoardFile, getGuestsFile } from '#lib/export/queries'
 import { getActionsForBoard } from '#lib/notes/actions/queries'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
-import { getHistory, getVersion } from '#lib/notes/editor/queries'
+import { getTextHistory, getVersion } from '#lib/notes/editor/queries'
 import { getNotes, getNotesForEditor, getNotesPage } from '#lib/notes/queries'
 import { getFeed, getSitemap } from '#lib/notes/queries-feeds'
 import { getHighlights } from '#lib/notes/queries-highlights'
@@ -114,7 +114,7 @@ const sources: Record<string, Source> = {
   'the versions of the notes': {
     read: async ({ actor, event }) => {
       const ref = { textKind: 'notes', textId: event.id } as const
-      const { versions } = await getHistory(actor, ref)
+      const { versions } = await getTextHistory(actor, ref)
       return Promise.all(versions.map(({ id }) => getVersion(actor, ref, id)))
     },
     differsBy: ['appointed', 'editor'],

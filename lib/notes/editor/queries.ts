@@ -56,7 +56,7 @@ async function readWithdrawn({ owner, saved }: OpenText): Promise<Withdrawn> {
 }
 
 /** The versions of a text, and the actor's unsaved autosave. Both are empty unless the actor may edit the text. */
-export async function getHistory(actor: Actor, ref: TextRef): Promise<TextHistory> {
+export async function getTextHistory(actor: Actor, ref: TextRef): Promise<TextHistory> {
   const { timeZone } = await getSite(actor)
   const none = { formId: newId(), timeZone, versions: [], resumed: null }
   const text = await loadEditableText(db(), actor, ref)

@@ -5,7 +5,7 @@ import { newId } from '#lib/ids'
 import { setActionDone } from '#lib/notes/actions/commands'
 import { draftFromBoard, publishNotes, saveDraft, saveNotes, unpublishNotes } from '#lib/notes/commands'
 import { autosaveText } from '#lib/notes/editor/commands'
-import { getHistory } from '#lib/notes/editor/queries'
+import { getTextHistory } from '#lib/notes/editor/queries'
 import { getNotes, getNotesForEditor } from '#lib/notes/queries'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
 import { aMember, codeOf, valued } from '#tests/support/factories'
@@ -28,7 +28,7 @@ it('emails the note-taker a link to the draft, which they can read, autosave and
   expect(valued(await getNotesForEditor(nora, eventId))).toMatchObject({ mayPublish: false })
   expect(await getNotes(nora, slug)).toMatchObject({ status: 'draft', mayEdit: true })
   valued(await autosaveText(nora, ref, { formId: newId(), markdown: 'Typed', revision: 0 }))
-  expect((await getHistory(nora, ref)).resumed).toMatchObject({ markdown: 'Typed' })
+  expect((await getTextHistory(nora, ref)).resumed).toMatchObject({ markdown: 'Typed' })
   valued(await saveDraft(nora, eventId, { markdown: 'Mine', revision: 0 }))
   expect(await db().notes.findMany()).toMatchObject([{ markdown: 'Mine', status: 'draft' }])
 })

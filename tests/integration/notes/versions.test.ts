@@ -8,7 +8,7 @@ import { mustRender } from '#lib/markdown/render'
 import { setActionDone } from '#lib/notes/actions/commands'
 import { draftFromBoard, publishNotes, saveDraft, saveNotes, startNotes, upsertManyNotes } from '#lib/notes/commands'
 import { autosaveText, clearAutosaves, restoreVersion } from '#lib/notes/editor/commands'
-import { getHistory, getVersion, mergeWithSaved, previewText } from '#lib/notes/editor/queries'
+import { getTextHistory, getVersion, mergeWithSaved, previewText } from '#lib/notes/editor/queries'
 import type { TextRef } from '#lib/notes/editor/schema'
 import { entryRef } from '#lib/notes/editor/view'
 import { cleanUp } from '#lib/privacy/clean-up'
@@ -58,7 +58,7 @@ const subjects: Record<string, () => Promise<Subject>> = {
 }
 
 async function textsOf(actor: Actor, ref: TextRef): Promise<string[]> {
-  const { versions } = await getHistory(actor, ref)
+  const { versions } = await getTextHistory(actor, ref)
   return Array.fromAsync(versions, async ({ id }) => valued(await getVersion(actor, ref, id)).markdown)
 }
 
@@ -70,34 +70,34 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
     for (const markdown of ['Half', 'Half a thought'])
       valued(await autosaveText(ana, ref, { formId, markdown, revision: before.revision }))
     expect(await stored()).toEqual(before)
-    const { resumed } = await getHistory(ana, ref)
+    const { resumed } = await getTextHistory(ana, ref)
     expect(resumed).toMatchObject({ markdown: 'Half a thought', revision: before.revision })
     expect(await textsOf(ana, ref)).toEqual([start])
-    expect(await getHistory(bo, ref)).toMatchObject({ resumed: null, versions: [{ author: 'Olga' }] })
+    expect(await getTextHistory(bo, ref)).toMatchObject({ resumed: null, versions: [{ author: 'Olga' }] })
     expect(codeOf(await getVersion(bo, ref, resumed?.id ?? ''))).toBe('no-such-version')
     await clearAutosaves(bo, ref, { formId })
-    expect((await getHistory(ana, ref)).resumed).toEqual(resumed)
+    expect((await getTextHistory(ana, ref)).resumed).toEqual(resumed)
     await clearAutosaves(ana, ref, { formId: newId(), resumedId: resumed?.id })
-    expect((await getHistory(ana, ref)).resumed).toBeNull()
+    expect((await getTextHistory(ana, ref)).resumed).toBeNull()
   })
 
   it('keeps what each of two tabs has typed, also after a save', async () => {
     const { ref, revision, ana, write } = await aSubject()
     const [one, other] = [newId(), newId()]
     await autosaveText(ana, ref, { formId: one, markdown: 'Tea', revision })
-    const resumedId = (await getHistory(ana, ref)).resumed?.id
+    const resumedId = (await getTextHistory(ana, ref)).resumed?.id
     await autosaveText(ana, ref, { formId: one, markdown: 'Tea and milk', revision })
     await autosaveText(ana, ref, { formId: other, resumedId, markdown: 'Tea and cake', revision })
     await write(ana, 'Coffee', revision)
     valued(await clearAutosaves(ana, ref, { formId: newId() }))
-    expect((await getHistory(ana, ref)).resumed).toBeNull()
+    expect((await getTextHistory(ana, ref)).resumed).toBeNull()
     expect(await textsOf(ana, ref)).toEqual(['Coffee', 'Tea and cake', 'Tea and milk', start])
   })
 
   it('restores a version into the editor only, and keeps the text that it replaces', async () => {
     const { ref, revision, ana, bo, write, stored } = await aSubject()
     await write(bo, 'Shorter', revision, 'publish')
-    const { versions, formId } = await getHistory(ana, ref)
+    const { versions, formId } = await getTextHistory(ana, ref)
     expect(versions.map(({ author }) => author)).toEqual(['Bo', 'Olga'])
     const typed = { formId, markdown: 'Typed', revision: revision + 1 }
     expect(valued(await restoreVersion(ana, ref, versions[1]?.id ?? '', typed))).toBe(start)
@@ -109,26 +109,26 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
   it('offers nothing after one Discard, whatever other tabs and a restore have left', async () => {
     const { ref, revision, ana, write } = await aSubject()
     await write(ana, 'Shorter', revision)
-    const { versions, formId } = await getHistory(ana, ref)
+    const { versions, formId } = await getTextHistory(ana, ref)
     const typed = { formId, markdown: 'Typed', revision: revision + 1 }
     await autosaveText(ana, ref, { ...typed, formId: newId(), markdown: 'Other tab' })
     await restoreVersion(ana, ref, versions[1]?.id ?? '', typed)
     await autosaveText(ana, ref, { ...typed, markdown: start })
-    const { resumed } = await getHistory(ana, ref)
+    const { resumed } = await getTextHistory(ana, ref)
     expect(resumed?.markdown).toBe(start)
     valued(await clearAutosaves(ana, ref, { formId: newId(), resumedId: resumed?.id }))
-    expect((await getHistory(ana, ref)).resumed).toBeNull()
+    expect((await getTextHistory(ana, ref)).resumed).toBeNull()
     expect(await textsOf(ana, ref)).toEqual(['Typed', 'Other tab', 'Shorter', start])
   })
 
   it('does not offer the text that restoring the saved version has replaced', async () => {
     const { ref, revision, ana, write } = await aSubject()
     await write(ana, 'Shorter', revision)
-    const { versions, formId } = await getHistory(ana, ref)
+    const { versions, formId } = await getTextHistory(ana, ref)
     const typed = { formId, markdown: 'Typed', revision: revision + 1 }
     const markdown = valued(await restoreVersion(ana, ref, versions[0]?.id ?? '', typed))
     await autosaveText(ana, ref, { ...typed, markdown })
-    expect((await getHistory(ana, ref)).resumed).toBeNull()
+    expect((await getTextHistory(ana, ref)).resumed).toBeNull()
   })
 
   it('joins the changes of two editors', async () => {
@@ -157,9 +157,9 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
   it('shows no version to anyone but its editors', async () => {
     const { ref, revision, ana, write } = await aSubject()
     await write(ana, 'Public', revision, 'publish')
-    const id = (await getHistory(ana, ref)).versions[1]?.id ?? ''
+    const id = (await getTextHistory(ana, ref)).versions[1]?.id ?? ''
     for (const actor of [visitor, await aMember('Max')]) {
-      expect((await getHistory(actor, ref)).versions).toEqual([])
+      expect((await getTextHistory(actor, ref)).versions).toEqual([])
       const typed = { formId: newId(), markdown: '', revision }
       const answers = [
         await getVersion(actor, ref, id),
@@ -182,7 +182,7 @@ it('still offers an autosave after its author has checked off an action, and mer
   const typed = { markdown: '- [ ] Book\n\nThe end', revision: 1 }
   await autosaveText(organizer, ref, { ...typed, formId: newId() })
   valued(await setActionDone(organizer, { eventId, text: 'Book', done: true }))
-  expect((await getHistory(organizer, ref)).resumed).toMatchObject(typed)
+  expect((await getTextHistory(organizer, ref)).resumed).toMatchObject(typed)
   expect(valued(await mergeWithSaved(organizer, ref, typed)).markdown).toBe('- [x] Book\n\nThe end')
 })
 
@@ -208,7 +208,7 @@ it('lists a board’s draft as a version only once someone has saved it', async 
   valued(await saveDraft(moderator, eventId, { markdown: 'Mine', revision: 1 }))
   const ref = { textKind: 'notes', textId: eventId } as const
   expect(await textsOf(moderator, ref)).toEqual(['Mine', markdown])
-  expect((await getHistory(moderator, ref)).versions.map(({ author }) => author)).toEqual(['Mo', 'Mo'])
+  expect((await getTextHistory(moderator, ref)).versions.map(({ author }) => author)).toEqual(['Mo', 'Mo'])
 })
 
 it('keeps 100 versions, and autosaves for 30 days', async () => {
@@ -234,8 +234,8 @@ it('keeps 100 versions, and autosaves for 30 days', async () => {
 it('autosaves a page that was never saved', async () => {
   const [olga, bo] = [await aMember('Olga', 'organizer'), await aMember('Bo', 'organizer')]
   valued(await autosaveText(olga, entryRef('new'), { formId: newId(), markdown: 'A start', revision: 0 }))
-  expect((await getHistory(olga, entryRef('new'))).resumed).toMatchObject({ markdown: 'A start' })
-  expect(await getHistory(bo, entryRef('new'))).toMatchObject({ resumed: null, versions: [] })
+  expect((await getTextHistory(olga, entryRef('new'))).resumed).toMatchObject({ markdown: 'A start' })
+  expect(await getTextHistory(bo, entryRef('new'))).toMatchObject({ resumed: null, versions: [] })
   expect(await db().entry.count()).toBe(0)
 })
 

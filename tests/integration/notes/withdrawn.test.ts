@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { autosaveText } from '#lib/notes/editor/commands'
-import { getHistory, getVersion, mergeWithSaved } from '#lib/notes/editor/queries'
+import { getTextHistory, getVersion, mergeWithSaved } from '#lib/notes/editor/queries'
 import { accepted } from '#tests/support/board'
 import { aRunningMeeting } from '#tests/support/drafted-meeting'
 
@@ -21,7 +21,7 @@ async function aTakeaway() {
     hidden: () => send({ type: 'hide', what: 'line', targetId }),
     'taken back': () => send({ type: 'remove-takeaway' }, zora),
     versions: async () => {
-      const { versions } = await getHistory(organizer, ref)
+      const { versions } = await getTextHistory(organizer, ref)
       return Array.fromAsync(versions, async ({ id }) => accepted(await getVersion(organizer, ref, id)).markdown)
     },
   }
@@ -49,7 +49,7 @@ describe.each(['hidden', 'taken back'] as const)('a takeaway that was %s', (how)
     const { organizer, ref, typed, ...meeting } = await aTakeaway()
     accepted(await autosaveText(organizer, ref, { ...typed, formId: newId() }))
     await meeting[how]()
-    expect((await getHistory(organizer, ref)).resumed?.markdown).toMatch(/^My intro(?!.*insult).*Book the room/s)
+    expect((await getTextHistory(organizer, ref)).resumed?.markdown).toMatch(/^My intro(?!.*insult).*Book the room/s)
   })
 
   it('leaves saved versions once the notes no longer have it', async () => {

@@ -16,7 +16,7 @@ import { getManagedEvent } from '#lib/events/queries'
 import { getPendingThanks } from '#lib/events/reminders/queries'
 import { isPast } from '#lib/events/view'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
-import { getHistory } from '#lib/notes/editor/queries'
+import { getTextHistory } from '#lib/notes/editor/queries'
 import { getNotesForEditor } from '#lib/notes/queries'
 import { paths } from '#lib/paths'
 import { begin, writeNotes } from './actions.ts'
@@ -93,7 +93,7 @@ export default async function EditNotesPage({
         <NotesWorkspace
           who={actor.id}
           desk={desk.value}
-          history={await getHistory(actor, { textKind: 'notes', textId: event.id })}
+          history={await getTextHistory(actor, { textKind: 'notes', textId: event.id })}
           record={await getBoardPrivacyInfo(actor, id)}
           write={writeNotes}
           begin={begin}

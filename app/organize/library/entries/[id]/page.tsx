@@ -10,7 +10,7 @@ import { entryValues, newEntryValues } from '#components/resources/library-value
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { dayOf } from '#lib/dates'
-import { getHistory } from '#lib/notes/editor/queries'
+import { getTextHistory } from '#lib/notes/editor/queries'
 import { entryRef } from '#lib/notes/editor/view'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
@@ -28,7 +28,7 @@ export default async function EditEntryPage({
   const actor = await requireMember(paths.organizeEntry(id))
   if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
   const { done, at } = await searchParams
-  const history = await getHistory(actor, entryRef(id))
+  const history = await getTextHistory(actor, entryRef(id))
   if (id === 'new') {
     const today = dayOf(new Date(), (await currentSite()).timeZone)
     return (
