@@ -121,7 +121,7 @@ export async function previewText(actor: Actor, ref: TextRef, markdown: string):
 }
 
 /** Autocomplete suggestions for a `[[link]]`, from the letters typed so far. */
-export async function listLinkOffers(
+export async function listLinkSuggestions(
   actor: Actor,
   ref: TextRef,
   typed: string,
