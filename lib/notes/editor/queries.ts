@@ -21,7 +21,7 @@ import {
   type VersionOwner,
 } from '#lib/site/versions/store'
 import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/versions/view'
-import { type Withdrawn, withdrawnFrom } from './rules.ts'
+import { type WithdrawnLineFilters, withdrawnFrom } from './rules.ts'
 import type { TextRef } from './schema.ts'
 
 /** `owner` is null for a text without versions. `saved` is empty before the first save. */
@@ -47,7 +47,7 @@ export async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId 
 }
 
 /** Builds the filters that remove withdrawn board lines. Texts without a board get filters that change nothing. */
-async function readWithdrawn({ owner, saved }: OpenText): Promise<Withdrawn> {
+async function readWithdrawn({ owner, saved }: OpenText): Promise<WithdrawnLineFilters> {
   const eventId = owner?.notesId
   const board = eventId ? await readBoardNotes(db(), eventId) : null
   if (!eventId || !board) return { fromTyped: (markdown) => markdown, fromVersion: (markdown) => markdown }

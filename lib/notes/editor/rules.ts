@@ -2,7 +2,7 @@ import { type BoardNotes, carriedOver, draftMarkdown, groups } from '#lib/notes/
 import { quotedIn } from '#lib/notes/rules-quotes'
 
 /** Filters that remove withdrawn board lines from earlier texts of the notes. Lines in the saved notes always stay. */
-export type Withdrawn = {
+export type WithdrawnLineFilters = {
   /** Filters the text being typed: removes lines that came from earlier drafts and are no longer on the board. */
   fromTyped: (markdown: string) => string
   /** Filters a stored version: like `fromTyped`, and also removes lines that quote what a moderator has hidden. */
@@ -24,7 +24,7 @@ const wordsIn = (texts: readonly string[]) => new Set(texts.flatMap((text) => te
 export function withdrawnFrom(
   { topics, closing }: BoardNotes,
   { drafts, hidden, saved }: { drafts: readonly string[]; hidden: readonly string[]; saved: string },
-): Withdrawn {
+): WithdrawnLineFilters {
   // Draft each topic both as discussed and as not discussed, so that a change of that status removes no lines.
   const now = [1, null].map((discussedOrder) =>
     draftMarkdown(
