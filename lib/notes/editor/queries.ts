@@ -21,7 +21,7 @@ import {
   type VersionOwner,
 } from '#lib/site/versions/store'
 import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/versions/view'
-import { type WithdrawnLineFilters, withdrawnFrom } from './rules.ts'
+import { type WithdrawnLineFilters, withdrawnLineFilters } from './rules.ts'
 import type { TextRef } from './schema.ts'
 
 /** `owner` is null for a text without versions. `saved` is empty before the first save. */
@@ -52,7 +52,7 @@ async function readWithdrawn({ owner, saved }: OpenText): Promise<WithdrawnLineF
   const board = eventId ? await readBoardNotes(db(), eventId) : null
   if (!eventId || !board) return { fromTyped: (markdown) => markdown, fromVersion: (markdown) => markdown }
   const [drafts, hidden] = await Promise.all([readBoardDrafts(db(), eventId), readHidden(db(), eventId)])
-  return withdrawnFrom(board, { drafts, hidden, saved })
+  return withdrawnLineFilters(board, { drafts, hidden, saved })
 }
 
 /** The versions of a text, and the actor's unsaved autosave. Both are empty unless the actor may edit the text. */

@@ -21,7 +21,7 @@ const wordsOf = (line: string) => line.trim().replace(/ \([\d,]+ votes?\)$|^\*[\
 const wordsIn = (texts: readonly string[]) => new Set(texts.flatMap((text) => text.split('\n').map(wordsOf)))
 
 /** Builds filters for the lines that were hidden, withdrawn or renamed on a board since its earlier `drafts`. */
-export function withdrawnFrom(
+export function withdrawnLineFilters(
   { topics, closing }: BoardNotes,
   { drafts, hidden, saved }: { drafts: readonly string[]; hidden: readonly string[]; saved: string },
 ): WithdrawnLineFilters {
