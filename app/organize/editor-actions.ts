@@ -9,7 +9,7 @@ import { parse } from '#lib/http/handler/parse'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
 import { autosaveText, uploadPicture } from '#lib/notes/editor/commands'
 import { listLinkSuggestions, previewText } from '#lib/notes/editor/queries'
-import { autosaveBody, type TextRef, textRef, typedName, typedText } from '#lib/notes/editor/schema'
+import { autosaveBody, markdownBody, type TextRef, textRef, typedName } from '#lib/notes/editor/schema'
 import type { Result } from '#lib/result'
 import { readUpload } from '#lib/site/pictures/queries'
 
@@ -32,7 +32,7 @@ export async function autosave(form: FormData): Promise<Result<null>> {
 
 /** Renders a text without saving it. */
 export async function preview(form: FormData): Promise<Result<Root>> {
-  return onText(form, typedText, (actor, text, { markdown }) => previewText(actor, text, markdown))
+  return onText(form, markdownBody, (actor, text, { markdown }) => previewText(actor, text, markdown))
 }
 
 /** Suggests targets for a `[[link]]` that is being typed. */

@@ -8,7 +8,7 @@ import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { clearAutosaves, restoreVersion } from '#lib/notes/editor/commands'
 import { getVersion, mergeWithSaved, previewText } from '#lib/notes/editor/queries'
-import { autosaveBody, ownAutosaves, type TextRef, typedText } from '#lib/notes/editor/schema'
+import { autosaveBody, markdownBody, ownAutosaves, type TextRef } from '#lib/notes/editor/schema'
 import { type Failure, ok, type Result } from '#lib/result'
 import { compareTexts, mergeLists } from '#lib/site/versions/rules'
 
@@ -52,7 +52,7 @@ export async function handleEditorButton(
       refresh()
       return ok({ values: { ...values, markdown: restored.value }, isRestored: true })
     }
-    const typed = parse(typedText, values)
+    const typed = parse(markdownBody, values)
     if (!typed.ok) return typed
     if (!compare) {
       const rendered = await previewText(actor, text, typed.value.markdown)

@@ -5,11 +5,11 @@ import { id, optional, prose, revisionNumber } from '#lib/text'
 export const textRef = z.object({ textKind: z.enum(['notes', 'page', 'other']), textId: optional(id) })
 export type TextRef = z.output<typeof textRef>
 
-export const typedText = z.object({ markdown: prose('The text', 40_000) })
+export const markdownBody = z.object({ markdown: prose('The text', 40_000) })
 
 export const typedName = z.object({ typed: prose('The name', 140, 'one') })
 
 export const ownAutosaves = z.object({ formId: id, resumedId: optional(id) })
 
-export const autosaveBody = z.object({ ...typedText.shape, ...ownAutosaves.shape, revision: revisionNumber })
+export const autosaveBody = z.object({ ...markdownBody.shape, ...ownAutosaves.shape, revision: revisionNumber })
 export type AutosaveInput = z.output<typeof autosaveBody>
