@@ -9,7 +9,7 @@ import { parse } from '#lib/http/handler/parse'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
 import { autosaveText, uploadPicture } from '#lib/notes/editor/commands'
 import { listLinkSuggestions, previewText } from '#lib/notes/editor/queries'
-import { autosaveBody, markdownBody, type TextRef, textRef, typedName } from '#lib/notes/editor/schema'
+import { autosaveBody, linkNameBody, markdownBody, type TextRef, textRef } from '#lib/notes/editor/schema'
 import type { Result } from '#lib/result'
 import { readUpload } from '#lib/site/pictures/queries'
 
@@ -37,7 +37,7 @@ export async function preview(form: FormData): Promise<Result<Root>> {
 
 /** Suggests targets for a `[[link]]` that is being typed. */
 export async function findLinks(form: FormData): Promise<Result<LinkCompletion[]>> {
-  return onText(form, typedName, (actor, text, { typed }) => listLinkSuggestions(actor, text, typed))
+  return onText(form, linkNameBody, (actor, text, { typed }) => listLinkSuggestions(actor, text, typed))
 }
 
 /** Stores a picture, and returns its address. */

@@ -7,7 +7,7 @@ export type TextRef = z.output<typeof textRef>
 
 export const markdownBody = z.object({ markdown: prose('The text', 40_000) })
 
-export const typedName = z.object({ typed: prose('The name', 140, 'one') })
+export const linkNameBody = z.object({ typed: prose('The name', 140, 'one') })
 
 export const ownAutosaves = z.object({ formId: id, resumedId: optional(id) })
 
