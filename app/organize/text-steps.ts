@@ -8,14 +8,14 @@ import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { clearAutosaves, restoreVersion } from '#lib/notes/editor/commands'
 import { getVersion, mergeWithSaved, previewText } from '#lib/notes/editor/queries'
-import { autosaveBody, markdownBody, ownAutosaves, type TextRef } from '#lib/notes/editor/schema'
+import { autosaveBody, autosaveIds, markdownBody, type TextRef } from '#lib/notes/editor/schema'
 import { type Failure, ok, type Result } from '#lib/result'
 import { compareTexts, mergeLists } from '#lib/site/versions/rules'
 
 // Steps that the actions for notes and for library pages share.
 
 async function endUnsaved(text: TextRef, values: FormValues): Promise<Result<null>> {
-  const own = parse(ownAutosaves, values)
+  const own = parse(autosaveIds, values)
   return own.ok ? clearAutosaves(await currentActor(), text, own.value) : own
 }
 

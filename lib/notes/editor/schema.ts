@@ -9,7 +9,7 @@ export const markdownBody = z.object({ markdown: prose('The text', 40_000) })
 
 export const linkNameBody = z.object({ typed: prose('The name', 140, 'one') })
 
-export const ownAutosaves = z.object({ formId: id, resumedId: optional(id) })
+export const autosaveIds = z.object({ formId: id, resumedId: optional(id) })
 
-export const autosaveBody = z.object({ ...markdownBody.shape, ...ownAutosaves.shape, revision: revisionNumber })
+export const autosaveBody = z.object({ ...markdownBody.shape, ...autosaveIds.shape, revision: revisionNumber })
 export type AutosaveInput = z.output<typeof autosaveBody>
