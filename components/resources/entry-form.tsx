@@ -11,7 +11,7 @@ import { TextPreview } from '#components/editor/text-preview.tsx'
 import { type TextFormAction, textFormValues } from '#components/editor/text-state.ts'
 import { VersionList } from '#components/editor/versions.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
-import { entryRef } from '#lib/notes/editor/view'
+import { textRefOfEntry } from '#lib/notes/editor/view'
 import { type EntryStatus, entryKinds } from '#lib/resources/view-entry'
 import type { TextHistory } from '#lib/site/versions/view'
 
@@ -36,7 +36,7 @@ export function EntryForm({
     scope,
     defaults: (result) => textFormValues(values, history, result),
   })
-  const text = entryRef(values.id ?? 'new')
+  const text = textRefOfEntry(values.id ?? 'new')
   const isPublished = status === 'published'
   return (
     <form action={submit} className="grid max-w-[46rem] grid-cols-[minmax(0,1fr)] gap-6">

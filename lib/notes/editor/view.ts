@@ -1,6 +1,6 @@
 import type { TextRef } from './schema.ts'
 
 /** The `TextRef` of a library page, from the id in its URL. That id is `new` before the first save. */
-export function entryRef(entryId: string): TextRef {
+export function textRefOfEntry(entryId: string): TextRef {
   return { textKind: 'page', ...(entryId !== 'new' && { textId: entryId }) }
 }

@@ -10,7 +10,7 @@ import { draftFromBoard, publishNotes, saveDraft, saveNotes, startNotes, upsertM
 import { autosaveText, clearAutosaves, restoreVersion } from '#lib/notes/editor/commands'
 import { getTextHistory, getVersion, mergeWithSaved, previewText } from '#lib/notes/editor/queries'
 import type { TextRef } from '#lib/notes/editor/schema'
-import { entryRef } from '#lib/notes/editor/view'
+import { textRefOfEntry } from '#lib/notes/editor/view'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { createEntry, putEntry, saveEntry } from '#lib/resources/commands-entries'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
@@ -53,7 +53,7 @@ const subjects: Record<string, () => Promise<Subject>> = {
     const write: Subject['write'] = async (actor, markdown, revision, how) =>
       codeOf(await saveEntry(actor, { id, revision }, { ...anEntry, markdown }, how ?? 'save'))
     const stored = () => db().entry.findUniqueOrThrow({ where: { id } })
-    return { ref: entryRef(id), revision: 0, ana, bo: await aMember('Bo', 'organizer'), write, stored }
+    return { ref: textRefOfEntry(id), revision: 0, ana, bo: await aMember('Bo', 'organizer'), write, stored }
   },
 }
 
@@ -170,7 +170,7 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
       ]
       expect(answers.map(({ ok }) => ok)).toEqual([false, false, false, false, false])
     }
-    expect(codeOf(await getVersion(ana, entryRef('new'), id))).toBe('no-such-version')
+    expect(codeOf(await getVersion(ana, textRefOfEntry('new'), id))).toBe('no-such-version')
   })
 })
 
@@ -233,9 +233,9 @@ it('keeps 100 versions, and autosaves for 30 days', async () => {
 
 it('autosaves a page that was never saved', async () => {
   const [olga, bo] = [await aMember('Olga', 'organizer'), await aMember('Bo', 'organizer')]
-  valued(await autosaveText(olga, entryRef('new'), { formId: newId(), markdown: 'A start', revision: 0 }))
-  expect((await getTextHistory(olga, entryRef('new'))).resumed).toMatchObject({ markdown: 'A start' })
-  expect(await getTextHistory(bo, entryRef('new'))).toMatchObject({ resumed: null, versions: [] })
+  valued(await autosaveText(olga, textRefOfEntry('new'), { formId: newId(), markdown: 'A start', revision: 0 }))
+  expect((await getTextHistory(olga, textRefOfEntry('new'))).resumed).toMatchObject({ markdown: 'A start' })
+  expect(await getTextHistory(bo, textRefOfEntry('new'))).toMatchObject({ resumed: null, versions: [] })
   expect(await db().entry.count()).toBe(0)
 })
 
@@ -257,7 +257,7 @@ it('puts notes and pages for an import, without emails, and keeps the text that 
     })
   expect(await db().notes.findMany()).toMatchObject([{ status: 'published', publishedAt, came: 9 }])
   expect(await db().entry.findMany()).toMatchObject([{ slug: 'clocks', status: 'published', formerTitles: ['Time'] }])
-  for (const ref of [{ textKind: 'notes', textId: eventId } as const, entryRef(id)])
+  for (const ref of [{ textKind: 'notes', textId: eventId } as const, textRefOfEntry(id)])
     expect(await textsOf(organizer, ref)).toEqual(['Second', 'First'])
   expect(await db().$queryRaw`SELECT 1 FROM graphile_worker.jobs WHERE task_identifier = 'thank-guests'`).toEqual([])
 })

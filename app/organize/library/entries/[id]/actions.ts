@@ -8,7 +8,7 @@ import { entryValues, libraryConflict } from '#components/resources/library-valu
 import { currentActor } from '#lib/auth/current'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
-import { entryRef } from '#lib/notes/editor/view'
+import { textRefOfEntry } from '#lib/notes/editor/view'
 import { paths } from '#lib/paths'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
 import { getEntryForEditor } from '#lib/resources/queries'
@@ -22,7 +22,7 @@ const done = { draft: 'saved', save: 'saved', publish: 'entry-published', withdr
 export async function writeEntry(_before: TextFormState, form: FormData): Promise<TextFormState> {
   const values = formValues(form)
   const id = values.id ?? ''
-  const step = await handleEditorButton(entryRef(id), values, paths.organizeEntry(id))
+  const step = await handleEditorButton(textRefOfEntry(id), values, paths.organizeEntry(id))
   if (step) return step
 
   const intent = entryIntent.parse(values.intent)
@@ -34,16 +34,21 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
     const made = await runAction((actor) => createEntry(actor, said.value, intent))
     if (!made.ok) return refused(made.failure)
     // Uses the entry's new id, so that the unsaved text of another new page in another tab is not discarded.
-    return finishText(entryRef(made.value.id), values, paths.organizeEntry(made.value.id), done[intent])
+    return finishText(textRefOfEntry(made.value.id), values, paths.organizeEntry(made.value.id), done[intent])
   }
   const revision = parse(revisionNumber, values.revision)
   if (!revision.ok) return refused(revision.failure)
   const saved = await runAction((actor) => saveEntry(actor, { id, revision: revision.value }, said.value, intent))
-  if (saved.ok) return finishText(entryRef(id), values, paths.organizeEntry(id), done[intent])
+  if (saved.ok) return finishText(textRefOfEntry(id), values, paths.organizeEntry(id), done[intent])
   const answer = await refused(saved.failure)
   const theirs = saved.failure.code === 'edited-meanwhile' ? await getEntryForEditor(await currentActor(), id) : null
   if (!theirs?.ok) return answer
-  return afterConflict(entryRef(id), { failure: answer.failure, values }, entryValues(theirs.value), libraryConflict)
+  return afterConflict(
+    textRefOfEntry(id),
+    { failure: answer.failure, values },
+    entryValues(theirs.value),
+    libraryConflict,
+  )
 }
 
 /** Unpublishes an entry even if the form cannot be saved, and explains that. */
