@@ -31,7 +31,7 @@ export type FeedbackLink = {
 type Guest = NonNullable<Awaited<ReturnType<typeof findGuest>>>
 
 /** The RSVP of a feedback link; null if the link no longer works. */
-export async function openFeedbackLink(tx: Tx, text: string, now: Date): Promise<Guest | null> {
+export async function findRsvpByFeedbackToken(tx: Tx, text: string, now: Date): Promise<Guest | null> {
   const token = readToken(text)
   const rsvp = token && (await findGuest(tx, token.id))
   if (!rsvp) return null
@@ -41,7 +41,7 @@ export async function openFeedbackLink(tx: Tx, text: string, now: Date): Promise
 
 /** What the page of a feedback link shows; null if the link no longer works. Changes nothing. */
 export async function getFeedbackLink(actor: Actor, text: string): Promise<FeedbackLink | null> {
-  const rsvp = await openFeedbackLink(db(), text, new Date())
+  const rsvp = await findRsvpByFeedbackToken(db(), text, new Date())
   if (!rsvp) return null
   const { event, person } = rsvp
   const next = await findNextPublishedEvent(db(), event.seriesId, event.id)
@@ -78,7 +78,7 @@ export async function actByFeedbackLink(
 ): Promise<Result<null>> {
   return transaction(async (tx) => {
     const now = await clockTimestamp(tx)
-    const rsvp = await openFeedbackLink(tx, text, now)
+    const rsvp = await findRsvpByFeedbackToken(tx, text, now)
     if (!rsvp) return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
     if ((await lockPerson(tx, rsvp.personId))?.removedAt !== null) return removedPerson()
     const guestId = claimedGuest(cookies, rsvp.eventId)
