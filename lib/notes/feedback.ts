@@ -71,7 +71,7 @@ export async function getComments(actor: Actor, eventId: string): Promise<string
  * Rates an event, comments on it, or subscribes to future ones, by the link in a thank-you email. Idempotent.
  * @param cookies - the Cookie header, which shows whether this browser was a guest on the event's board
  */
-export async function actByFeedbackLink(
+export async function submitFeedback(
   text: string,
   act: Feedback,
   cookies: string | null = null,

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { importFile } from '#lib/import/commands'
 import { publishNotes, saveNotes, startNotes } from '#lib/notes/commands'
-import { actByFeedbackLink } from '#lib/notes/feedback'
+import { submitFeedback } from '#lib/notes/feedback'
 import { getNotesForEditor } from '#lib/notes/queries'
 import { confirmNotesRequest, requestNotes } from '#lib/notes/requests/commands'
 import { hasStarted, meetingOf } from '#tests/season/meetings'
@@ -100,7 +100,7 @@ export const rateByLink = userStep(
         'feedback',
       )
       if (!token) continue
-      const done = await actByFeedbackLink(token, { action: 'rate', value: 5 })
+      const done = await submitFeedback(token, { action: 'rate', value: 5 })
       if (done.ok) meetingOf(world, event).rated.add(name)
       return done
     }

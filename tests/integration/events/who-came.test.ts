@@ -13,7 +13,7 @@ import { countMessageRecipients } from '#lib/events/messages/store'
 import { getEvent } from '#lib/events/queries'
 import { seatCookie } from '#lib/http/seat-cookie'
 import { newId } from '#lib/ids'
-import { actByFeedbackLink, getEventRatings } from '#lib/notes/feedback'
+import { getEventRatings, submitFeedback } from '#lib/notes/feedback'
 import { accepted, aGuest, aMember, aTopic, codeOf, joins, run } from '#tests/support/board'
 import { actorOf } from '#tests/support/closed-meeting'
 import { anEvent, fromNow, hour } from '#tests/support/factories'
@@ -164,7 +164,7 @@ describe('after the board is closed', () => {
     accepted(await run(guest, event.id, { type: 'rate', value: 1 }))
     const token = makeToken(rsvp.id, feedbackExpiry(event.endsAt), feedbackScope({ eventId: event.id, email }))
     const cookies = header(guestCookie(event.id, guest.guest ?? ''))
-    accepted(await actByFeedbackLink(token, { action: 'rate', value: 2 }, cookies))
+    accepted(await submitFeedback(token, { action: 'rate', value: 2 }, cookies))
     expect(await getEventRatings(visitor, event.id)).toMatchObject({ count: 1 })
   })
 })

@@ -7,7 +7,7 @@ import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { thankGuests } from '#lib/notes/commands-thanks'
-import { actByFeedbackLink, getComments, getEventRatings, getFeedbackLink } from '#lib/notes/feedback'
+import { getComments, getEventRatings, getFeedbackLink, submitFeedback } from '#lib/notes/feedback'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
 import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/support/mails'
 
@@ -77,8 +77,8 @@ it('thanks people who came without a seat', async () => {
   expect(mail?.subject).toBe('Thanks for coming: Clocks')
   expect(mail?.text).toContain('because you came to this event')
   const link = tokenIn(mail, 'feedback')
-  valued(await actByFeedbackLink(link, { action: 'rate', value: 5 }))
-  valued(await actByFeedbackLink(link, { action: 'subscribe' }))
+  valued(await submitFeedback(link, { action: 'rate', value: 5 }))
+  valued(await submitFeedback(link, { action: 'subscribe' }))
   expect(await getFeedbackLink(visitor, link)).toMatchObject({ rating: 5, subscribed: true })
 })
 
@@ -117,15 +117,15 @@ it('takes a rating and a subscription from the buttons behind its link', async (
   const ana = await tokenOf('ana')
   expect(await getFeedbackLink(visitor, ana)).toMatchObject({ title: 'Clocks', rating: null, subscribed: false })
   expect(await getEventRatings(visitor, event.id)).toBeNull()
-  for (const value of [2, 4]) valued(await actByFeedbackLink(ana, { action: 'rate', value }))
-  valued(await actByFeedbackLink(ana, { action: 'subscribe' }))
-  valued(await actByFeedbackLink(ana, { action: 'subscribe' }))
+  for (const value of [2, 4]) valued(await submitFeedback(ana, { action: 'rate', value }))
+  valued(await submitFeedback(ana, { action: 'subscribe' }))
+  valued(await submitFeedback(ana, { action: 'subscribe' }))
   expect(await getFeedbackLink(visitor, ana)).toMatchObject({ rating: 4, subscribed: true })
   expect(await getEventRatings(visitor, event.id)).toEqual({ count: 1, values: null })
-  for (const name of ['bo', 'cy']) valued(await actByFeedbackLink(await tokenOf(name), { action: 'rate', value: 5 }))
+  for (const name of ['bo', 'cy']) valued(await submitFeedback(await tokenOf(name), { action: 'rate', value: 5 }))
   expect(await getEventRatings(visitor, event.id)).toEqual({ count: 3, values: [0, 0, 0, 1, 2] })
   const forged = ana.replace(/^[^.]+/, newId())
-  expect(codeOf(await actByFeedbackLink(forged, { action: 'rate', value: 1 }))).toBe('bad-link')
+  expect(codeOf(await submitFeedback(forged, { action: 'rate', value: 1 }))).toBe('bad-link')
   expect(await getFeedbackLink(visitor, forged)).toBeNull()
 })
 
@@ -149,9 +149,9 @@ it('shows a comment to organizers only, until the guest takes it back', async ()
   await thankGuests(event.id)
   await deliver()
   const link = tokenIn((await mailbox('ana@example.org'))[0], 'feedback')
-  valued(await actByFeedbackLink(link, { action: 'comment', comment: 'Too loud.' }))
+  valued(await submitFeedback(link, { action: 'comment', comment: 'Too loud.' }))
   expect(await getComments(olga, event.id)).toEqual(['Too loud.'])
   expect(await getComments(await aMember('Mia'), event.id)).toEqual([])
-  valued(await actByFeedbackLink(link, { action: 'comment', comment: '' }))
+  valued(await submitFeedback(link, { action: 'comment', comment: '' }))
   expect(await getComments(olga, event.id)).toEqual([])
 })

@@ -1,6 +1,6 @@
 import { giveFeedback } from '#lib/events/api'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { actByFeedbackLink } from '#lib/notes/feedback'
+import { submitFeedback } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
@@ -9,7 +9,7 @@ export const POST = handleForm(
   giveFeedback,
   { name: 'feedback-link', back: ({ token }) => paths.feedback(token), long: ['comment'] },
   async ({ request, params, body }) => {
-    const done = await actByFeedbackLink(params.token, body, request.headers.get('cookie'))
+    const done = await submitFeedback(params.token, body, request.headers.get('cookie'))
     return done.ok ? ok({ to: paths.feedback(params.token), json: { done: body.action } }) : done
   },
 )
