@@ -63,7 +63,7 @@ export async function getEventRatings(_actor: Actor, eventId: string): Promise<R
 }
 
 /** What guests wrote about an event, without their names. Empty for everyone but organizers. */
-export async function getComments(actor: Actor, eventId: string): Promise<string[]> {
+export async function getFeedbackComments(actor: Actor, eventId: string): Promise<string[]> {
   return isOrganizer(actor) ? listComments(db(), eventId) : []
 }
 

@@ -7,7 +7,7 @@ import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { thankGuests } from '#lib/notes/commands-thanks'
-import { getComments, getEventRatings, getFeedbackLink, submitFeedback } from '#lib/notes/feedback'
+import { getEventRatings, getFeedbackComments, getFeedbackLink, submitFeedback } from '#lib/notes/feedback'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
 import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/support/mails'
 
@@ -150,8 +150,8 @@ it('shows a comment to organizers only, until the guest takes it back', async ()
   await deliver()
   const link = tokenIn((await mailbox('ana@example.org'))[0], 'feedback')
   valued(await submitFeedback(link, { action: 'comment', comment: 'Too loud.' }))
-  expect(await getComments(olga, event.id)).toEqual(['Too loud.'])
-  expect(await getComments(await aMember('Mia'), event.id)).toEqual([])
+  expect(await getFeedbackComments(olga, event.id)).toEqual(['Too loud.'])
+  expect(await getFeedbackComments(await aMember('Mia'), event.id)).toEqual([])
   valued(await submitFeedback(link, { action: 'comment', comment: '' }))
-  expect(await getComments(olga, event.id)).toEqual([])
+  expect(await getFeedbackComments(olga, event.id)).toEqual([])
 })

@@ -17,7 +17,7 @@ import { mayEditEvents } from '#lib/events/policy'
 import { getManagedEvent } from '#lib/events/queries'
 import { getReminders } from '#lib/events/reminders/queries'
 import { newId } from '#lib/ids'
-import { getComments } from '#lib/notes/feedback'
+import { getFeedbackComments } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
 import { remind } from './actions.ts'
@@ -38,7 +38,7 @@ export default async function MessagesPage({
   const outdated = await getOutdatedMails(actor, id)
   const post = await getEventPost(actor, id)
   const standing = await getAnnouncementState(actor, event)
-  const comments = await getComments(actor, id)
+  const comments = await getFeedbackComments(actor, id)
   const asked = await searchParams
   return (
     <EventFrame event={event} room="messages" edits now={new Date()} done={asked.done}>
