@@ -35,7 +35,7 @@ function beginningOf(tree: Root): Root {
 }
 
 /** The email blocks that show the next event's date and this event's notes. */
-export async function notesBlocks(
+export async function notesMailBlocks(
   event: Event,
   { tree, extras }: { tree: Root; extras: NotesExtras },
   hourCycle: HourCycle,
@@ -102,7 +102,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
             : `Thank you for coming. ${aboutNotes} Was the hour worth your time?`,
         },
         { link: { label: 'Rate the event', url: feedback } },
-        ...(alreadySent ? [] : await notesBlocks(event, notes, site.hourCycle)),
+        ...(alreadySent ? [] : await notesMailBlocks(event, notes, site.hourCycle)),
         ...((await findSubscribedId(db(), to))
           ? []
           : [

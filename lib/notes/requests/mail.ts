@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, renderMail } from '#lib/mail/layout'
-import { notesBlocks } from '#lib/notes/mail-thanks'
+import { notesMailBlocks } from '#lib/notes/mail-thanks'
 import { readMeeting } from '#lib/notes/store'
 import { paths } from '#lib/paths'
 import { requestDays, requestExpiry } from '#lib/people/subscriptions/rules'
@@ -45,7 +45,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     return renderMail(
       `Notes: ${isolateBidi(event.title)}`,
       site,
-      [{ text: 'Here are the notes you asked for.' }, ...(await notesBlocks(event, notes, site.hourCycle))],
+      [{ text: 'Here are the notes you asked for.' }, ...(await notesMailBlocks(event, notes, site.hourCycle))],
       'You got this email because you asked for these notes.',
     )
   },

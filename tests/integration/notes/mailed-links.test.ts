@@ -6,7 +6,7 @@ import { announcementMail } from '#lib/events/announcements/mail'
 import { renderMail } from '#lib/mail/layout'
 import { mustRender } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
-import { notesBlocks } from '#lib/notes/mail-thanks'
+import { notesMailBlocks } from '#lib/notes/mail-thanks'
 import { readMeeting } from '#lib/notes/store'
 import { getNamedPath } from '#lib/resources/mentions/queries'
 import { anEvent, day, fromNow, hour } from '#tests/support/factories'
@@ -32,7 +32,7 @@ it('links emailed notes to what their page links to', async () => {
   const earlier = await aChat(9, '## Clocks')
   const event = await aChat(1, 'As we said [[Coffee chat|last time]].')
   const notes = (await readMeeting(db(), { id: event.id }))?.notes ?? expect.unreachable()
-  const mail = renderMail('Notes', { name: 'Tea', contactEmail: null }, await notesBlocks(event, notes, 'h12'), '')
+  const mail = renderMail('Notes', { name: 'Tea', contactEmail: null }, await notesMailBlocks(event, notes, 'h12'), '')
   expect(lastTimeIn(mail).pathname).toBe(`/notes/${earlier.slug}`)
 })
 
