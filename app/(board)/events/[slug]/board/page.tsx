@@ -18,7 +18,7 @@ import { getCallUrl, getEvent } from '#lib/events/queries'
 import { keepQuery } from '#lib/http/kept-query'
 import { sharedUrl } from '#lib/http/shared-url'
 import { getActionsForBoard } from '#lib/notes/actions/queries'
-import { takesNotes } from '#lib/notes/queries-editors'
+import { isNoteTaker } from '#lib/notes/queries-editors'
 import { getFrequentTopics } from '#lib/notes/queries-similar'
 import { getNextDate } from '#lib/notes/requests/queries'
 import { paths } from '#lib/paths'
@@ -54,7 +54,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const member = actor.kind === 'member' ? { id: actor.id, name: actor.name } : null
   const organizer = isOrganizer(actor)
   const moderates = organizer || event.moderates
-  const writesNotes = moderates || (await takesNotes(actor, event.id))
+  const writesNotes = moderates || (await isNoteTaker(actor, event.id))
   const seat = await getRememberedSeat(actor, await currentCookies(), event.id)
   const viewer = {
     member,
