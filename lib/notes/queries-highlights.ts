@@ -40,7 +40,7 @@ export async function getHighlights(_actor: Actor, eventId: string): Promise<Hig
  * The highlights of the previous event: the one in the same series, or else the site's latest. Null unless that event's
  * notes are published, because older notes are not from "last time".
  */
-export async function getLastTime(_actor: Actor, eventId: string): Promise<Highlights | null> {
+export async function getPreviousEventHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
   const last = (among: Prisma.Sql) => Prisma.sql`(
     SELECT l."id" FROM "Event" l WHERE ${among} AND l."status" = 'published' AND l."startsAt" < here."startsAt"
        AND l."overAt" <= clock_timestamp()

@@ -4,7 +4,7 @@ import { getWaitingTopics } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
 import { isolateBidi, type MailBlock } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
-import { getLastTime, type Highlights } from './queries-highlights.ts'
+import { getPreviousEventHighlights, type Highlights } from './queries-highlights.ts'
 
 /** Content from earlier events to show on an upcoming event's page. All of it is public and names no author. */
 export type WarmUp = {
@@ -15,7 +15,10 @@ export type WarmUp = {
 
 /** Leftover topics and the previous event's highlights, for an upcoming event that the actor may see. */
 export async function getWarmUp(actor: Actor, eventId: string): Promise<WarmUp> {
-  const [waiting, lastTime] = await Promise.all([getWaitingTopics(actor, eventId), getLastTime(actor, eventId)])
+  const [waiting, lastTime] = await Promise.all([
+    getWaitingTopics(actor, eventId),
+    getPreviousEventHighlights(actor, eventId),
+  ])
   return { waiting, lastTime }
 }
 

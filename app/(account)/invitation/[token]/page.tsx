@@ -20,7 +20,7 @@ import { getInvitation } from '#lib/events/announcements/invitation'
 import { isPast, placeInWords } from '#lib/events/view'
 import { markTokenPage } from '#lib/http/context'
 import { statusOf } from '#lib/http/handler/problem'
-import { getLastTime } from '#lib/notes/queries-highlights'
+import { getPreviousEventHighlights } from '#lib/notes/queries-highlights'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/current'
 
@@ -44,7 +44,7 @@ export default async function InvitationPage({
   const [site, gathering, lastTime, waiting, draft] = await Promise.all([
     currentSite(),
     getTopicsAndGuests(actor, event.id),
-    over ? null : getLastTime(actor, event.id),
+    over ? null : getPreviousEventHighlights(actor, event.id),
     showsTopics && !over ? getWaitingTopics(actor, event.id) : [],
     currentDraft('invitation', (await searchParams).draft),
   ])
