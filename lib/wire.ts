@@ -30,7 +30,7 @@ import { draftFromBoard, redraftFromBoard, updateDraft, updateDraftsOfPerson } f
 import { sendQueuedThanksNow, thankGuests } from '#lib/notes/commands-thanks'
 import { notesMails } from '#lib/notes/mail'
 import { thanksMails } from '#lib/notes/mail-thanks'
-import { mailTeaser } from '#lib/notes/queries-warm-up'
+import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
 import { sendRequestedNotes } from '#lib/notes/requests/commands'
 import { notesRequestMails } from '#lib/notes/requests/mail'
 import { renderStoredTexts } from '#lib/notes/stored-texts/commands'
@@ -53,8 +53,8 @@ export const mailTemplates: MailTemplates = {
   ...changeMails,
   ...invitedMails,
   'series-changed': (payload, to) => mergedSeriesMail(mailTemplates, payload, to),
-  ...announcementMails(mailTeaser),
-  ...reminderMails(mailTeaser),
+  ...announcementMails(teaserMailBlocks),
+  ...reminderMails(teaserMailBlocks),
   ...roleHolderMails,
   ...eventRoleMails,
   ...messageMails,

@@ -23,7 +23,10 @@ export async function getWarmUp(actor: Actor, eventId: string): Promise<WarmUp> 
 }
 
 /** Email blocks for the invitation and first reminder: up to three public topics, and a takeaway from last time. */
-export async function mailTeaser({ id }: { id: string }, mayShow: (title: string) => boolean): Promise<MailBlock[]> {
+export async function teaserMailBlocks(
+  { id }: { id: string },
+  mayShow: (title: string) => boolean,
+): Promise<MailBlock[]> {
   const [board, { waiting, lastTime }] = await Promise.all([getTopicsOf(visitor, id), getWarmUp(visitor, id)])
   const shown = (topics: { title: string }[] = []) =>
     topics

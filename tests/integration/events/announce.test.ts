@@ -9,7 +9,7 @@ import { cancelEvent } from '#lib/events/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { readHealth } from '#lib/health/queries'
 import { newId } from '#lib/ids'
-import { mailTeaser } from '#lib/notes/queries-warm-up'
+import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
 import { unsubscribe } from '#lib/people/subscriptions/commands'
 import { workers } from '#lib/wire'
 import { aMember, anEvent, codeOf, fromNow, hour, valued } from '#tests/support/factories'
@@ -124,7 +124,7 @@ it('refuses drafts, canceled or past events, and an empty list', async () => {
   for (const actor of [visitor, await aMember('Mia')]) {
     const { id } = await anEvent()
     expect(codeOf(await announceEvent(actor, id))).toBe('organizers-only')
-    expect(codeOf(await getAnnouncement(actor, id, mailTeaser))).toBe('organizers-only')
+    expect(codeOf(await getAnnouncement(actor, id, teaserMailBlocks))).toBe('organizers-only')
   }
   expect(await jobs()).toEqual([])
   const called = await anEvent()
@@ -139,7 +139,7 @@ it('previews the email for the organizer, without the link to join', async () =>
   await subscribers('ana')
   const event = await anEvent({ title: 'Clocks' })
   const olga = await aMember('Olga', 'organizer')
-  const { mail } = valued(await getAnnouncement(olga, event.id, mailTeaser))
+  const { mail } = valued(await getAnnouncement(olga, event.id, teaserMailBlocks))
   valued(await announceEvent(olga, event.id))
   await work(event.id)
   await deliver()
@@ -227,5 +227,5 @@ it('refuses a note that is too nested, and shows one from an earlier release as 
     failure: { fields: { note: [expect.stringContaining('nested')] } },
   })
   await db().event.updateMany({ data: { inviteNote: note } })
-  expect(valued(await getAnnouncement(olga, event.id, mailTeaser)).mail.text).toContain(note)
+  expect(valued(await getAnnouncement(olga, event.id, teaserMailBlocks)).mail.text).toContain(note)
 })

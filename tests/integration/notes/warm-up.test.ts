@@ -8,7 +8,7 @@ import { createSeries } from '#lib/events/series/commands'
 import { newId } from '#lib/ids'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { getHighlights, getTeasers } from '#lib/notes/queries-highlights'
-import { getWarmUp, mailTeaser } from '#lib/notes/queries-warm-up'
+import { getWarmUp, teaserMailBlocks } from '#lib/notes/queries-warm-up'
 import { aClosedMeeting } from '#tests/support/closed-meeting'
 import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/factories'
 import { deliver, mailbox } from '#tests/support/mails'
@@ -91,11 +91,11 @@ it('puts topics that were left over, and a published takeaway, in the invitation
   const olive = await aMember('Olive', 'organizer')
   const [last, next] = [await anEvent(ago(7)), await anEvent()]
   await write(olive, last.id, ['Add **jitter**.'])
-  expect(await mailTeaser(next, () => true)).toEqual([
+  expect(await teaserMailBlocks(next, () => true)).toEqual([
     { heading: 'Topics that we didn’t get to', notes: ['Left over'] },
   ])
   await publish(olive, last.id)
-  const { topics } = valued(await getAnnouncement(olive, next.id, mailTeaser))
+  const { topics } = valued(await getAnnouncement(olive, next.id, teaserMailBlocks))
   valued(await announceEvent(olive, next.id, { action: 'try', topics }))
   await deliver()
   const [mail] = await mailbox(olive.email)

@@ -9,7 +9,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getAnnouncement } from '#lib/events/announcements/queries'
-import { mailTeaser } from '#lib/notes/queries-warm-up'
+import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
 import { paths } from '#lib/paths'
 import { announce } from './actions.ts'
 
@@ -21,7 +21,7 @@ export default async function AnnouncePage({
 }: PageProps<'/organize/events/[id]/announce'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeAnnounce(id))
-  const found = await getAnnouncement(actor, id, mailTeaser)
+  const found = await getAnnouncement(actor, id, teaserMailBlocks)
   if (!found.ok) return refusedPage(found.failure)
   const { event, standing, mail, topics } = found.value
   const recipients = standing.state === 'open' ? standing.recipients : standing.state === 'sent' ? standing.late : 0

@@ -3,12 +3,12 @@ import { announceEvent } from '#lib/events/announcements/commands'
 import { getAnnouncement } from '#lib/events/announcements/queries'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
-import { mailTeaser } from '#lib/notes/queries-warm-up'
+import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
 import { ok } from '#lib/result'
 
 /** The email that announces an event, and whether it was sent. */
 export const GET = handle(readAnnouncement, async ({ actor, params }) => {
-  const found = await getAnnouncement(actor, params.eventId, mailTeaser)
+  const found = await getAnnouncement(actor, params.eventId, teaserMailBlocks)
   if (!found.ok) return found
   const { subject, text, html } = found.value.mail
   return ok({ ...found.value.standing, email: { subject, text, html }, topics: found.value.topics })
