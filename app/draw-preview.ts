@@ -5,7 +5,7 @@ import { coverSpecOf } from '#lib/events/pictures/view'
 import { drawCover } from '#lib/events/pictures/view-table'
 import type { EventView } from '#lib/events/view'
 import { answerWithPicture, linkedInPostSize, pictureSize } from '#lib/images/link-preview'
-import { getPhotoCopy } from '#lib/notes/queries'
+import { getPhotoAsJpeg } from '#lib/notes/queries'
 import { getPreviewLogo } from '#lib/site/queries-logo'
 
 /** Whether the picture is for a post on LinkedIn. */
@@ -23,7 +23,9 @@ export function answerWithPreview(
 ): Promise<Response> {
   const table = event ? coverSpecOf(event) : { accent: facts.accent ?? null, seed: 0, number: null }
   const draw = async () => {
-    const cover = photo ? await getPhotoCopy(visitor, photo) : event?.cover && (await getCoverImage(visitor, event.id))
+    const cover = photo
+      ? await getPhotoAsJpeg(visitor, photo)
+      : event?.cover && (await getCoverImage(visitor, event.id))
     const logo = await getPreviewLogo(visitor)
     return LinkPreviewImage(facts, cover ? { logo, cover } : { logo, table: drawCover(table, 'preview') })
   }

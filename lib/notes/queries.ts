@@ -59,7 +59,7 @@ export async function getNotes(actor: Actor, slug: string): Promise<NotesView | 
 }
 
 /** A photo as JPEG, for link previews; null if the actor may not see it. */
-export async function getPhotoCopy(actor: Actor, { url }: { url: string }): Promise<PictureCopy | null> {
+export async function getPhotoAsJpeg(actor: Actor, { url }: { url: string }): Promise<PictureCopy | null> {
   const picture = await getPicture(actor, pictureIdOf(url), 'large')
   return picture && copyPicture(picture.bytes, 'cover')
 }
