@@ -8,7 +8,7 @@ import { lockKnownPerson } from '#lib/people/store'
 import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
 import { badSubscriptionLink } from '#lib/people/subscriptions/rules'
 import { fail, ok, type Result } from '#lib/result'
-import { openNotesLink } from './queries.ts'
+import { findNotesRequestByToken } from './queries.ts'
 import * as store from './store.ts'
 
 /**
@@ -33,7 +33,7 @@ export async function requestNotes(
 export async function confirmNotesRequest(token: string): Promise<Result<null>> {
   return transaction(async (tx) => {
     const now = await clockTimestamp(tx)
-    const request = await openNotesLink(tx, token, now)
+    const request = await findNotesRequestByToken(tx, token, now)
     if (!request) return badSubscriptionLink()
     const { id, eventId, email, subscribe, createdAt: askedAt } = request
     if ((await lockKnownPerson(tx, email))?.removedAt) return removedPerson()

@@ -9,7 +9,7 @@ import { notesRequestScope } from './rules.ts'
 import { type FoundRequest, findRequest, findSeriesId } from './store.ts'
 
 /** The request behind a confirmation link. Null if the link no longer works, or its event was canceled or unpublished. */
-export async function openNotesLink(tx: Tx, text: string, now: Date): Promise<FoundRequest | null> {
+export async function findNotesRequestByToken(tx: Tx, text: string, now: Date): Promise<FoundRequest | null> {
   const token = readToken(text)
   const request = token && (await findRequest(tx, token.id))
   if (request?.event.status !== 'published') return null
@@ -27,7 +27,7 @@ export type NotesLink = {
 
 /** The data for the page that confirms a request for notes. Null if the link no longer works. */
 export async function getNotesLink(_actor: Actor, text: string): Promise<NotesLink | null> {
-  const request = await openNotesLink(db(), text, new Date())
+  const request = await findNotesRequestByToken(db(), text, new Date())
   if (!request) return null
   const { email, subscribe, confirmedAt, event } = request
   const notes = (await readMeeting(db(), { id: event.id }))?.notes
