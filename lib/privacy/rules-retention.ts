@@ -1,4 +1,4 @@
-import { waitingDays } from '#lib/notes/requests/rules'
+import { notesRequestWaitDays } from '#lib/notes/requests/rules'
 import { askedDays } from '#lib/people/subscriptions/rules'
 
 /**
@@ -150,7 +150,7 @@ export const retention: readonly RetentionRule[] = [
   {
     what: 'A request for an event’s notes that you confirmed: your email address, which event, and when we sent them',
     why: 'so we can email you the notes once they’re published',
-    seconds: waitingDays * day,
+    seconds: notesRequestWaitDays * day,
     table: 'NotesRequest',
     since: '"confirmedAt"',
     only: '"confirmedAt" IS NOT NULL',
