@@ -49,7 +49,7 @@ export async function confirmNotesRequest(token: string): Promise<Result<null>> 
 /** Emails published notes once to everyone who requested them. Idempotent, even with two workers. */
 export async function sendRequestedNotes(eventId: string): Promise<void> {
   await transaction(async (tx) => {
-    const due = await store.takeRequests(tx, eventId)
+    const due = await store.claimDueRequests(tx, eventId)
     const mails = due.map(({ requestId, email: to }) => ({ kind: 'notes-sent' as const, to, payload: { requestId } }))
     await enqueueMails(tx, mails, { bulk: true })
   })

@@ -30,7 +30,7 @@ export async function confirmRequest(tx: Tx, id: string, now: Date): Promise<boo
  * Marks the confirmed requests for published notes as sent, and returns one per email address to send to. Each address
  * gets the notes once, so this skips guests who got the thank-you email and requests that were already served.
  */
-export async function takeRequests(tx: Tx, eventId: string): Promise<{ requestId: string; email: string }[]> {
+export async function claimDueRequests(tx: Tx, eventId: string): Promise<{ requestId: string; email: string }[]> {
   return tx.$queryRaw`
     WITH due AS (
       UPDATE "NotesRequest" q SET "sentAt" = clock_timestamp()
