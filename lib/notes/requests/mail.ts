@@ -10,7 +10,7 @@ import { paths } from '#lib/paths'
 import { requestDays, requestExpiry } from '#lib/people/subscriptions/rules'
 import { getSite } from '#lib/site/queries'
 import { notesRequestScope } from './rules.ts'
-import { findRequest, untakeRequests } from './store.ts'
+import { findRequest, markRequestsUnsent } from './store.ts'
 
 /** The emails to someone who asks for an event's notes: the link to confirm, then the notes. */
 export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sent'> = {
@@ -38,7 +38,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     const { event } = request
     const notes = (await readMeeting(db(), { id: event.id }))?.notes
     if (notes?.status !== 'published' || event.status !== 'published') {
-      await untakeRequests(db(), request)
+      await markRequestsUnsent(db(), request)
       return null
     }
     const site = await getSite(visitor)

@@ -53,7 +53,7 @@ export async function wasSentBefore(tx: Tx, to: Pick<NotesRequest, 'eventId' | '
 }
 
 /** Marks requests as unsent again, because the notes were unpublished. They are sent at the next publication. */
-export async function untakeRequests(
+export async function markRequestsUnsent(
   tx: Tx,
   { eventId, email }: Pick<NotesRequest, 'eventId' | 'email'>,
 ): Promise<void> {
