@@ -12,7 +12,7 @@ import { readEventCard } from '#lib/events/mail-parts'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
 import { textOf } from '#lib/markdown/excerpt'
-import { wasSentBefore } from '#lib/notes/requests/store'
+import { wereNotesSentBefore } from '#lib/notes/requests/store'
 import { paths } from '#lib/paths'
 import { becauseImported } from '#lib/people/subscriptions/rules'
 import { findSubscribedId } from '#lib/people/subscriptions/store'
@@ -90,7 +90,8 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const feedback = siteUrl + paths.feedback(makeToken(rsvpId, feedbackExpiry(event.endsAt), scope))
     // The guest wasn't checked in but may still have come, so the email doesn't assume either.
     const uncounted = !came && (await countAttendance(db(), event.id)) !== null
-    const alreadySent = thankedAt !== null && (await wasSentBefore(db(), { eventId: event.id, email: to }, thankedAt))
+    const alreadySent =
+      thankedAt !== null && (await wereNotesSentBefore(db(), { eventId: event.id, email: to }, thankedAt))
     const aboutNotes = alreadySent ? 'We’ve already sent you the notes.' : 'The notes are below.'
     return renderMail(
       `${uncounted ? 'Notes' : 'Thanks for coming'}: ${isolateBidi(event.title)}`,

@@ -48,7 +48,11 @@ export async function claimDueRequests(tx: Tx, eventId: string): Promise<{ reque
 }
 
 /** Whether this email address requested an event's notes and received them before this time. */
-export async function wasSentBefore(tx: Tx, to: Pick<NotesRequest, 'eventId' | 'email'>, time: Date): Promise<boolean> {
+export async function wereNotesSentBefore(
+  tx: Tx,
+  to: Pick<NotesRequest, 'eventId' | 'email'>,
+  time: Date,
+): Promise<boolean> {
   return (await tx.notesRequest.count({ where: { ...to, sentAt: { lt: time } } })) > 0
 }
 
