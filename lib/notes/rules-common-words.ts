@@ -1,7 +1,7 @@
 const setOf = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/))
 
 /** Name particles and titles, which don't identify a person. */
-export const particles = setOf('and da de del der di do dr el jr la le mr mrs ms of sr the van von')
+export const nameParticles = setOf('and da de del der di do dr el jr la le mr mrs ms of sr the van von')
 
 /**
  * English words that are also names, or that guests type as a name. They are flagged only when used as a name, so a

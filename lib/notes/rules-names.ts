@@ -1,4 +1,4 @@
-import { commonWords, particles } from './rules-common-words.ts'
+import { commonWords, nameParticles } from './rules-common-words.ts'
 
 /** Writing systems that don't put spaces around a name. */
 const unspacedScripts = '\\p{Script=Han}\\p{Script=Hiragana}\\p{Script=Katakana}\\p{Script=Hangul}\\p{Script=Thai}'
@@ -24,7 +24,7 @@ export function placesOfNames(text: string, names: readonly string[]): Place[] {
   // Also match names without punctuation or spaces, to find O'Brien in "OBrien" and Mary-Jane in "maryjane".
   const spellings = names.flatMap((name) => [name, name.replace(/[-'’]/g, ''), name.replace(/[\s'’-]/g, '')])
   const words = spellings.flatMap((name) => name.match(spacedWord) ?? []).map(fold)
-  const wanted = new Set(words.filter((word) => word.length > 1 && !particles.has(word)))
+  const wanted = new Set(words.filter((word) => word.length > 1 && !nameParticles.has(word)))
   const places: Place[] = []
   for (const { 0: word, index: from } of text.matchAll(spacedWord)) {
     const [key, to] = [fold(word), from + word.length]
