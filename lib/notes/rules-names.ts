@@ -15,17 +15,17 @@ function fold(word: string): string {
 }
 
 /** A range of character offsets in a text. */
-export type Place = { from: number; to: number }
+export type TextRange = { from: number; to: number }
 
 /**
  * The ranges in a text that match a word of these names, in order. Ignores accents, and case except in common words.
  */
-export function placesOfNames(text: string, names: readonly string[]): Place[] {
+export function placesOfNames(text: string, names: readonly string[]): TextRange[] {
   // Also match names without punctuation or spaces, to find O'Brien in "OBrien" and Mary-Jane in "maryjane".
   const spellings = names.flatMap((name) => [name, name.replace(/[-'’]/g, ''), name.replace(/[\s'’-]/g, '')])
   const words = spellings.flatMap((name) => name.match(spacedWord) ?? []).map(fold)
   const wanted = new Set(words.filter((word) => word.length > 1 && !nameParticles.has(word)))
-  const places: Place[] = []
+  const places: TextRange[] = []
   for (const { 0: word, index: from } of text.matchAll(spacedWord)) {
     const [key, to] = [fold(word), from + word.length]
     if (!wanted.has(key)) continue
