@@ -1,6 +1,6 @@
 import type { Extension } from '@codemirror/state'
 import { Decoration, EditorView } from '@codemirror/view'
-import { placesOfNames } from '#lib/notes/rules-names'
+import { findNameRanges } from '#lib/notes/rules-names'
 
 const mark = Decoration.mark({ tagName: 'mark', attributes: { title: 'This may name someone who took part' } })
 
@@ -17,7 +17,7 @@ const theme = EditorView.theme({
 export function highlightNames(names: readonly string[]): Extension {
   if (names.length === 0) return []
   const marks = EditorView.decorations.compute(['doc'], ({ doc }) =>
-    Decoration.set(placesOfNames(doc.toString(), names).map(({ from, to }) => mark.range(from, to))),
+    Decoration.set(findNameRanges(doc.toString(), names).map(({ from, to }) => mark.range(from, to))),
   )
   return [marks, theme]
 }

@@ -20,7 +20,7 @@ export type TextRange = { from: number; to: number }
 /**
  * The ranges in a text that match a word of these names, in order. Ignores accents, and case except in common words.
  */
-export function placesOfNames(text: string, names: readonly string[]): TextRange[] {
+export function findNameRanges(text: string, names: readonly string[]): TextRange[] {
   // Also match names without punctuation or spaces, to find O'Brien in "OBrien" and Mary-Jane in "maryjane".
   const spellings = names.flatMap((name) => [name, name.replace(/[-'’]/g, ''), name.replace(/[\s'’-]/g, '')])
   const words = spellings.flatMap((name) => name.match(spacedWord) ?? []).map(fold)
@@ -52,5 +52,5 @@ function isUsedAsName(word: string, before: string, after: string): boolean {
 
 /** The parts of these names that occur in a text, spelled as in the text. */
 export function namesIn(text: string, names: readonly string[]): string[] {
-  return [...new Set(placesOfNames(text, names).map(({ from, to }) => text.slice(from, to).normalize('NFC')))]
+  return [...new Set(findNameRanges(text, names).map(({ from, to }) => text.slice(from, to).normalize('NFC')))]
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { namesIn, placesOfNames } from '#lib/notes/rules-names'
+import { findNameRanges, namesIn } from '#lib/notes/rules-names'
 
 it.each([
   ['Ben’s point, and Okafor agreed', ['Ben Okafor'], ['Ben', 'Okafor']],
@@ -29,6 +29,6 @@ it.each([
 
 it('finds each place, also after a letter with a combining accent', () => {
   const text = 'Jose\u0301 and 田中, then jose'
-  const places = placesOfNames(text, ['José', '田中'])
+  const places = findNameRanges(text, ['José', '田中'])
   expect(places.map(({ from, to }) => text.slice(from, to))).toEqual(['Jose\u0301', '田中', 'jose'])
 })
