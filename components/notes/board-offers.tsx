@@ -8,7 +8,7 @@ import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import { isInNotes, type MissingItem, textOfOffer, withOffers } from '#lib/notes/rules-offers'
+import { isInNotes, type MissingItem, textOfMissingItem, withOffers } from '#lib/notes/rules-offers'
 import { counted, withAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 
@@ -82,7 +82,7 @@ export function MissingBoardItems({ offers, typed }: { offers: readonly MissingI
 }
 
 function Row({ offer, isAdded, onAdd }: { offer: MissingItem; isAdded: boolean; onAdd: () => void }): ReactNode {
-  const text = textOfOffer(offer)
+  const text = textOfMissingItem(offer)
   return (
     <li className="flex items-center justify-between gap-4 py-2">
       <div className="min-w-0 wrap-anywhere">

@@ -13,7 +13,7 @@ import { normalized } from './rules-quotes.ts'
 export type MissingItem = { topic: DraftTopic; line: DraftLine | null } | { topic: null; line: DraftLine }
 
 /** The text of a missing item: that of its line, or else its topic's title. */
-export const textOfOffer = ({ topic, line }: MissingItem): string => line?.text ?? topic?.title ?? ''
+export const textOfMissingItem = ({ topic, line }: MissingItem): string => line?.text ?? topic?.title ?? ''
 
 /** Normalizes a Markdown line and strips its heading or list marker. */
 const bare = (line: string) => normalized(line.replace(/^\s*(?:(?:#{1,6}|[*+-]|\d+[.)]|\[[ x]\]) +)*/i, ''))
@@ -31,7 +31,7 @@ export function isInNotes(markdown: string): (offer: MissingItem) => boolean {
     .flatMap((line) => [bare(line), normalized(line)])
     .join('\n')}\n`
   return (offer) => {
-    const words = normalized(textOfOffer(offer))
+    const words = normalized(textOfMissingItem(offer))
     const isShort = words.trim().split(' ').length <= 2
     for (let at = lines.indexOf(words); at >= 0; at = lines.indexOf(words, at + 1)) {
       const [before, after] = [lines[at - 1], lines[at + words.length]]

@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import { draftFromBoard, publishNotes, saveDraft } from '#lib/notes/commands'
 import { mergeWithSaved } from '#lib/notes/editor/queries'
 import { getNotesForEditor } from '#lib/notes/queries'
-import { textOfOffer } from '#lib/notes/rules-offers'
+import { textOfMissingItem } from '#lib/notes/rules-offers'
 import { forgetPerson } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { accepted, aMember, aTopic, joins, run, stranger, watch } from '#tests/support/board'
@@ -76,7 +76,7 @@ it.each([saveDraft, publishNotes])('leaves saved notes alone, and tells editors 
   accepted(await save(organizer, eventId, { markdown: 'My words', revision: 0 }))
   await say('Clocks drift')
   const { notes, missing } = await desk()
-  expect([notes?.markdown, missing.map(textOfOffer)]).toEqual(['My words', ['Clocks drift', 'Clocks']])
+  expect([notes?.markdown, missing.map(textOfMissingItem)]).toEqual(['My words', ['Clocks drift', 'Clocks']])
 })
 
 it('warns editors of a takeaway that was hidden after they saved it', async () => {
@@ -85,7 +85,7 @@ it('warns editors of a takeaway that was hidden after they saved it', async () =
   accepted(await saveDraft(organizer, eventId, { markdown: '- Rudeness', revision: 1 }))
   await hide()
   const { hiddenWords, missing } = await desk()
-  expect([hiddenWords, missing.map(textOfOffer)]).toEqual([['Rudeness'], ['Clocks']])
+  expect([hiddenWords, missing.map(textOfMissingItem)]).toEqual([['Rudeness'], ['Clocks']])
 })
 
 it('streams a takeaway to readers and to its author, and offers its links to the library', async () => {

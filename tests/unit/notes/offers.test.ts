@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type BoardNotes, type DraftLine, draftMarkdown, fullDraft } from '#lib/notes/rules'
-import { missingFrom, textOfOffer, withOffers } from '#lib/notes/rules-offers'
+import { missingFrom, textOfMissingItem, withOffers } from '#lib/notes/rules-offers'
 
 const lines: DraftLine[] = [
   { kind: 'note', text: 'Leaders *time out*' },
@@ -21,11 +21,11 @@ const board: BoardNotes = {
   closing: ['A good hour', '時計はずれる'],
 }
 const draft = draftMarkdown(board.topics, fullDraft, board.closing).trim()
-const missing = (markdown: string) => missingFrom(markdown, board).map(textOfOffer)
+const missing = (markdown: string) => missingFrom(markdown, board).map(textOfMissingItem)
 const added = (markdown: string, ...texts: string[]) =>
   withOffers(
     markdown,
-    missingFrom(markdown, board).filter((offer) => texts.includes(textOfOffer(offer))),
+    missingFrom(markdown, board).filter((offer) => texts.includes(textOfMissingItem(offer))),
   )
 
 it('offers nothing to the board’s own draft, and gives that draft to notes that lack everything', () => {
