@@ -16,7 +16,7 @@ import { scheduleThanks } from './commands-thanks.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { checkEditor } from './queries-editors.ts'
 import { checkMayPublish, checkMayStartNotes, type DraftTopic, draftMarkdown, fullDraft } from './rules.ts'
-import { missingFrom } from './rules-offers.ts'
+import { missingBoardItems } from './rules-offers.ts'
 import type { NotesInput } from './schema.ts'
 import * as store from './store.ts'
 import { withdrawNotes } from './store.ts'
@@ -32,7 +32,7 @@ export async function draftFromBoard(boardId: string): Promise<void> {
   await transaction(async (tx) => {
     const { meeting, board } = await refresh(tx, boardId)
     if (!board || meeting?.notes?.status !== 'draft' || meeting.notes.fromBoard) return
-    if (missingFrom(meeting.notes.markdown, board).length > 0) await tellEditors(tx, meeting, board, true)
+    if (missingBoardItems(meeting.notes.markdown, board).length > 0) await tellEditors(tx, meeting, board, true)
   })
 }
 

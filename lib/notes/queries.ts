@@ -15,7 +15,7 @@ import { storedSlug } from '#lib/slugs'
 import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
 import { checkEditor } from './queries-editors.ts'
 import { checkMayStartNotes } from './rules.ts'
-import { missingFrom } from './rules-offers.ts'
+import { missingBoardItems } from './rules-offers.ts'
 import { recapOf } from './rules-recap.ts'
 import * as store from './store.ts'
 import { foundIn, type NotesForEditor, type NotesPage, type NotesView, topicsOf } from './view.ts'
@@ -100,7 +100,7 @@ export async function getNotesForEditor(actor: Actor, eventId: string): Promise<
     },
     mayPublish: mayPublishNotes(actor),
     hiddenWords,
-    missing: notes && onBoard ? missingFrom(notes.markdown, onBoard) : [],
+    missing: notes && onBoard ? missingBoardItems(notes.markdown, onBoard) : [],
     notYet: start.ok ? null : start.failure.message,
   })
 }

@@ -42,7 +42,7 @@ export function isInNotes(markdown: string): (offer: MissingItem) => boolean {
 }
 
 /** The board's items that are missing from the notes, in the order of the draft. */
-export function missingFrom(markdown: string, { topics, closing }: BoardNotes): MissingItem[] {
+export function missingBoardItems(markdown: string, { topics, closing }: BoardNotes): MissingItem[] {
   const offersOf = ({ lines, ...rest }: DraftTopic): MissingItem[] => {
     const topic = { ...rest, lines: [] }
     return [null, ...lines].map((line) => ({ topic, line }))
