@@ -8,7 +8,7 @@ import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import { isInNotes, type MissingItem, textOfMissingItem, withOffers } from '#lib/notes/rules-offers'
+import { isInNotes, type MissingItem, textOfMissingItem, withMissingItems } from '#lib/notes/rules-offers'
 import { counted, withAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 
@@ -51,7 +51,7 @@ export function MissingBoardItems({ offers, typed }: { offers: readonly MissingI
     if (!field) return
     const has = isInNotes(field.value)
     const fresh = wanted.filter((offer) => !has(offer))
-    if (fresh.length > 0) typeInto(field, withOffers(field.value, fresh))
+    if (fresh.length > 0) typeInto(field, withMissingItems(field.value, fresh))
   }
   return (
     <Card as="section" aria-labelledby="board-offers" size="small" className="grid gap-1">

@@ -126,7 +126,7 @@ function withTakeaway(lines: string[], line: DraftLine): string[] {
 }
 
 /** Inserts missing items where the draft would have them. Adds a line's topic if needed, and changes nothing else. */
-export function withOffers(markdown: string, offers: readonly MissingItem[]): string {
+export function withMissingItems(markdown: string, offers: readonly MissingItem[]): string {
   let lines = markdown.trim() === '' ? [] : markdown.split('\n')
   for (const { topic, line } of offers) {
     if (topic) lines = withTopic(lines, topic)

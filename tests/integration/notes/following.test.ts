@@ -3,7 +3,7 @@ import { hideName } from '#lib/board/commands-hide-name'
 import { setPrivacy } from '#lib/board/privacy'
 import { db, transaction } from '#lib/db/client'
 import { draftFromBoard, updateDraft } from '#lib/notes/commands'
-import { textOfMissingItem, withOffers } from '#lib/notes/rules-offers'
+import { textOfMissingItem, withMissingItems } from '#lib/notes/rules-offers'
 import { savePerson } from '#lib/people/store'
 import { accepted, run } from '#tests/support/board'
 import { aRunningMeeting } from '#tests/support/drafted-meeting'
@@ -121,7 +121,7 @@ it('offers what the board has to notes that were saved before it closed, and ema
   const { missing } = await desk()
   expect(missing.map(textOfMissingItem)).toEqual(['Rooms', 'Book the room', 'Fraud'])
   expect(await subjectsFor(meeting)).toEqual(['Add to the notes: Coffee Chat'])
-  await save(withOffers(await draft(), missing))
+  await save(withMissingItems(await draft(), missing))
   expect(await draft()).toMatch(/^Twelve people came\.\n\n## Rooms.*Book the room \(Zora\)/s)
   expect((await desk()).missing).toEqual([])
 })

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type BoardNotes, type DraftLine, draftMarkdown, fullDraft } from '#lib/notes/rules'
-import { missingBoardItems, textOfMissingItem, withOffers } from '#lib/notes/rules-offers'
+import { missingBoardItems, textOfMissingItem, withMissingItems } from '#lib/notes/rules-offers'
 
 const lines: DraftLine[] = [
   { kind: 'note', text: 'Leaders *time out*' },
@@ -23,15 +23,15 @@ const board: BoardNotes = {
 const draft = draftMarkdown(board.topics, fullDraft, board.closing).trim()
 const missing = (markdown: string) => missingBoardItems(markdown, board).map(textOfMissingItem)
 const added = (markdown: string, ...texts: string[]) =>
-  withOffers(
+  withMissingItems(
     markdown,
     missingBoardItems(markdown, board).filter((offer) => texts.includes(textOfMissingItem(offer))),
   )
 
 it('offers nothing to the board’s own draft, and gives that draft to notes that lack everything', () => {
   expect(missing(draft)).toEqual([])
-  expect(withOffers('', missingBoardItems('', board))).toBe(draft)
-  expect(withOffers('Twelve came.', missingBoardItems('Twelve came.', board))).toBe(`Twelve came.\n\n${draft}`)
+  expect(withMissingItems('', missingBoardItems('', board))).toBe(draft)
+  expect(withMissingItems('Twelve came.', missingBoardItems('Twelve came.', board))).toBe(`Twelve came.\n\n${draft}`)
 })
 
 it('offers words that the notes only have inside other words', () => {
@@ -66,7 +66,7 @@ it('no longer offers what was added, whatever it says, and keeps every line of t
   const anyBoard = fc.record({ topics: fc.array(topic, { maxLength: 3 }), closing: fc.array(words, { maxLength: 2 }) })
   fc.assert(
     fc.property(anyBoard, fc.constantFrom('', 'Mine', draft), (other, notes) => {
-      const after = withOffers(notes, missingBoardItems(notes, other))
+      const after = withMissingItems(notes, missingBoardItems(notes, other))
       expect(missingBoardItems(after, other)).toEqual([])
       expect(after.split('\n')).toEqual(expect.arrayContaining(notes.split('\n').filter(Boolean)))
     }),
