@@ -7,7 +7,7 @@ import {
   groups,
   lineMarkdown,
 } from './rules.ts'
-import { normalized } from './rules-quotes.ts'
+import { normalizeForMatching } from './rules-quotes.ts'
 
 /** A board item that the notes lack and an editor can add: a topic, one of its lines, or a closing-round takeaway. */
 export type MissingItem = { topic: DraftTopic; line: DraftLine | null } | { topic: null; line: DraftLine }
@@ -16,7 +16,7 @@ export type MissingItem = { topic: DraftTopic; line: DraftLine | null } | { topi
 export const textOfMissingItem = ({ topic, line }: MissingItem): string => line?.text ?? topic?.title ?? ''
 
 /** Normalizes a Markdown line and strips its heading or list marker. */
-const bare = (line: string) => normalized(line.replace(/^\s*(?:(?:#{1,6}|[*+-]|\d+[.)]|\[[ x]\]) +)*/i, ''))
+const bare = (line: string) => normalizeForMatching(line.replace(/^\s*(?:(?:#{1,6}|[*+-]|\d+[.)]|\[[ x]\]) +)*/i, ''))
 
 const isWord = (token = '') => /[\p{L}\p{N}]/u.test(token)
 
@@ -28,10 +28,10 @@ const isWord = (token = '') => /[\p{L}\p{N}]/u.test(token)
 export function isInNotes(markdown: string): (offer: MissingItem) => boolean {
   const lines = `\n${markdown
     .split('\n')
-    .flatMap((line) => [bare(line), normalized(line)])
+    .flatMap((line) => [bare(line), normalizeForMatching(line)])
     .join('\n')}\n`
   return (offer) => {
-    const words = normalized(textOfMissingItem(offer))
+    const words = normalizeForMatching(textOfMissingItem(offer))
     const isShort = words.trim().split(' ').length <= 2
     for (let at = lines.indexOf(words); at >= 0; at = lines.indexOf(words, at + 1)) {
       const [before, after] = [lines[at - 1], lines[at + words.length]]
@@ -83,15 +83,15 @@ function inserted(lines: readonly string[], at: number, block: string): string[]
 }
 
 const mainSection = (lines: readonly string[], title: string) =>
-  sectionsIn(lines).find((one) => one.level <= 2 && one.title === normalized(title))
+  sectionsIn(lines).find((one) => one.level <= 2 && one.title === normalizeForMatching(title))
 
 const sectionOf = (lines: readonly string[], { title }: DraftTopic) =>
-  sectionsIn(lines).find((one) => one.title === normalized(title))
+  sectionsIn(lines).find((one) => one.title === normalizeForMatching(title))
 
 /** The index of a topic's line in the "Not reached" list, or -1 if it is not listed. */
 function itemOf(lines: readonly string[], { title }: DraftTopic): number {
   const { from = 0, to = 0 } = mainSection(lines, carriedOver) ?? {}
-  const [plain, withVotes] = [normalized(title), `${normalized(title)}( `]
+  const [plain, withVotes] = [normalizeForMatching(title), `${normalizeForMatching(title)}( `]
   const isItem = (line: string) => line.startsWith('- ') && (bare(line) === plain || bare(line).startsWith(withVotes))
   return lines.findIndex((line, at) => at > from && at < to && isItem(line))
 }
@@ -113,7 +113,7 @@ function withLine(lines: string[], topic: DraftTopic, line: DraftLine): string[]
   const heading = groups.find(({ kind }) => kind === line.kind)?.heading
   if (!heading) return inserted(lines, own.next, lineMarkdown(line))
   const group = sectionsIn(lines).find(
-    ({ title, from }) => title === normalized(heading) && from > own.from && from < own.to,
+    ({ title, from }) => title === normalizeForMatching(heading) && from > own.from && from < own.to,
   )
   if (group) return inserted(lines, group.next, lineMarkdown(line))
   return inserted(lines, own.to, `${'#'.repeat(Math.min(own.level + 1, 6))} ${heading}\n\n${lineMarkdown(line)}`)

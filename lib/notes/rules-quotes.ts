@@ -5,7 +5,7 @@ const token = /(?:(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc
  * A text as tokens with a space around each, for comparing. Drops case, escapes, emphasis and percent-encoding, so that
  * a board's text and its Markdown in the draft give the same result.
  */
-export function normalized(text: string): string {
+export function normalizeForMatching(text: string): string {
   const decoded = text.replace(/%([2-7][0-9a-f])/gi, (_, code: string) =>
     String.fromCharCode(Number.parseInt(code, 16)),
   )
@@ -21,6 +21,6 @@ export function normalized(text: string): string {
 
 /** Filters `texts` to those that occur in `text` as whole words. */
 export function quotedIn(text: string, texts: readonly string[]): string[] {
-  const all = normalized(text)
-  return texts.filter((one) => normalized(one).trim() !== '' && all.includes(normalized(one)))
+  const all = normalizeForMatching(text)
+  return texts.filter((one) => normalizeForMatching(one).trim() !== '' && all.includes(normalizeForMatching(one)))
 }
