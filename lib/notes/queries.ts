@@ -16,7 +16,7 @@ import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
 import { checkEditor } from './queries-editors.ts'
 import { checkMayStartNotes } from './rules.ts'
 import { missingBoardItems } from './rules-offers.ts'
-import { recapOf } from './rules-recap.ts'
+import { recapPostOf } from './rules-recap.ts'
 import * as store from './store.ts'
 import { foundIn, type NotesForEditor, type NotesPage, type NotesView, topicsOf } from './view.ts'
 
@@ -70,7 +70,7 @@ async function recapFor({ event, notes }: store.Meeting, came: number | null): P
   const row = await db().event.findUnique({ where: { id: event.id }, select: { seriesId: true } })
   const next = await findNextPublishedEvent(db(), row?.seriesId ?? null, event.id)
   const said = { url, topics: topicsOf(notes.tree), excerpt: excerptOf(notes.tree, 300), came }
-  return recapOf(event, said, next && { ...next, url: env().siteUrl + paths.event(next.slug) })
+  return recapPostOf(event, said, next && { ...next, url: env().siteUrl + paths.event(next.slug) })
 }
 
 /** An event with its notes for editing; `notes` is null if they were not started. */
