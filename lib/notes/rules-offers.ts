@@ -1,11 +1,11 @@
 import {
   type BoardNotes,
-  carriedOver,
   type DraftLine,
   type DraftTopic,
   draftMarkdown,
   groups,
   lineMarkdown,
+  notReachedHeading,
 } from './rules.ts'
 import { normalizeForMatching } from './rules-quotes.ts'
 
@@ -90,7 +90,7 @@ const sectionOf = (lines: readonly string[], { title }: DraftTopic) =>
 
 /** The index of a topic's line in the "Not reached" list, or -1 if it is not listed. */
 function itemOf(lines: readonly string[], { title }: DraftTopic): number {
-  const { from = 0, to = 0 } = mainSection(lines, carriedOver) ?? {}
+  const { from = 0, to = 0 } = mainSection(lines, notReachedHeading) ?? {}
   const [plain, withVotes] = [normalizeForMatching(title), `${normalizeForMatching(title)}( `]
   const isItem = (line: string) => line.startsWith('- ') && (bare(line) === plain || bare(line).startsWith(withVotes))
   return lines.findIndex((line, at) => at > from && at < to && isItem(line))
@@ -98,7 +98,7 @@ function itemOf(lines: readonly string[], { title }: DraftTopic): number {
 
 function withTopic(lines: string[], topic: DraftTopic): string[] {
   if (sectionOf(lines, topic) || itemOf(lines, topic) >= 0) return lines
-  const [draft, left] = [draftMarkdown([topic]).trim(), mainSection(lines, carriedOver)]
+  const [draft, left] = [draftMarkdown([topic]).trim(), mainSection(lines, notReachedHeading)]
   if (topic.discussedOrder !== null)
     return inserted(lines, (mainSection(lines, 'Takeaways') ?? left)?.from ?? lines.length, draft)
   return left ? inserted(lines, left.next, draft.replace(/^.*\n\n/, '')) : inserted(lines, lines.length, draft)
@@ -122,7 +122,11 @@ function withLine(lines: string[], topic: DraftTopic, line: DraftLine): string[]
 function withTakeaway(lines: string[], line: DraftLine): string[] {
   const takeaways = mainSection(lines, 'Takeaways')
   if (takeaways) return inserted(lines, takeaways.next, lineMarkdown(line))
-  return inserted(lines, mainSection(lines, carriedOver)?.from ?? lines.length, `## Takeaways\n\n${lineMarkdown(line)}`)
+  return inserted(
+    lines,
+    mainSection(lines, notReachedHeading)?.from ?? lines.length,
+    `## Takeaways\n\n${lineMarkdown(line)}`,
+  )
 }
 
 /** Inserts missing items where the draft would have them. Adds a line's topic if needed, and changes nothing else. */

@@ -33,7 +33,7 @@ export type DraftTopic = {
 export type BoardNotes = { topics: readonly DraftTopic[]; closing: readonly string[] }
 
 /** The heading above topics that were not discussed. `topicsOf` recognizes it in published notes, so it must not change. */
-export const carriedOver = 'Not reached'
+export const notReachedHeading = 'Not reached'
 
 /** The kinds of lines that get their own subheading below a topic. */
 export const groups = [
@@ -208,7 +208,7 @@ export function draftMarkdown(
     const blocksOf = (first: readonly DraftTopic[], rest: readonly DraftTopic[]) => [
       ...first.flatMap((topic) => discussed(topic, words)),
       ...closingRound(closing, words),
-      ...undiscussed(rest, words, style.left ?? carriedOver),
+      ...undiscussed(rest, words, style.left ?? notReachedHeading),
     ]
     // If the draft is too long, drop questions before notes, starting with those of topics that were not discussed.
     const withQuestions = [blocksOf(inOrder, left), blocksOf(inOrder, unasked(left))]

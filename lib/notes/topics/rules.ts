@@ -1,7 +1,7 @@
 import type { Root, RootContent } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
 import { actionsHeading } from '#lib/notes/actions/rules'
-import { carriedOver } from '#lib/notes/rules'
+import { notReachedHeading } from '#lib/notes/rules'
 
 /** A topic's section in the notes. `firstBlock` (its heading) and `lastBlock` are indexes into the tree's children. */
 export type Section = { title: string; text: string; firstBlock: number; lastBlock: number }
@@ -24,7 +24,7 @@ function headingsOf(tree: Root): Heading[] {
 }
 
 const namesSubject = ({ title }: Heading) =>
-  title !== '' && title !== carriedOver && !noTopic.test(title) && !actionsHeading.test(title)
+  title !== '' && title !== notReachedHeading && !noTopic.test(title) && !actionsHeading.test(title)
 
 /** Whether a heading is a parent of the topics: "Topics" or the like, or a single `# Title` at the start. */
 function isAboveTopics(heading: Heading, at: number, all: readonly Heading[]): boolean {

@@ -2,7 +2,7 @@ import type { Element, ElementContent, RootContent } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
 import { isHeading } from '#lib/markdown/headings'
 import { actionsHeading } from '#lib/notes/actions/rules'
-import { carriedOver } from '#lib/notes/rules'
+import { notReachedHeading } from '#lib/notes/rules'
 
 /**
  * A run of blocks of one kind in the notes. If `isTitled` is set, the first block is its title, such as "Decisions".
@@ -60,7 +60,7 @@ export function partsOf(nodes: readonly RootContent[]): Part[] {
 function kindTitledBy(block: Element, next: Element | undefined): Part['kind'] | undefined {
   if (block.tagName === 'p') return isList(next) ? kindNamed(wordsOf(block)) : undefined
   if (!isHeading(block)) return undefined
-  return wordsOf(block) === carriedOver ? 'unreached' : kindNamed(wordsOf(block))
+  return wordsOf(block) === notReachedHeading ? 'unreached' : kindNamed(wordsOf(block))
 }
 
 /** The index at which a titled part ends: after its last list, or else at the next heading of the same level. */
