@@ -3,7 +3,7 @@ import {
   type DraftLine,
   type DraftTopic,
   draftMarkdown,
-  groups,
+  lineGroups,
   lineMarkdown,
   notReachedHeading,
 } from './rules.ts'
@@ -110,7 +110,7 @@ function withLine(lines: string[], topic: DraftTopic, line: DraftLine): string[]
     const end = lines.findIndex((text, at) => at > item && !text.startsWith('  '))
     return inserted(lines, item < 0 || end < 0 ? lines.length : end, lineMarkdown(line, item < 0 ? '' : '  '))
   }
-  const heading = groups.find(({ kind }) => kind === line.kind)?.heading
+  const heading = lineGroups.find(({ kind }) => kind === line.kind)?.heading
   if (!heading) return inserted(lines, own.next, lineMarkdown(line))
   const group = sectionsIn(lines).find(
     ({ title, from }) => title === normalizeForMatching(heading) && from > own.from && from < own.to,

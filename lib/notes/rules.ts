@@ -36,7 +36,7 @@ export type BoardNotes = { topics: readonly DraftTopic[]; closing: readonly stri
 export const notReachedHeading = 'Not reached'
 
 /** The kinds of lines that get their own subheading below a topic. */
-export const groups = [
+export const lineGroups = [
   { kind: 'takeaway', heading: 'Takeaways' },
   { kind: 'decision', heading: 'Decisions' },
   { kind: 'action', heading: 'Actions' },
@@ -144,7 +144,7 @@ function discussed(topic: DraftTopic, words: Words): string[] {
     ...(topic.questions ?? []).map((question) => quotation(question, words)),
     bullets(of('note'), words).join('\n'),
   ]
-  for (const { kind, heading } of groups) {
+  for (const { kind, heading } of lineGroups) {
     const lines = of(kind)
     if (lines.length > 0) blocks.push(`### ${heading}`, bullets(lines, words).join('\n'))
   }

@@ -1,4 +1,4 @@
-import { type BoardNotes, draftMarkdown, groups, notReachedHeading } from '#lib/notes/rules'
+import { type BoardNotes, draftMarkdown, lineGroups, notReachedHeading } from '#lib/notes/rules'
 import { quotedIn } from '#lib/notes/rules-quotes'
 
 /** Filters that remove withdrawn board lines from earlier texts of the notes. Lines in the saved notes always stay. */
@@ -10,7 +10,7 @@ export type WithdrawnLineFilters = {
 }
 
 /** The draft's standard headings. They are never removed, because editors may have written below them. */
-const headings = [notReachedHeading, ...groups.map(({ heading }) => heading)].flatMap((title) => [
+const headings = [notReachedHeading, ...lineGroups.map(({ heading }) => heading)].flatMap((title) => [
   `## ${title}`,
   `### ${title}`,
 ])
