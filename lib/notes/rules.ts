@@ -237,13 +237,13 @@ export function checkMayStartNotes(
 }
 
 /** An event's confidentiality: whether the Chatham House Rule applies, and whether its board's notes are private. */
-export type Confidential = { chathamHouse: boolean; privateNotes: boolean }
+export type Confidentiality = { chathamHouse: boolean; privateNotes: boolean }
 
 /**
  * Checks that notes may be published. Every way of publishing calls this.
  * @param unreviewed - the event's confidentiality, if no organizer has reviewed the text, as in an import
  */
-export function checkMayPublish(markdown: string, unreviewed?: readonly Confidential[]): Result<null> {
+export function checkMayPublish(markdown: string, unreviewed?: readonly Confidentiality[]): Result<null> {
   if (markdown.trim() === '')
     return fail('invalid', 'notes-empty', 'There’s nothing to publish yet. Write something first.')
   const review = (why: string) => fail('conflict', 'review-needed', why)

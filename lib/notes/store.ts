@@ -5,7 +5,7 @@ import { json } from '#lib/db/json'
 import type { EventMode } from '#lib/events/schema'
 import type { Rendered } from '#lib/markdown/render'
 import { areTopicsPublic, keepTopics, topicRowsOf } from '#lib/notes/topics/store'
-import type { BoardNotes, Confidential, DraftTopic } from './rules.ts'
+import type { BoardNotes, Confidentiality, DraftTopic } from './rules.ts'
 import type { NotesEvent, NotesExtras, NotesStatus } from './view.ts'
 
 const eventColumns = {
@@ -200,7 +200,7 @@ export async function readHidden(tx: Tx, eventId: string): Promise<string[]> {
 export async function readConfidential(
   tx: Tx,
   eventIds: readonly string[],
-): Promise<(Confidential & { id: string })[]> {
+): Promise<(Confidentiality & { id: string })[]> {
   return tx.$queryRaw`
     SELECT given."id",
            e."chathamHouse" IS TRUE OR b."id" IS NULL AND EXISTS (SELECT FROM "Site" WHERE "chathamHouse") AS "chathamHouse",
