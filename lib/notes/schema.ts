@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { storedPictureUrl } from '#lib/markdown/links'
 import { prose, revisionNumber, webAddress } from '#lib/text'
 
-export const mostPhotos = 24
+export const maxPhotos = 24
 
 const removable = <T extends z.ZodType>(schema: T) =>
   z
@@ -19,7 +19,7 @@ const wholeNumber = 'Enter a number, such as 12.'
 export const notesBody = z.object({
   markdown: prose('The text', 40_000),
   revision: revisionNumber,
-  photos: z.array(photo).max(mostPhotos, `You can add up to ${mostPhotos} photos.`).optional(),
+  photos: z.array(photo).max(maxPhotos, `You can add up to ${maxPhotos} photos.`).optional(),
   recordingUrl: removable(webAddress),
   slidesUrl: removable(webAddress),
   came: removable(z.coerce.number(wholeNumber).int(wholeNumber).min(1, wholeNumber).max(100_000, wholeNumber)),
