@@ -16,7 +16,7 @@ const suggested = 8
  * library. Leaves out hidden and unpublished ones.
  */
 export async function getSimilarTopics(actor: Actor, boardId: string, typed: string): Promise<Result<SimilarTopics>> {
-  const status = await store.readStatus(db(), boardId)
+  const status = await store.readBoardEventStatus(db(), boardId)
   if (status === null || (status === 'draft' && !isOrganizer(actor)))
     return fail('not-found', 'no-such-board', 'We can’t find that board.')
   const words = wordsToFind(typed)

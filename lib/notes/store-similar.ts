@@ -4,7 +4,10 @@ import type { DiscussedTitle } from '#lib/search/rules'
 import { forceTrigramIndex, isSimilarTitle, similarityOf } from '#lib/search/store'
 
 /** The status of a board’s event; null if there is none. */
-export async function readStatus(tx: Tx, boardId: string): Promise<'draft' | 'published' | 'cancelled' | null> {
+export async function readBoardEventStatus(
+  tx: Tx,
+  boardId: string,
+): Promise<'draft' | 'published' | 'cancelled' | null> {
   const event = await tx.event.findUnique({ where: { id: boardId }, select: { status: true } })
   return event?.status ?? null
 }
