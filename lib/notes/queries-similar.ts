@@ -21,7 +21,7 @@ export async function getSimilarTopics(actor: Actor, boardId: string, typed: str
     return fail('not-found', 'no-such-board', 'We can’t find that board.')
   const words = wordsToFind(typed)
   if (words === null) return ok({ here: [], earlier: [] })
-  const here = await store.findOnBoard(db(), boardId, words, shown)
+  const here = await store.findSimilarOnBoard(db(), boardId, words, shown)
   const talked = await transaction((tx) => store.findTalkedAbout(tx, boardId, words, shown))
   const library = await getSimilarInLibrary(actor, words, shown)
   const meetings = talked.map(({ title, date, slug }) => {

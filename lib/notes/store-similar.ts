@@ -18,7 +18,7 @@ const title = Prisma.raw('title')
  * Topics on this board with a similar title, the most similar first. Leaves out hidden, removed and merged ones, and those
  * that only their author may read yet (`isSecret`).
  */
-export async function findOnBoard(
+export async function findSimilarOnBoard(
   tx: Tx,
   boardId: string,
   words: string,
