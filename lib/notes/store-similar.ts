@@ -33,7 +33,7 @@ export async function findSimilarOnBoard(
 }
 
 /** A topic from an earlier event with published notes. `date` is the day of the event (YYYY-MM-DD). */
-export type TalkedHit = { title: string; date: string; slug: string }
+export type DiscussedTopicMatch = { title: string; date: string; slug: string }
 
 /**
  * SQL for topics of earlier events: headings in their notes, and topics discussed on their boards. Includes only events
@@ -54,9 +54,14 @@ const talked = (only: Prisma.Sql) => Prisma.sql`
  * Earlier events with a topic similar to these words, the most similar first. Needs a transaction of its own, because it
  * changes planner settings to use the index.
  */
-export async function findTalkedAbout(tx: Tx, but: string, words: string, limit: number): Promise<TalkedHit[]> {
+export async function findTalkedAbout(
+  tx: Tx,
+  but: string,
+  words: string,
+  limit: number,
+): Promise<DiscussedTopicMatch[]> {
   await forceTrigramIndex(tx)
-  return tx.$queryRaw<TalkedHit[]>`
+  return tx.$queryRaw<DiscussedTopicMatch[]>`
     SELECT title, date, slug FROM (
       SELECT DISTINCT ON ("eventId") *, ${similarityOf(title, words)} AS likeness
       FROM (${talked(isSimilarTitle(title, words))}) found
