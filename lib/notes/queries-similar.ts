@@ -22,7 +22,7 @@ export async function getSimilarTopics(actor: Actor, boardId: string, typed: str
   const words = wordsToFind(typed)
   if (words === null) return ok({ here: [], earlier: [] })
   const here = await store.findSimilarOnBoard(db(), boardId, words, shown)
-  const talked = await transaction((tx) => store.findTalkedAbout(tx, boardId, words, shown))
+  const talked = await transaction((tx) => store.findSimilarDiscussed(tx, boardId, words, shown))
   const library = await getSimilarInLibrary(actor, words, shown)
   const meetings = talked.map(({ title, date, slug }) => {
     return { kind: 'notes' as const, title, when: date, href: paths.notes(slug) }

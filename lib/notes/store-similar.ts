@@ -54,7 +54,7 @@ const talked = (only: Prisma.Sql) => Prisma.sql`
  * Earlier events with a topic similar to these words, the most similar first. Needs a transaction of its own, because it
  * changes planner settings to use the index.
  */
-export async function findTalkedAbout(
+export async function findSimilarDiscussed(
   tx: Tx,
   but: string,
   words: string,
