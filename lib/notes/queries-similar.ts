@@ -38,5 +38,5 @@ export async function getSimilarTopics(actor: Actor, boardId: string, typed: str
 
 /** Topics that were discussed at many events, not counting this one. */
 export async function getFrequentTopics(_actor: Actor, boardId: string): Promise<string[]> {
-  return frequentTopics(await store.listTalkedAbout(db(), boardId, remembered), suggested)
+  return frequentTopics(await store.listDiscussedTitles(db(), boardId, remembered), suggested)
 }

@@ -72,7 +72,7 @@ export async function findSimilarDiscussed(
 }
 
 /** Topics from earlier events, latest event first. */
-export async function listTalkedAbout(tx: Tx, but: string, limit: number): Promise<DiscussedTitle[]> {
+export async function listDiscussedTitles(tx: Tx, but: string, limit: number): Promise<DiscussedTitle[]> {
   return tx.$queryRaw<DiscussedTitle[]>`
     SELECT title, "eventId" AS "meetingId" FROM (${talked(Prisma.sql`true`)}) found
     WHERE "eventId" <> ${but}::uuid
