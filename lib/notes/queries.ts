@@ -24,7 +24,7 @@ const pageSize = 30
 
 /** A page of published notes, latest event first. */
 export async function getNotesPage(_actor: Actor, page: number): Promise<NotesPage> {
-  const rows = await store.listPublished(db(), { skip: (page - 1) * pageSize, take: pageSize + 1 })
+  const rows = await store.listPublishedNotesRows(db(), { skip: (page - 1) * pageSize, take: pageSize + 1 })
   const covers = await listCovers(
     db(),
     rows.map(({ eventId }) => eventId),

@@ -96,7 +96,7 @@ type ListedNotes = Pick<NotesExtras, 'photos'> & {
 }
 
 /** Published notes, latest event first. Leaves out the notes of unpublished events. */
-export async function listPublished(tx: Tx, range: { skip: number; take: number }): Promise<ListedNotes[]> {
+export async function listPublishedNotesRows(tx: Tx, range: { skip: number; take: number }): Promise<ListedNotes[]> {
   const rows = await tx.notes.findMany({
     where: { status: 'published', event: { status: { not: 'draft' } } },
     select: {
