@@ -5,7 +5,7 @@ import { isId, newId } from '#lib/ids'
 import { renderArticle } from '#lib/markdown/article'
 import { renderMarkdown } from '#lib/markdown/render'
 import { loadNotesForEditor } from '#lib/notes/commands'
-import { readBoardNotes, readHidden } from '#lib/notes/store'
+import { readBoardNotes, readHiddenTexts } from '#lib/notes/store'
 import { completeLink, resolveLinks } from '#lib/resources/mentions/queries'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { readEntry } from '#lib/resources/store-entries'
@@ -51,7 +51,7 @@ async function readWithdrawn({ owner, saved }: OpenText): Promise<WithdrawnLineF
   const eventId = owner?.notesId
   const board = eventId ? await readBoardNotes(db(), eventId) : null
   if (!eventId || !board) return { fromTyped: (markdown) => markdown, fromVersion: (markdown) => markdown }
-  const [drafts, hidden] = await Promise.all([readBoardDrafts(db(), eventId), readHidden(db(), eventId)])
+  const [drafts, hidden] = await Promise.all([readBoardDrafts(db(), eventId), readHiddenTexts(db(), eventId)])
   return withdrawnLineFilters(board, { drafts, hidden, saved })
 }
 
