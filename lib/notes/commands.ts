@@ -265,7 +265,7 @@ export async function reviseNotes(
 /** Creates or replaces notes in bulk, for imports. Notes that may not be published become drafts. Emails no one. */
 export async function upsertManyNotes(tx: Tx, wanted: readonly store.NewNotes[]): Promise<void> {
   if (wanted.length === 0) return
-  const events = await store.readConfidential(
+  const events = await store.readConfidentiality(
     tx,
     wanted.map(({ eventId }) => eventId),
   )

@@ -197,7 +197,7 @@ export async function readHiddenTexts(tx: Tx, eventId: string): Promise<string[]
  * The confidentiality of these events, which need not exist yet. For an event without a board, the site's default
  * applies too, because no one knows which rule people met under.
  */
-export async function readConfidential(
+export async function readConfidentiality(
   tx: Tx,
   eventIds: readonly string[],
 ): Promise<(Confidentiality & { id: string })[]> {

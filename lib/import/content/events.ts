@@ -14,7 +14,7 @@ import { seriesAhead } from '#lib/import/view'
 import { renderMarkdown } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
 import { checkMayPublish } from '#lib/notes/rules'
-import { type NewNotes, readConfidential } from '#lib/notes/store'
+import { type NewNotes, readConfidentiality } from '#lib/notes/store'
 import { withAnd } from '#lib/wording'
 import { unwrapOrAbort, type WriteContext, writeInBatches } from './writing.ts'
 
@@ -93,7 +93,7 @@ async function holdNotes(
     const others = isThere ? [] : (byDay.get(item.date) ?? [])
     return item.notes ? { item, notes: item.notes, ids: [id, ...others.map((event) => event.id)] } : []
   })
-  const read = await readConfidential(tx, [...new Set(noted.flatMap(({ ids }) => ids))])
+  const read = await readConfidentiality(tx, [...new Set(noted.flatMap(({ ids }) => ids))])
   const events = Map.groupBy(read, ({ id }) => id)
   for (const { item, notes, ids } of noted) {
     const judged = checkMayPublish(
