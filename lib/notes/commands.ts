@@ -124,7 +124,7 @@ async function keepDraft(tx: Tx, eventId: string, byHand: boolean): Promise<Refr
   if (before ? !before.fromBoard : !board && !byHand) return done(null)
   const draft = renderDraft(board?.topics ?? [], board?.closing)
   if (!before) return (await store.createNotes(tx, eventId, draft)) ? done('first') : keepDraft(tx, eventId, byHand)
-  if (!(await store.renewDraft(tx, eventId, draft, await clockTimestamp(tx)))) return done(null)
+  if (!(await store.replaceUntouchedDraft(tx, eventId, draft, await clockTimestamp(tx)))) return done(null)
   // Someone may be editing the earlier draft, and a merge needs it.
   await saveVersion(tx, versionsOf(eventId), before, null)
   return done(before.markdown ? 'later' : 'first')

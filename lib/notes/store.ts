@@ -252,7 +252,7 @@ export async function createNotes(tx: Tx, eventId: string, text: Rendered): Prom
 /**
  * Replaces a draft that no one has saved, because its board has changed. Returns whether it did.
  */
-export async function renewDraft(tx: Tx, eventId: string, text: Rendered, now: Date): Promise<boolean> {
+export async function replaceUntouchedDraft(tx: Tx, eventId: string, text: Rendered, now: Date): Promise<boolean> {
   const filled = await tx.notes.updateMany({
     where: { eventId, status: 'draft', fromBoard: true, markdown: { not: text.markdown } },
     data: { ...content(text), revision: { increment: 1 }, updatedAt: now },
