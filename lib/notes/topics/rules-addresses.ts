@@ -5,7 +5,7 @@ import type { Section } from './rules.ts'
 export type SavedTopic = { id: string; slug: string; formerSlugs: string[]; title: string; text: string }
 
 /** A topic to save, with its slug. It has an id if it matches a saved topic. */
-export type AddressedTopic = Section & { id?: string; slug: string; formerSlugs: string[] }
+export type TopicWithSlug = Section & { id?: string; slug: string; formerSlugs: string[] }
 
 const mostFormerSlugs = 20
 /** Limits the similarity search, which compares every changed topic with every saved one. */
@@ -20,7 +20,7 @@ export function addressTopics(
   sections: readonly Section[],
   saved: readonly SavedTopic[],
   arePublic: boolean,
-): AddressedTopic[] {
+): TopicWithSlug[] {
   const earlier = recognize(sections, saved)
   const keptSlug = (section: Section) => {
     const before = earlier.get(section)
