@@ -16,7 +16,7 @@ const mostCompared = 100
  * slug follows its title, so that a name removed from the title also leaves the URL. The old slug redirects only if it
  * was public.
  */
-export function addressTopics(
+export function assignTopicSlugs(
   sections: readonly Section[],
   saved: readonly SavedTopic[],
   arePublic: boolean,

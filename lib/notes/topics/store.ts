@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import type { Tx } from '#lib/db/client'
 import { sectionsOf } from './rules.ts'
-import { addressTopics, type SavedTopic } from './rules-addresses.ts'
+import { assignTopicSlugs, type SavedTopic } from './rules-addresses.ts'
 
 /** Whether the saved topics of an event are public. */
 export async function areTopicsPublic(tx: Tx, eventId: string): Promise<boolean> {
@@ -15,7 +15,11 @@ export function topicRowsOf(
   saved: readonly SavedTopic[] = [],
   arePublic = false,
 ) {
-  return addressTopics(sectionsOf(tree), saved, arePublic).map((topic, at) => ({ ...topic, eventId, position: at + 1 }))
+  return assignTopicSlugs(sectionsOf(tree), saved, arePublic).map((topic, at) => ({
+    ...topic,
+    eventId,
+    position: at + 1,
+  }))
 }
 
 /**

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { mustRender } from '#lib/markdown/render'
 import { sectionsOf } from '#lib/notes/topics/rules'
-import { addressTopics, type SavedTopic } from '#lib/notes/topics/rules-addresses'
+import { assignTopicSlugs, type SavedTopic } from '#lib/notes/topics/rules-addresses'
 
 const sections = (markdown: string) => sectionsOf(mustRender(markdown).tree)
 
@@ -25,7 +25,7 @@ describe('the address of a topic', () => {
   /** Saves the versions in turn. A topic’s id is its first slug. */
   function addresses(...versions: string[]): string[] {
     const save = (saved: SavedTopic[], markdown: string) =>
-      addressTopics(sections(markdown), saved, true).map((topic) => ({
+      assignTopicSlugs(sections(markdown), saved, true).map((topic) => ({
         id: topic.slug,
         ...topic,
       }))
