@@ -7,7 +7,7 @@ const mostStems = 8
  * Criteria for finding the same subject. `parts` are the subsets of its stems, which match exactly. A longer subject
  * matches if it has all `stems` and at most `longest` stems in total.
  */
-export function matchesOf(subject: string): { stems: string[]; parts: string[]; longest: number } {
+export function subjectMatchCriteria(subject: string): { stems: string[]; parts: string[]; longest: number } {
   const stems = subject.split(' ').filter(Boolean)
   const subsets = stems
     .slice(0, mostStems)

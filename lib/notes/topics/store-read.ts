@@ -1,7 +1,7 @@
 import type { Root, RootContent } from 'hast'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { matchesOf } from './rules-subject.ts'
+import { subjectMatchCriteria } from './rules-subject.ts'
 import type { TopicItem } from './view.ts'
 
 const item = Prisma.sql`t."id", t."slug", t."title", t."day", json_build_object('id', e."id", 'slug', e."slug", 'title', e."title") AS "event"`
@@ -46,7 +46,7 @@ export async function listDiscussions(
   limit: number,
 ): Promise<TopicItem[]> {
   if (of.subject === '') return []
-  const { stems, parts, longest } = matchesOf(of.subject)
+  const { stems, parts, longest } = subjectMatchCriteria(of.subject)
   const [beyond, order] =
     side === 'earlier' ? [Prisma.raw('<'), Prisma.raw('DESC')] : [Prisma.raw('>'), Prisma.raw('ASC')]
   const startOf = (id: Prisma.Sql) => Prisma.sql`(SELECT "startsAt" FROM "Event" WHERE "id" = ${id})`
