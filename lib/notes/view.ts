@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import type { EventWithCover } from '#lib/events/pictures/view'
 import type { EventView } from '#lib/events/view'
 import { textOf } from '#lib/markdown/excerpt'
-import { sectionsOf } from '#lib/notes/topics/rules'
+import { topicSectionsOf } from '#lib/notes/topics/rules'
 import type { PictureView } from '#lib/site/pictures/view'
 import type { MissingItem } from './rules-offers.ts'
 import { quotedIn } from './rules-quotes.ts'
@@ -96,5 +96,5 @@ export function foundIn(tree: Root, words: readonly string[]): string[] {
 
 /** The titles of the topics in the notes, in order. */
 export function topicsOf(tree: Root): string[] {
-  return sectionsOf(tree).map(({ title }) => title)
+  return topicSectionsOf(tree).map(({ title }) => title)
 }

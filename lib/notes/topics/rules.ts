@@ -35,7 +35,7 @@ function isAboveTopics(heading: Heading, at: number, all: readonly Heading[]): b
 }
 
 /** Splits notes into topics: each top-level heading that names a subject, with the blocks below it. */
-export function sectionsOf(tree: Root): Section[] {
+export function topicSectionsOf(tree: Root): Section[] {
   const all = headingsOf(tree)
   const end = tree.children.findLastIndex((node) => !isFootnotes(node)) + 1
   const below = all.filter((heading, at) => !isAboveTopics(heading, at, all))

@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
 import type { Tx } from '#lib/db/client'
-import { sectionsOf } from './rules.ts'
+import { topicSectionsOf } from './rules.ts'
 import { assignTopicSlugs, type SavedTopic } from './rules-addresses.ts'
 
 /** Whether the saved topics of an event are public. */
@@ -15,7 +15,7 @@ export function topicRowsOf(
   saved: readonly SavedTopic[] = [],
   arePublic = false,
 ) {
-  return assignTopicSlugs(sectionsOf(tree), saved, arePublic).map((topic, at) => ({
+  return assignTopicSlugs(topicSectionsOf(tree), saved, arePublic).map((topic, at) => ({
     ...topic,
     eventId,
     position: at + 1,

@@ -3,7 +3,7 @@ import { textOf } from '#lib/markdown/excerpt'
 import { linksIn } from '#lib/markdown/wiki'
 import { bareUrlOf } from '#lib/resources/mentions/view-links'
 import type { LibraryItem } from '#lib/resources/view-library'
-import { sectionsOf } from './rules.ts'
+import { topicSectionsOf } from './rules.ts'
 import { isElement, isList, kindNamed, type Part, partsOf, runsOf, takeawaysIn, wordsOf } from './view-parts.ts'
 
 /** Library items, keyed by the `href` of the links that point to them. */
@@ -41,7 +41,7 @@ export function outlineOf(tree: Root, known: KnownLinks): Outline {
     if (rest.length > 0) chapters.push({ topic: null, parts: shown(rest, known) })
   }
   let from = 0
-  for (const { title, firstBlock, lastBlock } of sectionsOf(tree)) {
+  for (const { title, firstBlock, lastBlock } of topicSectionsOf(tree)) {
     // A heading such as "Key takeaways" has its own page like a topic, but is shown at the top instead.
     if (kindNamed(title)) continue
     addLoose(tree.children.slice(from, firstBlock))

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { mustRender } from '#lib/markdown/render'
-import { sectionsOf } from '#lib/notes/topics/rules'
+import { topicSectionsOf } from '#lib/notes/topics/rules'
 import { assignTopicSlugs, type SavedTopic } from '#lib/notes/topics/rules-addresses'
 
-const sections = (markdown: string) => sectionsOf(mustRender(markdown).tree)
+const sections = (markdown: string) => topicSectionsOf(mustRender(markdown).tree)
 
 describe('the topics of notes', () => {
   it.each([
