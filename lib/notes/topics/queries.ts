@@ -41,7 +41,7 @@ export async function getTopic(
 /** A topic's blocks. Loads the whole notes only if the topic has links to headings, which is rare. */
 async function blocksOf({ event, firstBlock, blocks }: store.TopicRow): Promise<RootContent[]> {
   if (!blocks.flatMap(linksIn).some(isFragmentLink)) return blocks
-  const [tree, headings] = await Promise.all([store.readTree(db(), event.id), store.listHeadings(db(), event.id)])
+  const [tree, headings] = await Promise.all([store.readNotesTree(db(), event.id), store.listHeadings(db(), event.id)])
   return withHeadingLinks(withAnchors(tree, headings, null)).children.slice(firstBlock, firstBlock + blocks.length)
 }
 

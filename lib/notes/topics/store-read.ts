@@ -23,7 +23,7 @@ export async function readTopic(tx: Tx, which: { id: string } | { path: string }
 }
 
 /** The rendered tree of an event's notes. Throws if the event has no notes. */
-export async function readTree(tx: Tx, eventId: string): Promise<Root> {
+export async function readNotesTree(tx: Tx, eventId: string): Promise<Root> {
   return (await tx.notes.findUniqueOrThrow({ where: { eventId }, select: { tree: true } })).tree as unknown as Root
 }
 
