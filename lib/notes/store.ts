@@ -4,7 +4,7 @@ import type { Prisma } from '#lib/db/generated/client'
 import { json } from '#lib/db/json'
 import type { EventMode } from '#lib/events/schema'
 import type { Rendered } from '#lib/markdown/render'
-import { areTopicsPublic, keepTopics, topicRowsOf } from '#lib/notes/topics/store'
+import { areTopicsPublic, syncNotesTopics, topicRowsOf } from '#lib/notes/topics/store'
 import type { BoardNotes, Confidentiality, DraftTopic } from './rules.ts'
 import type { NotesEvent, NotesExtras, NotesStatus } from './view.ts'
 
@@ -257,7 +257,7 @@ export async function replaceUntouchedDraft(tx: Tx, eventId: string, text: Rende
     where: { eventId, status: 'draft', fromBoard: true, markdown: { not: text.markdown } },
     data: { ...content(text), revision: { increment: 1 }, updatedAt: now },
   })
-  if (filled.count === 1) await keepTopics(tx, eventId, text)
+  if (filled.count === 1) await syncNotesTopics(tx, eventId, text)
   return filled.count === 1
 }
 
@@ -291,7 +291,7 @@ export async function updateNotes(tx: Tx, eventId: string, revision: number, cha
       updatedAt: now,
     },
   })
-  if (saved.count === 1 && text) await keepTopics(tx, eventId, text, werePublic)
+  if (saved.count === 1 && text) await syncNotesTopics(tx, eventId, text, werePublic)
   return saved.count === 1
 }
 

@@ -5,7 +5,7 @@ import { isReminderDue, reminders } from '#lib/events/reminders/rules'
 import type { Lists, RecordOf } from '#lib/export/community/schema'
 import { newId, newShortCode } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
-import { keepTopics } from '#lib/notes/topics/store'
+import { syncNotesTopics } from '#lib/notes/topics/store'
 import { withFreeSlugs } from './rules.ts'
 import { insertRows, readJoinCodes, readPersonIds, readSeriesIds, readSlugs } from './store.ts'
 import { renderExportedText, toRowBatches } from './texts.ts'
@@ -45,7 +45,7 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
       topics.map((topic, position) => ({ ...topic, eventId, position })),
     )
     await insertRows(tx, 'NotesTopic', topics)
-    for (const row of rows) await keepTopics(tx, row.eventId, row)
+    for (const row of rows) await syncNotesTopics(tx, row.eventId, row)
   }
   const now = await clockTimestamp(tx)
   await writeGuests(tx, lists, now)

@@ -3,7 +3,7 @@ import { type Tx, transaction } from '#lib/db/client'
 import { renderArticle } from '#lib/markdown/article'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { renderMarkdown } from '#lib/markdown/render'
-import { keepTopics } from '#lib/notes/topics/store'
+import { syncNotesTopics } from '#lib/notes/topics/store'
 import { siteTextKind } from '#lib/site/view'
 import * as store from './store.ts'
 
@@ -24,5 +24,5 @@ async function renderAgain(tx: Tx, of: store.TextTable, key: string): Promise<vo
   const text = of.table === 'Entry' ? renderArticle(markdown) : renderMarkdown(markdown, kind)
   const { tree } = text.ok ? text.value : stored
   if (!isDeepStrictEqual(tree, stored.tree)) await store.saveTree(tx, of, key, tree)
-  if (of.table === 'Notes') await keepTopics(tx, key, { tree })
+  if (of.table === 'Notes') await syncNotesTopics(tx, key, { tree })
 }
