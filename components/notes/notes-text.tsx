@@ -11,7 +11,7 @@ import { Dots, maxDots } from '#components/ui/pips.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import {
   type KnownLink,
-  type KnownLinks,
+  type LibraryItemsByHref,
   type Outline,
   outlineOf,
   type ShownPart,
@@ -22,7 +22,7 @@ import { paths } from '#lib/paths'
 import { asTopic, type NextBoard } from '#lib/resources/mentions/view'
 import { itemPath } from '#lib/resources/view-library'
 
-type Text = { tree: Root; known: KnownLinks }
+type Text = { tree: Root; known: LibraryItemsByHref }
 
 const rootOf = (children: Element[]): Root => ({ type: 'root', children })
 

@@ -7,7 +7,7 @@ import { topicSectionsOf } from './rules.ts'
 import { isElement, isList, kindNamed, type Part, partsOf, runsOf, takeawaysIn, wordsOf } from './view-parts.ts'
 
 /** Library items, keyed by the `href` of the links that point to them. */
-export type KnownLinks = ReadonlyMap<string, LibraryItem>
+export type LibraryItemsByHref = ReadonlyMap<string, LibraryItem>
 
 /** A link to a library item. `remark` is any text on the link's line besides the item's title. */
 export type KnownLink = { item: LibraryItem; href: string; said: string }
@@ -30,7 +30,7 @@ export type Chapter = {
 export type Outline = { lead: Element[]; digest: { text: string; anchor: string | null }[]; chapters: Chapter[] }
 
 /** Derives the page structure from the notes' tree. Keeps every word and id, except for "(0 votes)". */
-export function outlineOf(tree: Root, known: KnownLinks): Outline {
+export function outlineOf(tree: Root, known: LibraryItemsByHref): Outline {
   const lead: Element[] = []
   const chapters: Chapter[] = []
   const addLoose = (nodes: RootContent[]) => {
@@ -66,7 +66,7 @@ const factsLine =
  * Parses the blocks below a topic's heading. As in a draft, they may start with votes, time and table, then the
  * question.
  */
-export function topicBodyOf(nodes: readonly RootContent[], known: KnownLinks): TopicBody {
+export function topicBodyOf(nodes: readonly RootContent[], known: LibraryItemsByHref): TopicBody {
   const blocks = nodes.filter(isElement)
   const [first] = blocks
   const line = first?.tagName === 'p' && isPlain(first) ? factsLine.exec(wordsOf(first)) : null
@@ -90,7 +90,7 @@ const isPlain = (node: ElementContent): boolean =>
  * Prepares parts for display. A library link on its own line is replaced by a library entry. A library link inside a
  * sentence stays, and gets an entry at the end.
  */
-function shown(parts: readonly Part[], known: KnownLinks): ShownPart[] {
+function shown(parts: readonly Part[], known: LibraryItemsByHref): ShownPart[] {
   const all: ShownPart[] = []
   const listed = new Set<string>()
   const addEntry = (entry: KnownLink) => {
@@ -129,7 +129,7 @@ function withLeadIn(block: Element, next: Element | undefined): Element {
 const contentOf = ({ children }: Element) => children.filter((node) => isElement(node) || textOf(node).trim() !== '')
 
 /** The library entry for a line that has only a library link, optionally followed by a dash or colon and a remark. */
-function entryOf(line: Element, known: KnownLinks): KnownLink | undefined {
+function entryOf(line: Element, known: LibraryItemsByHref): KnownLink | undefined {
   const [link, ...rest] = contentOf(line)
   if (!link || !isElement(link)) return undefined
   if (link.tagName === 'p') return rest.length === 0 ? entryOf(link, known) : undefined
