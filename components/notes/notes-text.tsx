@@ -10,8 +10,8 @@ import { Markdown, topHeadingLevel } from '#components/ui/markdown.tsx'
 import { Dots, maxDots } from '#components/ui/pips.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import {
-  type KnownLink,
   type LibraryItemsByHref,
+  type LinkedLibraryItem,
   type Outline,
   outlineOf,
   type ShownPart,
@@ -144,7 +144,7 @@ function Parts({ parts, shift }: { parts: readonly ShownPart[]; shift: number })
   })
 }
 
-function Entries({ entries }: { entries: readonly KnownLink[] }): ReactNode {
+function Entries({ entries }: { entries: readonly LinkedLibraryItem[] }): ReactNode {
   return (
     <ul aria-label="In our library" className="notes-entries">
       {entries.map(({ item, href, said }, at) => {

@@ -10,9 +10,9 @@ import { isElement, isList, kindNamed, type Part, partsOf, runsOf, takeawaysIn, 
 export type LibraryItemsByHref = ReadonlyMap<string, LibraryItem>
 
 /** A link to a library item. `remark` is any text on the link's line besides the item's title. */
-export type KnownLink = { item: LibraryItem; href: string; said: string }
+export type LinkedLibraryItem = { item: LibraryItem; href: string; said: string }
 
-export type ShownPart = Part | { kind: 'entries'; entries: KnownLink[] }
+export type ShownPart = Part | { kind: 'entries'; entries: LinkedLibraryItem[] }
 
 /** The content of a topic. `facts` is a line with its votes, time and table, and may be empty. */
 export type TopicBody = { votes: number | null; facts: string; parts: ShownPart[] }
@@ -93,7 +93,7 @@ const isPlain = (node: ElementContent): boolean =>
 function shown(parts: readonly Part[], known: LibraryItemsByHref): ShownPart[] {
   const all: ShownPart[] = []
   const listed = new Set<string>()
-  const addEntry = (entry: KnownLink) => {
+  const addEntry = (entry: LinkedLibraryItem) => {
     const last = all.at(-1)
     listed.add(entry.item.id)
     if (last?.kind === 'entries') last.entries.push(entry)
@@ -129,7 +129,7 @@ function withLeadIn(block: Element, next: Element | undefined): Element {
 const contentOf = ({ children }: Element) => children.filter((node) => isElement(node) || textOf(node).trim() !== '')
 
 /** The library entry for a line that has only a library link, optionally followed by a dash or colon and a remark. */
-function entryOf(line: Element, known: LibraryItemsByHref): KnownLink | undefined {
+function entryOf(line: Element, known: LibraryItemsByHref): LinkedLibraryItem | undefined {
   const [link, ...rest] = contentOf(line)
   if (!link || !isElement(link)) return undefined
   if (link.tagName === 'p') return rest.length === 0 ? entryOf(link, known) : undefined
