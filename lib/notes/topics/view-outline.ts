@@ -4,7 +4,7 @@ import { linksIn } from '#lib/markdown/wiki'
 import { bareUrlOf } from '#lib/resources/mentions/view-links'
 import type { LibraryItem } from '#lib/resources/view-library'
 import { topicSectionsOf } from './rules.ts'
-import { isElement, isList, kindNamed, type Part, partsOf, runsOf, takeawaysIn, wordsOf } from './view-parts.ts'
+import { isElement, isList, kindNamed, type NotesPart, partsOf, runsOf, takeawaysIn, wordsOf } from './view-parts.ts'
 
 /** Library items, keyed by the `href` of the links that point to them. */
 export type LibraryItemsByHref = ReadonlyMap<string, LibraryItem>
@@ -12,7 +12,7 @@ export type LibraryItemsByHref = ReadonlyMap<string, LibraryItem>
 /** A link to a library item. `remark` is any text on the link's line besides the item's title. */
 export type LinkedLibraryItem = { item: LibraryItem; href: string; said: string }
 
-export type ShownPart = Part | { kind: 'entries'; entries: LinkedLibraryItem[] }
+export type ShownPart = NotesPart | { kind: 'entries'; entries: LinkedLibraryItem[] }
 
 /** The content of a topic. `facts` is a line with its votes, time and table, and may be empty. */
 export type TopicBody = { votes: number | null; facts: string; parts: ShownPart[] }
@@ -35,7 +35,7 @@ export function outlineOf(tree: Root, known: LibraryItemsByHref): Outline {
   const chapters: Chapter[] = []
   const addLoose = (nodes: RootContent[]) => {
     const parts = partsOf(nodes)
-    const leads = (part: Part) => part.kind === 'takeaways' && part.isTitled
+    const leads = (part: NotesPart) => part.kind === 'takeaways' && part.isTitled
     lead.push(...parts.filter(leads).flatMap(({ blocks }) => blocks))
     const rest = parts.filter((part) => !leads(part))
     if (rest.length > 0) chapters.push({ topic: null, parts: shown(rest, known) })
@@ -90,7 +90,7 @@ const isPlain = (node: ElementContent): boolean =>
  * Prepares parts for display. A library link on its own line is replaced by a library entry. A library link inside a
  * sentence stays, and gets an entry at the end.
  */
-function shown(parts: readonly Part[], known: LibraryItemsByHref): ShownPart[] {
+function shown(parts: readonly NotesPart[], known: LibraryItemsByHref): ShownPart[] {
   const all: ShownPart[] = []
   const listed = new Set<string>()
   const addEntry = (entry: LinkedLibraryItem) => {

@@ -7,7 +7,7 @@ import { notReachedHeading } from '#lib/notes/rules'
 /**
  * A run of blocks of one kind in the notes. If `isTitled` is set, the first block is its title, such as "Decisions".
  */
-export type Part = {
+export type NotesPart = {
   kind: 'text' | 'question' | 'takeaways' | 'decisions' | 'actions' | 'unreached'
   blocks: Element[]
   isTitled?: true
@@ -20,7 +20,8 @@ const labels = [
 ] as const
 
 /** The kind of part that a label such as "Key takeaways:" introduces, if any. */
-export const kindNamed = (words: string): Part['kind'] | undefined => labels.find(([, label]) => label.test(words))?.[0]
+export const kindNamed = (words: string): NotesPart['kind'] | undefined =>
+  labels.find(([, label]) => label.test(words))?.[0]
 
 export const isElement = (node: RootContent): node is Element => node.type === 'element'
 export const isList = (node: RootContent | undefined): boolean =>
@@ -37,9 +38,9 @@ export function wordsOf(block: Element): string {
 }
 
 /** Groups blocks into parts by their labels: a heading or line such as "Decisions", or a prefix such as "Decision:". */
-export function partsOf(nodes: readonly RootContent[]): Part[] {
+export function partsOf(nodes: readonly RootContent[]): NotesPart[] {
   const blocks = nodes.filter(isElement)
-  const parts: Part[] = []
+  const parts: NotesPart[] = []
   let end = 0
   for (const [at, block] of blocks.entries()) {
     if (at < end) continue
@@ -57,7 +58,7 @@ export function partsOf(nodes: readonly RootContent[]): Part[] {
   return parts
 }
 
-function kindTitledBy(block: Element, next: Element | undefined): Part['kind'] | undefined {
+function kindTitledBy(block: Element, next: Element | undefined): NotesPart['kind'] | undefined {
   if (block.tagName === 'p') return isList(next) ? kindNamed(wordsOf(block)) : undefined
   if (!isHeading(block)) return undefined
   return wordsOf(block) === notReachedHeading ? 'unreached' : kindNamed(wordsOf(block))
@@ -76,7 +77,7 @@ function endOf(blocks: readonly Element[], at: number): number {
 
 const label = /^([\w -]{4,20}):\s+/
 
-function kindOfLine(line: Element): Part['kind'] | undefined {
+function kindOfLine(line: Element): NotesPart['kind'] | undefined {
   const words = wordsOf(line)
   return /^[☐☑] /.test(words) ? 'actions' : kindNamed(label.exec(words)?.[1] ?? '')
 }
@@ -109,7 +110,7 @@ export function runsOf<Key>(block: Element, keyOf: (line: Element) => Key | unde
 }
 
 /** The takeaways of a part as plain text: its list items, or else its paragraphs. */
-export function takeawaysIn({ kind, blocks, isTitled }: Part): string[] {
+export function takeawaysIn({ kind, blocks, isTitled }: NotesPart): string[] {
   if (kind !== 'takeaways') return []
   if (!isTitled) return blocks.flatMap(linesOf).map((line) => wordsOf(line).replace(label, ''))
   const items = blocks.filter(isList).flatMap(({ children }) => children.filter(isElement))
