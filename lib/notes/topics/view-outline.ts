@@ -4,7 +4,16 @@ import { linksIn } from '#lib/markdown/wiki'
 import { bareUrlOf } from '#lib/resources/mentions/view-links'
 import type { LibraryItem } from '#lib/resources/view-library'
 import { topicSectionsOf } from './rules.ts'
-import { isElement, isList, kindNamed, type NotesPart, partsOf, runsOf, takeawaysIn, wordsOf } from './view-parts.ts'
+import {
+  isElement,
+  isList,
+  type NotesPart,
+  partKindOfLabel,
+  partsOf,
+  runsOf,
+  takeawaysIn,
+  wordsOf,
+} from './view-parts.ts'
 
 /** Library items, keyed by the `href` of the links that point to them. */
 export type LibraryItemsByHref = ReadonlyMap<string, LibraryItem>
@@ -43,7 +52,7 @@ export function outlineOf(tree: Root, known: LibraryItemsByHref): Outline {
   let from = 0
   for (const { title, firstBlock, lastBlock } of topicSectionsOf(tree)) {
     // A heading such as "Key takeaways" has its own page like a topic, but is shown at the top instead.
-    if (kindNamed(title)) continue
+    if (partKindOfLabel(title)) continue
     addLoose(tree.children.slice(from, firstBlock))
     from = lastBlock + 1
     const { parts, ...facts } = topicBodyOf(tree.children.slice(firstBlock + 1, from), known)

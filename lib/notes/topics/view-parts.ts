@@ -20,7 +20,7 @@ const labels = [
 ] as const
 
 /** The kind of part that a label such as "Key takeaways:" introduces, if any. */
-export const kindNamed = (words: string): NotesPart['kind'] | undefined =>
+export const partKindOfLabel = (words: string): NotesPart['kind'] | undefined =>
   labels.find(([, label]) => label.test(words))?.[0]
 
 export const isElement = (node: RootContent): node is Element => node.type === 'element'
@@ -59,9 +59,9 @@ export function partsOf(nodes: readonly RootContent[]): NotesPart[] {
 }
 
 function kindTitledBy(block: Element, next: Element | undefined): NotesPart['kind'] | undefined {
-  if (block.tagName === 'p') return isList(next) ? kindNamed(wordsOf(block)) : undefined
+  if (block.tagName === 'p') return isList(next) ? partKindOfLabel(wordsOf(block)) : undefined
   if (!isHeading(block)) return undefined
-  return wordsOf(block) === notReachedHeading ? 'unreached' : kindNamed(wordsOf(block))
+  return wordsOf(block) === notReachedHeading ? 'unreached' : partKindOfLabel(wordsOf(block))
 }
 
 /** The index at which a titled part ends: after its last list, or else at the next heading of the same level. */
@@ -79,7 +79,7 @@ const label = /^([\w -]{4,20}):\s+/
 
 function kindOfLine(line: Element): NotesPart['kind'] | undefined {
   const words = wordsOf(line)
-  return /^[☐☑] /.test(words) ? 'actions' : kindNamed(label.exec(words)?.[1] ?? '')
+  return /^[☐☑] /.test(words) ? 'actions' : partKindOfLabel(label.exec(words)?.[1] ?? '')
 }
 
 /** The items of a bulleted list, or the lines of a paragraph. Other blocks have none. */
