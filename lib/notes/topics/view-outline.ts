@@ -5,6 +5,7 @@ import { bareUrlOf } from '#lib/resources/mentions/view-links'
 import type { LibraryItem } from '#lib/resources/view-library'
 import { topicSectionsOf } from './rules.ts'
 import {
+  blockTextOf,
   isElement,
   isList,
   type NotesPart,
@@ -12,7 +13,6 @@ import {
   partsOf,
   runsOf,
   takeawaysIn,
-  wordsOf,
 } from './view-parts.ts'
 
 /** Library items, keyed by the `href` of the links that point to them. */
@@ -78,9 +78,9 @@ const factsLine =
 export function topicBodyOf(nodes: readonly RootContent[], known: LibraryItemsByHref): TopicBody {
   const blocks = nodes.filter(isElement)
   const [first] = blocks
-  const line = first?.tagName === 'p' && isPlain(first) ? factsLine.exec(wordsOf(first)) : null
+  const line = first?.tagName === 'p' && isPlain(first) ? factsLine.exec(blockTextOf(first)) : null
   const below = line ? blocks.slice(1) : blocks
-  const asks = (block: Element) => block.tagName === 'blockquote' || wordsOf(block).startsWith('Together with: ')
+  const asks = (block: Element) => block.tagName === 'blockquote' || blockTextOf(block).startsWith('Together with: ')
   const end = below.findIndex((block) => !asks(block))
   const question = end < 0 ? below : below.slice(0, end)
   const parts = partsOf(below.slice(question.length))
@@ -131,7 +131,7 @@ function shown(parts: readonly NotesPart[], known: LibraryItemsByHref): ShownPar
 
 /** Styles a short line above a list as a lead-in. Notes without headings use such lines as headings. */
 function withLeadIn(block: Element, next: Element | undefined): Element {
-  const leadsIn = block.tagName === 'p' && isList(next) && /^.{0,59}[^.!]$/.test(wordsOf(block))
+  const leadsIn = block.tagName === 'p' && isList(next) && /^.{0,59}[^.!]$/.test(blockTextOf(block))
   return leadsIn ? { ...block, properties: { className: ['notes-lead-in'] } } : block
 }
 
@@ -145,8 +145,8 @@ function entryOf(line: Element, known: LibraryItemsByHref): LinkedLibraryItem | 
   const href = String(link.properties.href)
   const [item, remark] = [known.get(href), rest.map(textOf).join('').trimEnd()]
   if (!item || ![...link.children, ...rest].every(isPlain) || !/^$|^(?::| [-–—]) /.test(remark)) return undefined
-  const isTitle = bareUrlOf(link) !== null || wordsOf(link).toLowerCase() === item.title.toLowerCase()
-  return { item, href, said: isTitle ? remark.slice(2).trim() : wordsOf(link) + remark }
+  const isTitle = bareUrlOf(link) !== null || blockTextOf(link).toLowerCase() === item.title.toLowerCase()
+  return { item, href, said: isTitle ? remark.slice(2).trim() : blockTextOf(link) + remark }
 }
 
 const text = (value: string): ElementContent => ({ type: 'text', value })

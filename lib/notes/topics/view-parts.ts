@@ -33,7 +33,7 @@ function textWithoutFootnotes(node: ElementContent): string {
 }
 
 /** A block's text on one line, without footnote references. */
-export function wordsOf(block: Element): string {
+export function blockTextOf(block: Element): string {
   return textWithoutFootnotes(block).replace(/\s+/g, ' ').trim()
 }
 
@@ -59,9 +59,9 @@ export function partsOf(nodes: readonly RootContent[]): NotesPart[] {
 }
 
 function kindTitledBy(block: Element, next: Element | undefined): NotesPart['kind'] | undefined {
-  if (block.tagName === 'p') return isList(next) ? partKindOfLabel(wordsOf(block)) : undefined
+  if (block.tagName === 'p') return isList(next) ? partKindOfLabel(blockTextOf(block)) : undefined
   if (!isHeading(block)) return undefined
-  return wordsOf(block) === notReachedHeading ? 'unreached' : partKindOfLabel(wordsOf(block))
+  return blockTextOf(block) === notReachedHeading ? 'unreached' : partKindOfLabel(blockTextOf(block))
 }
 
 /** The index at which a titled part ends: after its last list, or else at the next heading of the same level. */
@@ -78,7 +78,7 @@ function endOf(blocks: readonly Element[], at: number): number {
 const label = /^([\w -]{4,20}):\s+/
 
 function kindOfLine(line: Element): NotesPart['kind'] | undefined {
-  const words = wordsOf(line)
+  const words = blockTextOf(line)
   return /^[☐☑] /.test(words) ? 'actions' : partKindOfLabel(label.exec(words)?.[1] ?? '')
 }
 
@@ -112,7 +112,7 @@ export function runsOf<Key>(block: Element, keyOf: (line: Element) => Key | unde
 /** The takeaways of a part as plain text: its list items, or else its paragraphs. */
 export function takeawaysIn({ kind, blocks, isTitled }: NotesPart): string[] {
   if (kind !== 'takeaways') return []
-  if (!isTitled) return blocks.flatMap(linesOf).map((line) => wordsOf(line).replace(label, ''))
+  if (!isTitled) return blocks.flatMap(linesOf).map((line) => blockTextOf(line).replace(label, ''))
   const items = blocks.filter(isList).flatMap(({ children }) => children.filter(isElement))
-  return (items.length > 0 ? items : blocks.filter(({ tagName }) => tagName === 'p')).map(wordsOf).filter(Boolean)
+  return (items.length > 0 ? items : blocks.filter(({ tagName }) => tagName === 'p')).map(blockTextOf).filter(Boolean)
 }
