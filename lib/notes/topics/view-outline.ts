@@ -6,12 +6,12 @@ import type { LibraryItem } from '#lib/resources/view-library'
 import { topicSectionsOf } from './rules.ts'
 import {
   blockTextOf,
+  groupLinesBy,
   isElement,
   isList,
   type NotesPart,
   partKindOfLabel,
   partsOf,
-  runsOf,
   takeawaysIn,
 } from './view-parts.ts'
 
@@ -114,7 +114,7 @@ function shown(parts: readonly NotesPart[], known: LibraryItemsByHref): ShownPar
       continue
     }
     const blocks = part.blocks.map((block, at) => withLeadIn(block, part.blocks[at + 1]))
-    for (const [entry, run] of blocks.flatMap((block) => runsOf(block, (line) => entryOf(line, known)))) {
+    for (const [entry, run] of blocks.flatMap((block) => groupLinesBy(block, (line) => entryOf(line, known)))) {
       const last = all.at(-1)
       if (entry) addEntry(entry)
       else if (last?.kind === 'text') last.blocks.push(run)

@@ -49,7 +49,7 @@ export function partsOf(nodes: readonly RootContent[]): NotesPart[] {
       end = endOf(blocks, at)
       parts.push({ kind, blocks: blocks.slice(at, end), isTitled: true })
     } else
-      for (const [marked, run] of runsOf(block, kindOfLine)) {
+      for (const [marked, run] of groupLinesBy(block, kindOfLine)) {
         const [kind, last] = [marked ?? 'text', parts.at(-1)]
         if (last?.kind === kind && !last.isTitled) last.blocks.push(run)
         else parts.push({ kind, blocks: [run] })
@@ -98,7 +98,10 @@ const newline = { type: 'text', value: '\n' } as const
 const lineBreak: Element = { type: 'element', tagName: 'br', properties: {}, children: [] }
 
 /** Splits a bulleted list or a paragraph into runs of consecutive lines that have the same key. */
-export function runsOf<Key>(block: Element, keyOf: (line: Element) => Key | undefined): [Key | undefined, Element][] {
+export function groupLinesBy<Key>(
+  block: Element,
+  keyOf: (line: Element) => Key | undefined,
+): [Key | undefined, Element][] {
   const runs: [Key | undefined, Element][] = []
   for (const line of linesOf(block)) {
     const [key, last] = [keyOf(line), runs.at(-1)]
