@@ -18,7 +18,7 @@ import { checkMayStartNotes } from './rules.ts'
 import { missingBoardItems } from './rules-offers.ts'
 import { recapPostOf } from './rules-recap.ts'
 import * as store from './store.ts'
-import { foundIn, type NotesForEditor, type NotesPage, type NotesView, topicsOf } from './view.ts'
+import { type NotesForEditor, type NotesPage, type NotesView, textsFoundInNotes, topicsOf } from './view.ts'
 
 const pageSize = 30
 
@@ -82,7 +82,7 @@ export async function getNotesForEditor(actor: Actor, eventId: string): Promise<
   if (!allowed.ok) return allowed
   const { event, board, notes } = meeting
   const start = checkMayStartNotes({ startsAt: new Date(event.startsAt), status: event.status, board }, new Date())
-  const hiddenWords = notes ? foundIn(notes.tree, await store.readHiddenTexts(db(), event.id)) : []
+  const hiddenWords = notes ? textsFoundInNotes(notes.tree, await store.readHiddenTexts(db(), event.id)) : []
   const onBoard = board === 'closed' && notes && !notes.fromBoard ? await store.readBoardNotes(db(), event.id) : null
   const came = await countAttendance(db(), event.id)
   return ok({

@@ -90,7 +90,7 @@ export type NotesForEditor = {
 }
 
 /** Filters texts from the board to those that appear in the notes. */
-export function foundIn(tree: Root, words: readonly string[]): string[] {
+export function textsFoundInNotes(tree: Root, words: readonly string[]): string[] {
   return quotedIn(tree.children.map(textOf).join(' '), words)
 }
 

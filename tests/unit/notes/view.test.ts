@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { mustRender } from '#lib/markdown/render'
 import { draftMarkdown } from '#lib/notes/rules'
-import { excerptOf, foundIn, topicsOf } from '#lib/notes/view'
+import { excerptOf, textsFoundInNotes, topicsOf } from '#lib/notes/view'
 
 const tree = (markdown: string) => mustRender(markdown).tree
 
@@ -35,6 +35,6 @@ it('finds text of the board in its notes, including markup and URLs', () => {
   const lines = words.slice(1).map((text) => ({ kind: 'note' as const, text }))
   const title = words[0] ?? ''
   const notes = tree(draftMarkdown([{ title, votes: 1, spentMs: 1, discussedOrder: 1, lines }]))
-  expect(foundIn(notes, [...words, 'Not there'])).toEqual(words)
-  expect(foundIn(tree('Nothing of it.'), words)).toEqual([])
+  expect(textsFoundInNotes(notes, [...words, 'Not there'])).toEqual(words)
+  expect(textsFoundInNotes(tree('Nothing of it.'), words)).toEqual([])
 })
