@@ -5,7 +5,7 @@ import { paths } from '#lib/paths'
 import { getResourceSlugs, listEntries } from '#lib/resources/queries'
 import { externalSiteName, getSite } from '#lib/site/queries'
 import { listLatestNotes, listNotesPages, listTopicPages } from './store-feed.ts'
-import { excerptOf, topicsOf } from './view.ts'
+import { excerptOf, topicTitlesOf } from './view.ts'
 import type { FeedItem, FeedView, SitemapPage } from './view-feed.ts'
 
 const most = 50
@@ -20,7 +20,7 @@ export async function getFeed(actor: Actor): Promise<FeedView> {
       id: `urn:uuid:${eventId}#notes`,
       url: siteUrl + paths.notes(event.slug),
       title: `Notes: ${event.title}`,
-      text: [topicsOf(tree).join('\n'), excerptOf(tree, 400)].filter(Boolean).join('\n\n'),
+      text: [topicTitlesOf(tree).join('\n'), excerptOf(tree, 400)].filter(Boolean).join('\n\n'),
       publishedAt,
       updatedAt,
     })),

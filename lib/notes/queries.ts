@@ -18,7 +18,7 @@ import { checkMayStartNotes } from './rules.ts'
 import { missingBoardItems } from './rules-offers.ts'
 import { recapPostOf } from './rules-recap.ts'
 import * as store from './store.ts'
-import { type NotesForEditor, type NotesPage, type NotesView, textsFoundInNotes, topicsOf } from './view.ts'
+import { type NotesForEditor, type NotesPage, type NotesView, textsFoundInNotes, topicTitlesOf } from './view.ts'
 
 const pageSize = 30
 
@@ -31,7 +31,7 @@ export async function getNotesPage(_actor: Actor, page: number): Promise<NotesPa
   )
   const notes = rows.slice(0, pageSize).flatMap(({ eventId, event, tree, photos: [photo = null] }) => {
     const covered = covers.get(eventId)
-    const text = { topics: topicsOf(tree), excerpt: excerptOf(tree) }
+    const text = { topics: topicTitlesOf(tree), excerpt: excerptOf(tree) }
     return covered ? [{ ...event, startsAt: event.startsAt.toISOString(), ...text, photo, covered }] : []
   })
   return { notes, page, hasOlder: rows.length > pageSize }
@@ -69,7 +69,7 @@ async function recapFor({ event, notes }: store.Meeting, came: number | null): P
   const url = env().siteUrl + paths.notes(event.slug)
   const row = await db().event.findUnique({ where: { id: event.id }, select: { seriesId: true } })
   const next = await findNextPublishedEvent(db(), row?.seriesId ?? null, event.id)
-  const said = { url, topics: topicsOf(notes.tree), excerpt: excerptOf(notes.tree, 300), came }
+  const said = { url, topics: topicTitlesOf(notes.tree), excerpt: excerptOf(notes.tree, 300), came }
   return recapPostOf(event, said, next && { ...next, url: env().siteUrl + paths.event(next.slug) })
 }
 

@@ -95,6 +95,6 @@ export function textsFoundInNotes(tree: Root, words: readonly string[]): string[
 }
 
 /** The titles of the topics in the notes, in order. */
-export function topicsOf(tree: Root): string[] {
+export function topicTitlesOf(tree: Root): string[] {
   return topicSectionsOf(tree).map(({ title }) => title)
 }

@@ -5,7 +5,7 @@ import { mustRender, renderMarkdown } from '#lib/markdown/render'
 import { actionsIn } from '#lib/notes/actions/rules'
 import { renderDraft } from '#lib/notes/commands'
 import { type DraftTopic, draftMarkdown } from '#lib/notes/rules'
-import { topicsOf } from '#lib/notes/view'
+import { topicTitlesOf } from '#lib/notes/view'
 
 function aTopic(topic: Partial<DraftTopic> = {}): DraftTopic {
   return { title: 'Tea', votes: 0, spentMs: 0, discussedOrder: null, lines: [], ...topic }
@@ -105,7 +105,7 @@ describe('the draft of the notes', () => {
       '## Tea\n\n*0 votes, less than a minute*\n\n> Is it **safe**?\n>\n> ## Why\n> - [ ] Ask\n> ```\n> open fence\n\n- Yes\n\n' +
         '## Not reached\n\n- Cake (0 votes)\n  > Which one?\n',
     )
-    expect([topicsOf(mustRender(markdown).tree), actionsIn(markdown)]).toEqual([['Tea'], []])
+    expect([topicTitlesOf(mustRender(markdown).tree), actionsIn(markdown)]).toEqual([['Tea'], []])
   })
 
   it('leaves out questions before it cuts what was said', () => {
@@ -199,7 +199,7 @@ describe('the draft of the notes', () => {
     const { tree } = mustRender(markdown)
     expect(markdown.length).toBeLessThan(37_000)
     expect(textOf(tree)).toContain('There was more than fits here.')
-    expect(topicsOf(tree).length).toBeGreaterThan(5)
+    expect(topicTitlesOf(tree).length).toBeGreaterThan(5)
   })
 })
 

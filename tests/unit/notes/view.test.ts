@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest'
 import { mustRender } from '#lib/markdown/render'
 import { draftMarkdown } from '#lib/notes/rules'
-import { excerptOf, textsFoundInNotes, topicsOf } from '#lib/notes/view'
+import { excerptOf, textsFoundInNotes, topicTitlesOf } from '#lib/notes/view'
 
 const tree = (markdown: string) => mustRender(markdown).tree
 
 describe('the summary of notes in a list', () => {
   it('names the topics, without those that were not discussed', () => {
-    expect(topicsOf(tree('## One *two*\n\n### Actions\n\n- x\n\n## Three\n\n## Not reached\n\n- y'))).toEqual([
+    expect(topicTitlesOf(tree('## One *two*\n\n### Actions\n\n- x\n\n## Three\n\n## Not reached\n\n- y'))).toEqual([
       'One two',
       'Three',
     ])
   })
 
   it('uses the highest heading level', () => {
-    expect(topicsOf(tree('### One\n\n#### More\n\n### Two'))).toEqual(['One', 'Two'])
-    expect(topicsOf(tree('Only words.'))).toEqual([])
+    expect(topicTitlesOf(tree('### One\n\n#### More\n\n### Two'))).toEqual(['One', 'Two'])
+    expect(topicTitlesOf(tree('Only words.'))).toEqual([])
   })
 
   it('begins with the first words, cut at a word boundary', () => {

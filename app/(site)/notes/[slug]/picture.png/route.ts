@@ -5,7 +5,7 @@ import { getEvent } from '#lib/events/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { pictureNotFound } from '#lib/images/link-preview'
 import { getNotes } from '#lib/notes/queries'
-import { topicsOf } from '#lib/notes/view'
+import { topicTitlesOf } from '#lib/notes/view'
 import { getSite } from '#lib/site/queries'
 import { slugParams } from '#lib/slugs'
 
@@ -18,7 +18,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     const notes = parsed.success ? await getNotes(visitor, parsed.data.slug) : null
     const event = notes && (await getEvent(visitor, notes.event.slug))
     if (!event) return pictureNotFound()
-    const facts = notesPicture(event, await getSite(visitor), topicsOf(notes.tree))
+    const facts = notesPicture(event, await getSite(visitor), topicTitlesOf(notes.tree))
     return await answerWithPreview(request, facts, event, notes.extras.photos[0])
   } catch (error) {
     return unexpectedErrorResponse(error)
