@@ -10,7 +10,7 @@ import { DeliveryTable } from '#components/site/delivery-table.tsx'
 import { WebhookForm } from '#components/site/webhook-form.tsx'
 import { WebhookList } from '#components/site/webhook-list.tsx'
 import { paths } from '#lib/paths'
-import { getTokens } from '#lib/people/access-tokens/queries'
+import { getAccessTokens } from '#lib/people/access-tokens/queries'
 import { currentSite } from '#lib/site/current'
 import { getWebhooks } from '#lib/site/webhooks/queries'
 import { addHook, makeToken, removeHook, resendMessage, revokeToken, testHook } from './actions.ts'
@@ -21,7 +21,7 @@ export default async function IntegrationsPage({
   searchParams,
 }: PageProps<'/organize/integrations'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeIntegrations())
-  const tokens = await getTokens(actor)
+  const tokens = await getAccessTokens(actor)
   const told = await getWebhooks(actor)
   if (!tokens.ok) return refusedPage(tokens.failure)
   if (!told.ok) return refusedPage(told.failure)

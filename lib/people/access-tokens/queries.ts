@@ -4,7 +4,7 @@ import { listTokens } from './store.ts'
 import type { TokenView } from './view.ts'
 
 /** The access tokens of all organizers. Only organizers may list them. */
-export async function getTokens(actor: Actor): Promise<Result<TokenView[]>> {
+export async function getAccessTokens(actor: Actor): Promise<Result<TokenView[]>> {
   if (!isOrganizer(actor)) return organizersOnly('see this')
   return ok(await listTokens())
 }

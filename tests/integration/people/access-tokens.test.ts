@@ -7,7 +7,7 @@ import { getEditableEvent, getGuestList } from '#lib/events/queries-organizers'
 import { eventBody } from '#lib/events/schema'
 import { eventEditBody } from '#lib/events/schema-organizers'
 import { makeAccessToken, revokeAccessToken } from '#lib/people/access-tokens/commands'
-import { getTokens } from '#lib/people/access-tokens/queries'
+import { getAccessTokens } from '#lib/people/access-tokens/queries'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 import { deliver, mailbox } from '#tests/support/mails'
 
@@ -32,7 +32,7 @@ it('lets a program do what its organizer may do, until the token is revoked', as
   valued(await publishEvent(actor, id))
   const entry = await db().auditEntry.findFirst({ where: { act: 'event-published' } })
   expect(entry?.actorId).toBe(olga.id)
-  const [listed] = valued(await getTokens(olga))
+  const [listed] = valued(await getAccessTokens(olga))
   expect(listed).toMatchObject({ name: 'Planner', owner: 'Olga', usedAt: expect.any(Date) })
   valued(await revokeAccessToken(olga, listed?.id ?? ''))
   expect(await actorOfToken(token)).toBeNull()
@@ -58,10 +58,10 @@ it('makes and revokes tokens for organizers only', async () => {
   const [ana, olga] = [await aMember('Ana'), await aMember('Olga', 'organizer')]
   expect(codeOf(await makeAccessToken(ana, 'Planner'))).toBe('organizers-only')
   valued(await makeAccessToken(olga, 'Planner'))
-  const [{ id } = { id: '' }] = valued(await getTokens(olga))
+  const [{ id } = { id: '' }] = valued(await getAccessTokens(olga))
   expect(codeOf(await revokeAccessToken(ana, id))).toBe('organizers-only')
-  expect(codeOf(await getTokens(ana))).toBe('organizers-only')
-  expect(valued(await getTokens(olga))).toHaveLength(1)
+  expect(codeOf(await getAccessTokens(ana))).toBe('organizers-only')
+  expect(valued(await getAccessTokens(olga))).toHaveLength(1)
 })
 
 it('leaves other credentials in the Authorization header alone', () => {
