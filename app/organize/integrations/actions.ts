@@ -11,7 +11,7 @@ import { runAction } from '#lib/http/run-action'
 import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { makeAccessToken, revokeAccessToken } from '#lib/people/access-tokens/commands'
-import { tokenBody, tokenChoice } from '#lib/people/access-tokens/schema'
+import { tokenBody, tokenIdBody } from '#lib/people/access-tokens/schema'
 import type { Result } from '#lib/result'
 import { addWebhook, removeWebhook, resendWebhook, testWebhook } from '#lib/site/webhooks/commands'
 import { webhookBody, webhookChoice } from '#lib/site/webhooks/schema'
@@ -28,7 +28,7 @@ export async function makeToken(_before: TokenState, form: FormData): Promise<To
 
 /** Revokes an access token. */
 export async function revokeToken(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, tokenChoice, {
+  return runForm(form, tokenIdBody, {
     command: (actor, { id }) => revokeAccessToken(actor, id),
     done: () => redirectWithConfirmation(paths.organizeIntegrations(), 'token-revoked'),
   })

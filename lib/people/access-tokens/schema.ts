@@ -3,4 +3,4 @@ import { id, label } from '#lib/text'
 
 export const tokenBody = z.object({ name: label('The name', 60) })
 
-export const tokenChoice = z.object({ id })
+export const tokenIdBody = z.object({ id })
