@@ -1,4 +1,4 @@
 /** An access token as listed for organizers. It never includes the token itself. */
 export type TokenView = { id: string; name: string; owner: string; createdAt: Date; usedAt: Date | null }
 
-export const mostTokens = 50
+export const maxTokensPerPerson = 50
