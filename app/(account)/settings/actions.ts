@@ -16,7 +16,7 @@ import { parse } from '#lib/http/handler/parse'
 import { limitMail } from '#lib/http/limits'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
-import { callOffAddressChange, requestAddressChange } from '#lib/people/address/commands'
+import { cancelAddressChange, requestAddressChange } from '#lib/people/address/commands'
 import { replaceCalendarAddress } from '#lib/people/calendar/commands'
 import { endOtherSessions, endSession, saveProfile, setFindable, signOutEverywhere } from '#lib/people/commands'
 import { addressBody, findableBody, profileBody, sessionBody } from '#lib/people/schema'
@@ -54,7 +54,7 @@ export async function askForAddress(_before: FormState, form: FormData): Promise
 
 /** Cancels the change of email address. */
 export async function callOffAddress(): Promise<void> {
-  await callOffAddressChange(await currentActor())
+  await cancelAddressChange(await currentActor())
   redirect(`${paths.settings()}#address`)
 }
 

@@ -46,7 +46,7 @@ export async function requestAddressChange(actor: Actor, wish: { email: string }
 }
 
 /** Cancels the actor's email change. Idempotent. */
-export async function callOffAddressChange(actor: Actor): Promise<Result<null>> {
+export async function cancelAddressChange(actor: Actor): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
     await lockPerson(tx, actor.id)

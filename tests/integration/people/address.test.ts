@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { answerAddressChange, callOffAddressChange, requestAddressChange } from '#lib/people/address/commands'
+import { answerAddressChange, cancelAddressChange, requestAddressChange } from '#lib/people/address/commands'
 import { getAddressChange, getWaitingAddress } from '#lib/people/queries-account'
 import { createSession } from '#lib/people/store'
 import { aMember, anEvent, aPerson, aRequest, codeOf, fromNow, linkOf, valued } from '#tests/support/factories'
@@ -74,8 +74,8 @@ it('ends if it is canceled, requested again, or expires', async () => {
   const ana = await aMember('Ana')
   const first = await asks(ana)
   expect(await getWaitingAddress(ana)).toMatchObject({ newEmail: next, oldAgreed: false, newAgreed: false })
-  valued(await callOffAddressChange(ana))
-  valued(await callOffAddressChange(ana))
+  valued(await cancelAddressChange(ana))
+  valued(await cancelAddressChange(ana))
   expect(codeOf(await yes(first.from))).toBe('address-change-ended')
   const second = await asks(ana)
   valued(await yes(second.from))
@@ -132,7 +132,7 @@ it('changes once if both confirm at the same time, and ends if the person is del
 it('needs a member and a different address, and sends three emails an hour', async () => {
   const ana = await aMember('Ana')
   expect(codeOf(await requestAddressChange(visitor, { email: next }))).toBe('sign-in-first')
-  expect(codeOf(await callOffAddressChange(visitor))).toBe('sign-in-first')
+  expect(codeOf(await cancelAddressChange(visitor))).toBe('sign-in-first')
   expect(codeOf(await requestAddressChange(ana, { email: old }))).toBe('same-address')
   for (let round = 0; round < 5; round++) valued(await requestAddressChange(ana, { email: next }))
   expect(await queued()).toHaveLength(6)
