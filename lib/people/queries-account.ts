@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { openAddressLink } from '#lib/people/address/commands'
+import { findAddressChangeByToken } from '#lib/people/address/commands'
 import { type AddressSide, isAgreed, isOpenChange } from '#lib/people/address/rules'
 import { findOpenChange, isTaken } from '#lib/people/address/store'
 import { isFindable, listSessions } from './store.ts'
@@ -40,7 +40,7 @@ export type AddressChangeView = {
 
 /** The state of the email change that a link belongs to. Null for an invalid link. */
 export async function getAddressChange(_actor: Actor, token: string): Promise<AddressChangeView | null> {
-  const link = await openAddressLink(db(), token)
+  const link = await findAddressChangeByToken(db(), token)
   if (!link) return null
   const { change, side } = link
   const shown = { side, newEmail: change.newEmail, oldEmail: side === 'old' ? change.oldEmail : null }

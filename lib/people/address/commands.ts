@@ -56,7 +56,7 @@ export async function cancelAddressChange(actor: Actor): Promise<Result<null>> {
 }
 
 /** The email change that a link is about, and which of the two addresses the link was sent to. Null for a bad token. */
-export async function openAddressLink(
+export async function findAddressChangeByToken(
   tx: Tx,
   text: string,
 ): Promise<{ change: AddressChange; side: AddressSide } | null> {
@@ -87,7 +87,7 @@ async function answer(
   tx: Tx,
   { token, action }: { token: string; action: 'confirm' | 'refuse' },
 ): Promise<Result<null>> {
-  const link = await openAddressLink(tx, token)
+  const link = await findAddressChangeByToken(tx, token)
   const person = link && (await lockPerson(tx, link.change.personId))
   const change = link && (await store.findChange(tx, link.change.id))
   if (!person || !change) return endedChange()
