@@ -9,7 +9,7 @@ import { notify } from '#lib/realtime/port'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import {
   type AddressSide,
-  addressHours,
+  addressChangeHours,
   changeScope,
   endedChange,
   isAgreed,
@@ -34,7 +34,7 @@ export async function requestAddressChange(actor: Actor, wish: { email: string }
     }
     const now = await clockTimestamp(tx)
     await store.endChanges(tx, person.id, now)
-    const expiresAt = new Date(now.getTime() + addressHours * 3_600_000)
+    const expiresAt = new Date(now.getTime() + addressChangeHours * 3_600_000)
     const { sessionId } = actor
     const wanted = { personId: person.id, sessionId, oldEmail: person.email, newEmail: wish.email, expiresAt }
     const changeId = await store.createChange(tx, wanted)

@@ -2,7 +2,7 @@ import type { TokenScope } from '#lib/auth/token'
 import { fail } from '#lib/result'
 
 /** How many hours the old and the new email address have to confirm a change. */
-export const addressHours = 24
+export const addressChangeHours = 24
 
 /** Which of the two email addresses a link was sent to. */
 export type AddressSide = 'old' | 'new'
