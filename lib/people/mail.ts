@@ -7,7 +7,7 @@ import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
-import { type AddressSide, changeScope, isAgreed, isOpenChange } from '#lib/people/address/rules'
+import { type AddressSide, changeScope, isConfirmedByBoth, isOpenChange } from '#lib/people/address/rules'
 import { findChange } from '#lib/people/address/store'
 import { countOpenReports, findReport } from '#lib/people/reports/store'
 import { getSite } from '#lib/site/queries'
@@ -117,7 +117,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
   },
   'address-changed': async ({ changeId }) => {
     const change = await findChange(db(), changeId)
-    if (!change || !isAgreed(change)) return null
+    if (!change || !isConfirmedByBoth(change)) return null
     const site = await getSite(visitor)
     const whom = site.contactEmail ? `write to ${site.contactEmail}` : 'tell an organizer'
     return renderMail(

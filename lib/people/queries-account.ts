@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { findAddressChangeByToken } from '#lib/people/address/commands'
-import { type AddressSide, isAgreed, isOpenChange } from '#lib/people/address/rules'
+import { type AddressSide, isConfirmedByBoth, isOpenChange } from '#lib/people/address/rules'
 import { findOpenChange, isTaken } from '#lib/people/address/store'
 import { isFindable, listSessions } from './store.ts'
 import { deviceOf, type SessionView, type WaitingAddress } from './view.ts'
@@ -44,7 +44,7 @@ export async function getAddressChange(_actor: Actor, token: string): Promise<Ad
   if (!link) return null
   const { change, side } = link
   const shown = { side, newEmail: change.newEmail, oldEmail: side === 'old' ? change.oldEmail : null }
-  if (isAgreed(change)) return { ...shown, state: 'done' }
+  if (isConfirmedByBoth(change)) return { ...shown, state: 'done' }
   if (!isOpenChange(change, new Date())) return { ...shown, state: 'ended' }
   if (side === 'old' ? change.oldConfirmedAt : change.newConfirmedAt) return { ...shown, state: 'waiting' }
   const taken = side === 'new' && (await isTaken(db(), change.newEmail))

@@ -12,7 +12,7 @@ import {
   addressChangeHours,
   changeScope,
   endedChange,
-  isAgreed,
+  isConfirmedByBoth,
   isOpenChange,
   takenAddress,
 } from './rules.ts'
@@ -92,7 +92,7 @@ async function answer(
   const change = link && (await store.findChange(tx, link.change.id))
   if (!person || !change) return endedChange()
   const now = await clockTimestamp(tx)
-  if (action === 'confirm' && isAgreed(change)) return ok(null)
+  if (action === 'confirm' && isConfirmedByBoth(change)) return ok(null)
   if (!isOpenChange(change, now) || person.removedAt || person.email !== change.oldEmail) return endedChange()
   if (action === 'refuse') {
     await store.endChanges(tx, person.id, now)
@@ -103,7 +103,7 @@ async function answer(
     if (link.side === 'new' || change.newConfirmedAt) return takenAddress()
   }
   const agreed = await store.confirmSide(tx, change.id, link.side, now)
-  if (!isAgreed(agreed)) return ok(null)
+  if (!isConfirmedByBoth(agreed)) return ok(null)
   await store.moveAddress(tx, agreed)
   await store.endChanges(tx, person.id, now)
   await deleteOtherSessions(tx, person.id, agreed.sessionId)

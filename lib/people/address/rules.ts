@@ -22,7 +22,7 @@ export function isOpenChange(change: AddressChangeState, now: Date): boolean {
 }
 
 /** Whether both email addresses have confirmed. */
-export function isAgreed(change: Pick<AddressChangeState, 'oldConfirmedAt' | 'newConfirmedAt'>): boolean {
+export function isConfirmedByBoth(change: Pick<AddressChangeState, 'oldConfirmedAt' | 'newConfirmedAt'>): boolean {
   return change.oldConfirmedAt !== null && change.newConfirmedAt !== null
 }
 
