@@ -7,7 +7,7 @@ import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
-import { type AddressSide, changeScope, isConfirmedByBoth, isOpenChange } from '#lib/people/address/rules'
+import { type AddressSide, addressChangeScope, isConfirmedByBoth, isOpenChange } from '#lib/people/address/rules'
 import { findChange } from '#lib/people/address/store'
 import { countOpenReports, findReport } from '#lib/people/reports/store'
 import { getSite } from '#lib/site/queries'
@@ -24,7 +24,7 @@ type Kinds =
   | 'address-changed'
 
 const addressLink = (change: AddressChange, side: AddressSide) =>
-  env().siteUrl + paths.addressChange(makeToken(change.id, change.expiresAt, changeScope(change, side)))
+  env().siteUrl + paths.addressChange(makeToken(change.id, change.expiresAt, addressChangeScope(change, side)))
 
 const openChange = async (changeId: string) => {
   const change = await findChange(db(), changeId)

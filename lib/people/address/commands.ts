@@ -10,7 +10,7 @@ import { fail, ok, type Result, signInFirst } from '#lib/result'
 import {
   type AddressSide,
   addressChangeHours,
-  changeScope,
+  addressChangeScope,
   endedChange,
   isConfirmedByBoth,
   isOpenChange,
@@ -64,7 +64,7 @@ export async function findAddressChangeByToken(
   const change = token && (await store.findChange(tx, token.id))
   if (!token || !change) return null
   // Expired tokens are accepted, since the page says that the link has expired.
-  const isOf = (side: AddressSide) => checkToken(token, changeScope(change, side), new Date()) !== 'bad'
+  const isOf = (side: AddressSide) => checkToken(token, addressChangeScope(change, side), new Date()) !== 'bad'
   const side = (['old', 'new'] as const).find(isOf)
   return side ? { change, side } : null
 }

@@ -27,7 +27,10 @@ export function isConfirmedByBoth(change: Pick<AddressChangeState, 'oldConfirmed
 }
 
 /** The token scope for the old or the new email address. One address's token can't confirm for the other. */
-export function changeScope(change: Pick<AddressChangeState, 'oldEmail' | 'newEmail'>, side: AddressSide): TokenScope {
+export function addressChangeScope(
+  change: Pick<AddressChangeState, 'oldEmail' | 'newEmail'>,
+  side: AddressSide,
+): TokenScope {
   return side === 'old'
     ? { purpose: 'address-from', subject: change.oldEmail, generation: 0 }
     : { purpose: 'address-to', subject: change.newEmail, generation: 0 }
