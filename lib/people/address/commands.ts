@@ -9,9 +9,9 @@ import { notify } from '#lib/realtime/port'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import {
   type AddressSide,
+  addressChangeEnded,
   addressChangeHours,
   addressChangeScope,
-  endedChange,
   isConfirmedByBoth,
   isOpenChange,
   takenAddress,
@@ -90,10 +90,10 @@ async function answer(
   const link = await findAddressChangeByToken(tx, token)
   const person = link && (await lockPerson(tx, link.change.personId))
   const change = link && (await store.findChange(tx, link.change.id))
-  if (!person || !change) return endedChange()
+  if (!person || !change) return addressChangeEnded()
   const now = await clockTimestamp(tx)
   if (action === 'confirm' && isConfirmedByBoth(change)) return ok(null)
-  if (!isOpenChange(change, now) || person.removedAt || person.email !== change.oldEmail) return endedChange()
+  if (!isOpenChange(change, now) || person.removedAt || person.email !== change.oldEmail) return addressChangeEnded()
   if (action === 'refuse') {
     await store.endChanges(tx, person.id, now)
     return ok(null)

@@ -37,7 +37,7 @@ export function addressChangeScope(
 }
 
 /** The error for a change that was refused or canceled, or has expired. */
-export function endedChange(): ReturnType<typeof fail> {
+export function addressChangeEnded(): ReturnType<typeof fail> {
   return fail('conflict', 'address-change-ended', 'This link no longer works. You can start over in Settings.')
 }
 
