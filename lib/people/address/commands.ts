@@ -12,9 +12,9 @@ import {
   addressChangeEnded,
   addressChangeHours,
   addressChangeScope,
+  addressTaken,
   isConfirmedByBoth,
   isOpenChange,
-  takenAddress,
 } from './rules.ts'
 import * as store from './store.ts'
 
@@ -100,7 +100,7 @@ async function answer(
   }
   if (await store.isTaken(tx, change.newEmail)) {
     // Reveal that the new address is taken only to its owner, or to the actor after that owner has confirmed.
-    if (link.side === 'new' || change.newConfirmedAt) return takenAddress()
+    if (link.side === 'new' || change.newConfirmedAt) return addressTaken()
   }
   const agreed = await store.confirmSide(tx, change.id, link.side, now)
   if (!isConfirmedByBoth(agreed)) return ok(null)

@@ -42,6 +42,6 @@ export function addressChangeEnded(): ReturnType<typeof fail> {
 }
 
 /** The error for an email address that has an account. Show it only to its owner, so that no one else learns this. */
-export function takenAddress(): ReturnType<typeof fail> {
+export function addressTaken(): ReturnType<typeof fail> {
   return fail('conflict', 'address-taken', 'This email address already has an account. Sign in with it instead.')
 }
