@@ -104,7 +104,7 @@ async function answer(
   }
   const agreed = await store.confirmSide(tx, change.id, link.side, now)
   if (!isConfirmedByBoth(agreed)) return ok(null)
-  await store.moveAddress(tx, agreed)
+  await store.replaceEmailAddress(tx, agreed)
   await store.endChanges(tx, person.id, now)
   await deleteOtherSessions(tx, person.id, agreed.sessionId)
   await enqueueJob(tx, 'renew-invitations', { personId: person.id })

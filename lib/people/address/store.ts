@@ -61,7 +61,7 @@ const forOneAddress: MailKind[] = [
  * Replaces a person's email address everywhere that it is stored: RSVP requests (their links are signed with it),
  * unsent emails, offers, requests for notes, contacts of reports, the subscription, and invitations to moderate.
  */
-export async function moveAddress(tx: Tx, change: AddressChange): Promise<void> {
+export async function replaceEmailAddress(tx: Tx, change: AddressChange): Promise<void> {
   const { personId, oldEmail, newEmail } = change
   await tx.person.update({ where: { id: personId }, data: { email: newEmail } })
   await tx.$executeRaw`
