@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { findAddressChangeByToken } from '#lib/people/address/commands'
 import { type AddressSide, isConfirmedByBoth, isOpenChange } from '#lib/people/address/rules'
-import { findOpenChange, isTaken } from '#lib/people/address/store'
+import { findOpenChange, isEmailTaken } from '#lib/people/address/store'
 import { isFindable, listSessions } from './store.ts'
 import { deviceOf, type SessionView, type WaitingAddress } from './view.ts'
 
@@ -47,6 +47,6 @@ export async function getAddressChange(_actor: Actor, token: string): Promise<Ad
   if (isConfirmedByBoth(change)) return { ...shown, state: 'done' }
   if (!isOpenChange(change, new Date())) return { ...shown, state: 'ended' }
   if (side === 'old' ? change.oldConfirmedAt : change.newConfirmedAt) return { ...shown, state: 'waiting' }
-  const taken = side === 'new' && (await isTaken(db(), change.newEmail))
+  const taken = side === 'new' && (await isEmailTaken(db(), change.newEmail))
   return { ...shown, state: taken ? 'taken' : 'open' }
 }

@@ -98,7 +98,7 @@ async function answer(
     await store.endChanges(tx, person.id, now)
     return ok(null)
   }
-  if (await store.isTaken(tx, change.newEmail)) {
+  if (await store.isEmailTaken(tx, change.newEmail)) {
     // Reveal that the new address is taken only to its owner, or to the actor after that owner has confirmed.
     if (link.side === 'new' || change.newConfirmedAt) return addressTaken()
   }

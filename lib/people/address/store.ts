@@ -41,7 +41,7 @@ export async function confirmSide(tx: Tx, id: string, side: AddressSide, now: Da
 }
 
 /** Whether a person has this email address. */
-export async function isTaken(tx: Tx, email: string): Promise<boolean> {
+export async function isEmailTaken(tx: Tx, email: string): Promise<boolean> {
   return (await tx.person.count({ where: { email } })) > 0
 }
 
