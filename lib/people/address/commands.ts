@@ -33,7 +33,7 @@ export async function requestAddressChange(actor: Actor, wish: { email: string }
       return fail('invalid', 'same-address', message, { fields: { email: [message] } })
     }
     const now = await clockTimestamp(tx)
-    await store.endChanges(tx, person.id, now)
+    await store.endAddressChanges(tx, person.id, now)
     const expiresAt = new Date(now.getTime() + addressChangeHours * 3_600_000)
     const { sessionId } = actor
     const wanted = { personId: person.id, sessionId, oldEmail: person.email, newEmail: wish.email, expiresAt }
@@ -50,7 +50,7 @@ export async function cancelAddressChange(actor: Actor): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
     await lockPerson(tx, actor.id)
-    await store.endChanges(tx, actor.id, await clockTimestamp(tx))
+    await store.endAddressChanges(tx, actor.id, await clockTimestamp(tx))
     return ok(null)
   })
 }
@@ -95,7 +95,7 @@ async function answer(
   if (action === 'confirm' && isConfirmedByBoth(change)) return ok(null)
   if (!isOpenChange(change, now) || person.removedAt || person.email !== change.oldEmail) return addressChangeEnded()
   if (action === 'refuse') {
-    await store.endChanges(tx, person.id, now)
+    await store.endAddressChanges(tx, person.id, now)
     return ok(null)
   }
   if (await store.isEmailTaken(tx, change.newEmail)) {
@@ -105,7 +105,7 @@ async function answer(
   const agreed = await store.confirmSide(tx, change.id, link.side, now)
   if (!isConfirmedByBoth(agreed)) return ok(null)
   await store.replaceEmailAddress(tx, agreed)
-  await store.endChanges(tx, person.id, now)
+  await store.endAddressChanges(tx, person.id, now)
   await deleteOtherSessions(tx, person.id, agreed.sessionId)
   await enqueueJob(tx, 'renew-invitations', { personId: person.id })
   await notify(tx, 'quorum_person', person.id)

@@ -16,7 +16,7 @@ export async function createChange(
 }
 
 /** Ends a person's open email changes and returns their number. */
-export async function endChanges(tx: Tx, personId: string, now: Date): Promise<number> {
+export async function endAddressChanges(tx: Tx, personId: string, now: Date): Promise<number> {
   const ended = await tx.addressChange.updateMany({ where: { personId, endedAt: null }, data: { endedAt: now } })
   return ended.count
 }
