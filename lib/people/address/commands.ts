@@ -37,7 +37,7 @@ export async function requestAddressChange(actor: Actor, wish: { email: string }
     const expiresAt = new Date(now.getTime() + addressChangeHours * 3_600_000)
     const { sessionId } = actor
     const wanted = { personId: person.id, sessionId, oldEmail: person.email, newEmail: wish.email, expiresAt }
-    const changeId = await store.createChange(tx, wanted)
+    const changeId = await store.createAddressChange(tx, wanted)
     const mail = { payload: { changeId }, limit: 'address' } as const
     await enqueueMail(tx, { kind: 'address-from', to: person.email, ...mail })
     await enqueueMail(tx, { kind: 'address-to', to: wish.email, ...mail })

@@ -6,7 +6,7 @@ import { moveSubscription } from '#lib/people/subscriptions/store'
 import type { AddressSide } from './rules.ts'
 
 /** Creates an email change and returns its id. */
-export async function createChange(
+export async function createAddressChange(
   tx: Tx,
   change: { personId: string; sessionId: string; oldEmail: string; newEmail: string; expiresAt: Date },
 ): Promise<string> {
