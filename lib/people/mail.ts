@@ -8,7 +8,7 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { type AddressSide, addressChangeScope, isConfirmedByBoth, isOpenChange } from '#lib/people/address/rules'
-import { findChange } from '#lib/people/address/store'
+import { findAddressChange } from '#lib/people/address/store'
 import { countOpenReports, findReport } from '#lib/people/reports/store'
 import { getSite } from '#lib/site/queries'
 import { isOpenRequest, signInScope } from './rules.ts'
@@ -27,7 +27,7 @@ const addressLink = (change: AddressChange, side: AddressSide) =>
   env().siteUrl + paths.addressChange(makeToken(change.id, change.expiresAt, addressChangeScope(change, side)))
 
 const openChange = async (changeId: string) => {
-  const change = await findChange(db(), changeId)
+  const change = await findAddressChange(db(), changeId)
   return change && isOpenChange(change, new Date()) ? change : null
 }
 
@@ -116,7 +116,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     )
   },
   'address-changed': async ({ changeId }) => {
-    const change = await findChange(db(), changeId)
+    const change = await findAddressChange(db(), changeId)
     if (!change || !isConfirmedByBoth(change)) return null
     const site = await getSite(visitor)
     const whom = site.contactEmail ? `write to ${site.contactEmail}` : 'tell an organizer'

@@ -61,7 +61,7 @@ export async function findAddressChangeByToken(
   text: string,
 ): Promise<{ change: AddressChange; side: AddressSide } | null> {
   const token = readToken(text)
-  const change = token && (await store.findChange(tx, token.id))
+  const change = token && (await store.findAddressChange(tx, token.id))
   if (!token || !change) return null
   // Expired tokens are accepted, since the page says that the link has expired.
   const isOf = (side: AddressSide) => checkToken(token, addressChangeScope(change, side), new Date()) !== 'bad'
@@ -89,7 +89,7 @@ async function answer(
 ): Promise<Result<null>> {
   const link = await findAddressChangeByToken(tx, token)
   const person = link && (await lockPerson(tx, link.change.personId))
-  const change = link && (await store.findChange(tx, link.change.id))
+  const change = link && (await store.findAddressChange(tx, link.change.id))
   if (!person || !change) return addressChangeEnded()
   const now = await clockTimestamp(tx)
   if (action === 'confirm' && isConfirmedByBoth(change)) return ok(null)

@@ -22,7 +22,7 @@ export async function endAddressChanges(tx: Tx, personId: string, now: Date): Pr
 }
 
 /** Reads an email change without locking. Lock the person first if you rely on its state. */
-export async function findChange(tx: Tx, id: string): Promise<AddressChange | null> {
+export async function findAddressChange(tx: Tx, id: string): Promise<AddressChange | null> {
   return tx.addressChange.findUnique({ where: { id } })
 }
 
