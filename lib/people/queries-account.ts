@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { findAddressChangeByToken } from '#lib/people/address/commands'
 import { type AddressSide, isConfirmedByBoth, isOpenChange } from '#lib/people/address/rules'
-import { findOpenChange, isEmailTaken } from '#lib/people/address/store'
+import { findOpenAddressChange, isEmailTaken } from '#lib/people/address/store'
 import { isFindable, listSessions } from './store.ts'
 import { deviceOf, type SessionView, type WaitingAddress } from './view.ts'
 
@@ -24,7 +24,7 @@ export async function getFindable(actor: Actor): Promise<boolean> {
 
 /** The actor's email change that is not confirmed yet. */
 export async function getWaitingAddress(actor: Actor): Promise<WaitingAddress | null> {
-  const change = actor.kind === 'member' ? await findOpenChange(actor.id) : null
+  const change = actor.kind === 'member' ? await findOpenAddressChange(actor.id) : null
   if (!change) return null
   const { newEmail, oldConfirmedAt, newConfirmedAt, expiresAt } = change
   return { newEmail, oldAgreed: oldConfirmedAt !== null, newAgreed: newConfirmedAt !== null, expiresAt }

@@ -27,7 +27,7 @@ export async function findAddressChange(tx: Tx, id: string): Promise<AddressChan
 }
 
 /** A person's latest email change that has neither ended nor expired, or null. */
-export async function findOpenChange(personId: string): Promise<AddressChange | null> {
+export async function findOpenAddressChange(personId: string): Promise<AddressChange | null> {
   return db().addressChange.findFirst({
     where: { personId, endedAt: null, expiresAt: { gt: new Date() } },
     orderBy: { createdAt: 'desc' },
