@@ -102,7 +102,7 @@ async function answer(
     // Reveal that the new address is taken only to its owner, or to the actor after that owner has confirmed.
     if (link.side === 'new' || change.newConfirmedAt) return addressTaken()
   }
-  const agreed = await store.confirmSide(tx, change.id, link.side, now)
+  const agreed = await store.recordConfirmation(tx, change.id, link.side, now)
   if (!isConfirmedByBoth(agreed)) return ok(null)
   await store.replaceEmailAddress(tx, agreed)
   await store.endAddressChanges(tx, person.id, now)

@@ -35,7 +35,7 @@ export async function findOpenAddressChange(personId: string): Promise<AddressCh
 }
 
 /** Records the confirmation of one of the two email addresses. */
-export async function confirmSide(tx: Tx, id: string, side: AddressSide, now: Date): Promise<AddressChange> {
+export async function recordConfirmation(tx: Tx, id: string, side: AddressSide, now: Date): Promise<AddressChange> {
   const data = side === 'old' ? { oldConfirmedAt: now } : { newConfirmedAt: now }
   return tx.addressChange.update({ where: { id }, data })
 }
