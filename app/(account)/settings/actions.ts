@@ -17,7 +17,7 @@ import { limitMail } from '#lib/http/limits'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { cancelAddressChange, requestAddressChange } from '#lib/people/address/commands'
-import { replaceCalendarAddress } from '#lib/people/calendar/commands'
+import { resetCalendarUrl } from '#lib/people/calendar/commands'
 import { endOtherSessions, endSession, saveProfile, setFindable, signOutEverywhere } from '#lib/people/commands'
 import { addressBody, findableBody, profileBody, sessionBody } from '#lib/people/schema'
 import { switchSubscription } from '#lib/people/subscriptions/commands'
@@ -84,7 +84,7 @@ export async function switchFindable(_before: FormState, form: FormData): Promis
 
 /** Gives the member's own calendar a new address. */
 export async function replaceCalendar(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, z.object({}), { command: replaceCalendarAddress, done: () => showPart('calendar') })
+  return runForm(form, z.object({}), { command: resetCalendarUrl, done: () => showPart('calendar') })
 }
 
 /** Signs out one device. */

@@ -7,7 +7,7 @@ import { getOwnCalendar, getPublicCalendar } from '#lib/events/calendar/queries-
 import { cancelEvent } from '#lib/events/commands'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { feedResponse } from '#lib/http/feed'
-import { replaceCalendarAddress } from '#lib/people/calendar/commands'
+import { resetCalendarUrl } from '#lib/people/calendar/commands'
 import { getCalendarToken } from '#lib/people/calendar/queries'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
 import { invitations } from '#tests/support/invitations'
@@ -79,7 +79,7 @@ it('stops serving an address that was replaced, cut short, or belongs to someone
   const [ana, bo] = [await aMember('Ana'), await aMember('Bo')]
   const old = await tokenOf(ana)
   expect(await getOwnCalendar(visitor, old)).toContain('BEGIN:VCALENDAR')
-  valued(await replaceCalendarAddress(ana))
+  valued(await resetCalendarUrl(ana))
   expect(await getOwnCalendar(visitor, old)).toBeNull()
   expect(await ownEntries(ana)).toEqual({})
   const current = await tokenOf(bo)
@@ -87,7 +87,7 @@ it('stops serving an address that was replaced, cut short, or belongs to someone
     expect(await getOwnCalendar(visitor, bad)).toBeNull()
   await db().person.update({ where: { id: bo.id }, data: { removedAt: new Date() } })
   expect(await getOwnCalendar(visitor, current)).toBeNull()
-  expect(codeOf(await replaceCalendarAddress(visitor))).toBe('sign-in-first')
+  expect(codeOf(await resetCalendarUrl(visitor))).toBe('sign-in-first')
 })
 
 it('answers 304 until an event changes', async () => {
