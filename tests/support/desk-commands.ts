@@ -26,10 +26,10 @@ import { publishNotes, saveDraft, saveNotes, startNotes, unpublishNotes } from '
 import { addOrganizer, setRole } from '#lib/people/commands'
 import { setTags } from '#lib/people/commands-tags'
 import {
+  addOfferNote,
   answerOffer,
   deleteOfferNote,
   matchOffers,
-  noteOffer,
   publishTopic,
 } from '#lib/people/offers/commands-organizers'
 import { answerReport } from '#lib/people/reports/commands'
@@ -271,7 +271,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   },
   noteOffer: async () => {
     const id = await anOffer()
-    const run = (actor: Actor) => noteOffer(actor, { id, text: 'She has a key.' })
+    const run = (actor: Actor) => addOfferNote(actor, { id, text: 'She has a key.' })
     return { run, act: 'offer-noted', subjectId: id, again: 'ok' }
   },
   deleteOfferNote: async () => {

@@ -81,7 +81,7 @@ export async function publishTopic(
 }
 
 /** Adds a note that only organizers read. Idempotent. */
-export async function noteOffer(actor: Actor, { id, text }: { id: string; text: string }): Promise<Result<null>> {
+export async function addOfferNote(actor: Actor, { id, text }: { id: string; text: string }): Promise<Result<null>> {
   return withOffer(actor, id, async (tx, _offer, { id: authorId }) => {
     const last = await store.lastNote(tx, id)
     if (last?.text === text && last.authorId === authorId) return ok(null)

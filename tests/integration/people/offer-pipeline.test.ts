@@ -3,7 +3,7 @@ import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { changeOffer, planOffer } from '#lib/events/roles/planned-offers'
 import { newId } from '#lib/ids'
-import { answerOffer, deleteOfferNote, noteOffer } from '#lib/people/offers/commands-organizers'
+import { addOfferNote, answerOffer, deleteOfferNote } from '#lib/people/offers/commands-organizers'
 import { getOffer, getOffers, getPlannedOffers } from '#lib/people/offers/queries'
 import { offerStates } from '#lib/people/offers/view'
 import { forgetMe } from '#lib/privacy/commands'
@@ -98,8 +98,8 @@ it('keeps its state when organizers write again', async () => {
 it('has notes that only organizers read, and that the person finds in their own data', async () => {
   const ana = await aMember('Ana')
   const id = await anOffer({ email: ana.email })
-  valued(await noteOffer(olga, { id, text: 'She has a key.' }))
-  valued(await noteOffer(ole, { id, text: 'No, her brother has.' }))
+  valued(await addOfferNote(olga, { id, text: 'She has a key.' }))
+  valued(await addOfferNote(ole, { id, text: 'No, her brother has.' }))
   const { notes } = await seen(id)
   expect(notes).toMatchObject([
     { text: 'She has a key.', by: 'Olga' },
@@ -108,7 +108,7 @@ it('has notes that only organizers read, and that the person finds in their own 
   valued(await deleteOfferNote(ole, { id, noteId: notes[0]?.id ?? '' }))
   expect((await seen(id)).notes).toMatchObject([{ by: 'Ole' }])
   for (const actor of [visitor, ana]) {
-    expect(codeOf(await noteOffer(actor, { id, text: 'Hi.' }))).toBe('organizers-only')
+    expect(codeOf(await addOfferNote(actor, { id, text: 'Hi.' }))).toBe('organizers-only')
     expect(codeOf(await getOffer(actor, id))).toBe('organizers-only')
   }
   expect(valued(await getOwnData(ana)).offersUnderYourAddress).toMatchObject([
@@ -124,7 +124,7 @@ it('keeps what a former organizer wrote, without their name', async () => {
   const id = await anOffer()
   valued(await answerOffer(olga, { id, text: 'Gladly.' }))
   valued(await answerOffer(olga, { id, text: 'In March?', seen: 1 }))
-  valued(await noteOffer(olga, { id, text: 'She has a key.' }))
+  valued(await addOfferNote(olga, { id, text: 'She has a key.' }))
   valued(await forgetMe(olga, { email: olga.email, words: false }))
   const { emails, notes } = valued(await getOffer(ole, id))
   expect([...emails, ...notes].map(({ by }) => by)).toEqual([null, null, null])

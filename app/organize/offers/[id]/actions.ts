@@ -9,10 +9,10 @@ import type { Actor } from '#lib/auth/actor'
 import { changeOffer, planOffer } from '#lib/events/roles/planned-offers'
 import { paths } from '#lib/paths'
 import {
+  addOfferNote,
   answerOffer,
   deleteOfferNote,
   matchOffers,
-  noteOffer,
   publishTopic,
 } from '#lib/people/offers/commands-organizers'
 import {
@@ -76,7 +76,7 @@ export async function publish(_before: FormState, form: FormData): Promise<FormS
 
 /** Adds a note for organizers. */
 export async function note(_before: FormState, form: FormData): Promise<FormState> {
-  return run(form, offerNote, noteOffer, () => 'saved')
+  return run(form, offerNote, addOfferNote, () => 'saved')
 }
 
 /** Deletes a note. */
