@@ -10,7 +10,7 @@ import { NextOfferStateButton } from '#components/people/offers/offer-state.tsx'
 import { OfferTable } from '#components/people/offers/offer-table.tsx'
 import { TalkMatches } from '#components/people/offers/talk-matches.tsx'
 import { paths } from '#lib/paths'
-import { getMatches, getOffers } from '#lib/people/offers/queries'
+import { getOffers, getTalkMatches } from '#lib/people/offers/queries'
 import { offerWish } from '#lib/people/offers/schema'
 import { offerStateNames } from '#lib/people/offers/view'
 import { currentSite } from '#lib/site/current'
@@ -27,7 +27,7 @@ export default async function OffersPage({ searchParams }: PageProps<'/organize/
   if (!found.ok) return refusedPage(found.failure)
   const { offers, counts, pages, unconfirmed } = found.value
   const zone = actor.timeZone ?? (await currentSite()).timeZone
-  const matches = await getMatches(actor)
+  const matches = await getTalkMatches(actor)
   // The page's forms send these along, to return to the same filter and page of the list.
   const shown = Object.fromEntries(new URL(paths.organizeOffers(wish), 'http://here').searchParams)
   return (

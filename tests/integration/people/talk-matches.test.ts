@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { changeOffer } from '#lib/events/roles/planned-offers'
 import { newId } from '#lib/ids'
 import { matchOffers } from '#lib/people/offers/commands-organizers'
-import { getMatches, getOffer } from '#lib/people/offers/queries'
+import { getOffer, getTalkMatches } from '#lib/people/offers/queries'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { deliver, mailbox, wordsOf } from '#tests/support/mails'
 
@@ -24,7 +24,7 @@ async function aTalk(side: 'learn' | 'explain' | null, topic: string, change: { 
 }
 
 const topics = async (offerId: string | null = null) =>
-  (await getMatches(olga, offerId)).map(({ learn, explain }) => `${learn.topic} / ${explain.topic}`)
+  (await getTalkMatches(olga, offerId)).map(({ learn, explain }) => `${learn.topic} / ${explain.topic}`)
 
 describe('a wish and an offer match', () => {
   it.each([
@@ -113,7 +113,7 @@ it('writes to both once, without a name or address of the other', async () => {
   expect(valued(await getOffer(olga, learnId))).toMatchObject({ state: 'talking', emails: [{ by: 'Olga' }] })
   // The list has what is left to do, and the page of an offer its history.
   expect(await topics()).toEqual([])
-  expect(await getMatches(olga, explainId)).toMatchObject([{ introducedAt: expect.any(Date) }])
+  expect(await getTalkMatches(olga, explainId)).toMatchObject([{ introducedAt: expect.any(Date) }])
 })
 
 it('refuses what is no match, and anyone but organizers', async () => {
@@ -121,7 +121,7 @@ it('refuses what is no match, and anyone but organizers', async () => {
   const pair = { learnId, explainId }
   for (const actor of [visitor, await aMember('Mia')]) {
     expect(codeOf(await matchOffers(actor, pair))).toBe('organizers-only')
-    expect(await getMatches(actor)).toEqual([])
+    expect(await getTalkMatches(actor)).toEqual([])
   }
   for (const wrong of [
     { learnId: explainId, explainId: learnId },

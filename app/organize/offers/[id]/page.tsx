@@ -21,7 +21,7 @@ import { formatShortDay } from '#lib/date-format'
 import { env } from '#lib/env'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { paths } from '#lib/paths'
-import { getMatches, getOffer } from '#lib/people/offers/queries'
+import { getOffer, getTalkMatches } from '#lib/people/offers/queries'
 import { explains } from '#lib/people/offers/rules'
 import type { OfferView } from '#lib/people/offers/view'
 import { asksForTalk } from '#lib/people/offers/view-forms'
@@ -43,7 +43,7 @@ export default async function OrganizeOfferPage({
   const zone = actor.timeZone ?? site.timeZone
   // `round` gives the forms a new key after each success, which empties them.
   const { done, round } = await searchParams
-  const matches = offer.kind === 'speaker' ? await getMatches(actor, id) : []
+  const matches = offer.kind === 'speaker' ? await getTalkMatches(actor, id) : []
   const speaks = explains(offer)
   return (
     <Page width="desk" className="group/desk">
