@@ -10,7 +10,7 @@ import { createRsvps, findRsvp, lockSeats } from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { enqueueMail } from '#lib/mail/outbox'
 import { explains, noSuchOffer, noSuchOfferEvent, offerChanged, speaksAt } from '#lib/people/offers/rules'
-import { stateOf, storedStates } from '#lib/people/offers/rules-states'
+import { offerStateOf, storedStates } from '#lib/people/offers/rules-states'
 import { lockOffer, setOfferEvent, setOfferState } from '#lib/people/offers/store'
 import { setPublicTopic } from '#lib/people/offers/store-wanted'
 import { type OfferState, offerStateNames } from '#lib/people/offers/view'
@@ -88,7 +88,7 @@ async function savePlan(
   { state, eventId }: Plan,
   { id, seenState, seenEvent }: Seen,
 ): Promise<Result<null>> {
-  const was = stateOf(offer)
+  const was = offerStateOf(offer)
   if (was === state && offer.eventId === eventId) return ok(null)
   if (seenState && seenState !== was) return offerChanged(`moved this offer to ${offerStateNames[was]}`)
   if (seenEvent !== undefined && seenEvent !== (offer.eventId ?? '')) return offerChanged('changed this offer’s event')

@@ -13,7 +13,7 @@ export const storedStates: Readonly<Record<OfferState, Partial<StoredState> & Pi
 }
 
 /** Derives an offer's state from its stored columns. */
-export function stateOf(offer: StoredState): OfferState {
+export function offerStateOf(offer: StoredState): OfferState {
   const isIn = (state: OfferState) => {
     const { planned = offer.planned, declined = offer.declined, state: stored } = storedStates[state]
     return stored === offer.state && planned === offer.planned && declined === offer.declined

@@ -1,6 +1,6 @@
 import type { TokenScope } from '#lib/auth/token'
 import { editedMeanwhile, fail, ok, type Result } from '#lib/result'
-import { type StoredState, stateOf } from './rules-states.ts'
+import { offerStateOf, type StoredState } from './rules-states.ts'
 import { asksForTalk } from './view-forms.ts'
 
 /** Unconfirmed offers are deleted after this many days. */
@@ -50,7 +50,7 @@ export function checkEmail(
 
 type Talk = StoredState & { kind: string; answers: unknown; confirmedAt: Date | null }
 
-const isOpen = (talk: Talk) => talk.confirmedAt !== null && ['new', 'talking'].includes(stateOf(talk))
+const isOpen = (talk: Talk) => talk.confirmedAt !== null && ['new', 'talking'].includes(offerStateOf(talk))
 
 /** Whether a stored offer is a request for a talk. */
 export function learns({ kind, answers }: { kind: string; answers: unknown }): boolean {
@@ -87,7 +87,7 @@ export function explains(offer: { kind: string; answers: unknown }): boolean {
 export function speaksAt(
   offer: StoredState & { kind: string; answers: unknown; eventId: string | null },
 ): string | null {
-  return explains(offer) && ['planned', 'done'].includes(stateOf(offer)) ? offer.eventId : null
+  return explains(offer) && ['planned', 'done'].includes(offerStateOf(offer)) ? offer.eventId : null
 }
 
 /** The error for a concurrent edit. `did` says what the other organizer did, such as "unpublished this". */

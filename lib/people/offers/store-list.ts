@@ -1,6 +1,6 @@
 import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { type StoredState, stateOf, storedStates } from './rules-states.ts'
+import { offerStateOf, type StoredState, storedStates } from './rules-states.ts'
 import type { OfferFilter, OfferWish } from './schema.ts'
 import { learns } from './store-matches.ts'
 import type { ListedOffer, OfferPage } from './view.ts'
@@ -19,7 +19,7 @@ export async function listOffers({ state, page: wanted, ...filter }: ListWish): 
     SELECT "state"::text AS "state", "planned", "declined", count(*)::int AS "count" FROM "Offer"
      WHERE ${where} GROUP BY 1, 2, 3`
   const counts = { new: 0, talking: 0, planned: 0, done: 0, declined: 0 }
-  for (const row of rows) counts[stateOf(row)] += row.count
+  for (const row of rows) counts[offerStateOf(row)] += row.count
   const pages = Math.max(1, Math.ceil(counts[state] / pageSize))
   const page = Math.min(wanted, pages)
   const { state: stored, planned = null, declined = null } = storedStates[state]

@@ -1,7 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import type { Offer, OfferMessage as OfferMessageRow } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
-import { stateOf, storedStates } from './rules-states.ts'
+import { offerStateOf, storedStates } from './rules-states.ts'
 import type { ListedOffer, OfferMessage, OfferState, OfferView } from './view.ts'
 import type { OfferKind } from './view-forms.ts'
 
@@ -93,7 +93,7 @@ export async function emailTexts(tx: Tx, { id, answer }: Offer): Promise<string[
 function listed(offer: Offer): ListedOffer | null {
   const { id, kind, name, email, answers, confirmedAt } = offer
   if (!confirmedAt) return null
-  const who = { id, kind: kind as OfferKind, name, email, confirmedAt, state: stateOf(offer) }
+  const who = { id, kind: kind as OfferKind, name, email, confirmedAt, state: offerStateOf(offer) }
   return { ...who, answers: answers as Record<string, string> }
 }
 

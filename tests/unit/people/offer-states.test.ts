@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { stateOf, storedStates } from '#lib/people/offers/rules-states'
+import { offerStateOf, storedStates } from '#lib/people/offers/rules-states'
 import { offerChange, offerWish } from '#lib/people/offers/schema'
 import { offerStates } from '#lib/people/offers/view'
 
@@ -11,14 +11,15 @@ it.each([
   ['answered', 'talking'],
   ['closed', 'done'],
 ] as const)('reads the earlier state %s as %s', (state, now) => {
-  expect(stateOf({ state, ...plain })).toBe(now)
+  expect(offerStateOf({ state, ...plain })).toBe(now)
   expect(offerWish.parse({ state }).state).toBe(now)
   expect(offerChange.parse({ id, state }).state).toBe(now)
 })
 
 it.each(offerStates)('reads %s as it was stored, whatever the other columns say', (state) => {
   for (const planned of [true, false])
-    for (const declined of [true, false]) expect(stateOf({ planned, declined, ...storedStates[state] })).toBe(state)
+    for (const declined of [true, false])
+      expect(offerStateOf({ planned, declined, ...storedStates[state] })).toBe(state)
 })
 
 it('ignores an unknown state in a link, and refuses it in a form', () => {
