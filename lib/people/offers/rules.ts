@@ -4,7 +4,7 @@ import { offerStateOf, type StoredState } from './rules-states.ts'
 import { asksForTalk } from './view-forms.ts'
 
 /** Unconfirmed offers are deleted after this many days. */
-export const offerDays = 7
+export const unconfirmedOfferDays = 7
 
 /** The most offers that one member can send per hour. */
 export const offersAnHour = 3
@@ -16,7 +16,7 @@ export function offerScope(offer: { email: string }): TokenScope {
 
 /** When the confirmation link expires. */
 export function offerExpiry(createdAt: Date): Date {
-  return new Date(createdAt.getTime() + offerDays * 86_400_000)
+  return new Date(createdAt.getTime() + unconfirmedOfferDays * 86_400_000)
 }
 
 /** The refusal for an unknown or unconfirmed offer. */
