@@ -6,7 +6,7 @@ import { organizerAddresses } from '#lib/people/reports/store'
 import { removedPerson } from '#lib/people/rules'
 import { findPersonByEmail, lockPerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
-import { offerScope, offersAnHour } from './rules.ts'
+import { maxOffersPerHour, offerScope } from './rules.ts'
 import type { OfferInput } from './schema.ts'
 import * as store from './store.ts'
 import type { OfferKind } from './view-forms.ts'
@@ -34,7 +34,7 @@ export async function sendOffer(actor: Actor, input: OfferInput): Promise<Result
     }
     if ((await lockPerson(tx, own.id))?.removedAt !== null) return removedPerson()
     const now = await clockTimestamp(tx)
-    if ((await store.countOffers(tx, email, now)) >= offersAnHour)
+    if ((await store.countOffers(tx, email, now)) >= maxOffersPerHour)
       return fail('limited', 'too-many', 'You’ve sent three offers this hour. Try again later.', {
         retryAfter: 3600,
       })

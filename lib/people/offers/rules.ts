@@ -7,7 +7,7 @@ import { asksForTalk } from './view-forms.ts'
 export const unconfirmedOfferDays = 7
 
 /** The most offers that one member can send per hour. */
-export const offersAnHour = 3
+export const maxOffersPerHour = 3
 
 /** The scope of the token in a confirmation link. */
 export function offerScope(offer: { email: string }): TokenScope {
