@@ -53,13 +53,13 @@ type Talk = StoredState & { kind: string; answers: unknown; confirmedAt: Date | 
 const isOpen = (talk: Talk) => talk.confirmedAt !== null && ['new', 'talking'].includes(offerStateOf(talk))
 
 /** Whether a stored offer is a request for a talk. */
-export function learns({ kind, answers }: { kind: string; answers: unknown }): boolean {
+export function isTalkRequest({ kind, answers }: { kind: string; answers: unknown }): boolean {
   return asksForTalk(kind, answers as { side?: unknown })
 }
 
 /** Checks that two offers are a talk request and a talk offer, and that both are still open. */
 export function checkMatch(learn: Talk | null, explain: Talk | null): Result<null> {
-  const fits = learn && explain && learns(learn) && explain.kind === 'speaker' && !learns(explain)
+  const fits = learn && explain && isTalkRequest(learn) && explain.kind === 'speaker' && !isTalkRequest(explain)
   if (!fits) return fail('not-found', 'no-such-match', 'We can’t find both offers. Reload the page.')
   if (isOpen(learn) && isOpen(explain)) return ok(null)
   return fail('conflict', 'match-closed', 'One of them is planned or closed now. Move it back to Talking first.')
@@ -80,7 +80,7 @@ export function matchTexts(
 
 /** Whether a stored offer is an offer to give a talk, as opposed to a request for one. */
 export function explains(offer: { kind: string; answers: unknown }): boolean {
-  return offer.kind === 'speaker' && !learns(offer)
+  return offer.kind === 'speaker' && !isTalkRequest(offer)
 }
 
 /** The id of the event at which an offered talk is planned or was given. Null if there is none. */
