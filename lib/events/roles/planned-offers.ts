@@ -9,7 +9,7 @@ import type { LockedSeats } from '#lib/events/seats/commands'
 import { createRsvps, findRsvp, lockSeats } from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { enqueueMail } from '#lib/mail/outbox'
-import { explains, noSuchOffer, noSuchOfferEvent, offerChanged, speaksAt } from '#lib/people/offers/rules'
+import { isTalkOffer, noSuchOffer, noSuchOfferEvent, offerChanged, speaksAt } from '#lib/people/offers/rules'
 import { offerStateOf, storedStates } from '#lib/people/offers/rules-states'
 import { lockOffer, setOfferEvent, setOfferState } from '#lib/people/offers/store'
 import { setPublicTopic } from '#lib/people/offers/store-wanted'
@@ -51,7 +51,7 @@ async function moveOffer(actor: Actor, seen: Seen, planOf: (offer: Offer) => Pla
     const read = await tx.offer.findUnique({ where: { id: seen.id } })
     if (!read?.confirmedAt) return noSuchOffer()
     const plan = planOf(read)
-    const speaks = explains(read) && plan.state === 'planned' && plan.eventId !== null
+    const speaks = isTalkOffer(read) && plan.state === 'planned' && plan.eventId !== null
     const person = speaks
       ? (await lockPersonByEmail(tx, read.email, read.name)).person
       : await lockKnownPerson(tx, read.email)

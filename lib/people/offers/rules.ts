@@ -79,7 +79,7 @@ export function matchTexts(
 }
 
 /** Whether a stored offer is an offer to give a talk, as opposed to a request for one. */
-export function explains(offer: { kind: string; answers: unknown }): boolean {
+export function isTalkOffer(offer: { kind: string; answers: unknown }): boolean {
   return offer.kind === 'speaker' && !isTalkRequest(offer)
 }
 
@@ -87,7 +87,7 @@ export function explains(offer: { kind: string; answers: unknown }): boolean {
 export function speaksAt(
   offer: StoredState & { kind: string; answers: unknown; eventId: string | null },
 ): string | null {
-  return explains(offer) && ['planned', 'done'].includes(offerStateOf(offer)) ? offer.eventId : null
+  return isTalkOffer(offer) && ['planned', 'done'].includes(offerStateOf(offer)) ? offer.eventId : null
 }
 
 /** The error for a concurrent edit. `did` says what the other organizer did, such as "unpublished this". */

@@ -22,7 +22,7 @@ import { env } from '#lib/env'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { paths } from '#lib/paths'
 import { getOffer, getTalkMatches } from '#lib/people/offers/queries'
-import { explains } from '#lib/people/offers/rules'
+import { isTalkOffer } from '#lib/people/offers/rules'
 import type { OfferView } from '#lib/people/offers/view'
 import { asksForTalk } from '#lib/people/offers/view-forms'
 import { currentSite } from '#lib/site/current'
@@ -44,7 +44,7 @@ export default async function OrganizeOfferPage({
   // `round` gives the forms a new key after each success, which empties them.
   const { done, round } = await searchParams
   const matches = offer.kind === 'speaker' ? await getTalkMatches(actor, id) : []
-  const speaks = explains(offer)
+  const speaks = isTalkOffer(offer)
   return (
     <Page width="desk" className="group/desk">
       <OrganizeNav active="offers" />
