@@ -9,7 +9,7 @@ import type { LockedSeats } from '#lib/events/seats/commands'
 import { createRsvps, findRsvp, lockSeats } from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { enqueueMail } from '#lib/mail/outbox'
-import { isTalkOffer, noSuchOffer, noSuchOfferEvent, offerChanged, speaksAt } from '#lib/people/offers/rules'
+import { eventIdOfTalk, isTalkOffer, noSuchOffer, noSuchOfferEvent, offerChanged } from '#lib/people/offers/rules'
 import { offerStateOf, storedStates } from '#lib/people/offers/rules-states'
 import { lockOffer, setOfferEvent, setOfferState } from '#lib/people/offers/store'
 import { setPublicTopic } from '#lib/people/offers/store-wanted'
@@ -64,7 +64,7 @@ async function moveOffer(actor: Actor, seen: Seen, planOf: (offer: Offer) => Pla
     if (speaks && person?.removedAt) return fail('conflict', 'removed', 'That person is blocked. Unblock them first.')
     const saved = await savePlan(tx, actor, offer, plan, seen)
     if (!saved.ok || !person) return saved
-    const from = events.get(speaksAt(offer))
+    const from = events.get(eventIdOfTalk(offer))
     if (from && !(await listTalks(tx, from.event.id)).some(({ speaker }) => speaker.id === person.id))
       await revokeRole(tx, actor, from, person, 'speaker')
     if (speaks && to) {
@@ -95,7 +95,8 @@ async function savePlan(
   await setOfferState(tx, id, state, await clockTimestamp(tx))
   await setOfferEvent(tx, id, eventId)
   // A talk is published for one event only, so moving it unpublishes it.
-  if (speaksAt(offer) !== speaksAt({ ...offer, ...storedStates[state], eventId })) await setPublicTopic(tx, id, null)
+  if (eventIdOfTalk(offer) !== eventIdOfTalk({ ...offer, ...storedStates[state], eventId }))
+    await setPublicTopic(tx, id, null)
   await recordAuditEntry(tx, actor, { act: 'offer-moved', subject: 'offer', subjectId: id, detail: { to: state } })
   return ok(null)
 }
@@ -133,7 +134,7 @@ export async function listPublicTalks(eventId: string): Promise<string[]> {
 /** The talks planned for an event whose speakers still have the role. `text` is null unless the talk is published. */
 async function listTalks(tx: Tx, eventId: string): Promise<{ text: string | null; speaker: Person }[]> {
   const offers = await tx.offer.findMany({ where: { eventId }, orderBy: [{ confirmedAt: 'asc' }, { id: 'asc' }] })
-  const talks = offers.filter((offer) => speaksAt(offer) !== null)
+  const talks = offers.filter((offer) => eventIdOfTalk(offer) !== null)
   if (talks.length === 0) return []
   const roles = await tx.eventRole.findMany({
     where: { eventId, role: 'speaker', person: { removedAt: null } },

@@ -5,7 +5,7 @@ import type { Offer } from '#lib/db/generated/client'
 import { enqueueMail } from '#lib/mail/outbox'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readSite } from '#lib/site/store'
-import { checkEmail, checkMatch, isTalkRequest, matchTexts, noSuchOffer, offerChanged, speaksAt } from './rules.ts'
+import { checkEmail, checkMatch, eventIdOfTalk, isTalkRequest, matchTexts, noSuchOffer, offerChanged } from './rules.ts'
 import * as store from './store.ts'
 import { addMatch } from './store-matches.ts'
 import { setPublicTopic } from './store-wanted.ts'
@@ -64,7 +64,7 @@ export async function publishTopic(
   { id, topic = null, seen }: { id: string; topic?: string | null; seen?: string | undefined },
 ): Promise<Result<null>> {
   return withOffer(actor, id, async (tx, offer) => {
-    if (!isTalkRequest(offer) && speaksAt(offer) === null)
+    if (!isTalkRequest(offer) && eventIdOfTalk(offer) === null)
       return fail(
         'conflict',
         'no-talk-wanted',

@@ -84,7 +84,7 @@ export function isTalkOffer(offer: { kind: string; answers: unknown }): boolean 
 }
 
 /** The id of the event at which an offered talk is planned or was given. Null if there is none. */
-export function speaksAt(
+export function eventIdOfTalk(
   offer: StoredState & { kind: string; answers: unknown; eventId: string | null },
 ): string | null {
   return isTalkOffer(offer) && ['planned', 'done'].includes(offerStateOf(offer)) ? offer.eventId : null
