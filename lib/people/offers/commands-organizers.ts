@@ -5,7 +5,15 @@ import type { Offer } from '#lib/db/generated/client'
 import { enqueueMail } from '#lib/mail/outbox'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readSite } from '#lib/site/store'
-import { checkEmail, checkMatch, eventIdOfTalk, isTalkRequest, matchTexts, noSuchOffer, offerChanged } from './rules.ts'
+import {
+  checkEmail,
+  checkMatch,
+  eventIdOfTalk,
+  isTalkRequest,
+  matchEmailTexts,
+  noSuchOffer,
+  offerChanged,
+} from './rules.ts'
 import * as store from './store.ts'
 import { addMatch } from './store-matches.ts'
 import { setPublicTopic } from './store-wanted.ts'
@@ -116,7 +124,7 @@ export async function matchOffers(
     const verdict = checkMatch(learn, explain)
     if (!verdict.ok || !learn || !explain) return verdict
     if (!(await addMatch(tx, { learnId, explainId }, await clockTimestamp(tx)))) return ok(null)
-    const texts = matchTexts(topicOf(learn), topicOf(explain), Boolean((await readSite(tx))?.contactEmail))
+    const texts = matchEmailTexts(topicOf(learn), topicOf(explain), Boolean((await readSite(tx))?.contactEmail))
     await emailOffer(tx, learn, texts.learn, actor.id)
     await emailOffer(tx, explain, texts.explain, actor.id)
     await recordAuditEntry(tx, actor, { act: 'offer-matched', subject: 'offer', subjectId: learnId })

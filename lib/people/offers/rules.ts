@@ -66,7 +66,7 @@ export function checkMatch(learn: Talk | null, explain: Talk | null): Result<nul
 }
 
 /** The email texts for both sides of a match. Neither side learns the other's name or email address. */
-export function matchTexts(
+export function matchEmailTexts(
   learnTopic: string,
   explainTopic: string,
   readsReplies: boolean,
