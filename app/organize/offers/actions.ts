@@ -6,14 +6,14 @@ import type { FormState } from '#components/desk/form-state.ts'
 import { changeOffer } from '#lib/events/roles/planned-offers'
 import { paths } from '#lib/paths'
 import { matchOffers } from '#lib/people/offers/commands-organizers'
-import { offerChange, offerPair, offerWish } from '#lib/people/offers/schema'
+import { offerChange, offerListQuery, offerPair } from '#lib/people/offers/schema'
 
 /** Changes an offer's state, and returns to the same filter and page of the list. `shown` is its state before. */
 export async function move(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, offerChange, {
     command: changeOffer,
     done: ({ state }, _value, values) => {
-      const wish = offerWish.parse({ ...values, state: values.shown })
+      const wish = offerListQuery.parse({ ...values, state: values.shown })
       redirect(paths.organizeOffers({ ...wish, done: `offer-${state}` }))
     },
   })
@@ -24,6 +24,6 @@ export async function match(_before: FormState, form: FormData): Promise<FormSta
   return runForm(form, offerPair, {
     command: matchOffers,
     done: (_input, _value, values) =>
-      redirect(paths.organizeOffers({ ...offerWish.parse(values), done: 'offers-matched' })),
+      redirect(paths.organizeOffers({ ...offerListQuery.parse(values), done: 'offers-matched' })),
   })
 }

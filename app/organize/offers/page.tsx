@@ -11,7 +11,7 @@ import { OfferTable } from '#components/people/offers/offer-table.tsx'
 import { TalkMatches } from '#components/people/offers/talk-matches.tsx'
 import { paths } from '#lib/paths'
 import { getOffers, getTalkMatches } from '#lib/people/offers/queries'
-import { offerWish } from '#lib/people/offers/schema'
+import { offerListQuery } from '#lib/people/offers/schema'
 import { offerStateNames } from '#lib/people/offers/view'
 import { currentSite } from '#lib/site/current'
 import { counted } from '#lib/wording'
@@ -22,7 +22,7 @@ export const metadata: Metadata = { title: 'Organize: offers', robots: { index: 
 export default async function OffersPage({ searchParams }: PageProps<'/organize/offers'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeOffers())
   const asked = await searchParams
-  const wish = offerWish.parse(asked)
+  const wish = offerListQuery.parse(asked)
   const found = await getOffers(actor, wish)
   if (!found.ok) return refusedPage(found.failure)
   const { offers, counts, pages, unconfirmed } = found.value

@@ -95,7 +95,7 @@ export const offerNote = z.object({ id, text: words('The note', 4000) })
 export const offerNoteId = z.object({ id, noteId: id })
 
 /** The query string of the list of offers. Invalid values are ignored. */
-export const offerWish = z.object({
+export const offerListQuery = z.object({
   state: z.preprocess(upgradeStateName, z.enum(offerStates).catch('new')),
   page: pageNumber,
   kind: z.enum(offerFilters).catch('all'),
@@ -108,5 +108,5 @@ export const offerWish = z.object({
     .catch(null),
   stepFree: checkbox,
 })
-export type OfferWish = z.output<typeof offerWish>
+export type OfferWish = z.output<typeof offerListQuery>
 export type OfferFilter = Omit<OfferWish, 'state' | 'page'>

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { sendOffer } from '#lib/people/offers/commands'
 import { getOffer, getOffers } from '#lib/people/offers/queries'
-import { offerBody, offerWish } from '#lib/people/offers/schema'
+import { offerBody, offerListQuery } from '#lib/people/offers/schema'
 import { saidIn } from '#lib/people/offers/view-forms'
 import { aMember, valued } from '#tests/support/factories'
 
@@ -24,7 +24,9 @@ const room = {
 }
 
 const found = async (wish: object) =>
-  valued(await getOffers(olga, offerWish.parse({ kind: 'host', ...wish }))).offers.map(({ answers }) => answers.venue)
+  valued(await getOffers(olga, offerListQuery.parse({ kind: 'host', ...wish }))).offers.map(
+    ({ answers }) => answers.venue,
+  )
 
 it('finds a room for 40 in March', async () => {
   const rooms = {
@@ -67,7 +69,7 @@ it('filters by kind, and counts what it shows', async () => {
   ]
   await db().offer.createMany({ data: rows.map((row) => ({ id: newId(), ...vic, ...row })) })
   const count = async (kind: string) => {
-    const { offers, counts } = valued(await getOffers(olga, offerWish.parse({ kind })))
+    const { offers, counts } = valued(await getOffers(olga, offerListQuery.parse({ kind })))
     expect(counts.new).toBe(offers.length)
     return offers.length
   }

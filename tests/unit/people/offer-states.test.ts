@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { offerStateOf, storedStates } from '#lib/people/offers/rules-states'
-import { offerChange, offerWish } from '#lib/people/offers/schema'
+import { offerChange, offerListQuery } from '#lib/people/offers/schema'
 import { offerStates } from '#lib/people/offers/view'
 
 const id = '4f9d8f52-0a4c-4a3e-9d43-6a2b8f6f1c11'
@@ -12,7 +12,7 @@ it.each([
   ['closed', 'done'],
 ] as const)('reads the earlier state %s as %s', (state, now) => {
   expect(offerStateOf({ state, ...plain })).toBe(now)
-  expect(offerWish.parse({ state }).state).toBe(now)
+  expect(offerListQuery.parse({ state }).state).toBe(now)
   expect(offerChange.parse({ id, state }).state).toBe(now)
 })
 
@@ -23,6 +23,6 @@ it.each(offerStates)('reads %s as it was stored, whatever the other columns say'
 })
 
 it('ignores an unknown state in a link, and refuses it in a form', () => {
-  expect(offerWish.parse({ state: 'lost', page: '-1' })).toMatchObject({ state: 'new', page: 1 })
+  expect(offerListQuery.parse({ state: 'lost', page: '-1' })).toMatchObject({ state: 'new', page: 1 })
   expect(offerChange.safeParse({ id, state: 'lost' }).success).toBe(false)
 })
