@@ -4,7 +4,7 @@ import { Button } from '#components/ui/button.tsx'
 import { Checkbox, Select, TextInput } from '#components/ui/field.tsx'
 import { formatMonth } from '#lib/date-format'
 import { paths } from '#lib/paths'
-import type { OfferWish } from '#lib/people/offers/schema'
+import type { OfferListQuery } from '#lib/people/offers/schema'
 import { type OfferPage, offerStateNames, offerStates } from '#lib/people/offers/view'
 import { offerFilters } from '#lib/people/offers/view-forms'
 
@@ -16,7 +16,7 @@ export function OfferFilter({
   counts,
   now,
 }: {
-  wish: OfferWish
+  wish: OfferListQuery
   counts: OfferPage['counts']
   now: Date
 }): ReactNode {
@@ -49,7 +49,7 @@ export function OfferFilter({
 }
 
 /** Filters offered rooms by size, month and step-free access. */
-function RoomFilter({ wish: { state, people, month, stepFree }, now }: { wish: OfferWish; now: Date }): ReactNode {
+function RoomFilter({ wish: { state, people, month, stepFree }, now }: { wish: OfferListQuery; now: Date }): ReactNode {
   return (
     <search>
       <form method="get" action={paths.organizeOffers()} className="mb-6 flex flex-wrap items-end gap-x-4 gap-y-4">

@@ -108,5 +108,5 @@ export const offerListQuery = z.object({
     .catch(null),
   stepFree: checkbox,
 })
-export type OfferWish = z.output<typeof offerListQuery>
-export type OfferFilter = Omit<OfferWish, 'state' | 'page'>
+export type OfferListQuery = z.output<typeof offerListQuery>
+export type OfferFilter = Omit<OfferListQuery, 'state' | 'page'>

@@ -1,14 +1,14 @@
 import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { offerStateOf, type StoredState, storedStates } from './rules-states.ts'
-import type { OfferFilter, OfferWish } from './schema.ts'
+import type { OfferFilter, OfferListQuery } from './schema.ts'
 import { learns } from './store-matches.ts'
 import type { ListedOffer, OfferPage } from './view.ts'
 
 const pageSize = 50
 
 /** Which offers to list: a state, a page and optional filters. Without `kind`, all kinds are listed. */
-export type ListWish = Pick<OfferWish, 'state' | 'page'> & Partial<OfferFilter>
+export type ListWish = Pick<OfferListQuery, 'state' | 'page'> & Partial<OfferFilter>
 
 type Row = Omit<ListedOffer, 'state'> & StoredState
 
