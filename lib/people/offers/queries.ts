@@ -4,14 +4,14 @@ import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { noSuchOffer, offerScope } from './rules.ts'
 import * as store from './store.ts'
-import { type ListWish, listOffers } from './store-list.ts'
+import { listOffers, type OfferListOptions } from './store-list.ts'
 import { listMatches } from './store-matches.ts'
 import { listWantedTopics } from './store-wanted.ts'
 import type { ListedOffer, OfferPage, OfferView, TalkMatch } from './view.ts'
 import type { OfferKind } from './view-forms.ts'
 
 /** A page of confirmed offers, for organizers. */
-export async function getOffers(actor: Actor, wish: ListWish): Promise<Result<OfferPage>> {
+export async function getOffers(actor: Actor, wish: OfferListOptions): Promise<Result<OfferPage>> {
   return isOrganizer(actor) ? ok(await listOffers(wish)) : organizersOnly('see offers')
 }
 

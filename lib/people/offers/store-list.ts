@@ -8,12 +8,12 @@ import type { ListedOffer, OfferPage } from './view.ts'
 const pageSize = 50
 
 /** Which offers to list: a state, a page and optional filters. Without `kind`, all kinds are listed. */
-export type ListWish = Pick<OfferListQuery, 'state' | 'page'> & Partial<OfferFilter>
+export type OfferListOptions = Pick<OfferListQuery, 'state' | 'page'> & Partial<OfferFilter>
 
 type Row = Omit<ListedOffer, 'state'> & StoredState
 
 /** A page of confirmed offers, newest first. A page number beyond the end returns the last page. */
-export async function listOffers({ state, page: wanted, ...filter }: ListWish): Promise<OfferPage> {
+export async function listOffers({ state, page: wanted, ...filter }: OfferListOptions): Promise<OfferPage> {
   const where = Prisma.sql`"confirmedAt" IS NOT NULL AND ${isOfKind(filter)}`
   const rows = await db().$queryRaw<(StoredState & { count: number })[]>`
     SELECT "state"::text AS "state", "planned", "declined", count(*)::int AS "count" FROM "Offer"
