@@ -2,7 +2,7 @@ import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { offerStateOf, type StoredState, storedStates } from './rules-states.ts'
 import type { OfferFilter, OfferListQuery } from './schema.ts'
-import { learns } from './store-matches.ts'
+import { isTalkRequestSql } from './store-matches.ts'
 import type { ListedOffer, OfferPage } from './view.ts'
 
 const pageSize = 50
@@ -38,7 +38,7 @@ function isOfKind({ kind = 'all', ...space }: Partial<OfferFilter>): Prisma.Sql 
   if (kind === 'all') return Prisma.sql`true`
   if (kind === 'host') return Prisma.sql`"kind" = 'host' AND ${isRoomFor(space)}`
   if (kind === 'volunteer') return Prisma.sql`"kind" = 'volunteer'`
-  return Prisma.sql`"kind" = 'speaker' AND ${learns} = ${kind === 'learn'}`
+  return Prisma.sql`"kind" = 'speaker' AND ${isTalkRequestSql} = ${kind === 'learn'}`
 }
 
 /** SQL condition for rooms that match the filters. A room without a capacity or dates is not excluded for that. */

@@ -13,7 +13,7 @@ const described = 500
 const sharedFrom = 0.5
 
 /** SQL condition for talk requests. Rows from earlier releases have no `side`, and count as offers to explain. */
-export const learns: Prisma.Sql = Prisma.sql`("answers" ->> 'side' IS NOT DISTINCT FROM 'learn')`
+export const isTalkRequestSql: Prisma.Sql = Prisma.sql`("answers" ->> 'side' IS NOT DISTINCT FROM 'learn')`
 
 type Row = {
   learnId: string
@@ -28,8 +28,8 @@ type Row = {
 /** SQL CTEs for the talks to compare (those in the state `new` or `talking`) and for the words in their titles. */
 const talks = (offerId: string | null) => Prisma.sql`
   "latest" AS (
-    SELECT "id", "name", "email", "answers" ->> 'topic' AS "topic", left("answers" ->> 'about', ${described}) AS "about", ${learns} AS "learns",
-           row_number() OVER (PARTITION BY ${learns} ORDER BY "confirmedAt" DESC) AS "nth"
+    SELECT "id", "name", "email", "answers" ->> 'topic' AS "topic", left("answers" ->> 'about', ${described}) AS "about", ${isTalkRequestSql} AS "learns",
+           row_number() OVER (PARTITION BY ${isTalkRequestSql} ORDER BY "confirmedAt" DESC) AS "nth"
       FROM "Offer"
      WHERE "kind" = 'speaker' AND "confirmedAt" IS NOT NULL AND ("state" = 'new' OR "state" = 'answered' AND NOT "planned")
   ), "recent" AS MATERIALIZED (
