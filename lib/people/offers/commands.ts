@@ -34,7 +34,7 @@ export async function sendOffer(actor: Actor, input: OfferInput): Promise<Result
     }
     if ((await lockPerson(tx, own.id))?.removedAt !== null) return removedPerson()
     const now = await clockTimestamp(tx)
-    if ((await store.countOffers(tx, email, now)) >= maxOffersPerHour)
+    if ((await store.countOffersInLastHour(tx, email, now)) >= maxOffersPerHour)
       return fail('limited', 'too-many', 'You’ve sent three offers this hour. Try again later.', {
         retryAfter: 3600,
       })

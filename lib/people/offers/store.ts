@@ -32,7 +32,7 @@ export async function confirmOfferRow(tx: Tx, id: string, now: Date): Promise<vo
 }
 
 /** The number of offers from this email address that were confirmed within the last hour. */
-export async function countOffers(tx: Tx, email: string, now: Date): Promise<number> {
+export async function countOffersInLastHour(tx: Tx, email: string, now: Date): Promise<number> {
   return tx.offer.count({ where: { email, confirmedAt: { gt: new Date(now.getTime() - 3_600_000) } } })
 }
 
