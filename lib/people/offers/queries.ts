@@ -17,7 +17,7 @@ export async function getOffers(actor: Actor, wish: OfferListOptions): Promise<R
 
 /** The offers planned for an event. Empty unless the actor is an organizer. */
 export async function getPlannedOffers(actor: Actor, eventId: string): Promise<ListedOffer[]> {
-  return isOrganizer(actor) ? store.listPlanned(eventId) : []
+  return isOrganizer(actor) ? store.listPlannedOffers(eventId) : []
 }
 
 /** One offer, for organizers. */

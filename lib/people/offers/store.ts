@@ -98,7 +98,7 @@ function listed(offer: Offer): ListedOffer | null {
 }
 
 /** The offers planned for an event, including those that are done. */
-export async function listPlanned(eventId: string): Promise<ListedOffer[]> {
+export async function listPlannedOffers(eventId: string): Promise<ListedOffer[]> {
   const rows = await db().offer.findMany({ where: { eventId }, orderBy: [{ confirmedAt: 'asc' }, { id: 'asc' }] })
   return rows.flatMap((row) => listed(row) ?? []).filter(({ state }) => state === 'planned' || state === 'done')
 }
