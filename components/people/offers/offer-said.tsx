@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
-import { formFor, type OfferKind, saidIn } from '#lib/people/offers/view-forms'
+import { formFor, labeledAnswersOf, type OfferKind } from '#lib/people/offers/view-forms'
 
 /** The answers in an offer’s form, as plain text. */
 export function OfferDetails({ kind, answers }: { kind: OfferKind; answers: Record<string, string> }): ReactNode {
   return (
     <dl className="grid gap-5">
-      {saidIn(kind, answers).map(({ label, value }) => (
+      {labeledAnswersOf(kind, answers).map(({ label, value }) => (
         <div key={label}>
           <dt className="fact text-muted">{label}</dt>
           <dd dir="auto" className="mt-1 whitespace-pre-line wrap-anywhere">

@@ -157,7 +157,7 @@ export function isOfferKind(text: unknown): text is OfferKind {
 }
 
 /** The labels and values of the filled-in fields, in the order of the form. */
-export function saidIn(kind: OfferKind, answers: Record<string, string>): { label: string; value: string }[] {
+export function labeledAnswersOf(kind: OfferKind, answers: Record<string, string>): { label: string; value: string }[] {
   return formFor(kind, answers).fields.flatMap(({ name, label, day, tick }) => {
     const value = answers[name]
     if (!value) return []
@@ -177,7 +177,7 @@ const shortDay = (value: string): string => dayOf(value, formatShortDay)
 
 /** A one-line summary of an offer, for the list. For a room, it has the place, capacity and availability. */
 export function inShort(kind: OfferKind, answers: Record<string, string>): string {
-  const [first] = saidIn(kind, answers)
+  const [first] = labeledAnswersOf(kind, answers)
   if (kind !== 'host') return first?.value ?? ''
   const { venue, city, capacity, from, until, stepFree } = answers
   const facts = [

@@ -5,7 +5,7 @@ import { newId } from '#lib/ids'
 import { sendOffer } from '#lib/people/offers/commands'
 import { getOffer, getOffers } from '#lib/people/offers/queries'
 import { offerBody, offerListQuery } from '#lib/people/offers/schema'
-import { saidIn } from '#lib/people/offers/view-forms'
+import { labeledAnswersOf } from '#lib/people/offers/view-forms'
 import { aMember, valued } from '#tests/support/factories'
 
 let olga: Member
@@ -55,7 +55,7 @@ it('shows and finds a room from an earlier release, whose dates and access are f
   expect((await found({ people: '40', month: '2027-03' })).sort()).toEqual(['Hall', 'Loft'])
   expect(await found({ people: '41' })).toEqual(['Hall'])
   const offer = valued(await getOffer(olga, id))
-  expect(saidIn(offer.kind, offer.answers).map(({ value }) => value)).toEqual(Object.values(answers))
+  expect(labeledAnswersOf(offer.kind, offer.answers).map(({ value }) => value)).toEqual(Object.values(answers))
 })
 
 it('filters by kind, and counts what it shows', async () => {
