@@ -5,7 +5,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { ListedOffer } from '#lib/people/offers/view'
-import { inShort } from '#lib/people/offers/view-forms'
+import { offerSummaryOf } from '#lib/people/offers/view-forms'
 import { OfferKindLabel } from './offer-said.tsx'
 
 export function OfferTable({
@@ -42,7 +42,7 @@ export function OfferTable({
           </span>,
           <OfferKindLabel key="what" kind={offer.kind} answers={offer.answers} />,
           <bdi key="says" className="line-clamp-2 max-w-[24rem] wrap-anywhere">
-            {inShort(offer.kind, offer.answers)}
+            {offerSummaryOf(offer.kind, offer.answers)}
           </bdi>,
           <OrganizeTime key="when" at={offer.confirmedAt} zone={zone} />,
           <Fragment key="next">{next(offer)}</Fragment>,

@@ -3,7 +3,7 @@ import { Section } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { ListedOffer } from '#lib/people/offers/view'
-import { inShort } from '#lib/people/offers/view-forms'
+import { offerSummaryOf } from '#lib/people/offers/view-forms'
 
 /** The offers that are planned for an event. Renders nothing if there are none. */
 export function PlannedOffers({ offers }: { offers: readonly ListedOffer[] }): ReactNode {
@@ -16,7 +16,7 @@ export function PlannedOffers({ offers }: { offers: readonly ListedOffer[] }): R
             <TextLink href={paths.organizeOffer(id)}>
               <bdi>{name}</bdi>
             </TextLink>
-            : <bdi>{inShort(kind, answers)}</bdi>
+            : <bdi>{offerSummaryOf(kind, answers)}</bdi>
           </li>
         ))}
       </ul>

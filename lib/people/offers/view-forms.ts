@@ -176,7 +176,7 @@ function dayOf(value: string, write = formatDay): string {
 const shortDay = (value: string): string => dayOf(value, formatShortDay)
 
 /** A one-line summary of an offer, for the list. For a room, it has the place, capacity and availability. */
-export function inShort(kind: OfferKind, answers: Record<string, string>): string {
+export function offerSummaryOf(kind: OfferKind, answers: Record<string, string>): string {
   const [first] = labeledAnswersOf(kind, answers)
   if (kind !== 'host') return first?.value ?? ''
   const { venue, city, capacity, from, until, stepFree } = answers
