@@ -2,14 +2,14 @@ import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { paths } from '#lib/paths'
-import { formFor, offerKinds } from '#lib/people/offers/view-forms'
+import { offerFormFor, offerKinds } from '#lib/people/offers/view-forms'
 
 /** The three ways to get involved, with links to their forms. */
 export function OfferCards(): ReactNode {
   return (
     <ul className="grid gap-6 md:grid-cols-3">
       {offerKinds.map((kind) => {
-        const { title, lead, button } = formFor(kind)
+        const { title, lead, button } = offerFormFor(kind)
         return (
           <Card as="li" key={kind} className="flex flex-col items-start gap-4">
             <h2 className="text-title">{title}</h2>

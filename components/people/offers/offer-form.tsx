@@ -6,7 +6,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
-import { formFor, type OfferField, type OfferKind } from '#lib/people/offers/view-forms'
+import { type OfferField, type OfferKind, offerFormFor } from '#lib/people/offers/view-forms'
 
 /** The form to offer help, a talk or a room. Works without JavaScript. */
 export function OfferForm({
@@ -25,7 +25,7 @@ export function OfferForm({
   /** The signed-in member, whose email address needs no confirmation. */
   own: { name: string; email: string } | null
 }): ReactNode {
-  const { fields, button } = formFor(kind, { side })
+  const { fields, button } = offerFormFor(kind, { side })
   // Ignore rejected input that came from the form for another kind of offer.
   const kept = draft?.values.kind === kind ? draft : null
   const tie = (name: string) => ({

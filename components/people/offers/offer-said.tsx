@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { formFor, labeledAnswersOf, type OfferKind } from '#lib/people/offers/view-forms'
+import { labeledAnswersOf, type OfferKind, offerFormFor } from '#lib/people/offers/view-forms'
 
 /** The answers in an offer’s form, as plain text. */
 export function OfferDetails({ kind, answers }: { kind: OfferKind; answers: Record<string, string> }): ReactNode {
@@ -19,5 +19,5 @@ export function OfferDetails({ kind, answers }: { kind: OfferKind; answers: Reco
 
 /** The label for a kind of offer, such as "Offer to speak". */
 export function OfferKindLabel({ kind, answers }: { kind: OfferKind; answers: Record<string, string> }): ReactNode {
-  return <span className="block first-letter:uppercase">{formFor(kind, answers).noun}</span>
+  return <span className="block first-letter:uppercase">{offerFormFor(kind, answers).noun}</span>
 }

@@ -7,10 +7,10 @@ import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { offerExpiry, offerScope } from './rules.ts'
 import { countNewOffers, findMessage, findOffer } from './store.ts'
-import { formFor, type OfferForm, type OfferKind } from './view-forms.ts'
+import { type OfferForm, type OfferKind, offerFormFor } from './view-forms.ts'
 
 const formOf = ({ kind, answers }: { kind: string; answers: unknown }): OfferForm =>
-  formFor(kind as OfferKind, answers as Record<string, string>)
+  offerFormFor(kind as OfferKind, answers as Record<string, string>)
 
 export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' | 'offer-answered' | 'offer-email'> = {
   // Quotes nothing from the form, since a stranger may have filled it in.

@@ -147,7 +147,7 @@ export function asksForTalk(kind: string, answers: { side?: unknown }): boolean 
 }
 
 /** The form for a kind of offer. For a talk, `answers.side` chooses between the offer form and the request form. */
-export function formFor(kind: OfferKind, answers: { side?: unknown } = {}): OfferForm {
+export function offerFormFor(kind: OfferKind, answers: { side?: unknown } = {}): OfferForm {
   return asksForTalk(kind, answers) ? talkWish : offerForms[kind]
 }
 
@@ -158,7 +158,7 @@ export function isOfferKind(text: unknown): text is OfferKind {
 
 /** The labels and values of the filled-in fields, in the order of the form. */
 export function labeledAnswersOf(kind: OfferKind, answers: Record<string, string>): { label: string; value: string }[] {
-  return formFor(kind, answers).fields.flatMap(({ name, label, day, tick }) => {
+  return offerFormFor(kind, answers).fields.flatMap(({ name, label, day, tick }) => {
     const value = answers[name]
     if (!value) return []
     if (tick) return [{ label, value: 'Yes' }]

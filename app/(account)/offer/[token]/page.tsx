@@ -11,7 +11,7 @@ import { currentActor, currentDraft } from '#lib/auth/current'
 import { markTokenPage } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getOfferLink } from '#lib/people/offers/queries'
-import { formFor } from '#lib/people/offers/view-forms'
+import { offerFormFor } from '#lib/people/offers/view-forms'
 
 export const metadata: Metadata = { title: 'Your offer' }
 
@@ -30,7 +30,7 @@ export default async function OfferLinkPage({ params, searchParams }: PageProps<
   const { kind, name, email, answers, done } = offer
   return (
     <Page width="narrow">
-      <PageHeader kicker="Your offer" title={formFor(kind, answers).title} />
+      <PageHeader kicker="Your offer" title={offerFormFor(kind, answers).title} />
       <Card tone="act" as="section" className="grid gap-6">
         <FormErrors failure={draft?.failure} />
         {done ? (

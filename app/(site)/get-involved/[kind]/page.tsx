@@ -10,13 +10,13 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
-import { asksForTalk, formFor, isOfferKind } from '#lib/people/offers/view-forms'
+import { asksForTalk, isOfferKind, offerFormFor } from '#lib/people/offers/view-forms'
 
 type Props = PageProps<'/get-involved/[kind]'>
 
 export async function generateMetadata({ params, searchParams }: Props): Promise<Metadata> {
   const { kind } = await params
-  return { title: isOfferKind(kind) ? formFor(kind, await searchParams).title : 'Not found' }
+  return { title: isOfferKind(kind) ? offerFormFor(kind, await searchParams).title : 'Not found' }
 }
 
 export default async function OfferPage({ params, searchParams }: Props): Promise<ReactNode> {
@@ -27,7 +27,7 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
   const side = asksForTalk(kind, asked) ? 'learn' : undefined
   const actor = await currentActor()
   const draft = await currentDraft('offer', draftId)
-  const { title, lead } = formFor(kind, asked)
+  const { title, lead } = offerFormFor(kind, asked)
   const mailbox = env().mode === 'local' ? paths.localMail() : null
   return (
     <Page width="text">
