@@ -79,7 +79,7 @@ export function OfferForm({
 type Tie = { scope: string; name: string; defaultValue: string | undefined; errors: string[] | undefined }
 
 function Asked({ field, tie }: { field: OfferField; tie: Tie }): ReactNode {
-  const { label, hint, long, count, day, tick, optional = false, max } = field
+  const { label, hint, long, count, day, checkbox: tick, optional = false, max } = field
   if (tick) {
     const { defaultValue, ...same } = tie
     return <Checkbox {...same} label={label} hint={hint} defaultChecked={defaultValue !== undefined} />

@@ -15,7 +15,7 @@ export type OfferField = {
   /** A day, as YYYY-MM-DD. */
   day?: true
   /** A checkbox, whose answer is "yes". */
-  tick?: true
+  checkbox?: true
   optional?: true
   max?: number
 }
@@ -92,9 +92,9 @@ const offerForms: Record<OfferKind, OfferForm> = {
       { name: 'venue', label: 'Which room?', hint: 'Its name, or whose it is.', max: 140 },
       { name: 'city', label: 'City', max: 80 },
       { name: 'capacity', label: 'How many people does it hold?', count: true, max: 6 },
-      { name: 'stepFree', label: 'You can get in without steps', tick: true, optional: true },
-      { name: 'restroom', label: 'There’s an accessible restroom', tick: true, optional: true },
-      { name: 'hearingLoop', label: 'There’s a hearing loop', tick: true, optional: true },
+      { name: 'stepFree', label: 'You can get in without steps', checkbox: true, optional: true },
+      { name: 'restroom', label: 'There’s an accessible restroom', checkbox: true, optional: true },
+      { name: 'hearingLoop', label: 'There’s a hearing loop', checkbox: true, optional: true },
       {
         name: 'accessibility',
         label: 'How accessible is it?',
@@ -158,7 +158,7 @@ export function isOfferKind(text: unknown): text is OfferKind {
 
 /** The labels and values of the filled-in fields, in the order of the form. */
 export function labeledAnswersOf(kind: OfferKind, answers: Record<string, string>): { label: string; value: string }[] {
-  return offerFormFor(kind, answers).fields.flatMap(({ name, label, day, tick }) => {
+  return offerFormFor(kind, answers).fields.flatMap(({ name, label, day, checkbox: tick }) => {
     const value = answers[name]
     if (!value) return []
     if (tick) return [{ label, value: 'Yes' }]
