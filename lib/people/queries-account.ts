@@ -23,7 +23,7 @@ export async function getFindable(actor: Actor): Promise<boolean> {
 }
 
 /** The actor's email change that is not confirmed yet. */
-export async function getWaitingAddress(actor: Actor): Promise<WaitingAddress | null> {
+export async function getPendingAddressChange(actor: Actor): Promise<WaitingAddress | null> {
   const change = actor.kind === 'member' ? await findOpenAddressChange(actor.id) : null
   if (!change) return null
   const { newEmail, oldConfirmedAt, newConfirmedAt, expiresAt } = change

@@ -22,7 +22,7 @@ import { getModeratedEvents } from '#lib/events/moderators/queries'
 import { getMyRsvps, getRegularSeries } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { getCalendarToken } from '#lib/people/calendar/queries'
-import { getFindable, getSessions, getWaitingAddress } from '#lib/people/queries-account'
+import { getFindable, getPendingAddressChange, getSessions } from '#lib/people/queries-account'
 import { getSubscribed } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/current'
 import {
@@ -47,7 +47,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
     getRegularSeries(actor),
     getModeratedEvents(actor),
     getSessions(actor),
-    getWaitingAddress(actor),
+    getPendingAddressChange(actor),
     getSubscribed(actor),
     getFindable(actor),
     currentSite(),

@@ -3,7 +3,7 @@ import { type Member, visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { answerAddressChange, cancelAddressChange, requestAddressChange } from '#lib/people/address/commands'
-import { getAddressChange, getWaitingAddress } from '#lib/people/queries-account'
+import { getAddressChange, getPendingAddressChange } from '#lib/people/queries-account'
 import { createSession } from '#lib/people/store'
 import { aMember, anEvent, aPerson, aRequest, codeOf, fromNow, linkOf, valued } from '#tests/support/factories'
 import { deliver, mailbox, outbox, queued, tokenIn, wordsOf } from '#tests/support/mails'
@@ -36,7 +36,7 @@ it.each(['the old one first', 'the new one first'])('changes once both addresses
   expect(await addressOf(ana)).toBe(next)
   expect(await db().session.findMany({ select: { id: true } })).toEqual([{ id: ana.sessionId }])
   expect(await db().session.count({ where: { id: other } })).toBe(0)
-  expect(await getWaitingAddress(ana)).toBeNull()
+  expect(await getPendingAddressChange(ana)).toBeNull()
   for (const link of [from, to]) expect(await getAddressChange(visitor, link)).toMatchObject({ state: 'done' })
   await deliver()
   const [notice] = await mailbox(old)
@@ -65,7 +65,7 @@ it.each(['from', 'to'] as const)('ends if the owner of the address in %s refuses
   const ana = await aMember('Ana')
   const links = await asks(ana)
   valued(await no(links[side]))
-  expect(await getWaitingAddress(ana)).toBeNull()
+  expect(await getPendingAddressChange(ana)).toBeNull()
   for (const link of [links.from, links.to]) expect(codeOf(await yes(link))).toBe('address-change-ended')
   expect(await addressOf(ana)).toBe(old)
 })
@@ -73,7 +73,7 @@ it.each(['from', 'to'] as const)('ends if the owner of the address in %s refuses
 it('ends if it is canceled, requested again, or expires', async () => {
   const ana = await aMember('Ana')
   const first = await asks(ana)
-  expect(await getWaitingAddress(ana)).toMatchObject({ newEmail: next, oldAgreed: false, newAgreed: false })
+  expect(await getPendingAddressChange(ana)).toMatchObject({ newEmail: next, oldAgreed: false, newAgreed: false })
   valued(await cancelAddressChange(ana))
   valued(await cancelAddressChange(ana))
   expect(codeOf(await yes(first.from))).toBe('address-change-ended')
@@ -93,7 +93,7 @@ it('tells only its owner that an address has an account', async () => {
   const { from, to } = await asks(ana)
   expect(await queued()).toEqual([`address-from ${old}`, `address-to ${next}`])
   valued(await yes(from))
-  expect(await getWaitingAddress(ana)).toMatchObject({ newEmail: next, oldAgreed: true, newAgreed: false })
+  expect(await getPendingAddressChange(ana)).toMatchObject({ newEmail: next, oldAgreed: true, newAgreed: false })
   expect(await getAddressChange(visitor, from)).toMatchObject({ state: 'waiting' })
   expect(await getAddressChange(visitor, to)).toMatchObject({ state: 'taken' })
   expect(codeOf(await yes(to))).toBe('address-taken')
