@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import type { PastSeat } from '#lib/events/guests/store'
 import { listPastSeats } from '#lib/events/guests/store'
 import { getManagedPerson } from '#lib/people/queries'
-import { countReaders } from '#lib/people/reports/queries'
+import { countReportReaders } from '#lib/people/reports/queries'
 import type { ManagedPerson } from '#lib/people/view-organizers'
 import { ok, type Result } from '#lib/result'
 import { listMyRsvps, type MyRsvp } from './store-read.ts'
@@ -14,6 +14,6 @@ export async function getPersonForOrganizer(
 ): Promise<Result<{ person: ManagedPerson; onlyOrganizer: boolean; rsvps: MyRsvp[]; past: PastSeat[] }>> {
   const person = await getManagedPerson(actor, id)
   if (!person.ok) return person
-  const onlyOrganizer = person.value.role === 'organizer' && (await countReaders(actor)) === 1
+  const onlyOrganizer = person.value.role === 'organizer' && (await countReportReaders(actor)) === 1
   return ok({ person: person.value, onlyOrganizer, rsvps: await listMyRsvps(id), past: await listPastSeats(id) })
 }

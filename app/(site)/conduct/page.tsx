@@ -7,7 +7,7 @@ import { Card } from '#components/ui/card.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current'
 import { paths } from '#lib/paths'
-import { countReaders } from '#lib/people/reports/queries'
+import { countReportReaders } from '#lib/people/reports/queries'
 import { getLinkedSiteTexts } from '#lib/resources/mentions/queries'
 
 export const metadata: Metadata = {
@@ -21,7 +21,7 @@ export default async function ConductPage({ searchParams }: PageProps<'/conduct'
   const { draft: id, sent } = await searchParams
   const [texts, readers, draft] = await Promise.all([
     getLinkedSiteTexts(actor),
-    countReaders(actor),
+    countReportReaders(actor),
     currentDraft('report', id),
   ])
   return (

@@ -29,6 +29,6 @@ export async function getReport(actor: Actor, id: string): Promise<ReportView | 
 }
 
 /** The number of organizers who can read a report. The report form shows it. */
-export async function countReaders(_actor: Actor): Promise<number> {
+export async function countReportReaders(_actor: Actor): Promise<number> {
   return (await organizerAddresses(db())).length
 }

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { answerReport, fileReport } from '#lib/people/reports/commands'
-import { countReaders, getReports } from '#lib/people/reports/queries'
+import { countReportReaders, getReports } from '#lib/people/reports/queries'
 import { reportAnswer, reportBody } from '#lib/people/reports/schema'
 import { workers } from '#lib/wire'
 import { aMember, codeOf, valued } from '#tests/support/factories'
@@ -20,7 +20,7 @@ it('saves a report without its author, and emails organizers nothing of its text
   const [mail] = await mailbox(olga.email)
   expect(mail?.text).toContain('/organize/reports')
   expect(mail?.text).not.toContain('shouted')
-  expect(await countReaders(visitor)).toBe(2)
+  expect(await countReportReaders(visitor)).toBe(2)
 })
 
 it('sends each organizer three emails an hour, then one delayed email about the rest', async () => {
