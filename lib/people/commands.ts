@@ -12,10 +12,10 @@ import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
 import { counted } from '#lib/wording'
 import {
   checkRoleChange,
-  endedRequest,
   isOpenRequest,
   nameNeeded,
   noSuchPerson,
+  signInEnded,
   signInMinutes,
   signInScope,
   signInTries,
@@ -153,7 +153,7 @@ export async function signInByCode(
   return transaction(async (tx) => {
     const request = await store.lockSignInRequest(tx, attempt.request)
     const now = await clockTimestamp(tx)
-    if (!request || request.browser !== browser || !isOpenRequest(request, now)) return endedRequest()
+    if (!request || request.browser !== browser || !isOpenRequest(request, now)) return signInEnded()
     // Reject even the right code if its email was never sent. Otherwise requests over the limit would allow more
     // guesses.
     const unsent = await wasDropped(tx, { kind: 'sign-in', to: request.email, payload: { requestId: request.id } })
@@ -171,12 +171,12 @@ export async function signInByLink(
   userAgent: string,
 ): Promise<Result<SignedIn>> {
   const token = readToken(attempt.token)
-  if (!token) return endedRequest()
+  if (!token) return signInEnded()
   return transaction(async (tx) => {
     const request = await store.lockSignInRequest(tx, token.id)
     const now = await clockTimestamp(tx)
-    if (!request || !isOpenRequest(request, now)) return endedRequest()
-    if (checkToken(token, signInScope(request), now) !== 'good') return endedRequest()
+    if (!request || !isOpenRequest(request, now)) return signInEnded()
+    if (checkToken(token, signInScope(request), now) !== 'good') return signInEnded()
     return finishSignIn(tx, request, attempt.name, userAgent, now)
   })
 }
@@ -213,7 +213,7 @@ export async function signInLocally(role: 'organizer' | 'member', userAgent: str
 }
 
 function wrongCode(left: number): ReturnType<typeof fail> {
-  if (left <= 0) return endedRequest()
+  if (left <= 0) return signInEnded()
   const message = `That’s not the right code. ${counted(left, 'try', 'tries')} left.`
   return fail('invalid', 'wrong-code', message, { fields: { code: [message] } })
 }
