@@ -12,7 +12,7 @@ import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
 import { counted } from '#lib/wording'
 import {
   checkRoleChange,
-  isOpenRequest,
+  isSignInRequestOpen,
   nameNeeded,
   noSuchPerson,
   signInEnded,
@@ -153,7 +153,7 @@ export async function signInByCode(
   return transaction(async (tx) => {
     const request = await store.lockSignInRequest(tx, attempt.request)
     const now = await clockTimestamp(tx)
-    if (!request || request.browser !== browser || !isOpenRequest(request, now)) return signInEnded()
+    if (!request || request.browser !== browser || !isSignInRequestOpen(request, now)) return signInEnded()
     // Reject even the right code if its email was never sent. Otherwise requests over the limit would allow more
     // guesses.
     const unsent = await wasDropped(tx, { kind: 'sign-in', to: request.email, payload: { requestId: request.id } })
@@ -175,7 +175,7 @@ export async function signInByLink(
   return transaction(async (tx) => {
     const request = await store.lockSignInRequest(tx, token.id)
     const now = await clockTimestamp(tx)
-    if (!request || !isOpenRequest(request, now)) return signInEnded()
+    if (!request || !isSignInRequestOpen(request, now)) return signInEnded()
     if (checkToken(token, signInScope(request), now) !== 'good') return signInEnded()
     return finishSignIn(tx, request, attempt.name, userAgent, now)
   })

@@ -11,7 +11,7 @@ import { type AddressSide, addressChangeScope, isConfirmedByBoth, isOpenChange }
 import { findAddressChange } from '#lib/people/address/store'
 import { countOpenReports, findReport } from '#lib/people/reports/store'
 import { getSite } from '#lib/site/queries'
-import { isOpenRequest, signInScope } from './rules.ts'
+import { isSignInRequestOpen, signInScope } from './rules.ts'
 import { findPersonByEmail, findSignInRequest } from './store.ts'
 
 type Kinds =
@@ -37,7 +37,7 @@ const hasAccount = 'You got this email because you have an account with us.'
 export const peopleMails: Pick<MailTemplates, Kinds> = {
   'sign-in': async ({ requestId }) => {
     const request = await findSignInRequest(requestId)
-    if (!request || !isOpenRequest(request, new Date())) return null
+    if (!request || !isSignInRequestOpen(request, new Date())) return null
     const site = await getSite(visitor)
     const link = env().siteUrl + paths.signInLink(makeToken(request.id, request.expiresAt, signInScope(request)))
     return renderMail(

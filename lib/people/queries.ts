@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { isOpenRequest, noSuchPerson, signInScope } from './rules.ts'
+import { isSignInRequestOpen, noSuchPerson, signInScope } from './rules.ts'
 import { findByRole, findPersonByEmail, findSignInRequest } from './store.ts'
 import { readManagedPerson, searchPeople } from './store-organizers.ts'
 import type { ManagedPerson, PeoplePage, PeopleWish } from './view-organizers.ts'
@@ -16,7 +16,7 @@ export async function getSignInLink(
 ): Promise<{ email: string; name: string | null } | null> {
   const token = readToken(text)
   const request = token && (await findSignInRequest(token.id))
-  if (!request || !isOpenRequest(request, new Date())) return null
+  if (!request || !isSignInRequestOpen(request, new Date())) return null
   if (checkToken(token, signInScope(request), new Date()) !== 'good') return null
   const person = await findPersonByEmail(db(), request.email)
   return { email: request.email, name: person ? person.name : null }
@@ -30,7 +30,9 @@ export async function getSignInRequest(
 ): Promise<{ email: string } | null> {
   if (typeof id !== 'string' || !isId(id) || !browser) return null
   const request = await findSignInRequest(id)
-  return request && request.browser === browser && isOpenRequest(request, new Date()) ? { email: request.email } : null
+  return request && request.browser === browser && isSignInRequestOpen(request, new Date())
+    ? { email: request.email }
+    : null
 }
 
 /** A page of members and subscribers, for organizers. */

@@ -18,7 +18,7 @@ export function noSuchPerson(): ReturnType<typeof fail> {
 }
 
 /** Whether a sign-in request is still usable: not ended, not expired, and with tries left. */
-export function isOpenRequest(request: SignInState, now: Date): boolean {
+export function isSignInRequestOpen(request: SignInState, now: Date): boolean {
   return request.endedAt === null && now < request.expiresAt && request.tries < signInTries
 }
 

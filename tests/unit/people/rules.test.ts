@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { checkRoleChange, isOpenRequest, signInScope, signInTries } from '#lib/people/rules'
+import { checkRoleChange, isSignInRequestOpen, signInScope, signInTries } from '#lib/people/rules'
 
 const now = new Date('2026-11-20T12:00:00Z')
 const open = { endedAt: null, expiresAt: new Date(now.getTime() + 1), tries: signInTries - 1 }
@@ -10,7 +10,7 @@ it.each([
   ['expired', { expiresAt: now }, false],
   ['out of tries', { tries: signInTries }, false],
 ])('judges a request that is %s', (_state, change, counts) =>
-  expect(isOpenRequest({ ...open, ...change }, now)).toBe(counts),
+  expect(isSignInRequestOpen({ ...open, ...change }, now)).toBe(counts),
 )
 
 it.each<[string[], 'member' | 'organizer', boolean]>([
