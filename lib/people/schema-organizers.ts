@@ -3,7 +3,7 @@ import { emailAddress, id, label, optional, pageNumber, searchText, tagList } fr
 import { peopleShown } from './view-organizers.ts'
 
 /** The query string of the list of people. Invalid values are ignored. */
-export const peopleWish = z
+export const peopleQuery = z
   .object({
     q: searchText,
     show: z.enum(peopleShown).catch('everybody'),

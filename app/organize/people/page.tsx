@@ -10,7 +10,7 @@ import { AddOrganizer } from '#components/people/add-organizer.tsx'
 import { PeopleSearch } from '#components/search/people-search.tsx'
 import { paths } from '#lib/paths'
 import { getPeople } from '#lib/people/queries'
-import { peopleWish } from '#lib/people/schema-organizers'
+import { peopleQuery } from '#lib/people/schema-organizers'
 import type { PeoplePage as Found, PeopleShown, PeopleWish } from '#lib/people/view-organizers'
 import { currentSite } from '#lib/site/current'
 import { counted } from '#lib/wording'
@@ -21,7 +21,7 @@ export const metadata: Metadata = { title: 'Organize: people', robots: { index: 
 export default async function PeoplePage({ searchParams }: PageProps<'/organize/people'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizePeople())
   const asked = await searchParams
-  const wish = peopleWish.parse(asked)
+  const wish = peopleQuery.parse(asked)
   const people = await getPeople(actor, wish)
   if (!people.ok) return refusedPage(people.failure)
   const { timeZone } = await currentSite()

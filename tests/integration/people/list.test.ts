@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { addOrganizer } from '#lib/people/commands'
 import { getPeople } from '#lib/people/queries'
-import { peopleWish } from '#lib/people/schema-organizers'
+import { peopleQuery } from '#lib/people/schema-organizers'
 import { getSubscribers } from '#lib/people/subscriptions/queries'
 import { aMember, aPerson, codeOf, valued } from '#tests/support/factories'
 import { queued } from '#tests/support/mails'
@@ -22,7 +22,7 @@ it('lists members and subscribers once each, and finds both by name', async () =
   await aSubscriber('cy@example.org', null)
   await aSubscriber('left@example.org', 'Left', new Date())
   await aSubscriber((await aPerson('Gone', { removedAt: new Date() })).email, null)
-  const list = async (wish: object) => valued(await getPeople(olga, peopleWish.parse(wish)))
+  const list = async (wish: object) => valued(await getPeople(olga, peopleQuery.parse(wish)))
   const all = await list({})
   expect(all.counts).toEqual({ everybody: 5, organizers: 1, subscribers: 3, removed: 1 })
   expect(all.people.map(({ name, role, subscribed }) => [name, role, subscribed])).toEqual([

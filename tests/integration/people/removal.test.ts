@@ -8,12 +8,12 @@ import { getPersonForOrganizer } from '#lib/events/queries-people'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { getPeople } from '#lib/people/queries'
-import { peopleWish } from '#lib/people/schema-organizers'
+import { peopleQuery } from '#lib/people/schema-organizers'
 import { aMember, anEvent, aPerson, codeOf, day, fromNow, rsvpsOf, valued } from '#tests/support/factories'
 import { invitations } from '#tests/support/invitations'
 import { deliver, mailbox } from '#tests/support/mails'
 
-const wish = (change: object = {}) => peopleWish.parse(change)
+const wish = (change: object = {}) => peopleQuery.parse(change)
 
 it('ends all sessions of a removed person at once', async () => {
   const [olga, mia] = [await aMember('Olga', 'organizer'), await aMember('Mia')]

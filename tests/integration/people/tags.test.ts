@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { setTags } from '#lib/people/commands-tags'
 import { getManagedPerson, getPeople } from '#lib/people/queries'
-import { peopleWish, tagsBody } from '#lib/people/schema-organizers'
+import { peopleQuery, tagsBody } from '#lib/people/schema-organizers'
 import { getOwnData } from '#lib/privacy/queries'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 
@@ -33,7 +33,7 @@ it('finds people by tag, also together with their name', async () => {
   const [olga, ana, bo] = [await aMember('Olga', 'organizer'), await aMember('Ana'), await aMember('Bo')]
   for (const { id } of [ana, bo]) valued(await setTags(olga, typed(id, 'Guest speaker')))
   const find = async (q: string) => {
-    const { people, similar } = valued(await getPeople(olga, peopleWish.parse({ q })))
+    const { people, similar } = valued(await getPeople(olga, peopleQuery.parse({ q })))
     return similar ? 'similar' : people.map(({ name }) => name)
   }
   expect(await find('SPEAKER')).toEqual(['Ana', 'Bo'])
