@@ -158,7 +158,7 @@ export async function signInByCode(
     // guesses.
     const unsent = await wasDropped(tx, { kind: 'sign-in', to: request.email, payload: { requestId: request.id } })
     if (!isSignInCodeFor(request.id, attempt.code) || unsent) {
-      await store.countTry(tx, request.id)
+      await store.recordWrongCode(tx, request.id)
       return wrongCode(signInTries - request.tries - 1)
     }
     return finishSignIn(tx, request, attempt.name, userAgent, now)

@@ -172,7 +172,7 @@ export async function findSignInRequest(id: string): Promise<SignInRequest | nul
 }
 
 /** Increments a sign-in request's count of wrong codes. */
-export async function countTry(tx: Tx, id: string): Promise<void> {
+export async function recordWrongCode(tx: Tx, id: string): Promise<void> {
   await tx.signInRequest.update({ where: { id }, data: { tries: { increment: 1 } } })
 }
 
