@@ -191,7 +191,7 @@ export async function signInByProvider(
   userAgent: string,
 ): Promise<Result<SignedIn | { link: string }>> {
   return transaction(async (tx) => {
-    const person = await store.lockKnownPerson(tx, email)
+    const person = await store.lockExistingPerson(tx, email)
     const now = await clockTimestamp(tx)
     const returnTo = to ?? null
     if (person) return beginSession(tx, person, returnTo, userAgent, now)
@@ -226,7 +226,7 @@ async function finishSignIn(
   userAgent: string,
   now: Date,
 ): Promise<Result<SignedIn>> {
-  const known = await store.lockKnownPerson(tx, request.email)
+  const known = await store.lockExistingPerson(tx, request.email)
   const person = known ?? (name ? (await store.lockPersonByEmail(tx, request.email, name)).person : null)
   if (!person) return nameNeeded()
   const begun = await beginSession(tx, person, request.returnTo, userAgent, now)

@@ -39,7 +39,7 @@ export async function lockPeopleByEmail<T extends { email: string; name: string 
 }
 
 /** The person with this email address, locked until commit. Null if there is none. */
-export async function lockKnownPerson(tx: Tx, email: string): Promise<Person | null> {
+export async function lockExistingPerson(tx: Tx, email: string): Promise<Person | null> {
   const [locked] = await tx.$queryRaw<
     { id: string }[]
   >`SELECT "id" FROM "Person" WHERE "email" = ${email} FOR NO KEY UPDATE`

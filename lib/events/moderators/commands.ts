@@ -9,7 +9,7 @@ import { noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { addModerator, lockSeats, removeModerator } from '#lib/events/store'
 import { enqueueMail } from '#lib/mail/outbox'
-import { lockKnownPerson, lockPerson } from '#lib/people/store'
+import { lockExistingPerson, lockPerson } from '#lib/people/store'
 import { notify } from '#lib/realtime/port'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import * as store from './store.ts'
@@ -32,7 +32,7 @@ export async function withdrawModeratorInvitation(actor: Actor, eventId: string,
  */
 export async function acceptModeratorInvitations(email: string): Promise<void> {
   await transaction(async (tx) => {
-    const person = await lockKnownPerson(tx, email)
+    const person = await lockExistingPerson(tx, email)
     if (!person || person.removedAt) return
     const events = await store.takeInvitations(tx, email)
     for (const eventId of events) {
@@ -56,7 +56,7 @@ export async function assignModerator(
 ): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
-    const person = await lockKnownPerson(tx, email)
+    const person = await lockExistingPerson(tx, email)
     if (person?.removedAt) return wrongField('email', 'That person is blocked. Unblock them first.')
     if (!(await lockSeats(tx, eventId))) return noSuchEvent()
     if (claimed && !(person && (await holdsRole(tx, { eventId, personId: person.id, role: 'moderator' }))))

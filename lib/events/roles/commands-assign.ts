@@ -10,7 +10,7 @@ import { wrongField } from '#lib/events/rules-row'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { lockSeats } from '#lib/events/store'
 import { enqueueMail } from '#lib/mail/outbox'
-import { lockKnownPerson, lockPerson } from '#lib/people/store'
+import { lockExistingPerson, lockPerson } from '#lib/people/store'
 import { editedMeanwhile, ok, organizersOnly, type Result } from '#lib/result'
 import { claimNoLongerOpen, type EventRole } from './rules.ts'
 import * as store from './store.ts'
@@ -32,7 +32,7 @@ export async function assignRole(
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   if (role === 'moderator') return assignModerator(actor, eventId, email, claimed)
   return transaction(async (tx) => {
-    const person = await lockKnownPerson(tx, email)
+    const person = await lockExistingPerson(tx, email)
     if (!person) return wrongField('email', 'No one here has that email address. Add them under Guests first.')
     if (person.removedAt) return wrongField('email', 'That person is blocked. Unblock them first.')
     const seats = await lockSeats(tx, eventId)

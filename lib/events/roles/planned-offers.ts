@@ -14,7 +14,7 @@ import { offerStateOf, storedStates } from '#lib/people/offers/rules-states'
 import { lockOffer, setOfferEvent, setOfferState } from '#lib/people/offers/store'
 import { setPublicTopic } from '#lib/people/offers/store-wanted'
 import { type OfferState, offerStateNames } from '#lib/people/offers/view'
-import { lockKnownPerson, lockPersonByEmail } from '#lib/people/store'
+import { lockExistingPerson, lockPersonByEmail } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { giveRole, revokeRole } from './commands-assign.ts'
 
@@ -54,7 +54,7 @@ async function moveOffer(actor: Actor, seen: Seen, planOf: (offer: Offer) => Pla
     const speaks = isTalkOffer(read) && plan.state === 'planned' && plan.eventId !== null
     const person = speaks
       ? (await lockPersonByEmail(tx, read.email, read.name)).person
-      : await lockKnownPerson(tx, read.email)
+      : await lockExistingPerson(tx, read.email)
     const events = await lockEvents(tx, [read.eventId, plan.eventId])
     const offer = await lockOffer(tx, seen.id)
     if (!offer) return noSuchOffer()

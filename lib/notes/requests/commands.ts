@@ -4,7 +4,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail, enqueueMails } from '#lib/mail/outbox'
 import { readMeeting } from '#lib/notes/store'
 import { removedPerson } from '#lib/people/rules'
-import { lockKnownPerson } from '#lib/people/store'
+import { lockExistingPerson } from '#lib/people/store'
 import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
 import { badSubscriptionLink } from '#lib/people/subscriptions/rules'
 import { fail, ok, type Result } from '#lib/result'
@@ -36,7 +36,7 @@ export async function confirmNotesRequest(token: string): Promise<Result<null>> 
     const request = await findNotesRequestByToken(tx, token, now)
     if (!request) return badSubscriptionLink()
     const { id, eventId, email, subscribe, createdAt: askedAt } = request
-    if ((await lockKnownPerson(tx, email))?.removedAt) return removedPerson()
+    if ((await lockExistingPerson(tx, email))?.removedAt) return removedPerson()
     // Subscribe only on the first confirmation, so that reopening an old link does not undo an unsubscribe.
     if (!(await store.confirmRequest(tx, id, now))) return ok(null)
     if (subscribe) await subscribeConfirmed(tx, { email, source: 'event', askedAt })

@@ -5,7 +5,7 @@ import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { currentContext } from '#lib/http/context'
 import { enqueueMail } from '#lib/mail/outbox'
 import { removedPerson } from '#lib/people/rules'
-import { lockKnownPerson, lockPerson } from '#lib/people/store'
+import { lockExistingPerson, lockPerson } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
 import { badSubscriptionLink, canUndo, requestScope, subscriptionScope } from './rules.ts'
 import type { SubscriptionAction } from './schema.ts'
@@ -54,7 +54,7 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
     const asked = await store.findSubscriptionRequest(tx, token.id)
     if (!asked || checkToken(token, requestScope(asked), await clockTimestamp(tx)) !== 'good')
       return badSubscriptionLink()
-    if ((await lockKnownPerson(tx, asked.email))?.removedAt) return removedPerson()
+    if ((await lockExistingPerson(tx, asked.email))?.removedAt) return removedPerson()
     // Check again under the lock, because this address's data may have been deleted in the meantime.
     if (!(await store.findSubscriptionRequest(tx, asked.id))) return badSubscriptionLink()
     const { email, source, createdAt: askedAt, importedFrom, name } = asked
