@@ -1,5 +1,5 @@
 import { notesRequestWaitDays } from '#lib/notes/requests/rules'
-import { askedDays } from '#lib/people/subscriptions/rules'
+import { importRequestDays } from '#lib/people/subscriptions/rules'
 
 /**
  * Data that expires. The privacy page shows these entries and the hourly cleanup applies them, so that both always agree.
@@ -142,7 +142,7 @@ export const retention: readonly RetentionRule[] = [
   {
     what: 'An organizer’s request that you subscribe: your email address and name from a list they imported, and where that list is from',
     why: 'so the link in your email works, and you aren’t asked twice',
-    seconds: askedDays * day,
+    seconds: importRequestDays * day,
     table: 'SubscriptionRequest',
     since: '"createdAt"',
     only: '"importedFrom" IS NOT NULL',

@@ -6,7 +6,7 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
-import { askedDays, becauseImported, requestExpiry, requestScope } from './rules.ts'
+import { becauseImported, importRequestDays, requestExpiry, requestScope } from './rules.ts'
 import { findSubscribedId, findSubscriptionRequest, hasUnsubscribed } from './store.ts'
 
 export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subscriber-asked'> = {
@@ -14,14 +14,16 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
     const request = await findSubscriptionRequest(db(), requestId)
     if (!request || (await findSubscribedId(db(), to)) || (await hasUnsubscribed(db(), to))) return null
     const site = await getSite(visitor)
-    const token = makeToken(request.id, requestExpiry(request.createdAt, askedDays), requestScope(request))
+    const token = makeToken(request.id, requestExpiry(request.createdAt, importRequestDays), requestScope(request))
     return renderMail(
       `Want invitations from ${isolateBidi(site.name)}?`,
       site,
       [
         ...message.split(/\n+/).map((text) => ({ text })),
         { link: { label: 'Review and confirm', url: env().siteUrl + paths.subscribeLink(token) } },
-        { small: `This link works for ${askedDays} days. Not interested? Ignore this email, and nothing happens.` },
+        {
+          small: `This link works for ${importRequestDays} days. Not interested? Ignore this email, and nothing happens.`,
+        },
       ],
       becauseImported(source),
     )

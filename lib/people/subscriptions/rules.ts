@@ -8,7 +8,7 @@ export const requestDays = 7
  * How many days a request to imported people lasts. It is longer because they don't expect it. No one is asked twice in
  * that time.
  */
-export const askedDays = 90
+export const importRequestDays = 90
 
 /** For this many days after unsubscribing, the same link can undo it. */
 export const undoDays = 7
