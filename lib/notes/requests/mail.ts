@@ -7,7 +7,7 @@ import { isolateBidi, renderMail } from '#lib/mail/layout'
 import { notesMailBlocks } from '#lib/notes/mail-thanks'
 import { readMeeting } from '#lib/notes/store'
 import { paths } from '#lib/paths'
-import { requestDays, requestExpiry } from '#lib/people/subscriptions/rules'
+import { confirmationDays, requestExpiry } from '#lib/people/subscriptions/rules'
 import { getSite } from '#lib/site/queries'
 import { notesRequestScope } from './rules.ts'
 import { findRequest, markRequestsUnsent } from './store.ts'
@@ -27,7 +27,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
       [
         { text: `Would you like an email with the notes from ${title}${also}?` },
         { link: { label: 'Review and confirm', url: env().siteUrl + paths.notesRequest(token) } },
-        { small: `This link works for ${requestDays} days. Not you? Ignore this email, and nothing happens.` },
+        { small: `This link works for ${confirmationDays} days. Not you? Ignore this email, and nothing happens.` },
       ],
       'You got this email because someone entered your email address on our site.',
     )

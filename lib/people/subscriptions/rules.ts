@@ -2,7 +2,7 @@ import type { TokenScope } from '#lib/auth/token'
 import { fail } from '#lib/result'
 
 /** Unconfirmed requests are deleted after this many days. */
-export const requestDays = 7
+export const confirmationDays = 7
 
 /**
  * How many days a request to imported people lasts. It is longer because they don't expect it. No one is asked twice in
@@ -21,7 +21,7 @@ export function requestScope(request: { email: string }): TokenScope {
 }
 
 /** When the confirmation link expires. */
-export function requestExpiry(createdAt: Date, days = requestDays): Date {
+export function requestExpiry(createdAt: Date, days = confirmationDays): Date {
   return new Date(createdAt.getTime() + days * dayMs)
 }
 
