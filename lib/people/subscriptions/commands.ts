@@ -7,7 +7,7 @@ import { enqueueMail } from '#lib/mail/outbox'
 import { removedPerson } from '#lib/people/rules'
 import { lockExistingPerson, lockPerson } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
-import { badSubscriptionLink, canUndo, requestScope, subscriptionScope } from './rules.ts'
+import { badSubscriptionLink, canUndo, subscribeRequestScope, subscriptionScope } from './rules.ts'
 import type { SubscriptionAction } from './schema.ts'
 import * as store from './store.ts'
 import type { FormSource, SubscriptionSource } from './view.ts'
@@ -52,7 +52,7 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
   if (!token) return badSubscriptionLink()
   return transaction(async (tx) => {
     const asked = await store.findSubscriptionRequest(tx, token.id)
-    if (!asked || checkToken(token, requestScope(asked), await clockTimestamp(tx)) !== 'good')
+    if (!asked || checkToken(token, subscribeRequestScope(asked), await clockTimestamp(tx)) !== 'good')
       return badSubscriptionLink()
     if ((await lockExistingPerson(tx, asked.email))?.removedAt) return removedPerson()
     // Check again under the lock, because this address's data may have been deleted in the meantime.

@@ -6,7 +6,7 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
-import { becauseImported, importRequestDays, requestExpiry, requestScope } from './rules.ts'
+import { becauseImported, importRequestDays, requestExpiry, subscribeRequestScope } from './rules.ts'
 import { findSubscribedId, findSubscriptionRequest, hasUnsubscribed } from './store.ts'
 
 export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subscriber-asked'> = {
@@ -14,7 +14,11 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
     const request = await findSubscriptionRequest(db(), requestId)
     if (!request || (await findSubscribedId(db(), to)) || (await hasUnsubscribed(db(), to))) return null
     const site = await getSite(visitor)
-    const token = makeToken(request.id, requestExpiry(request.createdAt, importRequestDays), requestScope(request))
+    const token = makeToken(
+      request.id,
+      requestExpiry(request.createdAt, importRequestDays),
+      subscribeRequestScope(request),
+    )
     return renderMail(
       `Want invitations from ${isolateBidi(site.name)}?`,
       site,
@@ -32,7 +36,7 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
     const request = await findSubscriptionRequest(db(), requestId)
     if (!request) return null
     const site = await getSite(visitor)
-    const token = makeToken(request.id, requestExpiry(request.createdAt), requestScope(request))
+    const token = makeToken(request.id, requestExpiry(request.createdAt), subscribeRequestScope(request))
     return renderMail(
       `Confirm your subscription to ${isolateBidi(site.name)}`,
       site,

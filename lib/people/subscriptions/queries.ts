@@ -3,7 +3,7 @@ import { checkToken, makeToken, readToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { findPerson } from '#lib/people/store'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { becauseImported, canUndo, requestScope, subscriptionExpiry, subscriptionScope } from './rules.ts'
+import { becauseImported, canUndo, subscribeRequestScope, subscriptionExpiry, subscriptionScope } from './rules.ts'
 import * as store from './store.ts'
 import type { Asked, Subscriber, SubscribersPage, SubscribersWish } from './view.ts'
 
@@ -27,7 +27,7 @@ export async function getSubscribeLink(
 ): Promise<{ email: string; unsubscribe: string | null } | null> {
   const token = readToken(text)
   const request = token && (await store.findSubscriptionRequest(db(), token.id))
-  if (!request || checkToken(token, requestScope(request), new Date()) !== 'good') return null
+  if (!request || checkToken(token, subscribeRequestScope(request), new Date()) !== 'good') return null
   const id = await store.findSubscribedId(db(), request.email)
   return { email: request.email, unsubscribe: id && unsubscribeToken(id) }
 }

@@ -16,7 +16,7 @@ export const undoDays = 7
 const dayMs = 86_400_000
 
 /** The scope of the token in a confirmation link. */
-export function requestScope(request: { email: string }): TokenScope {
+export function subscribeRequestScope(request: { email: string }): TokenScope {
   return { purpose: 'subscribe', subject: request.email, generation: 0 }
 }
 
