@@ -29,7 +29,7 @@ export function requestExpiry(createdAt: Date, days = confirmationDays): Date {
  * The scope of the token in an unsubscribe link. Covers the id only, so that links in old emails still work after the
  * person changes their email address, and stay valid after the subscription is deleted.
  */
-export function subscriptionScope(id: string): TokenScope {
+export function unsubscribeScope(id: string): TokenScope {
   return { purpose: 'unsubscribe', subject: id, generation: 0 }
 }
 
