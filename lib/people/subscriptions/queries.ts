@@ -3,7 +3,7 @@ import { checkToken, makeToken, readToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { findPerson } from '#lib/people/store'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { becauseImported, canUndo, subscribeRequestScope, subscriptionExpiry, unsubscribeScope } from './rules.ts'
+import { becauseImported, canUndo, subscribeRequestScope, unsubscribeExpiry, unsubscribeScope } from './rules.ts'
 import * as store from './store.ts'
 import type { Asked, Subscriber, SubscribersPage, SubscribersWish } from './view.ts'
 
@@ -14,7 +14,7 @@ export async function getSubscribed(actor: Actor): Promise<boolean | null> {
 
 /** The token for an unsubscribe link. `id` is a subscription's id, or the person id of a past guest who gets emails. */
 export function unsubscribeToken(id: string): string {
-  return makeToken(id, subscriptionExpiry, unsubscribeScope(id))
+  return makeToken(id, unsubscribeExpiry, unsubscribeScope(id))
 }
 
 /**

@@ -34,7 +34,7 @@ export function unsubscribeScope(id: string): TokenScope {
 }
 
 /** Unsubscribe links never expire. */
-export const subscriptionExpiry: Date = new Date('9999-01-01T00:00:00Z')
+export const unsubscribeExpiry: Date = new Date('9999-01-01T00:00:00Z')
 
 /** Whether unsubscribing can still be undone without a new confirmation. */
 export function canUndo(subscription: { endedAt: Date | null; undeliverable: boolean }, now: Date): boolean {
