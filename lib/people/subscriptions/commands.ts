@@ -7,7 +7,7 @@ import { enqueueMail } from '#lib/mail/outbox'
 import { removedPerson } from '#lib/people/rules'
 import { lockExistingPerson, lockPerson } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
-import { badSubscriptionLink, canUndo, subscribeRequestScope, unsubscribeScope } from './rules.ts'
+import { badSubscriptionLink, canUndoUnsubscribe, subscribeRequestScope, unsubscribeScope } from './rules.ts'
 import type { SubscriptionAction } from './schema.ts'
 import * as store from './store.ts'
 import type { FormSource, SubscriptionSource } from './view.ts'
@@ -90,7 +90,7 @@ async function undoUnsubscribe(text: string): Promise<Result<null>> {
   return transaction(async (tx) => {
     const subscription = await store.lockSubscription(tx, id)
     if (subscription?.endedAt === null) return ok(null)
-    if (!subscription || !canUndo(subscription, await clockTimestamp(tx)))
+    if (!subscription || !canUndoUnsubscribe(subscription, await clockTimestamp(tx)))
       return fail('conflict', 'undo-expired', 'It’s too late to undo this. Sign up again instead.')
     await store.restoreSubscription(tx, subscription.id)
     return ok(null)

@@ -3,7 +3,13 @@ import { checkToken, makeToken, readToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { findPerson } from '#lib/people/store'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { becauseImported, canUndo, subscribeRequestScope, unsubscribeExpiry, unsubscribeScope } from './rules.ts'
+import {
+  becauseImported,
+  canUndoUnsubscribe,
+  subscribeRequestScope,
+  unsubscribeExpiry,
+  unsubscribeScope,
+} from './rules.ts'
 import * as store from './store.ts'
 import type { Asked, Subscriber, SubscribersPage, SubscribersWish } from './view.ts'
 
@@ -56,7 +62,7 @@ export async function getUnsubscribeLink(_actor: Actor, text: string): Promise<U
   const { email, endedAt, undeliverable } = found
   return endedAt === null || undeliverable
     ? { state: 'subscribed', email }
-    : { state: 'ended', email, undo: canUndo(found, now) }
+    : { state: 'ended', email, undo: canUndoUnsubscribe(found, now) }
 }
 
 /** A page of subscribers, for organizers. */

@@ -37,7 +37,7 @@ export function unsubscribeScope(id: string): TokenScope {
 export const unsubscribeExpiry: Date = new Date('9999-01-01T00:00:00Z')
 
 /** Whether unsubscribing can still be undone without a new confirmation. */
-export function canUndo(subscription: { endedAt: Date | null; undeliverable: boolean }, now: Date): boolean {
+export function canUndoUnsubscribe(subscription: { endedAt: Date | null; undeliverable: boolean }, now: Date): boolean {
   const { endedAt, undeliverable } = subscription
   return endedAt !== null && !undeliverable && now.getTime() - endedAt.getTime() < undoDays * dayMs
 }
