@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { operation } from '#lib/http/handler/operation'
-import { subscriberActionBody, subscribersWish } from '#lib/people/subscriptions/schema'
+import { subscriberActionBody, subscribersQuery } from '#lib/people/subscriptions/schema'
 import { subscriptionSources } from '#lib/people/subscriptions/view'
 
 const count = z.int().min(0)
@@ -13,7 +13,7 @@ export const listSubscribers = operation({
   summary:
     'Lists subscribers with their proof of consent, page by page. `q` is a part of the email address or name, and `show` chooses current or ended subscriptions.',
   byToken: true,
-  query: subscribersWish,
+  query: subscribersQuery,
   answers: {
     200: z.strictObject({
       subscribers: z.array(

@@ -10,7 +10,7 @@ import { SubscriberTable } from '#components/people/subscriptions/subscriber-tab
 import { ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 import { getSubscribers, getUnconfirmedImports } from '#lib/people/subscriptions/queries'
-import { subscribersWish } from '#lib/people/subscriptions/schema'
+import { subscribersQuery } from '#lib/people/subscriptions/schema'
 import { currentSite } from '#lib/site/current'
 import { counted } from '#lib/wording'
 import { remove } from './actions.ts'
@@ -22,7 +22,7 @@ export default async function SubscribersPage({
 }: PageProps<'/organize/subscribers'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeSubscribers())
   const asked = await searchParams
-  const wish = subscribersWish.parse(asked)
+  const wish = subscribersQuery.parse(asked)
   const found = await getSubscribers(actor, wish)
   if (!found.ok) return refusedPage(found.failure)
   const { subscribers, counts, unconfirmed, page, pages } = found.value

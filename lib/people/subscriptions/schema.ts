@@ -27,7 +27,7 @@ export const subscriberChoice = z.object({ id })
 export const subscriberActionBody = z.object({ action: z.literal('remove'), id })
 
 /** The query string of the list of subscribers. Invalid values are ignored. */
-export const subscribersWish = z
+export const subscribersQuery = z
   .object({
     q: searchText,
     show: z.enum(subscribersShown).catch('subscribed'),

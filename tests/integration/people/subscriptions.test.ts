@@ -18,7 +18,7 @@ import {
 } from '#lib/people/subscriptions/commands'
 import { getSubscribed, getSubscribeLink, getSubscribers, getUnsubscribeLink } from '#lib/people/subscriptions/queries'
 import { subscribeRequestScope, undoDays } from '#lib/people/subscriptions/rules'
-import { subscribersWish } from '#lib/people/subscriptions/schema'
+import { subscribersQuery } from '#lib/people/subscriptions/schema'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { forgetMe } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
@@ -27,7 +27,7 @@ import { deliver, mailbox, outbox, queued, tokenIn } from '#tests/support/mails'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
 
 const ana = 'ana@example.org'
-const everyone = subscribersWish.parse({})
+const everyone = subscribersQuery.parse({})
 
 /** Requests a subscription and returns the token in the email's link. */
 async function aLink(email = ana): Promise<string> {
@@ -165,7 +165,7 @@ it('lets organizers search, remove and download subscribers', async () => {
   await aLink('cy@example.org')
   const { subscribers, counts, unconfirmed } = valued(await getSubscribers(olga, everyone))
   expect([subscribers.map(({ email }) => email), counts, unconfirmed]).toEqual([[ana], { subscribed: 1, ended: 1 }, 1])
-  const search = async (q: string) => valued(await getSubscribers(olga, subscribersWish.parse({ q }))).found
+  const search = async (q: string) => valued(await getSubscribers(olga, subscribersQuery.parse({ q }))).found
   expect([await search('NA@'), await search('%'), await search('bo')]).toEqual([1, 0, 0])
 
   const file = valued(await getSubscribersFile(olga))
