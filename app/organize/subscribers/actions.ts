@@ -5,11 +5,11 @@ import type { FormState } from '#components/desk/form-state.ts'
 import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
-import { subscriberChoice } from '#lib/people/subscriptions/schema'
+import { subscriberIdBody } from '#lib/people/subscriptions/schema'
 
 /** Deletes a subscriber, with their proof of consent. */
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, subscriberChoice, {
+  return runForm(form, subscriberIdBody, {
     command: (actor, { id }) => removeSubscriber(actor, id),
     done: () => redirectWithConfirmation(paths.organizeSubscribers(), 'subscriber-removed'),
   })

@@ -21,7 +21,7 @@ export const subscriptionParams = z.object({ token: linkToken })
 
 export const subscriptionSwitch = z.object({ to: z.enum(['on', 'off']) })
 
-export const subscriberChoice = z.object({ id })
+export const subscriberIdBody = z.object({ id })
 
 /** An organizer's request to remove a subscriber. */
 export const subscriberActionBody = z.object({ action: z.literal('remove'), id })
