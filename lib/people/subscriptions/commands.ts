@@ -34,7 +34,7 @@ export async function requestSubscription(wish: {
  */
 export async function subscribeConfirmed(
   tx: Tx,
-  agreement: Omit<store.Agreement, 'confirmedAt' | 'confirmedFrom'>,
+  agreement: Omit<store.ConsentProof, 'confirmedAt' | 'confirmedFrom'>,
   confirmedFrom: string | null = currentContext()?.address ?? null,
 ): Promise<void> {
   await store.keepSubscription(tx, { ...agreement, confirmedAt: await clockTimestamp(tx), confirmedFrom })

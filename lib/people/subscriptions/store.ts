@@ -27,7 +27,7 @@ export async function findSubscriptionRequest(tx: Tx, id: string): Promise<Subsc
 }
 
 /** The proof of consent to a subscription. */
-export type Agreement = {
+export type ConsentProof = {
   email: string
   source: SubscriptionSource
   askedAt: Date
@@ -41,7 +41,7 @@ export type Agreement = {
  * Subscribes an email address. An active subscription keeps its first proof of consent, unless that was only an
  * organizer's statement in an import.
  */
-export async function keepSubscription(tx: Tx, agreement: Agreement): Promise<void> {
+export async function keepSubscription(tx: Tx, agreement: ConsentProof): Promise<void> {
   await tx.subscription.createMany({ data: [{ id: newId(), ...agreement }], skipDuplicates: true })
   const formerIds = (await takeOptOuts(tx, [agreement.email])).flatMap((optOut) => optOut.formerIds)
   if (formerIds.length > 0)
