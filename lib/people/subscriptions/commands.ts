@@ -37,7 +37,7 @@ export async function subscribeConfirmed(
   agreement: Omit<store.ConsentProof, 'confirmedAt' | 'confirmedFrom'>,
   confirmedFrom: string | null = currentContext()?.address ?? null,
 ): Promise<void> {
-  await store.keepSubscription(tx, { ...agreement, confirmedAt: await clockTimestamp(tx), confirmedFrom })
+  await store.upsertSubscription(tx, { ...agreement, confirmedAt: await clockTimestamp(tx), confirmedFrom })
 }
 
 /** Confirms, ends or restores a subscription with the token from an email's link. Idempotent. */

@@ -41,7 +41,7 @@ export type ConsentProof = {
  * Subscribes an email address. An active subscription keeps its first proof of consent, unless that was only an
  * organizer's statement in an import.
  */
-export async function keepSubscription(tx: Tx, agreement: ConsentProof): Promise<void> {
+export async function upsertSubscription(tx: Tx, agreement: ConsentProof): Promise<void> {
   await tx.subscription.createMany({ data: [{ id: newId(), ...agreement }], skipDuplicates: true })
   const formerIds = (await takeOptOuts(tx, [agreement.email])).flatMap((optOut) => optOut.formerIds)
   if (formerIds.length > 0)

@@ -10,7 +10,7 @@ import { log } from '#lib/log'
 import { allowAddress } from '#lib/mail/commands'
 import { getInboundStatus } from '#lib/mail/inbound/queries'
 import { getFailedMails, getSuppressedAddresses } from '#lib/mail/queries'
-import { declineEmails, findSubscribedId, keepSubscription } from '#lib/people/subscriptions/store'
+import { declineEmails, findSubscribedId, upsertSubscription } from '#lib/people/subscriptions/store'
 import { aMember, anEvent, codeOf, linkOf, rsvpsOf, valued } from '#tests/support/factories'
 import { aBounce, aReply, asJson, asMultipart, type Post, rawPosts, reportPosts } from '#tests/support/inbound'
 import { invitations } from '#tests/support/invitations'
@@ -214,7 +214,7 @@ async function aSubscriber() {
   const guest = await aGuest()
   const { email } = guest.ana
   const consent = { email, source: 'api', askedAt: new Date(), confirmedAt: new Date(), confirmedFrom: null } as const
-  await transaction((tx) => keepSubscription(tx, consent))
+  await transaction((tx) => upsertSubscription(tx, consent))
   const isSubscribed = async () => (await findSubscribedId(db(), email)) !== null
   return { ...guest, email, isSubscribed, olga: await aMember('Olga', 'organizer') }
 }
