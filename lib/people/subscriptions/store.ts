@@ -206,7 +206,7 @@ export async function listSubscribers(): Promise<Subscriber[]> {
 /**
  * Searches the imported people who were asked and have not confirmed. Returns the count and the first 500 addresses.
  */
-export async function listAsked(search: string): Promise<Asked> {
+export async function listUnconfirmedImports(search: string): Promise<Asked> {
   const rows = await db().$queryRaw<{ email: string; count: number }[]>`
     SELECT r."email", count(*) OVER ()::int AS count FROM "SubscriptionRequest" r
      WHERE r."importedFrom" IS NOT NULL AND strpos(r."email", lower(${search})) > 0
