@@ -12,7 +12,7 @@ import { findGuest, findNextPublishedEvent, listComments, saveComment, saveRatin
 import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
-import { findSubscribedId } from '#lib/people/subscriptions/store'
+import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 
@@ -52,7 +52,7 @@ export async function getFeedbackLink(actor: Actor, text: string): Promise<Feedb
     email: person.email,
     rating: rsvp.rating ?? (await findBoardRating(event.id, person.id)),
     comment: rsvp.comment,
-    subscribed: (await findSubscribedId(db(), person.email)) !== null,
+    subscribed: (await findActiveSubscriptionId(db(), person.email)) !== null,
     next: next && { slug: next.slug, when: formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle) },
   }
 }

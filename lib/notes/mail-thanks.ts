@@ -15,7 +15,7 @@ import { textOf } from '#lib/markdown/excerpt'
 import { wereNotesSentBefore } from '#lib/notes/requests/store'
 import { paths } from '#lib/paths'
 import { becauseImported } from '#lib/people/subscriptions/rules'
-import { findSubscribedId } from '#lib/people/subscriptions/store'
+import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 import { getSite } from '#lib/site/queries'
 import { readMeeting } from './store.ts'
@@ -104,7 +104,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
         },
         { link: { label: 'Rate the event', url: feedback } },
         ...(alreadySent ? [] : await notesMailBlocks(event, notes, site.hourCycle)),
-        ...((await findSubscribedId(db(), to))
+        ...((await findActiveSubscriptionId(db(), to))
           ? []
           : [
               {

@@ -7,12 +7,12 @@ import { isolateBidi, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { becauseImported, importRequestDays, requestExpiry, subscribeRequestScope } from './rules.ts'
-import { findSubscribedId, findSubscriptionRequest, hasUnsubscribed } from './store.ts'
+import { findActiveSubscriptionId, findSubscriptionRequest, hasUnsubscribed } from './store.ts'
 
 export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subscriber-asked'> = {
   'subscriber-asked': async ({ requestId, source, message }, to) => {
     const request = await findSubscriptionRequest(db(), requestId)
-    if (!request || (await findSubscribedId(db(), to)) || (await hasUnsubscribed(db(), to))) return null
+    if (!request || (await findActiveSubscriptionId(db(), to)) || (await hasUnsubscribed(db(), to))) return null
     const site = await getSite(visitor)
     const token = makeToken(
       request.id,

@@ -15,7 +15,7 @@ import type { Asked, Subscriber, SubscribersPage, SubscribersWish } from './view
 
 /** Whether the actor is subscribed; null for a visitor. */
 export async function getSubscribed(actor: Actor): Promise<boolean | null> {
-  return actor.kind === 'member' ? (await store.findSubscribedId(db(), actor.email)) !== null : null
+  return actor.kind === 'member' ? (await store.findActiveSubscriptionId(db(), actor.email)) !== null : null
 }
 
 /** The token for an unsubscribe link. `id` is a subscription's id, or the person id of a past guest who gets emails. */
@@ -34,7 +34,7 @@ export async function getSubscribeLink(
   const token = readToken(text)
   const request = token && (await store.findSubscriptionRequest(db(), token.id))
   if (!request || checkToken(token, subscribeRequestScope(request), new Date()) !== 'good') return null
-  const id = await store.findSubscribedId(db(), request.email)
+  const id = await store.findActiveSubscriptionId(db(), request.email)
   return { email: request.email, unsubscribe: id && unsubscribeToken(id) }
 }
 

@@ -73,7 +73,7 @@ export async function findSubscription(id: string): Promise<Subscription | null>
 }
 
 /** The id of the active subscription of an email address. */
-export async function findSubscribedId(tx: Tx, email: string): Promise<string | null> {
+export async function findActiveSubscriptionId(tx: Tx, email: string): Promise<string | null> {
   return (await tx.subscription.findUnique({ where: { email, endedAt: null }, select: { id: true } }))?.id ?? null
 }
 

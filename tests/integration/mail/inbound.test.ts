@@ -10,7 +10,7 @@ import { log } from '#lib/log'
 import { allowAddress } from '#lib/mail/commands'
 import { getInboundStatus } from '#lib/mail/inbound/queries'
 import { getFailedMails, getSuppressedAddresses } from '#lib/mail/queries'
-import { declineEmails, findSubscribedId, upsertSubscription } from '#lib/people/subscriptions/store'
+import { declineEmails, findActiveSubscriptionId, upsertSubscription } from '#lib/people/subscriptions/store'
 import { aMember, anEvent, codeOf, linkOf, rsvpsOf, valued } from '#tests/support/factories'
 import { aBounce, aReply, asJson, asMultipart, type Post, rawPosts, reportPosts } from '#tests/support/inbound'
 import { invitations } from '#tests/support/invitations'
@@ -215,7 +215,7 @@ async function aSubscriber() {
   const { email } = guest.ana
   const consent = { email, source: 'api', askedAt: new Date(), confirmedAt: new Date(), confirmedFrom: null } as const
   await transaction((tx) => upsertSubscription(tx, consent))
-  const isSubscribed = async () => (await findSubscribedId(db(), email)) !== null
+  const isSubscribed = async () => (await findActiveSubscriptionId(db(), email)) !== null
   return { ...guest, email, isSubscribed, olga: await aMember('Olga', 'organizer') }
 }
 

@@ -8,7 +8,7 @@ import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { thankGuests } from '#lib/notes/commands-thanks'
 import { confirmNotesRequest, requestNotes } from '#lib/notes/requests/commands'
 import { getNextDate, getNotesLink } from '#lib/notes/requests/queries'
-import { declineEmails, findSubscribedId } from '#lib/people/subscriptions/store'
+import { declineEmails, findActiveSubscriptionId } from '#lib/people/subscriptions/store'
 import { forgetMe } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { changeAddress } from '#tests/support/change-address'
@@ -137,7 +137,7 @@ it('subscribes those who asked, but not again after they unsubscribed', async ()
   expect(await db().subscription.findMany()).toMatchObject([{ email: gus, source: 'event', endedAt: null }])
   await declineEmails(db(), gus, new Date())
   valued(await confirmNotesRequest(token))
-  expect(await findSubscribedId(db(), gus)).toBeNull()
+  expect(await findActiveSubscriptionId(db(), gus)).toBeNull()
 })
 
 it('answers the same past the hourly limit, without another email', async () => {
