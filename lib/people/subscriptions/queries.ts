@@ -11,7 +11,7 @@ import {
   unsubscribeScope,
 } from './rules.ts'
 import * as store from './store.ts'
-import type { Asked, Subscriber, SubscribersPage, SubscribersWish } from './view.ts'
+import type { Subscriber, SubscribersPage, SubscribersWish, UnconfirmedImports } from './view.ts'
 
 /** Whether the actor is subscribed; null for a visitor. */
 export async function getSubscribed(actor: Actor): Promise<boolean | null> {
@@ -76,7 +76,7 @@ export async function getAllSubscribers(actor: Actor): Promise<Result<Subscriber
 }
 
 /** Imported people who were asked to subscribe and have not confirmed. Empty unless the actor is an organizer. */
-export async function getUnconfirmedImports(actor: Actor, search: string): Promise<Asked> {
+export async function getUnconfirmedImports(actor: Actor, search: string): Promise<UnconfirmedImports> {
   return isOrganizer(actor) ? store.listUnconfirmedImports(search) : { count: 0, emails: [] }
 }
 

@@ -2,13 +2,13 @@ import { clockTimestamp, db, type Tx } from '#lib/db/client'
 import { type OptOut, Prisma, type Subscription, type SubscriptionRequest } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import type {
-  Asked,
   FormSource,
   Subscriber,
   SubscribersPage,
   SubscribersShown,
   SubscribersWish,
   SubscriptionSource,
+  UnconfirmedImports,
 } from './view.ts'
 
 /** Creates an unconfirmed subscription request and returns its id. */
@@ -206,7 +206,7 @@ export async function listSubscribers(): Promise<Subscriber[]> {
 /**
  * Searches the imported people who were asked and have not confirmed. Returns the count and the first 500 addresses.
  */
-export async function listUnconfirmedImports(search: string): Promise<Asked> {
+export async function listUnconfirmedImports(search: string): Promise<UnconfirmedImports> {
   const rows = await db().$queryRaw<{ email: string; count: number }[]>`
     SELECT r."email", count(*) OVER ()::int AS count FROM "SubscriptionRequest" r
      WHERE r."importedFrom" IS NOT NULL AND strpos(r."email", lower(${search})) > 0

@@ -28,7 +28,7 @@ export type Subscriber = {
 }
 
 /** Imported people who were asked to confirm and have not. `emails` has only the first 500. */
-export type Asked = { count: number; emails: string[] }
+export type UnconfirmedImports = { count: number; emails: string[] }
 
 /** The filters for the list of subscribers. `search` matches part of an email address or name. */
 export type SubscribersWish = { search: string; show: SubscribersShown; page: number }
