@@ -3,7 +3,7 @@ import { FilterLinks } from '#components/desk/filter-links.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { paths } from '#lib/paths'
-import { type SubscribersShown, type SubscribersWish, subscribersShown } from '#lib/people/subscriptions/view'
+import { type SubscribersQuery, type SubscribersShown, subscribersShown } from '#lib/people/subscriptions/view'
 
 const words: Record<SubscribersShown, string> = { subscribed: 'Subscribed', ended: 'Unsubscribed' }
 
@@ -12,7 +12,7 @@ export function SubscriberSearch({
   wish: { search, show },
   counts,
 }: {
-  wish: SubscribersWish
+  wish: SubscribersQuery
   counts: Record<SubscribersShown, number>
 }): ReactNode {
   const links = subscribersShown.map((each) => ({

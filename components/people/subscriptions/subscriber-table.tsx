@@ -5,7 +5,7 @@ import type { FormAction } from '#components/desk/form-state.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
-import { type Subscriber, type SubscribersWish, sourceLabel } from '#lib/people/subscriptions/view'
+import { type Subscriber, type SubscribersQuery, sourceLabel } from '#lib/people/subscriptions/view'
 
 /** Subscribers with their proof of consent: when, in which form, and from which IP address. */
 export function SubscriberTable({
@@ -16,7 +16,7 @@ export function SubscriberTable({
   remove,
 }: {
   subscribers: readonly Subscriber[]
-  wish: SubscribersWish
+  wish: SubscribersQuery
   found: number
   zone: string
   remove: FormAction

@@ -11,7 +11,7 @@ import {
   unsubscribeScope,
 } from './rules.ts'
 import * as store from './store.ts'
-import type { Subscriber, SubscribersPage, SubscribersWish, UnconfirmedImports } from './view.ts'
+import type { Subscriber, SubscribersPage, SubscribersQuery, UnconfirmedImports } from './view.ts'
 
 /** Whether the actor is subscribed; null for a visitor. */
 export async function getSubscribed(actor: Actor): Promise<boolean | null> {
@@ -66,7 +66,7 @@ export async function getUnsubscribeLink(_actor: Actor, text: string): Promise<U
 }
 
 /** A page of subscribers, for organizers. */
-export async function getSubscribers(actor: Actor, wish: SubscribersWish): Promise<Result<SubscribersPage>> {
+export async function getSubscribers(actor: Actor, wish: SubscribersQuery): Promise<Result<SubscribersPage>> {
   return isOrganizer(actor) ? ok(await store.searchSubscribers(wish)) : organizersOnly('see subscribers')
 }
 

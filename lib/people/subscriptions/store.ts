@@ -5,8 +5,8 @@ import type {
   FormSource,
   Subscriber,
   SubscribersPage,
+  SubscribersQuery,
   SubscribersShown,
-  SubscribersWish,
   SubscriptionSource,
   UnconfirmedImports,
 } from './view.ts'
@@ -172,7 +172,7 @@ async function count(where: Prisma.Sql): Promise<number> {
  * A page of subscribers whose email address or name contains the search text, newest first. A page number beyond the
  * end returns the last page.
  */
-export async function searchSubscribers({ search, show, page: wanted }: SubscribersWish): Promise<SubscribersPage> {
+export async function searchSubscribers({ search, show, page: wanted }: SubscribersQuery): Promise<SubscribersPage> {
   const like = `%${search.replace(/[\\%_]/g, '\\$&')}%`
   const where = search ? Prisma.sql`${among[show]} AND ("email" ILIKE ${like} OR "name" ILIKE ${like})` : among[show]
   const [found, subscribed, ended, unconfirmed] = await Promise.all([

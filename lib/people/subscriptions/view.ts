@@ -31,7 +31,7 @@ export type Subscriber = {
 export type UnconfirmedImports = { count: number; emails: string[] }
 
 /** The filters for the list of subscribers. `search` matches part of an email address or name. */
-export type SubscribersWish = { search: string; show: SubscribersShown; page: number }
+export type SubscribersQuery = { search: string; show: SubscribersShown; page: number }
 
 export type SubscribersPage = {
   subscribers: Subscriber[]
