@@ -3,7 +3,7 @@ import { FilterLinks } from '#components/desk/filter-links.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { paths } from '#lib/paths'
-import { type SubscribersQuery, type SubscribersShown, subscribersShown } from '#lib/people/subscriptions/view'
+import { type SubscribersQuery, type SubscribersShown, subscriberFilters } from '#lib/people/subscriptions/view'
 
 const words: Record<SubscribersShown, string> = { subscribed: 'Subscribed', ended: 'Unsubscribed' }
 
@@ -15,7 +15,7 @@ export function SubscriberSearch({
   wish: SubscribersQuery
   counts: Record<SubscribersShown, number>
 }): ReactNode {
-  const links = subscribersShown.map((each) => ({
+  const links = subscriberFilters.map((each) => ({
     label: words[each],
     href: paths.organizeSubscribers({ q: search, show: each === 'subscribed' ? '' : each }),
     current: each === show,

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { emailAddress, id, linkToken, pageNumber, searchText } from '#lib/text'
-import { formSources, subscribersShown } from './view.ts'
+import { formSources, subscriberFilters } from './view.ts'
 
 /** A request for emails about future events. */
 export const subscribeBody = z.object({
@@ -30,7 +30,7 @@ export const subscriberActionBody = z.object({ action: z.literal('remove'), id }
 export const subscribersQuery = z
   .object({
     q: searchText,
-    show: z.enum(subscribersShown).catch('subscribed'),
+    show: z.enum(subscriberFilters).catch('subscribed'),
     page: pageNumber,
   })
   .transform(({ q, ...wish }) => ({ ...wish, search: q }))

@@ -6,8 +6,8 @@ export type FormSource = (typeof formSources)[number]
 export const subscriptionSources = [...formSources, 'rsvp', 'settings', 'api', 'import', 'import-confirmed'] as const
 export type SubscriptionSource = (typeof subscriptionSources)[number]
 
-export const subscribersShown = ['subscribed', 'ended'] as const
-export type SubscribersShown = (typeof subscribersShown)[number]
+export const subscriberFilters = ['subscribed', 'ended'] as const
+export type SubscribersShown = (typeof subscriberFilters)[number]
 
 /** A subscriber with the proof of consent, for organizers. */
 export type Subscriber = {
