@@ -3,9 +3,9 @@ import { FilterLinks } from '#components/desk/filter-links.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { paths } from '#lib/paths'
-import { type SubscribersQuery, type SubscribersShown, subscriberFilters } from '#lib/people/subscriptions/view'
+import { type SubscriberFilter, type SubscribersQuery, subscriberFilters } from '#lib/people/subscriptions/view'
 
-const words: Record<SubscribersShown, string> = { subscribed: 'Subscribed', ended: 'Unsubscribed' }
+const words: Record<SubscriberFilter, string> = { subscribed: 'Subscribed', ended: 'Unsubscribed' }
 
 /** Searches subscribers by part of a name or email address. A plain form, which works without JavaScript. */
 export function SubscriberSearch({
@@ -13,7 +13,7 @@ export function SubscriberSearch({
   counts,
 }: {
   wish: SubscribersQuery
-  counts: Record<SubscribersShown, number>
+  counts: Record<SubscriberFilter, number>
 }): ReactNode {
   const links = subscriberFilters.map((each) => ({
     label: words[each],

@@ -4,9 +4,9 @@ import { newId } from '#lib/ids'
 import type {
   FormSource,
   Subscriber,
+  SubscriberFilter,
   SubscribersPage,
   SubscribersQuery,
-  SubscribersShown,
   SubscriptionSource,
   UnconfirmedImports,
 } from './view.ts'
@@ -156,7 +156,7 @@ const subscribers = Prisma.sql`(
          s."confirmedAt", s."confirmedFrom", s."endedAt", s."undeliverable"
     FROM "Subscription" s LEFT JOIN "Person" p ON p."email" = s."email") s`
 
-const among: Record<SubscribersShown, Prisma.Sql> = {
+const among: Record<SubscriberFilter, Prisma.Sql> = {
   subscribed: Prisma.sql`"endedAt" IS NULL`,
   ended: Prisma.sql`"endedAt" IS NOT NULL`,
 }

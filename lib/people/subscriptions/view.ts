@@ -7,7 +7,7 @@ export const subscriptionSources = [...formSources, 'rsvp', 'settings', 'api', '
 export type SubscriptionSource = (typeof subscriptionSources)[number]
 
 export const subscriberFilters = ['subscribed', 'ended'] as const
-export type SubscribersShown = (typeof subscriberFilters)[number]
+export type SubscriberFilter = (typeof subscriberFilters)[number]
 
 /** A subscriber with the proof of consent, for organizers. */
 export type Subscriber = {
@@ -31,7 +31,7 @@ export type Subscriber = {
 export type UnconfirmedImports = { count: number; emails: string[] }
 
 /** The filters for the list of subscribers. `search` matches part of an email address or name. */
-export type SubscribersQuery = { search: string; show: SubscribersShown; page: number }
+export type SubscribersQuery = { search: string; show: SubscriberFilter; page: number }
 
 export type SubscribersPage = {
   subscribers: Subscriber[]
@@ -39,7 +39,7 @@ export type SubscribersPage = {
   pages: number
   /** The number of search results. */
   found: number
-  counts: Record<SubscribersShown, number>
+  counts: Record<SubscriberFilter, number>
   /** The number of email addresses that were entered and never confirmed. */
   unconfirmed: number
 }
