@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/desk/filter-links.tsx'
 import { paths } from '#lib/paths'
-import { type PeopleShown, type PeopleWish, peopleShown } from '#lib/people/view-organizers'
+import { type PeopleQuery, type PeopleShown, peopleShown } from '#lib/people/view-organizers'
 import { ListFilter } from './list-filter.tsx'
 
 const words: Record<PeopleShown, string> = {
@@ -17,7 +17,7 @@ export function PeopleSearch({
   similar,
   counts,
 }: {
-  wish: PeopleWish
+  wish: PeopleQuery
   /** True if nothing matched exactly, so the list shows people with similar names. */
   similar: boolean
   counts: Record<PeopleShown, number>

@@ -7,7 +7,7 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 import { isSignInRequestOpen, noSuchPerson, signInScope } from './rules.ts'
 import { findByRole, findPersonByEmail, findSignInRequest } from './store.ts'
 import { readManagedPerson, searchPeople } from './store-organizers.ts'
-import type { ManagedPerson, PeoplePage, PeopleWish } from './view-organizers.ts'
+import type { ManagedPerson, PeoplePage, PeopleQuery } from './view-organizers.ts'
 
 /** The person that a sign-in link is for. `name` is null for someone new. Null if the link no longer works. */
 export async function getSignInLink(
@@ -38,7 +38,7 @@ export async function getSignInRequest(
 /** A page of members and subscribers, for organizers. */
 export async function getPeople(
   actor: Actor,
-  wish: PeopleWish = { search: '', show: 'everybody', page: 1 },
+  wish: PeopleQuery = { search: '', show: 'everybody', page: 1 },
 ): Promise<Result<PeoplePage>> {
   if (!isOrganizer(actor)) return organizersOnly('see this')
   return ok(await searchPeople(wish))

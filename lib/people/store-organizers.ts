@@ -1,7 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { isPersonLike, isPersonNamed } from '#lib/search/store'
-import type { ListedPerson, ManagedPerson, PeoplePage, PeopleShown, PeopleWish } from './view-organizers.ts'
+import type { ListedPerson, ManagedPerson, PeoplePage, PeopleQuery, PeopleShown } from './view-organizers.ts'
 
 const pageSize = 50
 
@@ -43,7 +43,7 @@ async function count(condition: Prisma.Sql): Promise<number> {
  * A page of people whose name, email address or tags contain the search words: organizers first, then by name. If no
  * one matches, returns people with similar names. A page number beyond the end returns the last page.
  */
-export async function searchPeople({ search, show, page: wanted }: PeopleWish): Promise<PeoplePage> {
+export async function searchPeople({ search, show, page: wanted }: PeopleQuery): Promise<PeoplePage> {
   const named = Prisma.sql`${among[show]} AND ${isPersonNamed(Prisma.sql`p`, search, Prisma.sql`array_to_string(p."tags", ' ')`)}`
   const [exact, everybody, organizers, subscribers, removed] = await Promise.all([
     count(named),

@@ -20,7 +20,7 @@ export type ListedPerson = Omit<ManagedPerson, 'role' | 'removedAt'> & {
 }
 
 /** The filters for the list of people. `search` matches words of a name, email address or tag. */
-export type PeopleWish = { search: string; show: PeopleShown; page: number }
+export type PeopleQuery = { search: string; show: PeopleShown; page: number }
 
 export type PeoplePage = {
   people: ListedPerson[]

@@ -11,7 +11,7 @@ import { PeopleSearch } from '#components/search/people-search.tsx'
 import { paths } from '#lib/paths'
 import { getPeople } from '#lib/people/queries'
 import { peopleQuery } from '#lib/people/schema-organizers'
-import type { PeoplePage as Found, PeopleShown, PeopleWish } from '#lib/people/view-organizers'
+import type { PeoplePage as Found, PeopleQuery, PeopleShown } from '#lib/people/view-organizers'
 import { currentSite } from '#lib/site/current'
 import { counted } from '#lib/wording'
 import { add } from './actions.ts'
@@ -52,7 +52,7 @@ const nouns: Record<PeopleShown, [one: string, several: string]> = {
   removed: ['blocked', 'blocked'],
 }
 
-function caption({ found, similar }: Found, { search, show }: PeopleWish): string {
+function caption({ found, similar }: Found, { search, show }: PeopleQuery): string {
   const people = counted(found, ...nouns[search ? 'everybody' : show])
   return search ? `${people} with ${similar ? 'a name like ' : ''}“${search}”` : people
 }
