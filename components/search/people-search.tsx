@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/desk/filter-links.tsx'
 import { paths } from '#lib/paths'
-import { type PeopleQuery, type PeopleShown, peopleShown } from '#lib/people/view-organizers'
+import { type PeopleQuery, type PeopleShown, peopleFilters } from '#lib/people/view-organizers'
 import { ListFilter } from './list-filter.tsx'
 
 const words: Record<PeopleShown, string> = {
@@ -23,7 +23,7 @@ export function PeopleSearch({
   counts: Record<PeopleShown, number>
 }): ReactNode {
   const shown = (each: PeopleShown) => (each === 'everybody' ? '' : each)
-  const links = peopleShown.map((each) => ({
+  const links = peopleFilters.map((each) => ({
     label: words[each],
     href: paths.organizePeople({ q: search, show: shown(each) }),
     current: each === show,

@@ -1,12 +1,12 @@
 import { z } from 'zod'
 import { emailAddress, id, label, optional, pageNumber, searchText, tagList } from '#lib/text'
-import { peopleShown } from './view-organizers.ts'
+import { peopleFilters } from './view-organizers.ts'
 
 /** The query string of the list of people. Invalid values are ignored. */
 export const peopleQuery = z
   .object({
     q: searchText,
-    show: z.enum(peopleShown).catch('everybody'),
+    show: z.enum(peopleFilters).catch('everybody'),
     page: pageNumber,
   })
   .transform(({ q, ...wish }) => ({ ...wish, search: q }))

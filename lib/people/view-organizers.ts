@@ -1,5 +1,5 @@
-export const peopleShown = ['everybody', 'organizers', 'subscribers', 'removed'] as const
-export type PeopleShown = (typeof peopleShown)[number]
+export const peopleFilters = ['everybody', 'organizers', 'subscribers', 'removed'] as const
+export type PeopleShown = (typeof peopleFilters)[number]
 
 /** A person as organizers see them. */
 export type ManagedPerson = {
