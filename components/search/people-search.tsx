@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/desk/filter-links.tsx'
 import { paths } from '#lib/paths'
-import { type PeopleQuery, type PeopleShown, peopleFilters } from '#lib/people/view-organizers'
+import { type PeopleFilter, type PeopleQuery, peopleFilters } from '#lib/people/view-organizers'
 import { ListFilter } from './list-filter.tsx'
 
-const words: Record<PeopleShown, string> = {
+const words: Record<PeopleFilter, string> = {
   everybody: 'Everyone',
   organizers: 'Organizers',
   subscribers: 'Subscribers',
@@ -20,9 +20,9 @@ export function PeopleSearch({
   wish: PeopleQuery
   /** True if nothing matched exactly, so the list shows people with similar names. */
   similar: boolean
-  counts: Record<PeopleShown, number>
+  counts: Record<PeopleFilter, number>
 }): ReactNode {
-  const shown = (each: PeopleShown) => (each === 'everybody' ? '' : each)
+  const shown = (each: PeopleFilter) => (each === 'everybody' ? '' : each)
   const links = peopleFilters.map((each) => ({
     label: words[each],
     href: paths.organizePeople({ q: search, show: shown(each) }),

@@ -1,7 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { isPersonLike, isPersonNamed } from '#lib/search/store'
-import type { ListedPerson, ManagedPerson, PeoplePage, PeopleQuery, PeopleShown } from './view-organizers.ts'
+import type { ListedPerson, ManagedPerson, PeopleFilter, PeoplePage, PeopleQuery } from './view-organizers.ts'
 
 const pageSize = 50
 
@@ -25,7 +25,7 @@ const listed = Prisma.sql`(
   SELECT s."id", coalesce(s."name", ''), s."email", 'subscriber', s."confirmedAt", false, NULL, '{}', true
     FROM "Subscription" s WHERE s."endedAt" IS NULL AND NOT EXISTS (SELECT 1 FROM "Person" p WHERE p."email" = s."email")) p`
 
-const among: Record<PeopleShown, Prisma.Sql> = {
+const among: Record<PeopleFilter, Prisma.Sql> = {
   everybody: Prisma.sql`p."removedAt" IS NULL`,
   organizers: Prisma.sql`p."removedAt" IS NULL AND p."role" = 'organizer'`,
   subscribers: Prisma.sql`p."removedAt" IS NULL AND p."subscribed"`,

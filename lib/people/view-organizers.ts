@@ -1,5 +1,5 @@
 export const peopleFilters = ['everybody', 'organizers', 'subscribers', 'removed'] as const
-export type PeopleShown = (typeof peopleFilters)[number]
+export type PeopleFilter = (typeof peopleFilters)[number]
 
 /** A person as organizers see them. */
 export type ManagedPerson = {
@@ -20,7 +20,7 @@ export type ListedPerson = Omit<ManagedPerson, 'role' | 'removedAt'> & {
 }
 
 /** The filters for the list of people. `search` matches words of a name, email address or tag. */
-export type PeopleQuery = { search: string; show: PeopleShown; page: number }
+export type PeopleQuery = { search: string; show: PeopleFilter; page: number }
 
 export type PeoplePage = {
   people: ListedPerson[]
@@ -30,5 +30,5 @@ export type PeoplePage = {
   found: number
   /** True if no one matched the search exactly, so the list shows people with similar names. */
   similar: boolean
-  counts: Record<PeopleShown, number>
+  counts: Record<PeopleFilter, number>
 }

@@ -11,7 +11,7 @@ import { PeopleSearch } from '#components/search/people-search.tsx'
 import { paths } from '#lib/paths'
 import { getPeople } from '#lib/people/queries'
 import { peopleQuery } from '#lib/people/schema-organizers'
-import type { PeoplePage as Found, PeopleQuery, PeopleShown } from '#lib/people/view-organizers'
+import type { PeoplePage as Found, PeopleFilter, PeopleQuery } from '#lib/people/view-organizers'
 import { currentSite } from '#lib/site/current'
 import { counted } from '#lib/wording'
 import { add } from './actions.ts'
@@ -45,7 +45,7 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
   )
 }
 
-const nouns: Record<PeopleShown, [one: string, several: string]> = {
+const nouns: Record<PeopleFilter, [one: string, several: string]> = {
   everybody: ['person', 'people'],
   organizers: ['organizer', 'organizers'],
   subscribers: ['subscriber', 'subscribers'],
