@@ -4,7 +4,7 @@ import { findAddressChangeByToken } from '#lib/people/address/commands'
 import { type AddressSide, isConfirmedByBoth, isOpenChange } from '#lib/people/address/rules'
 import { findOpenAddressChange, isEmailTaken } from '#lib/people/address/store'
 import { isFindable, listSessions } from './store.ts'
-import { deviceOf, type SessionView, type WaitingAddress } from './view.ts'
+import { deviceOf, type PendingAddressChange, type SessionView } from './view.ts'
 
 /** The actor's sessions, last used first. */
 export async function getSessions(actor: Actor): Promise<SessionView[]> {
@@ -23,7 +23,7 @@ export async function getFindable(actor: Actor): Promise<boolean> {
 }
 
 /** The actor's email change that is not confirmed yet. */
-export async function getPendingAddressChange(actor: Actor): Promise<WaitingAddress | null> {
+export async function getPendingAddressChange(actor: Actor): Promise<PendingAddressChange | null> {
   const change = actor.kind === 'member' ? await findOpenAddressChange(actor.id) : null
   if (!change) return null
   const { newEmail, oldConfirmedAt, newConfirmedAt, expiresAt } = change

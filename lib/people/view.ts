@@ -32,4 +32,4 @@ export function deviceOf(userAgent: string): string {
 export type SessionView = { id: string; device: string; createdAt: Date; seenAt: Date; current: boolean }
 
 /** An email change that is not confirmed yet. */
-export type WaitingAddress = { newEmail: string; oldAgreed: boolean; newAgreed: boolean; expiresAt: Date }
+export type PendingAddressChange = { newEmail: string; oldAgreed: boolean; newAgreed: boolean; expiresAt: Date }

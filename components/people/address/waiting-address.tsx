@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { WaitingAddress as Waiting } from '#lib/people/view'
+import type { PendingAddressChange as Waiting } from '#lib/people/view'
 
 /** A change of email address that both addresses must confirm, with a button to cancel it. */
 export function PendingEmailChange({ change, callOff }: { change: Waiting; callOff: () => Promise<void> }): ReactNode {
