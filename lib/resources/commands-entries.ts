@@ -12,7 +12,7 @@ import type { EntryInput } from './schema.ts'
 import * as store from './store-entries.ts'
 import type { EntryForEditor, EntryStatus } from './view-entry.ts'
 
-export const notYours = () => organizersOnly('edit the library')
+export const libraryEditRefusal = () => organizersOnly('edit the library')
 const noSuchEntry = () => fail('not-found', 'no-such-entry', 'We can’t find that page.')
 const notPublished = () => fail('conflict', 'not-published', 'This page isn’t published.')
 
@@ -42,7 +42,7 @@ export async function createEntry(
   input: EntryInput,
   act: EntryAct,
 ): Promise<Result<{ id: string; slug: string }>> {
-  if (!mayEditLibrary(actor)) return notYours()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const text = render(input.markdown, act)
   if (!text.ok) return text
   return transaction(async (tx) => {
@@ -133,7 +133,7 @@ export async function saveEntry(
   input: EntryInput | null,
   act: EntryAct,
 ): Promise<Result<{ slug: string }>> {
-  if (!mayEditLibrary(actor)) return notYours()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
   if (!isId(which.id)) return noSuchEntry()
   if (!input) return withdraw(actor, which.id)
   const text = render(input.markdown, act)

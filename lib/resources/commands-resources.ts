@@ -6,7 +6,7 @@ import { findResourceByUrl, mergeMentions, urlKeys } from '#lib/resources/mentio
 import { deleteSuggestionsAt } from '#lib/resources/suggestions/store'
 import { editedMeanwhile, fail, ok, type Result } from '#lib/result'
 import { librarySlugOf, numberedSlug } from '#lib/slugs'
-import { notYours } from './commands-entries.ts'
+import { libraryEditRefusal } from './commands-entries.ts'
 import { mayEditLibrary } from './policy.ts'
 import { mostOtherNames, type ResourceInput } from './schema.ts'
 import * as store from './store.ts'
@@ -33,7 +33,7 @@ export async function claimAddress(tx: Tx, url: string, ownId?: string): Promise
 
 /** Adds a resource, unless its URL is already in the library. Deletes any pending suggestion of the same URL. */
 export async function addResource(actor: Actor, input: ResourceInput): Promise<Result<{ id: string; slug: string }>> {
-  if (!mayEditLibrary(actor)) return notYours()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return transaction(async (tx) => {
     if (input.url) {
       const claimed = await claimAddress(tx, input.url)
@@ -58,7 +58,7 @@ export async function editResource(
   input: ResourceInput,
   revision = 0,
 ): Promise<Result<null>> {
-  if (!mayEditLibrary(actor)) return notYours()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
   if (!isId(id)) return noSuchResource()
   return transaction(async (tx) => {
     const before = await store.readResource(tx, id)
@@ -76,7 +76,7 @@ export async function editResource(
 
 /** Merges the resource `id` into `intoId` and deletes it. Its page, URLs and mentions then point to `intoId`. */
 export async function mergeResource(actor: Actor, id: string, intoId: string): Promise<Result<null>> {
-  if (!mayEditLibrary(actor)) return notYours()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
   if (!isId(id) || !isId(intoId)) return noSuchResource()
   return transaction(async (tx) => {
     await store.lockLibrary(tx)
@@ -93,7 +93,7 @@ export async function mergeResource(actor: Actor, id: string, intoId: string): P
 
 /** Dismisses a suggested URL, so that links on boards and in notes don't suggest it again. Idempotent. */
 export async function declineAddress(actor: Actor, url: string): Promise<Result<null>> {
-  if (!mayEditLibrary(actor)) return notYours()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return transaction(async (tx) => {
     const changes = [await deleteSuggestionsAt(tx, url), await store.declineAddress(tx, url)]
     if (changes.includes(true)) await recordAuditEntry(tx, actor, { act: 'address-declined', subject: 'library' })
@@ -103,7 +103,7 @@ export async function declineAddress(actor: Actor, url: string): Promise<Result<
 
 /** Deletes a resource. Idempotent. */
 export async function removeResource(actor: Actor, id: string): Promise<Result<null>> {
-  if (!mayEditLibrary(actor)) return notYours()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
   if (!isId(id)) return noSuchResource()
   return transaction(async (tx) => {
     if (await store.removeResource(tx, id))

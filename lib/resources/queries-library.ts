@@ -4,7 +4,7 @@ import { isId } from '#lib/ids'
 import { findResourceByUrl } from '#lib/resources/mentions/store'
 import { listCommonTags } from '#lib/resources/tags/store'
 import { ok, type Result } from '#lib/result'
-import { notYours } from './commands-entries.ts'
+import { libraryEditRefusal } from './commands-entries.ts'
 import { noSuchResource } from './commands-resources.ts'
 import { mayEditLibrary } from './policy.ts'
 import { listLookalikes, listNewAddresses } from './store.ts'
@@ -92,7 +92,7 @@ export async function getResourceAt(_actor: Actor, url: string): Promise<{ slug:
 
 /** Possible duplicates of a resource, which it could be merged into. Only for organizers. */
 export async function getLookalikes(actor: Actor, id: string, words: string): Promise<Result<ManagedResource[]>> {
-  if (!mayEditLibrary(actor)) return notYours()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return isId(id) ? ok(await transaction((tx) => listLookalikes(tx, id, words, lookalikesShown))) : noSuchResource()
 }
 
@@ -100,5 +100,5 @@ export async function getLookalikes(actor: Actor, id: string, words: string): Pr
  * Filters URLs to those that are not in the library, declined, suggested or in published notes. Only for organizers.
  */
 export async function getNewAddresses(actor: Actor, urls: readonly string[]): Promise<Result<string[]>> {
-  return mayEditLibrary(actor) ? ok(await listNewAddresses(db(), urls)) : notYours()
+  return mayEditLibrary(actor) ? ok(await listNewAddresses(db(), urls)) : libraryEditRefusal()
 }

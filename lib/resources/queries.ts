@@ -4,7 +4,7 @@ import { isId } from '#lib/ids'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 import { fail, ok, type Result } from '#lib/result'
 import { storedSlug } from '#lib/slugs'
-import { notYours } from './commands-entries.ts'
+import { libraryEditRefusal } from './commands-entries.ts'
 import { mayEditLibrary, mayReadEntry } from './policy.ts'
 import * as store from './store.ts'
 import * as entries from './store-entries.ts'
@@ -32,14 +32,14 @@ export async function getEntry(actor: Actor, slug: string): Promise<EntryView | 
 
 /** An entry for editing. */
 export async function getEntryForEditor(actor: Actor, id: string): Promise<Result<EntryForEditor>> {
-  if (!mayEditLibrary(actor)) return notYours()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const entry = isId(id) ? await entries.readEntry(db(), { id }) : null
   return entry ? ok(entry) : fail('not-found', 'no-such-entry', 'We can’t find that page.')
 }
 
 /** A resource for editing. */
 export async function getManagedResource(actor: Actor, id: string): Promise<Result<SavedResource>> {
-  if (!mayEditLibrary(actor)) return notYours()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const resource = isId(id) ? await store.readResource(db(), id) : null
   return resource ? ok(resource) : fail('not-found', 'no-such-resource', 'We can’t find that in the library.')
 }

@@ -3,7 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { type FetchLimits, fetchExternalPage } from '#lib/http/get-outside'
 import { enqueueJob } from '#lib/jobs/queue'
-import { notYours } from '#lib/resources/commands-entries'
+import { libraryEditRefusal } from '#lib/resources/commands-entries'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { ok, type Result } from '#lib/result'
 import * as store from './store.ts'
@@ -20,7 +20,7 @@ const enqueueCheck = (tx: Tx, runAt?: Date) =>
 
 /** Starts a background check of the URLs of all resources. */
 export async function startLinkCheck(actor: Actor): Promise<Result<null>> {
-  if (!mayEditLibrary(actor)) return notYours()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return transaction(async (tx) => {
     await store.resetChecks(tx)
     await enqueueCheck(tx)
@@ -31,7 +31,7 @@ export async function startLinkCheck(actor: Actor): Promise<Result<null>> {
 
 /** Stops the link check and keeps the results so far. Idempotent. */
 export async function stopLinkCheck(actor: Actor): Promise<Result<null>> {
-  if (!mayEditLibrary(actor)) return notYours()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return transaction(async (tx) => {
     if (await store.dropUnchecked(tx))
       await recordAuditEntry(tx, actor, { act: 'link-check-stopped', subject: 'library' })

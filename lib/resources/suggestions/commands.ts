@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { isId } from '#lib/ids'
 import { lockPerson } from '#lib/people/store'
-import { notYours } from '#lib/resources/commands-entries'
+import { libraryEditRefusal } from '#lib/resources/commands-entries'
 import { addResource, claimAddress, resourceRow } from '#lib/resources/commands-resources'
 import { mayEditLibrary } from '#lib/resources/policy'
 import type { SuggestionInput } from '#lib/resources/schema'
@@ -30,7 +30,7 @@ export async function suggestResource(actor: Actor, input: SuggestionInput): Pro
 
 /** Adds a suggestion to the library unchanged. The resource doesn't record who suggested it. */
 export async function approveSuggestion(actor: Actor, id: string): Promise<Result<null>> {
-  if (!mayEditLibrary(actor)) return notYours()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const [suggestion] = isId(id) ? await store.listSuggestions(db(), { id }, 1) : []
   if (!suggestion) return fail('not-found', 'no-such-suggestion', 'Someone already decided on that suggestion.')
   const { title, url, kind, author, year, line, tags } = suggestion

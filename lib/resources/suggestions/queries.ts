@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { type FetchLimits, fetchExternalPage } from '#lib/http/get-outside'
 import { limitFetches } from '#lib/http/limits'
-import { notYours } from '#lib/resources/commands-entries'
+import { libraryEditRefusal } from '#lib/resources/commands-entries'
 import { findResourceByUrl, listLooseLinks } from '#lib/resources/mentions/store'
 import type { LooseLink } from '#lib/resources/mentions/view'
 import { mayEditLibrary } from '#lib/resources/policy'
@@ -71,7 +71,7 @@ export async function getSuggestions(
 ): Promise<
   Result<{ waiting: number; imported: number; ofMembers: Suggestion[]; ofImports: Suggestion[]; ofNotes: LooseLink[] }>
 > {
-  if (!mayEditLibrary(actor)) return notYours()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const [waiting, imported, ofMembers, ofImports, links] = await Promise.all([
     store.countSuggestions(db(), byMembers),
     store.countSuggestions(db(), byImports),

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { transaction } from '#lib/db/client'
-import { notYours } from '#lib/resources/commands-entries'
+import { libraryEditRefusal } from '#lib/resources/commands-entries'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { editedMeanwhile, fail, ok, type Result } from '#lib/result'
 import { searchText } from '#lib/text'
@@ -10,7 +10,7 @@ import * as store from './store.ts'
 
 /** Saves a tag's definition and its stage on the adoption curve. Fails if the tag has changed since `revision`. */
 export async function saveTag(actor: Actor, name: string, input: TagInput): Promise<Result<null>> {
-  if (!mayEditLibrary(actor)) return notYours()
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const { definition, source = null, stage = null, revision } = input
   return transaction(async (tx) => {
     const tag = await store.readTag(tx, searchText.parse(name))
