@@ -27,9 +27,9 @@ const acts = {
 const mostFormerTitles = 20
 
 /** Which button was pressed: save, publish or unpublish. `draft` saves only if the entry is still unpublished. */
-export type EntryAct = keyof typeof acts
+export type EntryIntent = keyof typeof acts
 
-const statusAfter: Record<EntryAct, EntryStatus | null> = {
+const statusAfter: Record<EntryIntent, EntryStatus | null> = {
   draft: null,
   save: null,
   publish: 'published',
@@ -40,7 +40,7 @@ const statusAfter: Record<EntryAct, EntryStatus | null> = {
 export async function createEntry(
   actor: Actor,
   input: EntryInput,
-  act: EntryAct,
+  act: EntryIntent,
 ): Promise<Result<{ id: string; slug: string }>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const text = render(input.markdown, act)
@@ -131,7 +131,7 @@ export async function saveEntry(
   actor: Actor,
   which: { id: string; revision: number },
   input: EntryInput | null,
-  act: EntryAct,
+  act: EntryIntent,
 ): Promise<Result<{ slug: string }>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   if (!isId(which.id)) return noSuchEntry()
@@ -178,7 +178,7 @@ const said = ({ author, markdown: _markdown, ...rest }: EntryInput, text: Render
   text,
 })
 
-function render(markdown: string, act: EntryAct): Result<Rendered> {
+function render(markdown: string, act: EntryIntent): Result<Rendered> {
   const text = renderArticle(markdown)
   if (!text.ok) return wrongText(text.failure.code, text.failure.message)
   return act === 'publish' && isEmpty(text.value) ? nothingToRead() : text
