@@ -59,7 +59,7 @@ export async function createEntry(
 type WholeEntry = store.EntryText & { id: string; slug?: string; formerTitles?: string[]; publishedAt: Date | null }
 
 /** Creates or replaces an entry, for imports. An entry that was ever published keeps its slug. */
-export async function putEntry(tx: Tx, entry: WholeEntry): Promise<{ slug: string }> {
+export async function upsertEntry(tx: Tx, entry: WholeEntry): Promise<{ slug: string }> {
   const { id, slug: _wish, publishedAt, ...text } = entry
   await store.lockEntry(tx, id)
   const before = await store.readEntry(tx, { id })

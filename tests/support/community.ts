@@ -6,7 +6,7 @@ import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { mustRender } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
-import { putEntry } from '#lib/resources/commands-entries'
+import { upsertEntry } from '#lib/resources/commands-entries'
 import { describeTags } from '#lib/resources/tags/store'
 import { preparePicture } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
@@ -186,9 +186,9 @@ async function aLibrary({ ofDraft }: Pictures): Promise<void> {
     }
     const sources = [{ label: 'A book', url: null }]
     const text = mustRenderArticle('# Drift\n\nAs in [spring](/notes/april-tea).\n\n| a | b |\n| - | - |\n| 1 | 2 |')
-    await putEntry(tx, { ...page, sources, id: newId(), title: 'On time', text, publishedAt: new Date() })
+    await upsertEntry(tx, { ...page, sources, id: newId(), title: 'On time', text, publishedAt: new Date() })
     const unfinished = mustRenderArticle(`PRIVATE text ![x](/pictures/${ofDraft})`)
-    await putEntry(tx, {
+    await upsertEntry(tx, {
       ...page,
       sources,
       id: newId(),

@@ -14,7 +14,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import * as store from '#lib/import/store'
 import { formatOrigin, type Progress } from '#lib/import/view'
 import { renderArticle } from '#lib/markdown/article'
-import { putEntry } from '#lib/resources/commands-entries'
+import { upsertEntry } from '#lib/resources/commands-entries'
 import { findResources } from '#lib/resources/store-batch'
 import { describeTags } from '#lib/resources/tags/store'
 import { fail, ok, type Result } from '#lib/result'
@@ -190,7 +190,7 @@ async function writeEntry({ tx, now, draft }: WriteContext, entry: PlannedEntry,
   const publishedAt = draft || entry.status ? null : new Date(Math.min(Date.parse(`${day}T12:00Z`), now.getTime()))
   const text = unwrapOrAbort(entry, renderArticle(entry.markdown))
   const dates = { publishedAt, day, placeholderDay: entry.day ? null : day }
-  await putEntry(tx, { id: newId(), ...dates, kind, title, description, author, sources, ideas, tags, text })
+  await upsertEntry(tx, { id: newId(), ...dates, kind, title, description, author, sources, ideas, tags, text })
 }
 
 async function writeEvents(

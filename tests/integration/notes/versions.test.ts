@@ -12,7 +12,7 @@ import { getTextHistory, getVersion, mergeWithSaved, previewText } from '#lib/no
 import type { TextRef } from '#lib/notes/editor/schema'
 import { textRefOfEntry } from '#lib/notes/editor/view'
 import { cleanUp } from '#lib/privacy/clean-up'
-import { createEntry, putEntry, saveEntry } from '#lib/resources/commands-entries'
+import { createEntry, saveEntry, upsertEntry } from '#lib/resources/commands-entries'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
 import { anEntry } from '#tests/support/desk-commands-library'
 import { aMember, codeOf, valued } from '#tests/support/factories'
@@ -246,7 +246,7 @@ it('puts notes and pages for an import, without emails, and keeps the text that 
   for (const markdown of ['First', 'Second'])
     await transaction(async (tx) => {
       await upsertManyNotes(tx, [{ eventId, text: mustRender(markdown), publishedAt, extras: { came: 9 } }])
-      await putEntry(tx, {
+      await upsertEntry(tx, {
         ...entry,
         id,
         author: null,
