@@ -3,7 +3,7 @@ import { db, transaction } from '#lib/db/client'
 import { isId } from '#lib/ids'
 import { lockPerson } from '#lib/people/store'
 import { libraryEditRefusal } from '#lib/resources/commands-entries'
-import { addResource, claimAddress, resourceRow } from '#lib/resources/commands-resources'
+import { addResource, claimResourceUrl, resourceRow } from '#lib/resources/commands-resources'
 import { mayEditLibrary } from '#lib/resources/policy'
 import type { SuggestionInput } from '#lib/resources/schema'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
@@ -17,7 +17,7 @@ export async function suggestResource(actor: Actor, input: SuggestionInput): Pro
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
     if (!(await lockPerson(tx, actor.id))) return signInFirst()
-    const claimed = await claimAddress(tx, input.url)
+    const claimed = await claimResourceUrl(tx, input.url)
     if (!claimed.ok || (await store.findSuggestionAt(tx, input.url))) return claimed
     if ((await store.countSuggestions(tx, { personId: actor.id })) >= mostWaiting) {
       const message = `You have ${mostWaiting} suggestions waiting. Try again once an organizer has looked at them.`
