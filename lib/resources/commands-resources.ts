@@ -92,7 +92,7 @@ export async function mergeResource(actor: Actor, id: string, intoId: string): P
 }
 
 /** Dismisses a suggested URL, so that links on boards and in notes don't suggest it again. Idempotent. */
-export async function declineAddress(actor: Actor, url: string): Promise<Result<null>> {
+export async function declineUrl(actor: Actor, url: string): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return transaction(async (tx) => {
     const changes = [await deleteSuggestionsAt(tx, url), await store.declineAddress(tx, url)]

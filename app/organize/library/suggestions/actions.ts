@@ -5,7 +5,7 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
 import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
-import { declineAddress } from '#lib/resources/commands-resources'
+import { declineUrl } from '#lib/resources/commands-resources'
 import { addressBody } from '#lib/resources/schema'
 import { approveSuggestion } from '#lib/resources/suggestions/commands'
 
@@ -20,7 +20,7 @@ export async function approve(_before: FormState, form: FormData): Promise<FormS
 /** Dismisses a suggestion, or a link from notes or a board. */
 export async function setAside(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, addressBody, {
-    command: (actor, { url }) => declineAddress(actor, url),
+    command: (actor, { url }) => declineUrl(actor, url),
     done: () => redirectWithConfirmation(paths.organizeSuggestions(), 'set-aside'),
   })
 }
