@@ -48,7 +48,7 @@ export async function checkLinks(reach?: Partial<FetchLimits>): Promise<void> {
   if (next) await enqueueCheck(db(), next.again && !again ? new Date(Date.now() + secondTry.pauseMs) : undefined)
 }
 
-async function checkLink(link: store.Unchecked, reach?: Partial<FetchLimits>): Promise<void> {
+async function checkLink(link: store.UncheckedLink, reach?: Partial<FetchLimits>): Promise<void> {
   const patience = link.again ? { patienceMs: secondTry.patienceMs } : {}
   const problem = await fetchExternalPage(link.url, { ...patience, ...reach, maxBytes: 0 }).then(
     ({ status }) => problemOf(status),

@@ -15,11 +15,11 @@ export async function dropUnchecked(tx: Tx): Promise<boolean> {
 }
 
 /** A URL to check. `again` is true if this is a retry. */
-export type Unchecked = { resourceId: string; url: string; again: boolean }
+export type UncheckedLink = { resourceId: string; url: string; again: boolean }
 
 /** The next URLs to check, retries last. They are sorted by random ids, which spreads out the requests to one site. */
-export async function listUnchecked(tx: Tx, limit: number): Promise<Unchecked[]> {
-  return tx.$queryRaw<Unchecked[]>`
+export async function listUnchecked(tx: Tx, limit: number): Promise<UncheckedLink[]> {
+  return tx.$queryRaw<UncheckedLink[]>`
     SELECT "resourceId", "url", "problem" IS NOT NULL AS "again" FROM "LinkCheck" WHERE "checkedAt" IS NULL
     ORDER BY "again", "resourceId" LIMIT ${limit}`
 }
@@ -29,7 +29,7 @@ export async function listUnchecked(tx: Tx, limit: number): Promise<Unchecked[]>
  */
 export async function saveCheck(
   tx: Tx,
-  { resourceId, url }: Unchecked,
+  { resourceId, url }: UncheckedLink,
   { problem, final }: { problem: LinkProblem | null; final: boolean },
 ): Promise<void> {
   await tx.$executeRaw`
