@@ -48,7 +48,7 @@ export async function resolveLinks(
 }
 
 /** The resources and published pages that a resolved tree links to, by the `href` of each link. */
-export async function getKnownLinks(_actor: Actor, tree: Root): Promise<Map<string, LibraryItem>> {
+export async function getLinkedLibraryItems(_actor: Actor, tree: Root): Promise<Map<string, LibraryItem>> {
   const hrefs = linksIn(tree).map(({ properties }) => String(properties.href))
   const asked = [...new Set(hrefs.filter((href) => /^(?:https?:|\/resources\/)/.test(href)))]
   const linked = asked.length > 0 ? await store.findLinked(db(), asked) : []

@@ -7,7 +7,7 @@ import { linksIn } from '#lib/markdown/wiki'
 import { getNotes, getNotesPage } from '#lib/notes/queries'
 import { getLinkedNotes, getTopic } from '#lib/notes/topics/queries'
 import { getNotesForApi, getTopicForApi, listNotesForApi, listTopicsForApi } from '#lib/notes/topics/queries-api'
-import { getKnownLinks } from '#lib/resources/mentions/queries'
+import { getLinkedLibraryItems } from '#lib/resources/mentions/queries'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { aPage, aPaper, notesOn, rewrite } from '#tests/support/mentions'
 
@@ -110,7 +110,7 @@ describe('the page of notes', () => {
     const links = `${url}/#p99, [[Tail]], [[Clocks#Drift]], [a](/resources/secret), https://example.org/other`
     const { slug } = await notesOn('2026-04-09', links)
     const { tree } = await getLinkedNotes(visitor, (await getNotes(visitor, slug)) ?? expect.unreachable())
-    const known = await getKnownLinks(await aMember('Olga', 'organizer'), tree)
+    const known = await getLinkedLibraryItems(await aMember('Olga', 'organizer'), tree)
     expect(Object.fromEntries([...known].map(([href, { title }]) => [href, title]))).toEqual({
       [`${url}/#p99`]: 'Tail',
       '/resources/item/tail': 'Tail',

@@ -20,7 +20,7 @@ import { getNotes } from '#lib/notes/queries'
 import { getLinkedNotes } from '#lib/notes/topics/queries'
 import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
-import { getKnownLinks, getNextBoard } from '#lib/resources/mentions/queries'
+import { getLinkedLibraryItems, getNextBoard } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
 
@@ -57,7 +57,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
     getPrivacy(actor, event.id),
     getNextBoard(actor),
   ])
-  const known = await getKnownLinks(actor, tree)
+  const known = await getLinkedLibraryItems(actor, tree)
   return (
     <Page>
       {status === 'draft' ? (

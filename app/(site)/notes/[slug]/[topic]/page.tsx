@@ -16,7 +16,7 @@ import { getTopic } from '#lib/notes/topics/queries'
 import { anchorOf, type TopicItem } from '#lib/notes/topics/view'
 import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
-import { getKnownLinks, getNamedPath, getNextBoard } from '#lib/resources/mentions/queries'
+import { getLinkedLibraryItems, getNamedPath, getNextBoard } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
 
@@ -76,7 +76,7 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
       />
       <div className="grid items-start gap-x-10 gap-y-5 lg:grid-cols-[minmax(0,1fr)_20rem]">
         <article aria-label="Notes on this topic" className="notes">
-          <TopicText tree={tree} known={await getKnownLinks(actor, tree)} />
+          <TopicText tree={tree} known={await getLinkedLibraryItems(actor, tree)} />
         </article>
         <Card className="grid grid-cols-1 gap-4">
           <EventCover event={topic.covered} shape="card" className="aspect-video max-lg:hidden" />
