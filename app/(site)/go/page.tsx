@@ -3,7 +3,7 @@ import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { currentActor } from '#lib/auth/current'
 import { paths } from '#lib/paths'
-import { getNamedPath } from '#lib/resources/mentions/queries'
+import { getWikiLinkPath } from '#lib/resources/mentions/queries'
 
 export const metadata: Metadata = { robots: { index: false } }
 
@@ -11,5 +11,5 @@ export const metadata: Metadata = { robots: { index: false } }
 export default async function FollowLinkPage({ searchParams }: PageProps<'/go'>): Promise<ReactNode> {
   const { to, event } = await searchParams
   const name = ([to].flat()[0] ?? '').slice(0, 200).toWellFormed()
-  redirect((await getNamedPath(await currentActor(), name, [event].flat()[0])) ?? paths.search(name))
+  redirect((await getWikiLinkPath(await currentActor(), name, [event].flat()[0])) ?? paths.search(name))
 }

@@ -59,7 +59,7 @@ export async function getLinkedLibraryItems(_actor: Actor, tree: Root): Promise<
 }
 
 /** The path that `[[name]]` points to, or null. With `eventId`, the bindings of that event's description apply. */
-export async function getNamedPath(_actor: Actor, name: string, eventId = ''): Promise<string | null> {
+export async function getWikiLinkPath(_actor: Actor, name: string, eventId = ''): Promise<string | null> {
   const source = isId(eventId) ? (`event:${eventId}` as const) : undefined
   const [target] = (await store.findTargets(db(), [storable(name)], source)).values()
   return target ? pathOf(target) : null

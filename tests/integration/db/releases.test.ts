@@ -18,7 +18,7 @@ import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/commands'
 import { getNotes } from '#lib/notes/queries'
 import { forgetPerson } from '#lib/privacy/commands'
-import { getBrokenLinks, getNamedPath, getResourcePage } from '#lib/resources/mentions/queries'
+import { getBrokenLinks, getResourcePage, getWikiLinkPath } from '#lib/resources/mentions/queries'
 import { seedEmpty } from '#lib/sample/seed'
 import { findEverywhere } from '#lib/search/queries'
 import { workers } from '#lib/wire'
@@ -191,7 +191,7 @@ it.each([
   const slug = '2026-12-26-node.js-vs.-deno-2.0...'
   expect(await getNotes(visitor, slug)).toMatchObject({ event: { title: 'Node.js vs. Deno 2.0…' } })
   const names = ['Permission flags', 'Node.js vs. Deno 2.0…', 'Runtime checklist', 'Vue.js guide']
-  expect(await Promise.all(names.map((name) => getNamedPath(visitor, name)))).toEqual([
+  expect(await Promise.all(names.map((name) => getWikiLinkPath(visitor, name)))).toEqual([
     `/notes/${slug}/permission-flags`,
     `/notes/${slug}`,
     '/resources/runtime-checklist',

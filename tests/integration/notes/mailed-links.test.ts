@@ -8,7 +8,7 @@ import { mustRender } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
 import { notesMailBlocks } from '#lib/notes/mail-thanks'
 import { readMeeting } from '#lib/notes/store'
-import { getNamedPath } from '#lib/resources/mentions/queries'
+import { getWikiLinkPath } from '#lib/resources/mentions/queries'
 import { anEvent, day, fromNow, hour } from '#tests/support/factories'
 
 /** An event called "Coffee chat" that ended so many days ago, with these published notes. */
@@ -42,6 +42,6 @@ it('links an invitation to what the event’s page links to, after something els
   const event = await anEvent({ title: 'Clocks again', summary, summaryTree: json(tree) })
   await aChat(1, '## Raft')
   const { searchParams } = lastTimeIn(await announcementMail(event, null, []))
-  const path = await getNamedPath(visitor, searchParams.get('to') ?? '', searchParams.get('event') ?? '')
+  const path = await getWikiLinkPath(visitor, searchParams.get('to') ?? '', searchParams.get('event') ?? '')
   expect(path).toBe(`/notes/${earlier.slug}`)
 })

@@ -12,7 +12,13 @@ import { getNotes } from '#lib/notes/queries'
 import { createNotes } from '#lib/notes/store'
 import { getLinkedNotes, getTopic } from '#lib/notes/topics/queries'
 import { addResource, editResource, mergeResource } from '#lib/resources/commands-resources'
-import { completeLink, getBacklinks, getBrokenLinks, getNamedPath, resolveLinks } from '#lib/resources/mentions/queries'
+import {
+  completeLink,
+  getBacklinks,
+  getBrokenLinks,
+  getWikiLinkPath,
+  resolveLinks,
+} from '#lib/resources/mentions/queries'
 import { getResources } from '#lib/resources/queries-library'
 import { resourceBody } from '#lib/resources/schema'
 import { seedEmpty } from '#lib/sample/seed'
@@ -56,7 +62,7 @@ describe('a bound link', () => {
     expect(await linkedFrom('topic', await db().notesTopic.findFirstOrThrow())).toEqual([april.slug])
     expect(await linkedFrom('notes', march)).toEqual([april.slug])
     // As in an email or on a board.
-    expect(await getNamedPath(visitor, 'Tail latncy')).toBe('/notes/2026-03-12/tail-latency')
+    expect(await getWikiLinkPath(visitor, 'Tail latncy')).toBe('/notes/2026-03-12/tail-latency')
   })
 
   it('is not taken over by its own notes, later notes or a new resource', async () => {
@@ -147,7 +153,7 @@ describe('a bound link', () => {
     await seedEmpty('A new site')
     valued(await importFile(null, { name: 'export.zip', bytes: Buffer.from(zipSync(Object.fromEntries(files))) }, {}))
     expect(await hrefs(april)).toEqual(['/notes/2026-03-12/raft', '/notes/2026-03-12'])
-    expect(await getNamedPath(visitor, '/notes/2026-03-12/rafr')).toBe('/notes/2026-03-12/raft')
+    expect(await getWikiLinkPath(visitor, '/notes/2026-03-12/rafr')).toBe('/notes/2026-03-12/raft')
   })
 })
 
@@ -156,7 +162,7 @@ it('prefers a current title to a former one', async () => {
   await db().entry.update({ where: { id: page.id }, data: { title: 'Logs', formerTitles: ['Raft'] } })
   await db().resource.update({ where: { id: resource.id }, data: { title: 'Synod' } })
   await notesOn('2026-03-12', '## Raft\n\n## Paxos')
-  for (const name of ['raft', 'paxos']) expect(await getNamedPath(visitor, name)).toBe(`/notes/2026-03-12/${name}`)
+  for (const name of ['raft', 'paxos']) expect(await getWikiLinkPath(visitor, name)).toBe(`/notes/2026-03-12/${name}`)
 })
 
 it('frees the link of a resource that was corrected, but not of one that was merged', async () => {
@@ -222,7 +228,7 @@ it('redirects the former address of a topic only if that was public', async () =
   await rewrite(event, '## On layoffs\n\nSaid.')
   await setStatus(event, 'draft')
   await rewrite(event, '## Layoffs\n\nSaid.')
-  const leads = (slug: string) => getNamedPath(visitor, `/notes/april/${slug}`)
+  const leads = (slug: string) => getWikiLinkPath(visitor, `/notes/april/${slug}`)
   expect([await leads('ana-on-layoffs'), await leads('on-layoffs')]).toEqual([null, '/notes/april/layoffs'])
 })
 

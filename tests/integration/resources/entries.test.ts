@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { previewText } from '#lib/notes/editor/queries'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
 import { addResource, editResource, removeResource } from '#lib/resources/commands-resources'
-import { getNamedPath } from '#lib/resources/mentions/queries'
+import { getWikiLinkPath } from '#lib/resources/mentions/queries'
 import { getEntry, getEntryForEditor, getManagedResource, listEntries } from '#lib/resources/queries'
 import { getLibrary } from '#lib/resources/queries-library'
 import { anEntry, aResource } from '#tests/support/desk-commands-library'
@@ -57,9 +57,9 @@ it('stays available under its former names', async () => {
   const all = await listEntries(visitor)
   expect(all).toMatchObject([{ title: 'Wall clocks', formerTitles: ['Time & order', 'Clocks'] }])
   for (const name of ['time & Order', 'Clocks', 'wall clocks'])
-    expect(await getNamedPath(visitor, name)).toBe('/resources/time-order')
+    expect(await getWikiLinkPath(visitor, name)).toBe('/resources/time-order')
   valued(await createEntry(olga, { ...anEntry, title: 'Clocks' }, 'publish'))
-  expect(await getNamedPath(visitor, 'Clocks')).toBe('/resources/clocks')
+  expect(await getWikiLinkPath(visitor, 'Clocks')).toBe('/resources/clocks')
 })
 
 it('never publishes a title that only a draft had', async () => {

@@ -8,7 +8,7 @@ import { restoreBackup } from '#lib/db/backup/restore'
 import { db, transaction } from '#lib/db/client'
 import { toPlainText } from '#lib/markdown/plain'
 import { mustRender } from '#lib/markdown/render'
-import { completeLink, getNamedPath, resolveLinks } from '#lib/resources/mentions/queries'
+import { completeLink, getWikiLinkPath, resolveLinks } from '#lib/resources/mentions/queries'
 import { findResourceByUrl, listLooseLinks, mergeMentions, urlKeys } from '#lib/resources/mentions/store'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { anEvent } from '#tests/support/factories'
@@ -131,7 +131,7 @@ describe('a mention', () => {
     expect(await counts(paper)).toEqual([1, 0, '2026-01-01'])
     await db().entry.updateMany({ data: { status: 'draft' } })
     expect(await counts(paper)).toEqual(never)
-    expect(await getNamedPath(visitor, 'Latency')).toBeNull()
+    expect(await getWikiLinkPath(visitor, 'Latency')).toBeNull()
   })
 
   it('stays with a resource that is renamed, moved or merged', async () => {
@@ -145,7 +145,7 @@ describe('a mention', () => {
     })
     expect(await counts(paper)).toEqual([2, 2, '2026-04-09'])
     expect(await findResourceByUrl(db(), 'https://example.org/copy')).toMatchObject({ id: paper.id })
-    expect(await getNamedPath(visitor, '/resources/item/copy')).toBe('/resources/item/tail')
+    expect(await getWikiLinkPath(visitor, '/resources/item/copy')).toBe('/resources/item/tail')
   })
 
   it('passes to the next resource with its URL when one is deleted', async () => {
@@ -203,7 +203,7 @@ describe('a [[link]]', () => {
       '\0': null,
       '': null,
     }
-    for (const [name, path] of Object.entries(leads)) expect(await getNamedPath(visitor, name), name).toBe(path)
+    for (const [name, path] of Object.entries(leads)) expect(await getWikiLinkPath(visitor, name), name).toBe(path)
   })
 
   it('is plain text while it is broken', async () => {

@@ -16,7 +16,7 @@ import { getTopic } from '#lib/notes/topics/queries'
 import { anchorOf, type TopicItem } from '#lib/notes/topics/view'
 import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
-import { getLinkedLibraryItems, getNamedPath, getNextBoard } from '#lib/resources/mentions/queries'
+import { getLinkedLibraryItems, getNextBoard, getWikiLinkPath } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
 
@@ -50,7 +50,7 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
   const [actor, asked] = await Promise.all([currentActor(), props.params])
   const [topic, next] = await Promise.all([topicOf(props), getNextBoard(actor)])
   if (!topic) {
-    const notes = await getNamedPath(actor, paths.notes(asked.slug))
+    const notes = await getWikiLinkPath(actor, paths.notes(asked.slug))
     return notFoundPage(
       <>
         We can’t find that topic.{' '}
