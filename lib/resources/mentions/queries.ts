@@ -12,7 +12,7 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSiteTexts } from '#lib/site/queries'
 import type { SiteTexts } from '#lib/site/view'
 import * as store from './store.ts'
-import { type Linked, listBacklinks, listBrokenLinks } from './store-backlinks.ts'
+import { type BacklinkTarget, listBacklinks, listBrokenLinks } from './store-backlinks.ts'
 import { listLinkedBy, listRelated } from './store-related.ts'
 import {
   type Backlinks,
@@ -82,7 +82,7 @@ export async function getLinkedSiteTexts(actor: Actor): Promise<SiteTexts> {
 }
 
 /** One page of the public texts that link to a resource, page, notes or topic. */
-export async function getBacklinks(_actor: Actor, to: Linked, page = 1): Promise<Backlinks> {
+export async function getBacklinks(_actor: Actor, to: BacklinkTarget, page = 1): Promise<Backlinks> {
   const rows = await listBacklinks(db(), to, { skip: (page - 1) * shown.backlinks, take: shown.backlinks + 1 })
   return { items: rows.slice(0, shown.backlinks), page, hasOlder: rows.length > shown.backlinks }
 }

@@ -3,9 +3,9 @@ import { Prisma } from '#lib/db/generated/client'
 import type { Backlink, BrokenLink } from './view.ts'
 
 /** The item whose backlinks are listed. */
-export type Linked = { kind: 'resource' | 'page' | 'notes' | 'topic'; id: string }
+export type BacklinkTarget = { kind: 'resource' | 'page' | 'notes' | 'topic'; id: string }
 
-function mentionsOf({ kind, id }: Linked): Prisma.Sql {
+function mentionsOf({ kind, id }: BacklinkTarget): Prisma.Sql {
   if (kind === 'resource') return Prisma.sql`m."resourceId" = ${id}::uuid`
   if (kind === 'page') return Prisma.sql`m."entryId" = ${id}::uuid AND m."pageId" IS DISTINCT FROM ${id}::uuid`
   return Prisma.sql`m."key" = ANY (ARRAY(SELECT DISTINCT "key" FROM bound))
@@ -14,7 +14,11 @@ function mentionsOf({ kind, id }: Linked): Prisma.Sql {
 }
 
 /** The topics, notes, pages and event descriptions that link to an item, each once, latest first. */
-export async function listBacklinks(tx: Tx, to: Linked, range: { skip: number; take: number }): Promise<Backlink[]> {
+export async function listBacklinks(
+  tx: Tx,
+  to: BacklinkTarget,
+  range: { skip: number; take: number },
+): Promise<Backlink[]> {
   const most = range.skip + range.take
   return tx.$queryRaw<Backlink[]>`
     WITH bound AS MATERIALIZED (
