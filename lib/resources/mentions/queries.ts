@@ -13,7 +13,7 @@ import { getSiteTexts } from '#lib/site/queries'
 import type { SiteTexts } from '#lib/site/view'
 import * as store from './store.ts'
 import { type BacklinkTarget, listBacklinks, listBrokenLinks } from './store-backlinks.ts'
-import { listLinkedBy, listRelated } from './store-related.ts'
+import { listLinkedByTopic, listRelated } from './store-related.ts'
 import {
   type Backlinks,
   type BrokenLink,
@@ -89,7 +89,7 @@ export async function getBacklinks(_actor: Actor, to: BacklinkTarget, page = 1):
 
 /** The resources and pages that a topic of published notes links to. */
 export async function getLinkedByTopic(_actor: Actor, topicId: string): Promise<LibraryLink[]> {
-  return listLinkedBy(db(), topicId, shown.linked)
+  return listLinkedByTopic(db(), topicId, shown.linked)
 }
 
 /** A resource by its slug, or by the slug of one merged into it. Null if not found. `page` paginates its mentions. */
