@@ -38,7 +38,7 @@ export async function mergeMentions(tx: Tx, fromId: string, intoId: string): Pro
 }
 
 /** The latest web links of published notes that are neither in the library nor declined, each once. */
-export async function listLooseLinks(tx: Tx, limit: number): Promise<LooseLink[]> {
+export async function listLinksNotInLibrary(tx: Tx, limit: number): Promise<LooseLink[]> {
   return tx.$queryRaw<LooseLink[]>`
     SELECT m."url", m."label", m."said", t."title" AS "topic", m."day",
            json_build_object('slug', e."slug", 'title', e."title") AS "event"

@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import { type FetchLimits, fetchExternalPage } from '#lib/http/get-outside'
 import { limitFetches } from '#lib/http/limits'
 import { libraryEditRefusal } from '#lib/resources/commands-entries'
-import { findResourceByUrl, listLooseLinks } from '#lib/resources/mentions/store'
+import { findResourceByUrl, listLinksNotInLibrary } from '#lib/resources/mentions/store'
 import type { LooseLink } from '#lib/resources/mentions/view'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { guessKind } from '#lib/resources/rules-kind'
@@ -77,7 +77,7 @@ export async function getSuggestions(
     store.countSuggestions(db(), byImports),
     store.listSuggestions(db(), byMembers, shown),
     store.listSuggestions(db(), byImports, shown),
-    listLooseLinks(db(), shown),
+    listLinksNotInLibrary(db(), shown),
   ])
   return ok({
     waiting,

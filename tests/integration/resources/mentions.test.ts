@@ -9,7 +9,7 @@ import { db, transaction } from '#lib/db/client'
 import { toPlainText } from '#lib/markdown/plain'
 import { mustRender } from '#lib/markdown/render'
 import { completeLink, getWikiLinkPath, resolveLinks } from '#lib/resources/mentions/queries'
-import { findResourceByUrl, listLooseLinks, mergeMentions, urlKeys } from '#lib/resources/mentions/store'
+import { findResourceByUrl, listLinksNotInLibrary, mergeMentions, urlKeys } from '#lib/resources/mentions/store'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { anEvent } from '#tests/support/factories'
 import { aPage, aPaper, notesOn, rewrite } from '#tests/support/mentions'
@@ -90,9 +90,9 @@ describe('a mention', () => {
 
   it('is picked up by a resource or page that comes later', async () => {
     await notesOn('2026-04-09', `${url} and [[Clocks]]`)
-    expect(await listLooseLinks(db(), 5)).toMatchObject([{ url, event: { slug: '2026-04-09' } }])
+    expect(await listLinksNotInLibrary(db(), 5)).toMatchObject([{ url, event: { slug: '2026-04-09' } }])
     expect(await counts(await aPaper('Tail', 'http://www.example.org/tail/'))).toEqual([1, 1, '2026-04-09'])
-    expect(await listLooseLinks(db(), 5)).toEqual([])
+    expect(await listLinksNotInLibrary(db(), 5)).toEqual([])
     await aPage('Clocks', 'See [[Clocks]].')
     expect(await db().entry.findMany()).toMatchObject([{ mentionCount: 1, revision: 0 }])
   })
@@ -162,7 +162,9 @@ describe('a mention', () => {
     await notesOn('2026-03-12', `${url} ${url}/declined`)
     await notesOn('2026-04-09', `## Latency\n\n[The paper](${url}/)`)
     await db().declinedAddress.create({ data: { url: `${url}/declined?utm_source=x` } })
-    expect(await listLooseLinks(db(), 5)).toMatchObject([{ label: 'The paper', topic: 'Latency', day: '2026-04-09' }])
+    expect(await listLinksNotInLibrary(db(), 5)).toMatchObject([
+      { label: 'The paper', topic: 'Latency', day: '2026-04-09' },
+    ])
   })
 
   it('is found in the backup of an earlier release', async () => {
