@@ -103,7 +103,7 @@ export async function putBindings(
  * pages, resources, notes and topics, latest first. `byTitle` is true if the title alone resolves to this target in any
  * text: no text has bound it to something else, and no other event has it.
  */
-export async function findByWords(
+export async function findTargetsByWords(
   tx: Tx,
   words: readonly string[],
   limit: number,
