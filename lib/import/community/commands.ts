@@ -6,7 +6,7 @@ import { findRetired, readSkipReasons } from '#lib/import/people/store'
 import { readImported, recordImported } from '#lib/import/store'
 import type { Progress } from '#lib/import/view'
 import { formerRank, mergedRank } from '#lib/resources/mentions/rules'
-import { putBindings } from '#lib/resources/mentions/store'
+import { upsertBindings } from '#lib/resources/mentions/store'
 import { findResources } from '#lib/resources/store-batch'
 import { describeTags } from '#lib/resources/tags/store'
 import { wordsIn } from '#lib/resources/view-entry'
@@ -90,7 +90,7 @@ async function write(
   if (isNew(community.peopleKey)) await writePeople(tx, lists)
   await writeLibrary(tx, lists, advance)
   await writeEvents(tx, lists, advance)
-  await putBindings(tx, [
+  await upsertBindings(tx, [
     ...lists.texts.map(({ key, boundLinks }) => ({ source: `site:${key}` as const, boundLinks })),
     ...lists.pages.map(({ id, boundLinks }) => ({ source: `page:${id}` as const, boundLinks })),
     ...lists.events.map(({ id, boundLinks }) => ({ source: `event:${id}` as const, boundLinks })),

@@ -85,7 +85,7 @@ export async function findLinked(tx: Tx, hrefs: readonly string[]): Promise<{ hr
 }
 
 /** Saves the link bindings from an export. `boundLinks` maps each link's key to its target's id. */
-export async function putBindings(
+export async function upsertBindings(
   tx: Tx,
   texts: readonly { source: LinkSource; boundLinks: Record<string, string> }[],
 ): Promise<void> {
