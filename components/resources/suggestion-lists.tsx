@@ -6,7 +6,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import type { LooseLink } from '#lib/resources/mentions/view'
+import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
 import type { Suggestion } from '#lib/resources/suggestions/view'
 import { resourceKinds } from '#lib/resources/view'
 
@@ -111,7 +111,7 @@ export function SuggestionList({
 }
 
 /** Links in published notes that are not in the library. */
-export function NotesLinks({ links, decline }: { links: readonly LooseLink[]; decline: FormAction }): ReactNode {
+export function NotesLinks({ links, decline }: { links: readonly LinkNotInLibrary[]; decline: FormAction }): ReactNode {
   return (
     <ul className={rows}>
       {links.map(({ url, label, said, topic, event }) => (

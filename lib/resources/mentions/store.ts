@@ -4,7 +4,7 @@ import { Prisma } from '#lib/db/generated/client'
 import { withHeadingLinks } from '#lib/markdown/headings'
 import { linksIn, wikiNameOf } from '#lib/markdown/wiki'
 import { formerRank, mergedRank } from './rules.ts'
-import type { LinkSource, LinkTarget, LooseLink } from './view.ts'
+import type { LinkNotInLibrary, LinkSource, LinkTarget } from './view.ts'
 import { withTargets } from './view-links.ts'
 
 /** The normalized key of each URL, in the same order, or null if it isn't a web URL. Variants of a URL share a key. */
@@ -38,8 +38,8 @@ export async function mergeMentions(tx: Tx, fromId: string, intoId: string): Pro
 }
 
 /** The latest web links of published notes that are neither in the library nor declined, each once. */
-export async function listLinksNotInLibrary(tx: Tx, limit: number): Promise<LooseLink[]> {
-  return tx.$queryRaw<LooseLink[]>`
+export async function listLinksNotInLibrary(tx: Tx, limit: number): Promise<LinkNotInLibrary[]> {
+  return tx.$queryRaw<LinkNotInLibrary[]>`
     SELECT m."url", m."label", m."said", t."title" AS "topic", m."day",
            json_build_object('slug', e."slug", 'title', e."title") AS "event"
       FROM "Mention" m JOIN "Event" e ON e."id" = m."eventId" LEFT JOIN "NotesTopic" t ON t."id" = m."topicId"

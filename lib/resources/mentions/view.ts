@@ -17,7 +17,7 @@ export type LinkSource = `${'notes' | 'event' | 'page' | 'site'}:${string}`
 export type LinkSuggestion = Pick<LinkTarget, 'kind' | 'title'> & { insert: string }
 
 /** A web link in published notes that is not in the library. `said` is the sentence around it. */
-export type LooseLink = {
+export type LinkNotInLibrary = {
   url: string
   label: string
   said: string

@@ -4,7 +4,7 @@ import { type FetchLimits, fetchExternalPage } from '#lib/http/get-outside'
 import { limitFetches } from '#lib/http/limits'
 import { libraryEditRefusal } from '#lib/resources/commands-entries'
 import { findResourceByUrl, listLinksNotInLibrary } from '#lib/resources/mentions/store'
-import type { LooseLink } from '#lib/resources/mentions/view'
+import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { guessKind } from '#lib/resources/rules-kind'
 import { addressBody } from '#lib/resources/schema'
@@ -69,7 +69,13 @@ export async function countWaitingSuggestions(actor: Actor): Promise<number> {
 export async function getSuggestions(
   actor: Actor,
 ): Promise<
-  Result<{ waiting: number; imported: number; ofMembers: Suggestion[]; ofImports: Suggestion[]; ofNotes: LooseLink[] }>
+  Result<{
+    waiting: number
+    imported: number
+    ofMembers: Suggestion[]
+    ofImports: Suggestion[]
+    ofNotes: LinkNotInLibrary[]
+  }>
 > {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const [waiting, imported, ofMembers, ofImports, links] = await Promise.all([
