@@ -19,7 +19,7 @@ import {
   topicBodyOf,
 } from '#lib/notes/topics/view-outline'
 import { paths } from '#lib/paths'
-import { asTopic, type NextBoard } from '#lib/resources/mentions/view'
+import { type NextBoard, toTopicTitle } from '#lib/resources/mentions/view'
 import { itemPath } from '#lib/resources/view-library'
 
 type Text = { tree: Root; known: LibraryItemsByHref }
@@ -55,7 +55,7 @@ export function NotesText({ tree, known, next }: Text & { next: NextBoard | null
             {text}
             {next && topic.facts ? (
               <p className="fact print:hidden">
-                <TextLink href={paths.proposeIdea(next.slug, asTopic(topic.title))} className="touch">
+                <TextLink href={paths.proposeIdea(next.slug, toTopicTitle(topic.title))} className="touch">
                   Propose again<span className="sr-only">: {topic.title}</span>
                 </TextLink>
               </p>

@@ -3,7 +3,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatUpcomingDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
-import { asTopic, type NextBoard } from '#lib/resources/mentions/view'
+import { type NextBoard, toTopicTitle } from '#lib/resources/mentions/view'
 
 /** Links to the next event's board, with the topic prefilled. If there is no next event, links to the mailing list. */
 export function ProposeLink({
@@ -25,7 +25,7 @@ export function ProposeLink({
     )
   return (
     <p className="flex flex-wrap items-center gap-x-4 gap-y-2">
-      <ButtonLink href={paths.proposeIdea(next.slug, asTopic(title))} variant={variant}>
+      <ButtonLink href={paths.proposeIdea(next.slug, toTopicTitle(title))} variant={variant}>
         {children}
       </ButtonLink>
       <span className="fact text-muted">for {formatUpcomingDay(next.startsAt, next.timeZone)}</span>

@@ -4,7 +4,7 @@ import { Chip, Chips } from '#components/ui/chip.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import { asTopic } from '#lib/resources/mentions/view'
+import { toTopicTitle } from '#lib/resources/mentions/view'
 import { withoutFilters } from '#lib/search/rules-query'
 
 /** Shown when a search has no results. Suggests removing the filters, proposing a topic, or browsing by tag. */
@@ -24,7 +24,7 @@ export function NoSearchResults({
   const topic = withoutFilters(typed).replaceAll('"', '')
   const canPropose = board !== null && wider === null && topic !== ''
   const action = canPropose && (
-    <ButtonLink href={paths.proposeIdea(board, asTopic(topic))} variant="secondary">
+    <ButtonLink href={paths.proposeIdea(board, toTopicTitle(topic))} variant="secondary">
       Propose it as a topic
     </ButtonLink>
   )

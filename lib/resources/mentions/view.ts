@@ -70,7 +70,7 @@ export type ResourcePage = SavedResource & { mentions: Backlinks; related: Libra
 export type BrokenLink = { name: string; kind: 'notes' | 'page' | 'event' | 'site'; id: string; title: string }
 
 /** Truncates a title to the 140 characters that a board allows for a topic. */
-export function asTopic(title: string): string {
+export function toTopicTitle(title: string): string {
   return title.length <= 140 ? title : `${title.slice(0, 139).replace(/\s\S*$|[\ud800-\udbff]$/, '')}…`
 }
 
