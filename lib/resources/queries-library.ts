@@ -91,7 +91,11 @@ export async function getResourceAt(_actor: Actor, url: string): Promise<{ slug:
 }
 
 /** Possible duplicates of a resource, which it could be merged into. Only for organizers. */
-export async function getLookalikes(actor: Actor, id: string, words: string): Promise<Result<ManagedResource[]>> {
+export async function getPossibleDuplicates(
+  actor: Actor,
+  id: string,
+  words: string,
+): Promise<Result<ManagedResource[]>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return isId(id) ? ok(await transaction((tx) => listLookalikes(tx, id, words, lookalikesShown))) : noSuchResource()
 }

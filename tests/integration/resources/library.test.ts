@@ -4,7 +4,7 @@ import { db, transaction } from '#lib/db/client'
 import { paths } from '#lib/paths'
 import { addResource, editResource, mergeResource, removeResource } from '#lib/resources/commands-resources'
 import { findTargets } from '#lib/resources/mentions/store'
-import { getLibrary, getLibraryChoices, getLookalikes, getResourceAt } from '#lib/resources/queries-library'
+import { getLibrary, getLibraryChoices, getPossibleDuplicates, getResourceAt } from '#lib/resources/queries-library'
 import { resourceBody } from '#lib/resources/schema'
 import { addManyResources, findResources, type NewResource } from '#lib/resources/store-batch'
 import type { LibraryWish } from '#lib/resources/view-library'
@@ -98,7 +98,7 @@ describe('an address', () => {
     const [, twin, other] = [await aPaper('Raft', url), await aPaper('Twin', url), await add('Other')]
     expect(codeOf(await editResource(olga, other.id, said('Other', { url: tracked })))).toBe('already-in-library')
     expect(codeOf(await editResource(olga, twin.id, said('Renamed', { url })))).toBe('ok')
-    expect(valued(await getLookalikes(olga, twin.id, 'Renamed'))).toMatchObject([{ title: 'Raft' }])
+    expect(valued(await getPossibleDuplicates(olga, twin.id, 'Renamed'))).toMatchObject([{ title: 'Raft' }])
   })
 
   it('is free again once its resource is removed', async () => {
@@ -118,7 +118,7 @@ describe('a merge', () => {
     const into = await add('Raft', { url: 'https://example.org/b', author: 'Ongaro', tags: 'raft' })
     await notesOn('2026-03-01', 'https://example.org/b')
     await notesOn('2026-04-01', 'https://example.org/a')
-    expect(valued(await getLookalikes(olga, from.id, 'Raft (PDF)'))).toMatchObject([{ id: into.id }])
+    expect(valued(await getPossibleDuplicates(olga, from.id, 'Raft (PDF)'))).toMatchObject([{ id: into.id }])
     valued(await mergeResource(olga, from.id, into.id))
     await notesOn('2026-05-01', 'https://example.org/a')
     const kept = { title: 'Raft', url: 'https://example.org/b', author: 'Ongaro', year: 2014, line: 'Clear.' }

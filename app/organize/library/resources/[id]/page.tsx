@@ -16,7 +16,7 @@ import type { Member } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getManagedResource } from '#lib/resources/queries'
-import { getLookalikes } from '#lib/resources/queries-library'
+import { getPossibleDuplicates } from '#lib/resources/queries-library'
 import { lookUpAddress } from '#lib/resources/suggestions/queries'
 import { searchText } from '#lib/text'
 import { mergeInto, takeAway, writeResource } from './actions.ts'
@@ -35,7 +35,7 @@ export default async function EditResourcePage({
   const resource = await getManagedResource(actor, id)
   if (!resource.ok) return refusedPage(resource.failure)
   const like = searchText.parse(asked.q) || resource.value.title
-  const lookalikes = await getLookalikes(actor, id, like)
+  const lookalikes = await getPossibleDuplicates(actor, id, like)
   return (
     <Page className="group/desk">
       <OrganizeNav active="library" />
