@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { readLinesWithAddresses } from '#lib/board/store/links'
 import { addressesOf } from '#lib/board/view/links'
 import { db } from '#lib/db/client'
-import { getNewAddresses } from '#lib/resources/queries-library'
+import { getNewUrls } from '#lib/resources/queries-library'
 import { ok, type Result } from '#lib/result'
 
 /** A web address from a line of notes, with its context. */
@@ -16,7 +16,7 @@ export async function getPastedAddresses(actor: Actor): Promise<Result<PastedAdd
   const lines = await readLinesWithAddresses(db(), linesRead)
   const pasted = lines.flatMap(({ kind, ...line }) => addressesOf({ kind, ...line }).map((url) => ({ url, ...line })))
   const urls = pasted.map(({ url }) => url)
-  const fresh = await getNewAddresses(actor, urls)
+  const fresh = await getNewUrls(actor, urls)
   if (!fresh.ok) return fresh
   const left = new Set(fresh.value)
   return ok(pasted.filter(({ url }) => left.delete(url)).slice(0, shown))

@@ -103,6 +103,6 @@ export async function getPossibleDuplicates(
 /**
  * Filters URLs to those that are not in the library, declined, suggested or in published notes. Only for organizers.
  */
-export async function getNewAddresses(actor: Actor, urls: readonly string[]): Promise<Result<string[]>> {
+export async function getNewUrls(actor: Actor, urls: readonly string[]): Promise<Result<string[]>> {
   return mayEditLibrary(actor) ? ok(await listNewAddresses(db(), urls)) : libraryEditRefusal()
 }

@@ -5,7 +5,7 @@ import { closeRateLimiters, limitFetches } from '#lib/http/limits'
 import { forgetMe } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { addResource, declineUrl } from '#lib/resources/commands-resources'
-import { getLibrary, getNewAddresses } from '#lib/resources/queries-library'
+import { getLibrary, getNewUrls } from '#lib/resources/queries-library'
 import { suggestionBody } from '#lib/resources/schema'
 import { approveSuggestion, mostWaiting, suggestResource } from '#lib/resources/suggestions/commands'
 import { getOwnSuggestions, getSuggestions, lookUpAddress } from '#lib/resources/suggestions/queries'
@@ -123,5 +123,5 @@ it('suggests the links of published notes, and those of boards only if they are 
   expect(valued(await getSuggestions(olga)).ofNotes).toMatchObject([
     { url: urls[0], label: 'The Tail', topic: 'Latency' },
   ])
-  expect(valued(await getNewAddresses(olga, urls))).toEqual([urls[4]])
+  expect(valued(await getNewUrls(olga, urls))).toEqual([urls[4]])
 })
