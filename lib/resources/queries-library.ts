@@ -86,7 +86,7 @@ export async function getResourceById(_actor: Actor, id: string): Promise<Result
 }
 
 /** The resource with this URL or a variant of it. Null if there is none. */
-export async function getResourceAt(_actor: Actor, url: string): Promise<{ slug: string; title: string } | null> {
+export async function getResourceByUrl(_actor: Actor, url: string): Promise<{ slug: string; title: string } | null> {
   return findResourceByUrl(db(), url)
 }
 

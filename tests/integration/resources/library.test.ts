@@ -4,7 +4,7 @@ import { db, transaction } from '#lib/db/client'
 import { paths } from '#lib/paths'
 import { addResource, editResource, mergeResource, removeResource } from '#lib/resources/commands-resources'
 import { findTargets } from '#lib/resources/mentions/store'
-import { getLibrary, getLibraryChoices, getPossibleDuplicates, getResourceAt } from '#lib/resources/queries-library'
+import { getLibrary, getLibraryChoices, getPossibleDuplicates, getResourceByUrl } from '#lib/resources/queries-library'
 import { resourceBody } from '#lib/resources/schema'
 import { addManyResources, findResources, type NewResource } from '#lib/resources/store-batch'
 import type { LibraryWish } from '#lib/resources/view-library'
@@ -91,7 +91,7 @@ describe('an address', () => {
   it('makes one resource from simultaneous requests that differ in tracking parameters', async () => {
     const results = await Promise.all([url, tracked].map((each) => addResource(olga, said('Raft', { url: each }))))
     expect(results.map(codeOf).toSorted()).toEqual(['already-in-library', 'ok'])
-    expect(await getResourceAt(visitor, tracked)).toMatchObject({ slug: 'raft' })
+    expect(await getResourceByUrl(visitor, tracked)).toMatchObject({ slug: 'raft' })
   })
 
   it('cannot be given to a second resource, but twins of earlier releases stay editable', async () => {
@@ -125,7 +125,7 @@ describe('a merge', () => {
     expect((await getLibrary(visitor)).items).toMatchObject([
       { ...kept, tags: ['raft', 'logs'], meetingCount: 3, lastMentionDay: '2026-05-01' },
     ])
-    expect(await getResourceAt(visitor, 'https://example.org/a')).toMatchObject({ slug: into.slug })
+    expect(await getResourceByUrl(visitor, 'https://example.org/a')).toMatchObject({ slug: into.slug })
 
     // New resources with the old title don't take the old page's address.
     await add('Raft (PDF)')

@@ -9,7 +9,7 @@ import { currentActor } from '#lib/auth/current'
 import { paths } from '#lib/paths'
 import { addResource, editResource, mergeResource, removeResource } from '#lib/resources/commands-resources'
 import { getManagedResource } from '#lib/resources/queries'
-import { getResourceAt } from '#lib/resources/queries-library'
+import { getResourceByUrl } from '#lib/resources/queries-library'
 import { resourceBody } from '#lib/resources/schema'
 import type { Result } from '#lib/result'
 import { revisionNumber } from '#lib/text'
@@ -31,7 +31,7 @@ export async function writeResource(_before: FormState, form: FormData): Promise
     },
     refused: async ({ failure, values }, { url }) => {
       if (failure.code !== 'already-in-library') return { failure, values }
-      const existing = await getResourceAt(await currentActor(), url ?? '')
+      const existing = await getResourceByUrl(await currentActor(), url ?? '')
       return { failure, values: { ...values, existing: existing?.slug ?? '' } }
     },
   })
