@@ -15,7 +15,7 @@ const libraryQuery = z.object({
 })
 
 /** Parses the library's query string. Invalid values are ignored, except that an unknown kind returns null. */
-export function wishFrom(asked: Readonly<Record<string, string | string[] | undefined>>): LibraryWish | null {
+export function parseLibraryQuery(asked: Readonly<Record<string, string | string[] | undefined>>): LibraryWish | null {
   const firsts = Object.entries(asked).map(([name, value]) => [name, [value].flat()[0]])
   return libraryQuery.safeParse(Object.fromEntries(firsts)).data ?? null
 }

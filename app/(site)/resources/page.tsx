@@ -14,7 +14,7 @@ import { limitLookups } from '#lib/http/lookups'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getLibrary, getLibraryChoices } from '#lib/resources/queries-library'
-import { wishFrom } from '#lib/resources/schema-library'
+import { parseLibraryQuery } from '#lib/resources/schema-library'
 import { isFiltered, type LibraryWish, libraryKinds } from '#lib/resources/view-library'
 import { type Filter, filterList } from '#lib/search/queries'
 
@@ -23,7 +23,7 @@ type Props = PageProps<'/resources'>
 const href = ({ kind, ...wish }: LibraryWish) => paths.resources(kind, wish)
 
 export async function generateMetadata({ searchParams }: Props): Promise<Metadata> {
-  const { kind, page } = wishFrom(await searchParams) ?? {}
+  const { kind, page } = parseLibraryQuery(await searchParams) ?? {}
   return {
     title: kind ? `Library: ${libraryKinds[kind].many}` : 'Library',
     description: 'Books, papers, articles, and talks we recommend.',
@@ -32,7 +32,7 @@ export async function generateMetadata({ searchParams }: Props): Promise<Metadat
 }
 
 export default async function ResourcesPage({ searchParams }: Props): Promise<ReactNode> {
-  const wish = wishFrom(await searchParams)
+  const wish = parseLibraryQuery(await searchParams)
   if (!wish) return notFoundPage('Our library has no section like that.')
   const actor = await currentActor()
   const search = await searchFor(actor, wish.q ?? '')

@@ -13,7 +13,7 @@ import { EmptyState } from '#components/ui/empty.tsx'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getLibrary, getLibraryChoices } from '#lib/resources/queries-library'
-import { wishFrom } from '#lib/resources/schema-library'
+import { parseLibraryQuery } from '#lib/resources/schema-library'
 import { countWaitingSuggestions } from '#lib/resources/suggestions/queries'
 import { isFiltered } from '#lib/resources/view-library'
 import { filterList } from '#lib/search/queries'
@@ -28,7 +28,7 @@ export default async function OrganizeLibraryPage({
   const actor = await requireMember(paths.organizeLibrary())
   if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
   const asked = await searchParams
-  const wish = wishFrom(asked) ?? {}
+  const wish = parseLibraryQuery(asked) ?? {}
   const search = await filterList(actor, wish.q ?? '', ['resource', 'page'])
   const [library, choices, waiting] = await Promise.all([
     getLibrary(actor, { ...wish, sort: wish.sort ?? 'added' }, search?.ids),

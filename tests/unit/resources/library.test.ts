@@ -3,7 +3,7 @@ import { paths } from '#lib/paths'
 import { deadProblems, problemOf } from '#lib/resources/link-check/view'
 import { guessKind } from '#lib/resources/rules-kind'
 import { resourceBody } from '#lib/resources/schema'
-import { wishFrom } from '#lib/resources/schema-library'
+import { parseLibraryQuery } from '#lib/resources/schema-library'
 import { readPageFacts } from '#lib/resources/suggestions/rules-page'
 import { isResourceKind } from '#lib/resources/view'
 import { resources } from '#prisma/seed/resources'
@@ -46,7 +46,7 @@ describe('the kinds', () => {
 })
 
 describe('the address of a list', () => {
-  const read = (address: string) => wishFrom(Object.fromEntries(new URLSearchParams(address.split('?')[1])))
+  const read = (address: string) => parseLibraryQuery(Object.fromEntries(new URLSearchParams(address.split('?')[1])))
 
   it('says all that was asked for', () => {
     const wish = { tag: 'c#', year: 2014, discussed: true, sort: 'title', q: 'a & b', page: 3 }
@@ -60,7 +60,7 @@ describe('the address of a list', () => {
 
   it('may have empty fields and nonsense', () => {
     expect(read('/resources?kind=&tag=&year=soon&sort=toString&page=-1')).toEqual({ page: 1 })
-    expect(wishFrom({ tag: ['a\0b', 'c'], year: '1e12' })).toEqual({ tag: 'ab', page: 1 })
+    expect(parseLibraryQuery({ tag: ['a\0b', 'c'], year: '1e12' })).toEqual({ tag: 'ab', page: 1 })
   })
 })
 
