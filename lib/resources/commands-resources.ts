@@ -8,7 +8,7 @@ import { editedMeanwhile, fail, ok, type Result } from '#lib/result'
 import { librarySlugOf, numberedSlug } from '#lib/slugs'
 import { libraryEditRefusal } from './commands-entries.ts'
 import { mayEditLibrary } from './policy.ts'
-import { mostOtherNames, type ResourceInput } from './schema.ts'
+import { maxOtherNames, type ResourceInput } from './schema.ts'
 import * as store from './store.ts'
 import type { ResourceFields, SavedResource } from './view.ts'
 
@@ -123,7 +123,7 @@ function joined(own: readonly string[], more: readonly string[], most: number): 
 
 /** The fields of `into` after a merge: its own, those of `from` where it has none, and the tags and names of both. */
 function mergedFields(from: SavedResource, into: SavedResource): ResourceFields {
-  const names = joined([into.title, ...into.otherNames], [from.title, ...from.otherNames], 1 + mostOtherNames)
+  const names = joined([into.title, ...into.otherNames], [from.title, ...from.otherNames], 1 + maxOtherNames)
   return {
     title: into.title,
     otherNames: names.slice(1),

@@ -58,11 +58,11 @@ export type EntryInput = z.output<typeof entryBody>
 /** The button that submitted the form. */
 export const entryIntent = z.enum(['draft', 'save', 'publish', 'withdraw']).catch('draft')
 
-export const mostOtherNames = 10
+export const maxOtherNames = 10
 
 export const otherNames = z
   .array(label('A name', 200))
-  .max(mostOtherNames, `You can add up to ${mostOtherNames} other names.`)
+  .max(maxOtherNames, `You can add up to ${maxOtherNames} other names.`)
   .transform((names) => [...new Set(names)])
   .describe('Other names that people use for the resource. A name can be as long as a title.')
 
