@@ -86,10 +86,10 @@ export const resourceBody = z.object({
 export type ResourceInput = z.output<typeof resourceBody>
 
 /** A URL to suggest or decline. It has the same length limit as a line on a board. */
-export const addressBody = z.object({
+export const urlBody = z.object({
   url: z.preprocess(cleaned, webAddress.max(500, 'That web address is too long.')),
 })
 
 /** The form with which a member suggests a resource. */
-export const suggestionBody = resourceBody.omit({ otherNames: true }).extend(addressBody.shape)
+export const suggestionBody = resourceBody.omit({ otherNames: true }).extend(urlBody.shape)
 export type SuggestionInput = z.output<typeof suggestionBody>

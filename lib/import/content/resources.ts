@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { PlannedResource, Verdict } from '#lib/import/model'
 import { guessKind } from '#lib/resources/rules-kind'
-import { addressBody } from '#lib/resources/schema'
+import { urlBody } from '#lib/resources/schema'
 import { addManyResources, type NewResource } from '#lib/resources/store-batch'
 import { addManySuggestions, deleteSettledSuggestions } from '#lib/resources/suggestions/store'
 
@@ -15,7 +15,7 @@ export function resourceRow({ title, url, type, author, year, description, tags 
 export function checkSuggestions(verdicts: readonly Verdict<PlannedResource>[]): void {
   const note = 'It isn’t for the public yet, and a suggestion needs a web address of up to 500 characters.'
   for (const verdict of verdicts)
-    if (verdict.item.status && !addressBody.safeParse(verdict.item).success)
+    if (verdict.item.status && !urlBody.safeParse(verdict.item).success)
       Object.assign(verdict, { outcome: 'excluded', note })
 }
 

@@ -7,7 +7,7 @@ import { findResourceByUrl, listLinksNotInLibrary } from '#lib/resources/mention
 import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { guessKind } from '#lib/resources/rules-kind'
-import { addressBody } from '#lib/resources/schema'
+import { urlBody } from '#lib/resources/schema'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { mostWaiting } from './commands.ts'
 import { type PageFacts, readPageFacts } from './rules-page.ts'
@@ -28,7 +28,7 @@ export async function lookUpAddress(
   reach?: Partial<FetchLimits>,
 ): Promise<Result<LookUp>> {
   if (actor.kind !== 'member') return signInFirst()
-  const said = addressBody.safeParse({ url: typed })
+  const said = urlBody.safeParse({ url: typed })
   if (!said.success) return fail('invalid', 'bad-address', said.error.issues[0]?.message ?? '')
   const { url } = said.data
   const known = await findResourceByUrl(db(), url)
@@ -90,6 +90,6 @@ export async function getSuggestions(
     imported,
     ofMembers,
     ofImports,
-    ofNotes: links.filter((link) => addressBody.safeParse(link).success),
+    ofNotes: links.filter((link) => urlBody.safeParse(link).success),
   })
 }

@@ -6,7 +6,7 @@ import type { FormState } from '#components/desk/form-state.ts'
 import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { declineUrl } from '#lib/resources/commands-resources'
-import { addressBody } from '#lib/resources/schema'
+import { urlBody } from '#lib/resources/schema'
 import { approveSuggestion } from '#lib/resources/suggestions/commands'
 
 /** Adds a member's suggestion to the library. */
@@ -19,7 +19,7 @@ export async function approve(_before: FormState, form: FormData): Promise<FormS
 
 /** Dismisses a suggestion, or a link from notes or a board. */
 export async function setAside(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, addressBody, {
+  return runForm(form, urlBody, {
     command: (actor, { url }) => declineUrl(actor, url),
     done: () => redirectWithConfirmation(paths.organizeSuggestions(), 'set-aside'),
   })
