@@ -31,7 +31,10 @@ export async function getLibrary(actor: Actor, wish: LibraryWish = {}, ids?: Rea
   const { kind, tag, year, discussed, sort = 'recent' } = wish
   const which = { tag, year, discussed, ids: ids && [...ids], drafts: mayEditLibrary(actor) }
   const read = (page: number) =>
-    store.listItems(db(), { ...which, kinds: kind && [kind] }, sort, { offset: (page - 1) * perPage, limit: perPage })
+    store.listLibraryItems(db(), { ...which, kinds: kind && [kind] }, sort, {
+      offset: (page - 1) * perPage,
+      limit: perPage,
+    })
   const [counts, asked] = await Promise.all([store.countKinds(db(), which), read(wish.page ?? 1)])
   const kinds = libraryKindOrder.map((each) => ({ kind: each, count: counts.get(each) ?? 0 }))
   const found = sumOf(counts, kind ? [kind] : libraryKindOrder)
@@ -73,7 +76,7 @@ export async function getResources(
   const which = { tag, year, discussed, ids, kinds: kind ? [kind] : kindOrder }
   const [counts, items] = await Promise.all([
     store.countKinds(db(), which),
-    store.listItems(db(), which, sort, { offset: (page - 1) * limit, limit }),
+    store.listLibraryItems(db(), which, sort, { offset: (page - 1) * limit, limit }),
   ])
   return { resources: items.map(withoutPage), total: sumOf(counts, which.kinds) }
 }
@@ -81,7 +84,7 @@ export async function getResources(
 /** A resource in the API's format. */
 export async function getResourceById(_actor: Actor, id: string): Promise<Result<Listed>> {
   if (!isId(id)) return noSuchResource()
-  const [item] = await store.listItems(db(), { ids: [id], kinds: kindOrder }, 'title', { offset: 0, limit: 1 })
+  const [item] = await store.listLibraryItems(db(), { ids: [id], kinds: kindOrder }, 'title', { offset: 0, limit: 1 })
   return item ? ok(withoutPage(item)) : noSuchResource()
 }
 

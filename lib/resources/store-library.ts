@@ -43,7 +43,7 @@ type Row = Omit<LibraryItem, 'kind' | 'page'> & { kind: string; words: number | 
  * near the top.
  * @param kinds - undefined for all kinds
  */
-export async function listItems(
+export async function listLibraryItems(
   tx: Tx,
   which: Selection & { kinds?: readonly LibraryKind[] | undefined },
   sort: LibrarySort,

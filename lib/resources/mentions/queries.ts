@@ -6,7 +6,7 @@ import { linksIn } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { readResource } from '#lib/resources/store'
-import { listItems } from '#lib/resources/store-library'
+import { listLibraryItems } from '#lib/resources/store-library'
 import type { LibraryItem } from '#lib/resources/view-library'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSiteTexts } from '#lib/site/queries'
@@ -54,7 +54,10 @@ export async function getLinkedLibraryItems(_actor: Actor, tree: Root): Promise<
   const linked = asked.length > 0 ? await store.findLinked(db(), asked) : []
   if (linked.length === 0) return new Map()
   const ids = linked.map(({ id }) => id)
-  const items = Map.groupBy(await listItems(db(), { ids }, 'title', { offset: 0, limit: ids.length }), ({ id }) => id)
+  const items = Map.groupBy(
+    await listLibraryItems(db(), { ids }, 'title', { offset: 0, limit: ids.length }),
+    ({ id }) => id,
+  )
   return new Map(linked.flatMap(({ href, id }) => (items.get(id) ?? []).map((item) => [href, item] as const)))
 }
 

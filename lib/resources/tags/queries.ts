@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { listItems } from '#lib/resources/store-library'
+import { listLibraryItems } from '#lib/resources/store-library'
 import { type LibraryKind, libraryKindOrder, libraryKinds } from '#lib/resources/view-library'
 import { searchText } from '#lib/text'
 import * as store from './store.ts'
@@ -30,7 +30,7 @@ export async function getCommonTags(_actor: Actor, limit: number): Promise<{ nam
 /** The content of a tag's page: related discussions, and library items grouped by kind. */
 export async function getTagPage(_actor: Actor, tag: TagView): Promise<TagPage> {
   const shelfOf = async ({ kinds, ...section }: (typeof sections)[number]) => {
-    const items = await listItems(db(), { tag: tag.key, kinds }, 'recent', { offset: 0, limit: itemsShown + 1 })
+    const items = await listLibraryItems(db(), { tag: tag.key, kinds }, 'recent', { offset: 0, limit: itemsShown + 1 })
     return { ...section, items: items.slice(0, itemsShown), hasMore: items.length > itemsShown }
   }
   const [discussions, ...shelves] = await Promise.all([
