@@ -7,7 +7,7 @@ import { ok, type Result } from '#lib/result'
 import { libraryEditRefusal } from './commands-entries.ts'
 import { noSuchResource } from './commands-resources.ts'
 import { mayEditLibrary } from './policy.ts'
-import { listLookalikes, listNewAddresses } from './store.ts'
+import { listLookalikes, listNewUrls } from './store.ts'
 import * as store from './store-library.ts'
 import { kindOrder, type ManagedResource } from './view.ts'
 import {
@@ -107,5 +107,5 @@ export async function getPossibleDuplicates(
  * Filters URLs to those that are not in the library, declined, suggested or in published notes. Only for organizers.
  */
 export async function getNewUrls(actor: Actor, urls: readonly string[]): Promise<Result<string[]>> {
-  return mayEditLibrary(actor) ? ok(await listNewAddresses(db(), urls)) : libraryEditRefusal()
+  return mayEditLibrary(actor) ? ok(await listNewUrls(db(), urls)) : libraryEditRefusal()
 }

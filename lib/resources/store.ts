@@ -56,7 +56,7 @@ export async function declineAddress(tx: Tx, url: string): Promise<boolean> {
  * Filters URLs to those that are not in the library, declined, suggested or in published notes. Of several variants of
  * one URL, it returns the first.
  */
-export async function listNewAddresses(tx: Tx, urls: readonly string[]): Promise<string[]> {
+export async function listNewUrls(tx: Tx, urls: readonly string[]): Promise<string[]> {
   const rows = await tx.$queryRaw<{ url: string }[]>`
     SELECT DISTINCT ON (given."key") given."url"
     FROM (SELECT "url", "at", url_key("url") AS "key" FROM unnest(${urls}::text[]) WITH ORDINALITY AS u("url", "at")) given
