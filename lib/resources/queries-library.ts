@@ -7,7 +7,7 @@ import { ok, type Result } from '#lib/result'
 import { libraryEditRefusal } from './commands-entries.ts'
 import { noSuchResource } from './commands-resources.ts'
 import { mayEditLibrary } from './policy.ts'
-import { listLookalikes, listNewUrls } from './store.ts'
+import { listNewUrls, listPossibleDuplicates } from './store.ts'
 import * as store from './store-library.ts'
 import { kindOrder, type ManagedResource } from './view.ts'
 import {
@@ -100,7 +100,9 @@ export async function getPossibleDuplicates(
   words: string,
 ): Promise<Result<ManagedResource[]>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
-  return isId(id) ? ok(await transaction((tx) => listLookalikes(tx, id, words, lookalikesShown))) : noSuchResource()
+  return isId(id)
+    ? ok(await transaction((tx) => listPossibleDuplicates(tx, id, words, lookalikesShown)))
+    : noSuchResource()
 }
 
 /**

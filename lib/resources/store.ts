@@ -72,7 +72,12 @@ export async function listNewUrls(tx: Tx, urls: readonly string[]): Promise<stri
  * Possible duplicates of a resource: those with the same URL, then those with a title similar to `words`. Needs its own
  * transaction, because it changes planner settings.
  */
-export async function listLookalikes(tx: Tx, id: string, words: string, limit: number): Promise<ManagedResource[]> {
+export async function listPossibleDuplicates(
+  tx: Tx,
+  id: string,
+  words: string,
+  limit: number,
+): Promise<ManagedResource[]> {
   const title = Prisma.sql`r."title"`
   const isSame = Prisma.sql`r."urlKey" = (SELECT "urlKey" FROM "Resource" WHERE "id" = ${id}::uuid)`
   await forceTrigramIndex(tx)
