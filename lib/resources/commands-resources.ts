@@ -95,7 +95,7 @@ export async function mergeResource(actor: Actor, id: string, intoId: string): P
 export async function declineUrl(actor: Actor, url: string): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return transaction(async (tx) => {
-    const changes = [await deleteSuggestionsAt(tx, url), await store.declineAddress(tx, url)]
+    const changes = [await deleteSuggestionsAt(tx, url), await store.addDeclinedUrl(tx, url)]
     if (changes.includes(true)) await recordAuditEntry(tx, actor, { act: 'address-declined', subject: 'library' })
     return ok(null)
   })

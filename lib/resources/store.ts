@@ -48,7 +48,7 @@ export async function removeResource(tx: Tx, id: string): Promise<boolean> {
 }
 
 /** Declines a URL. Returns false if it already was declined. */
-export async function declineAddress(tx: Tx, url: string): Promise<boolean> {
+export async function addDeclinedUrl(tx: Tx, url: string): Promise<boolean> {
   return (await tx.declinedAddress.createMany({ data: [{ url }], skipDuplicates: true })).count === 1
 }
 
