@@ -10,7 +10,7 @@ import { fail, ok, type Result, signInFirst } from '#lib/result'
 import * as store from './store.ts'
 
 /** The most pending suggestions that one member can have. */
-export const mostWaiting = 20
+export const maxPendingSuggestions = 20
 
 /** Suggests a resource. Only organizers and the member see it until it is approved. Repeating it changes nothing. */
 export async function suggestResource(actor: Actor, input: SuggestionInput): Promise<Result<null>> {
@@ -19,8 +19,8 @@ export async function suggestResource(actor: Actor, input: SuggestionInput): Pro
     if (!(await lockPerson(tx, actor.id))) return signInFirst()
     const claimed = await claimResourceUrl(tx, input.url)
     if (!claimed.ok || (await store.findSuggestionAt(tx, input.url))) return claimed
-    if ((await store.countSuggestions(tx, { personId: actor.id })) >= mostWaiting) {
-      const message = `You have ${mostWaiting} suggestions waiting. Try again once an organizer has looked at them.`
+    if ((await store.countSuggestions(tx, { personId: actor.id })) >= maxPendingSuggestions) {
+      const message = `You have ${maxPendingSuggestions} suggestions waiting. Try again once an organizer has looked at them.`
       return fail('conflict', 'too-many-suggestions', message)
     }
     await store.addSuggestion(tx, actor.id, { ...resourceRow(input), url: input.url })

@@ -9,7 +9,7 @@ import { mayEditLibrary } from '#lib/resources/policy'
 import { guessKind } from '#lib/resources/rules-kind'
 import { urlBody } from '#lib/resources/schema'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
-import { mostWaiting } from './commands.ts'
+import { maxPendingSuggestions } from './commands.ts'
 import { type PageFacts, readPageFacts } from './rules-page.ts'
 import * as store from './store.ts'
 import type { LookUp, Suggestion } from './view.ts'
@@ -54,7 +54,7 @@ async function readPage(url: string, reach?: Partial<FetchLimits>): Promise<Page
 
 /** The actor's own pending suggestions, oldest first. */
 export async function getOwnSuggestions(actor: Actor): Promise<Suggestion[]> {
-  return actor.kind === 'member' ? store.listSuggestions(db(), { personId: actor.id }, mostWaiting) : []
+  return actor.kind === 'member' ? store.listSuggestions(db(), { personId: actor.id }, maxPendingSuggestions) : []
 }
 
 /** The number of pending suggestions. Zero unless the actor is an organizer. */

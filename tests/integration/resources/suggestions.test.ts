@@ -7,7 +7,7 @@ import { getOwnData } from '#lib/privacy/queries'
 import { addResource, declineUrl } from '#lib/resources/commands-resources'
 import { getLibrary, getNewUrls } from '#lib/resources/queries-library'
 import { suggestionBody } from '#lib/resources/schema'
-import { approveSuggestion, mostWaiting, suggestResource } from '#lib/resources/suggestions/commands'
+import { approveSuggestion, maxPendingSuggestions, suggestResource } from '#lib/resources/suggestions/commands'
 import { getOwnSuggestions, getSuggestions, lookUpAddress } from '#lib/resources/suggestions/queries'
 import { findEverywhere } from '#lib/search/queries'
 import { aMember, codeOf, valued } from '#tests/support/factories'
@@ -99,7 +99,8 @@ describe('a suggestion', () => {
   })
 
   it('is refused while a member has too many waiting', async () => {
-    for (let at = 0; at < mostWaiting; at++) valued(await suggestResource(mia, said(`https://example.org/${at}`)))
+    for (let at = 0; at < maxPendingSuggestions; at++)
+      valued(await suggestResource(mia, said(`https://example.org/${at}`)))
     expect(codeOf(await suggestResource(mia, said()))).toBe('too-many-suggestions')
   })
 
