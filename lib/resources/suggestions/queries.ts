@@ -22,11 +22,7 @@ const byImports = { personId: null }
  * Looks up a URL in the library and in suggestions, or else fetches its page to prefill the form. If the fetch fails,
  * the form starts empty.
  */
-export async function lookUpAddress(
-  actor: Actor,
-  typed: string,
-  reach?: Partial<FetchLimits>,
-): Promise<Result<LookUp>> {
+export async function lookUpUrl(actor: Actor, typed: string, reach?: Partial<FetchLimits>): Promise<Result<LookUp>> {
   if (actor.kind !== 'member') return signInFirst()
   const said = urlBody.safeParse({ url: typed })
   if (!said.success) return fail('invalid', 'bad-address', said.error.issues[0]?.message ?? '')

@@ -8,7 +8,7 @@ import { addResource, declineUrl } from '#lib/resources/commands-resources'
 import { getLibrary, getNewUrls } from '#lib/resources/queries-library'
 import { suggestionBody } from '#lib/resources/schema'
 import { approveSuggestion, maxPendingSuggestions, suggestResource } from '#lib/resources/suggestions/commands'
-import { getOwnSuggestions, getSuggestions, lookUpAddress } from '#lib/resources/suggestions/queries'
+import { getOwnSuggestions, getSuggestions, lookUpUrl } from '#lib/resources/suggestions/queries'
 import { findEverywhere } from '#lib/search/queries'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { aPaper, notesOn } from '#tests/support/mentions'
@@ -33,7 +33,7 @@ describe('looking up an address', () => {
 
   it('fills in title and author', async () => {
     const url = `${(await aBlog()).url}/tea`
-    expect(valued(await lookUpAddress(mia, url, onlyLoopback))).toEqual({
+    expect(valued(await lookUpUrl(mia, url, onlyLoopback))).toEqual({
       ...{ is: 'new', read: true },
       values: { url, kind: 'article', title: 'Tea', author: 'Ana', year: '' },
     })
@@ -42,10 +42,10 @@ describe('looking up an address', () => {
   it('leaves the form empty for an error page, for a private address, and after too many', async () => {
     const [missing, blog] = [await aBlog(404), await aBlog()]
     const empty = { is: 'new', read: false, values: { title: '' } }
-    expect(valued(await lookUpAddress(mia, missing.url, onlyLoopback))).toMatchObject(empty)
-    expect(valued(await lookUpAddress(mia, blog.url))).toMatchObject(empty)
+    expect(valued(await lookUpUrl(mia, missing.url, onlyLoopback))).toMatchObject(empty)
+    expect(valued(await lookUpUrl(mia, blog.url))).toMatchObject(empty)
     while ((await limitFetches(mia.id)).ok);
-    expect(valued(await lookUpAddress(mia, blog.url, onlyLoopback))).toMatchObject(empty)
+    expect(valued(await lookUpUrl(mia, blog.url, onlyLoopback))).toMatchObject(empty)
     expect(blog.asked).toEqual([])
   })
 
@@ -53,9 +53,9 @@ describe('looking up an address', () => {
     const { url, asked } = await aBlog()
     await aPaper('Tea', `${url}/tea`)
     valued(await suggestResource(mia, said(`${url}/tail`)))
-    const look = (actor: Member, path: string) => lookUpAddress(actor, `${url}${path}?utm_source=x`, onlyLoopback)
-    expect(codeOf(await lookUpAddress(visitor, url, onlyLoopback))).toBe('sign-in-first')
-    expect(codeOf(await lookUpAddress(mia, 'tea', onlyLoopback))).toBe('bad-address')
+    const look = (actor: Member, path: string) => lookUpUrl(actor, `${url}${path}?utm_source=x`, onlyLoopback)
+    expect(codeOf(await lookUpUrl(visitor, url, onlyLoopback))).toBe('sign-in-first')
+    expect(codeOf(await lookUpUrl(mia, 'tea', onlyLoopback))).toBe('bad-address')
     expect(valued(await look(mia, '/tea'))).toEqual({ is: 'in-library', slug: 'tea', title: 'Tea' })
     expect(valued(await look(await aMember('Sam'), '/tail'))).toEqual({ is: 'suggested' })
     expect(valued(await look(olga, '/tail'))).toMatchObject({ values: { title: 'The Tail at Scale', tags: 'latency' } })
