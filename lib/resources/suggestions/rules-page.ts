@@ -2,10 +2,10 @@ import { Parser } from 'htmlparser2'
 import { label, prose } from '#lib/text'
 
 /** A web page's metadata. Missing values are empty strings. */
-export type PageFacts = { title: string; author: string; year: string }
+export type PageMetadata = { title: string; author: string; year: string }
 
 /** Reads title, author and year from the start of an HTML page. */
-export function readPageFacts(bytes: Uint8Array, contentType: string): PageFacts {
+export function readPageFacts(bytes: Uint8Array, contentType: string): PageMetadata {
   const { title, meta } = readHead(decode(bytes, contentType))
   const first = (...names: string[]) => names.flatMap((name) => meta.get(name) ?? [])[0]
   // Papers have one tag per author. `article:author` is often a profile's URL, so URLs are skipped.
