@@ -10,7 +10,7 @@ import { guessKind } from '#lib/resources/rules-kind'
 import { urlBody } from '#lib/resources/schema'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { maxPendingSuggestions } from './commands.ts'
-import { type PageMetadata, readPageFacts } from './rules-page.ts'
+import { type PageMetadata, parsePageMetadata } from './rules-page.ts'
 import * as store from './store.ts'
 import type { LookUp, Suggestion } from './view.ts'
 
@@ -45,7 +45,7 @@ const nothing: PageMetadata = { title: '', author: '', year: '' }
 /** Fetches a page's metadata. All failures give the same result, so that no one can probe the server's own network. */
 async function readPage(url: string, reach?: Partial<FetchLimits>): Promise<PageMetadata> {
   const page = await fetchExternalPage(url, reach).catch(() => null)
-  return page?.status === 200 ? readPageFacts(page.body, page.contentType) : nothing
+  return page?.status === 200 ? parsePageMetadata(page.body, page.contentType) : nothing
 }
 
 /** The actor's own pending suggestions, oldest first. */

@@ -5,7 +5,7 @@ import { label, prose } from '#lib/text'
 export type PageMetadata = { title: string; author: string; year: string }
 
 /** Reads title, author and year from the start of an HTML page. */
-export function readPageFacts(bytes: Uint8Array, contentType: string): PageMetadata {
+export function parsePageMetadata(bytes: Uint8Array, contentType: string): PageMetadata {
   const { title, meta } = readHead(decode(bytes, contentType))
   const first = (...names: string[]) => names.flatMap((name) => meta.get(name) ?? [])[0]
   // Papers have one tag per author. `article:author` is often a profile's URL, so URLs are skipped.

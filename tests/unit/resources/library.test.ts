@@ -4,7 +4,7 @@ import { deadProblems, problemOf } from '#lib/resources/link-check/view'
 import { guessKind } from '#lib/resources/rules-kind'
 import { resourceBody } from '#lib/resources/schema'
 import { parseLibraryQuery } from '#lib/resources/schema-library'
-import { readPageFacts } from '#lib/resources/suggestions/rules-page'
+import { parsePageMetadata } from '#lib/resources/suggestions/rules-page'
 import { isResourceKind } from '#lib/resources/view'
 import { resources } from '#prisma/seed/resources'
 
@@ -65,7 +65,7 @@ describe('the address of a list', () => {
 })
 
 describe('what a page says about itself', () => {
-  const factsOf = (html: string) => readPageFacts(Buffer.from(html), 'text/html')
+  const factsOf = (html: string) => parsePageMetadata(Buffer.from(html), 'text/html')
   const meta = (name: string, content: string) => `<meta name="${name}" content="${content}">`
 
   it('is its title and author, as plain text', () => {
@@ -89,11 +89,11 @@ describe('what a page says about itself', () => {
 
   it('follows the charset of the header, then that of the page', () => {
     const bytes = Buffer.from('<meta charset="iso-8859-1"><title>Café</title>', 'latin1')
-    expect(readPageFacts(bytes, 'text/html').title).toBe('Café')
-    expect(readPageFacts(Buffer.from('<meta charset=latin1><title>Café'), 'text/html; charset=UTF-8').title).toBe(
+    expect(parsePageMetadata(bytes, 'text/html').title).toBe('Café')
+    expect(parsePageMetadata(Buffer.from('<meta charset=latin1><title>Café'), 'text/html; charset=UTF-8').title).toBe(
       'Café',
     )
-    expect(readPageFacts(Buffer.from('<title>Café'), 'text/html; charset=nonsense').title).toBe('Café')
+    expect(parsePageMetadata(Buffer.from('<title>Café'), 'text/html; charset=nonsense').title).toBe('Café')
   })
 
   it('always fits the form', () => {
