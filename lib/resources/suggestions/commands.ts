@@ -18,7 +18,7 @@ export async function suggestResource(actor: Actor, input: SuggestionInput): Pro
   return transaction(async (tx) => {
     if (!(await lockPerson(tx, actor.id))) return signInFirst()
     const claimed = await claimResourceUrl(tx, input.url)
-    if (!claimed.ok || (await store.findSuggestionAt(tx, input.url))) return claimed
+    if (!claimed.ok || (await store.findSuggestionByUrl(tx, input.url))) return claimed
     if ((await store.countSuggestions(tx, { personId: actor.id })) >= maxPendingSuggestions) {
       const message = `You have ${maxPendingSuggestions} suggestions waiting. Try again once an organizer has looked at them.`
       return fail('conflict', 'too-many-suggestions', message)

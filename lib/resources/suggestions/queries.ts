@@ -29,7 +29,7 @@ export async function lookUpUrl(actor: Actor, typed: string, reach?: Partial<Fet
   const { url } = said.data
   const known = await findResourceByUrl(db(), url)
   if (known) return ok({ is: 'in-library', slug: known.slug, title: known.title })
-  const waiting = await store.findSuggestionAt(db(), url)
+  const waiting = await store.findSuggestionByUrl(db(), url)
   if (waiting && !mayEditLibrary(actor)) return ok({ is: 'suggested' })
   if (waiting) {
     const { title, kind, author, year, line, tags } = waiting

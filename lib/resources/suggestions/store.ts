@@ -28,7 +28,7 @@ export async function countSuggestions(tx: Tx, where: Prisma.SuggestionWhereInpu
 }
 
 /** The suggestion with this URL or a variant of it. Null if there is none. */
-export async function findSuggestionAt(tx: Tx, url: string): Promise<Suggestion | null> {
+export async function findSuggestionByUrl(tx: Tx, url: string): Promise<Suggestion | null> {
   const [found] = await tx.$queryRaw<{ id: string }[]>`
     SELECT "id" FROM "Suggestion" WHERE url_key("url") = url_key(${url}) LIMIT 1`
   return (found && (await listSuggestions(tx, found, 1))[0]) ?? null
