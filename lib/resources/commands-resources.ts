@@ -3,7 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit'
 import { type Tx, transaction } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { findResourceByUrl, mergeMentions, urlKeys } from '#lib/resources/mentions/store'
-import { deleteSuggestionsAt } from '#lib/resources/suggestions/store'
+import { deleteSuggestionsByUrl } from '#lib/resources/suggestions/store'
 import { editedMeanwhile, fail, ok, type Result } from '#lib/result'
 import { librarySlugOf, numberedSlug } from '#lib/slugs'
 import { libraryEditRefusal } from './commands-entries.ts'
@@ -38,7 +38,7 @@ export async function addResource(actor: Actor, input: ResourceInput): Promise<R
     if (input.url) {
       const claimed = await claimResourceUrl(tx, input.url)
       if (!claimed.ok) return claimed
-      await deleteSuggestionsAt(tx, input.url)
+      await deleteSuggestionsByUrl(tx, input.url)
     }
     const wanted = librarySlugOf(input.title)
     for (let attempt = 1; ; attempt++) {
@@ -95,7 +95,7 @@ export async function mergeResource(actor: Actor, id: string, intoId: string): P
 export async function declineUrl(actor: Actor, url: string): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return transaction(async (tx) => {
-    const changes = [await deleteSuggestionsAt(tx, url), await store.addDeclinedUrl(tx, url)]
+    const changes = [await deleteSuggestionsByUrl(tx, url), await store.addDeclinedUrl(tx, url)]
     if (changes.includes(true)) await recordAuditEntry(tx, actor, { act: 'address-declined', subject: 'library' })
     return ok(null)
   })

@@ -37,6 +37,6 @@ export async function approveSuggestion(actor: Actor, id: string): Promise<Resul
   const said = { title, url, kind, line, tags, author: author ?? undefined, year: year ?? undefined }
   const added = await addResource(actor, said)
   // An import or edit has added the same URL in the meantime, so the suggestion is no longer needed.
-  if (!added.ok) await store.deleteSuggestionsAt(db(), url)
+  if (!added.ok) await store.deleteSuggestionsByUrl(db(), url)
   return ok(null)
 }

@@ -57,6 +57,6 @@ export async function deleteSettledSuggestions(tx: Tx): Promise<void> {
 }
 
 /** Deletes the suggestions with this URL or a variant of it. Returns false if there are none. */
-export async function deleteSuggestionsAt(tx: Tx, url: string): Promise<boolean> {
+export async function deleteSuggestionsByUrl(tx: Tx, url: string): Promise<boolean> {
   return (await tx.$executeRaw`DELETE FROM "Suggestion" WHERE url_key("url") = url_key(${url})`) > 0
 }
