@@ -4,7 +4,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import type { LookUp } from '#lib/resources/suggestions/view'
+import type { UrlLookup } from '#lib/resources/suggestions/view'
 
 /** Asks for a URL. The page at `action` looks it up. */
 export function UrlLookupForm({
@@ -42,7 +42,7 @@ export function UrlLookupForm({
 }
 
 /** The result of looking up a URL. Renders nothing if the URL is new and its page could be read. */
-export function LookUpNotice({ found }: { found: LookUp }): ReactNode {
+export function LookUpNotice({ found }: { found: UrlLookup }): ReactNode {
   if (found.is === 'in-library')
     return (
       <Notice title="That’s already in the library." className="mb-8">

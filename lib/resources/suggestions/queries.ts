@@ -12,7 +12,7 @@ import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { maxPendingSuggestions } from './commands.ts'
 import { type PageMetadata, parsePageMetadata } from './rules-page.ts'
 import * as store from './store.ts'
-import type { LookUp, Suggestion } from './view.ts'
+import type { Suggestion, UrlLookup } from './view.ts'
 
 const shown = 30
 const byMembers = { personId: { not: null } }
@@ -22,7 +22,7 @@ const byImports = { personId: null }
  * Looks up a URL in the library and in suggestions, or else fetches its page to prefill the form. If the fetch fails,
  * the form starts empty.
  */
-export async function lookUpUrl(actor: Actor, typed: string, reach?: Partial<FetchLimits>): Promise<Result<LookUp>> {
+export async function lookUpUrl(actor: Actor, typed: string, reach?: Partial<FetchLimits>): Promise<Result<UrlLookup>> {
   if (actor.kind !== 'member') return signInFirst()
   const said = urlBody.safeParse({ url: typed })
   if (!said.success) return fail('invalid', 'bad-address', said.error.issues[0]?.message ?? '')

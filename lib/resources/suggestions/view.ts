@@ -15,7 +15,7 @@ export type Prefilled = {
 }
 
 /** The result of looking up a URL. `read` is true if a title was found for it. */
-export type LookUp =
+export type UrlLookup =
   | { is: 'in-library'; slug: string; title: string }
   | { is: 'suggested' }
   | { is: 'new'; values: Prefilled; read: boolean }
