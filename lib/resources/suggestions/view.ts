@@ -4,7 +4,7 @@ import type { ManagedResource, ResourceKind } from '#lib/resources/view'
 export type Suggestion = Omit<ManagedResource, 'slug' | 'url'> & { url: string; by: string | null }
 
 /** The initial values of the form that adds or suggests a URL. */
-export type Prefilled = {
+export type PrefilledResource = {
   url: string
   kind: ResourceKind
   title: string
@@ -18,4 +18,4 @@ export type Prefilled = {
 export type UrlLookup =
   | { is: 'in-library'; slug: string; title: string }
   | { is: 'suggested' }
-  | { is: 'new'; values: Prefilled; read: boolean }
+  | { is: 'new'; values: PrefilledResource; read: boolean }
