@@ -34,7 +34,7 @@ export async function getTagPage(_actor: Actor, tag: TagView): Promise<TagPage> 
     return { ...section, items: items.slice(0, itemsShown), hasMore: items.length > itemsShown }
   }
   const [discussions, ...shelves] = await Promise.all([
-    store.listDiscussions(db(), tag, discussionsShown),
+    store.listTagDiscussions(db(), tag, discussionsShown),
     ...sections.map(shelfOf),
   ])
   return { tag, discussions, shelves: shelves.filter(({ items }) => items.length > 0) }

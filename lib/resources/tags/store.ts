@@ -62,7 +62,7 @@ export async function describeTags(tx: Tx, tags: readonly ({ name: string } & Pa
  * The latest topics of published notes that have the tag in their title, or link to an item with the tag. Titles are
  * not searched for a tag as short as "Go", which is more often an ordinary word.
  */
-export async function listDiscussions(tx: Tx, { key, name }: TagItem, limit: number): Promise<Discussion[]> {
+export async function listTagDiscussions(tx: Tx, { key, name }: TagItem, limit: number): Promise<Discussion[]> {
   // Look only at the most recently mentioned items, so that a common tag costs no more than a rare one.
   const mentionsOf = (table: string, column: string) => Prisma.sql`
     SELECT m."eventId", m."topicId", m."day"
