@@ -4,7 +4,7 @@ import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { addResources } from '#lib/resources/store'
 import { createEntry } from '#lib/resources/store-entries'
-import { describeTags } from '#lib/resources/tags/store'
+import { fillInTagDefinitions } from '#lib/resources/tags/store'
 import { stageOrder } from '#lib/resources/tags/view'
 import { createSite, createTexts, readSite } from '#lib/site/store'
 import { entries } from '#prisma/seed/entries'
@@ -48,8 +48,8 @@ async function loadSample(tx: Tx, now: Date): Promise<void> {
       text: mustRenderArticle(unwrapLines(markdown)),
     })
   }
-  await describeTags(tx, definitions)
-  await describeTags(
+  await fillInTagDefinitions(tx, definitions)
+  await fillInTagDefinitions(
     tx,
     stageOrder.flatMap((stage) => adoptionCurve[stage].map((name) => ({ name, stage }))),
   )

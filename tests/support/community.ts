@@ -7,7 +7,7 @@ import { mustRenderArticle } from '#lib/markdown/article'
 import { mustRender } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
 import { upsertEntry } from '#lib/resources/commands-entries'
-import { describeTags } from '#lib/resources/tags/store'
+import { fillInTagDefinitions } from '#lib/resources/tags/store'
 import { preparePicture } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
 import { createSite, saveLogo, saveText } from '#lib/site/store'
@@ -173,7 +173,7 @@ async function aLibrary({ ofDraft }: Pictures): Promise<void> {
   await db().resource.update({ where: { id: paper.id }, data: { url: 'https://example.org/time' } })
   await db().declinedAddress.create({ data: { url: 'https://example.org/PRIVATE-declined' } })
   await transaction(async (tx) => {
-    await describeTags(tx, [
+    await fillInTagDefinitions(tx, [
       { name: 'Clocks', definition: 'They drift.', source: 'https://example.org/clocks', stage: 'laggards' },
     ])
     const page = {

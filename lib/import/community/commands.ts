@@ -8,7 +8,7 @@ import type { Progress } from '#lib/import/view'
 import { formerRank, mergedRank } from '#lib/resources/mentions/rules'
 import { upsertBindings } from '#lib/resources/mentions/store'
 import { findResources } from '#lib/resources/store-batch'
-import { describeTags } from '#lib/resources/tags/store'
+import { fillInTagDefinitions } from '#lib/resources/tags/store'
 import { wordsIn } from '#lib/resources/view-entry'
 import { ok, type Result } from '#lib/result'
 import { readTexts, saveLogo, saveText } from '#lib/site/store'
@@ -192,7 +192,7 @@ async function writePeople(tx: Tx, lists: Lists): Promise<void> {
 
 async function writeLibrary(tx: Tx, lists: Lists, advance: (count: number) => void): Promise<void> {
   // Tags come first, since a tag keeps the spelling it is first saved with.
-  await describeTags(tx, lists.tags)
+  await fillInTagDefinitions(tx, lists.tags)
   await store.insertRows(tx, 'DeclinedAddress', lists['declined-links'])
   const resources = withFreeSlugs(lists.resources, await store.readSlugs(tx, 'Resource'))
   await store.insertRows(

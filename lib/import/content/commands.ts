@@ -16,7 +16,7 @@ import { formatOrigin, type Progress } from '#lib/import/view'
 import { renderArticle } from '#lib/markdown/article'
 import { upsertEntry } from '#lib/resources/commands-entries'
 import { findResources } from '#lib/resources/store-batch'
-import { describeTags } from '#lib/resources/tags/store'
+import { fillInTagDefinitions } from '#lib/resources/tags/store'
 import { fail, ok, type Result } from '#lib/result'
 import { lockSite } from '#lib/site/store'
 import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSeries } from './events.ts'
@@ -94,7 +94,7 @@ export async function importItems(
     await writeEntry(writing, item, options.siteZone)
     await advance(1)
   }
-  await describeTags(
+  await fillInTagDefinitions(
     tx,
     fresh(verdicts, 'tag').map(({ item: { title, definition, source, stage } }) => ({
       name: title,

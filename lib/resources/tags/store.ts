@@ -45,7 +45,7 @@ export async function updateTag(tx: Tx, key: string, revision: number, said: Sai
 }
 
 /** Fills in the definition (with its source) and the stage of tags that lack them. Creates tags that don't exist. */
-export async function describeTags(tx: Tx, tags: readonly ({ name: string } & Partial<Said>)[]): Promise<void> {
+export async function fillInTagDefinitions(tx: Tx, tags: readonly ({ name: string } & Partial<Said>)[]): Promise<void> {
   await tx.$executeRaw`
     INSERT INTO "Tag" AS t ("key", "name", "definition", "source", "stage")
     SELECT DISTINCT ON (1) tag_key("name"), "name", coalesce("definition", ''), "source", "stage"

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { decodePathParam, paths } from '#lib/paths'
 import { saveTag } from '#lib/resources/tags/commands'
 import { getTag, getTagPage, getTags } from '#lib/resources/tags/queries'
-import { describeTags } from '#lib/resources/tags/store'
+import { fillInTagDefinitions } from '#lib/resources/tags/store'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { aPage, aPaper, notesOn } from '#tests/support/mentions'
 
@@ -93,8 +93,8 @@ it('puts only placed tags on the curve, and keeps what organizers wrote when a t
 })
 
 it('lets an import fill in only what is still empty', async () => {
-  await describeTags(db(), [{ name: 'Raft' }, { name: 'raft', definition: 'Ours.' }])
-  await describeTags(db(), [
+  await fillInTagDefinitions(db(), [{ name: 'Raft' }, { name: 'raft', definition: 'Ours.' }])
+  await fillInTagDefinitions(db(), [
     { name: 'RAFT', definition: 'Theirs.', source: 'https://example.org', stage: 'innovators' },
   ])
   expect(await getTag(visitor, 'raft')).toMatchObject({ definition: 'Ours.', source: null, stage: 'innovators' })

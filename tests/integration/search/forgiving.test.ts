@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { mustRender } from '#lib/markdown/render'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
-import { describeTags } from '#lib/resources/tags/store'
+import { fillInTagDefinitions } from '#lib/resources/tags/store'
 import { seedEmpty } from '#lib/sample/seed'
 import { filterList, findEverywhere, findWiderSearch } from '#lib/search/queries'
 import { searchAnswer } from '#lib/search/schema'
@@ -160,7 +160,7 @@ it('finds the site’s own pages as organizers write them, but not in the librar
 })
 
 it('finds the page of a tag by its definition', async () => {
-  await describeTags(db(), [{ name: 'Peer to peer', definition: 'No one in the middle.' }])
+  await fillInTagDefinitions(db(), [{ name: 'Peer to peer', definition: 'No one in the middle.' }])
   expect((await find('middle')).results).toMatchObject([{ kind: 'page', label: 'tag', href: '/tags/peer-to-peer' }])
   await db().tag.updateMany({ data: { definition: '' } })
   expect(await titles('peer')).toEqual([])
