@@ -6,12 +6,12 @@ import type { Rendered } from '#lib/markdown/render'
 import { numberedSlug } from '#lib/slugs'
 import { lockLibrary } from './store.ts'
 import {
+  countWords,
   type EntryForEditor,
   type EntryItem,
   type EntrySource,
   type EntryView,
   isEntryKind,
-  wordsIn,
 } from './view-entry.ts'
 
 const itemColumns = {
@@ -79,7 +79,7 @@ const columns = ({ text, sources, ideas, ...rest }: EntryText) => ({
   ideas: json(ideas),
   markdown: text.markdown,
   tree: json(text.tree),
-  words: Math.round(wordsIn(text.tree)),
+  words: Math.round(countWords(text.tree)),
 })
 
 /** Adds an entry. Returns false if its slug is taken. */

@@ -61,7 +61,7 @@ function textOf(node: RootContent | ElementContent): string {
 }
 
 /** The number of words in a text. In scripts without spaces, a character counts as half a word. */
-export function wordsIn(tree: Root): number {
+export function countWords(tree: Root): number {
   const text = tree.children.map(textOf).join(' ')
   const dense = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}]/gu
   return (text.match(dense)?.length ?? 0) / 2 + (text.replace(dense, ' ').match(/\S+/g)?.length ?? 0)

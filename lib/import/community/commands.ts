@@ -9,7 +9,7 @@ import { formerRank, mergedRank } from '#lib/resources/mentions/rules'
 import { upsertBindings } from '#lib/resources/mentions/store'
 import { findResources } from '#lib/resources/store-batch'
 import { fillInTagDefinitions } from '#lib/resources/tags/store'
-import { wordsIn } from '#lib/resources/view-entry'
+import { countWords } from '#lib/resources/view-entry'
 import { ok, type Result } from '#lib/result'
 import { readTexts, saveLogo, saveText } from '#lib/site/store'
 import { siteTextKeys } from '#lib/site/view'
@@ -208,7 +208,7 @@ async function writeLibrary(tx: Tx, lists: Lists, advance: (count: number) => vo
   const pages = withFreeSlugs(lists.pages, await store.readSlugs(tx, 'Entry'))
   const rowOf = ({ boundLinks: _links, ...page }: (typeof pages)[number]) => {
     const { tree } = renderExportedText(page.markdown, 'page')
-    return { ...page, tree, words: Math.round(wordsIn(tree)) }
+    return { ...page, tree, words: Math.round(countWords(tree)) }
   }
   for await (const rows of toRowBatches(pages, rowOf, advance)) await store.insertRows(tx, 'Entry', rows)
 }

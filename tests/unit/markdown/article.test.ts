@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import type { Element, Nodes, Root } from 'hast'
 import { describe, expect, it } from 'vitest'
 import { mustRenderArticle, renderArticle } from '#lib/markdown/article'
-import { contentsOf, minutesToRead, wordsIn } from '#lib/resources/view-entry'
+import { contentsOf, countWords, minutesToRead } from '#lib/resources/view-entry'
 import { entries } from '#prisma/seed/entries'
 
 const elements = (node: Nodes): Element[] => [
@@ -114,7 +114,7 @@ describe('the entries of the sample', () => {
   ] as const)('%s is long enough for a page, and links to existing entries', (kind, words) => {
     const entry = entries.find((each) => each.kind === kind)
     const { tree } = mustRenderArticle(entry?.markdown ?? '')
-    expect(wordsIn(tree)).toBeGreaterThan(words)
+    expect(countWords(tree)).toBeGreaterThan(words)
     expect(contentsOf(tree).length).toBeGreaterThan(4)
     const named = elements(tree).flatMap(({ properties }) => properties.dataWiki ?? [])
     expect(named.length).toBeGreaterThan(0)
@@ -124,6 +124,6 @@ describe('the entries of the sample', () => {
 
   it('shows the reading time in whole minutes', () => {
     expect([minutesToRead(3), minutesToRead(1_100)]).toEqual([1, 5])
-    expect(wordsIn(mustRenderArticle('分散システム and more').tree)).toBe(5)
+    expect(countWords(mustRenderArticle('分散システム and more').tree)).toBe(5)
   })
 })
