@@ -76,7 +76,7 @@ export function minutesToRead(words: number): number {
 export type Contents = { id: string; text: string; parts: { id: string; text: string }[] }[]
 
 /** Builds the table of contents from the h2 and h3 headings that have an id. */
-export function contentsOf(tree: Root): Contents {
+export function tableOfContentsOf(tree: Root): Contents {
   const contents: Contents = []
   for (const node of tree.children) {
     if (node.type !== 'element' || !/^h[23]$/.test(node.tagName)) continue

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import type { Element, Nodes, Root } from 'hast'
 import { describe, expect, it } from 'vitest'
 import { mustRenderArticle, renderArticle } from '#lib/markdown/article'
-import { contentsOf, countWords, minutesToRead } from '#lib/resources/view-entry'
+import { countWords, minutesToRead, tableOfContentsOf } from '#lib/resources/view-entry'
 import { entries } from '#prisma/seed/entries'
 
 const elements = (node: Nodes): Element[] => [
@@ -16,7 +16,7 @@ const ids = (tree: Root) => elements(tree).flatMap(({ properties: { id } }) => (
 describe('a long text', () => {
   it("has headings below the page's own, with unique ids made from their text", () => {
     const { tree } = mustRenderArticle('# Why\n\n## Clocks\n\n## Clocks\n\n## 時計')
-    expect(contentsOf(tree)).toEqual([
+    expect(tableOfContentsOf(tree)).toEqual([
       {
         id: 's-why',
         text: 'Why',
@@ -115,7 +115,7 @@ describe('the entries of the sample', () => {
     const entry = entries.find((each) => each.kind === kind)
     const { tree } = mustRenderArticle(entry?.markdown ?? '')
     expect(countWords(tree)).toBeGreaterThan(words)
-    expect(contentsOf(tree).length).toBeGreaterThan(4)
+    expect(tableOfContentsOf(tree).length).toBeGreaterThan(4)
     const named = elements(tree).flatMap(({ properties }) => properties.dataWiki ?? [])
     expect(named.length).toBeGreaterThan(0)
     for (const name of named) expect(entries.map(({ title }) => title)).toContain(name)

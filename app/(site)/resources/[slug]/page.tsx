@@ -17,7 +17,7 @@ import { env } from '#lib/env'
 import { decodePathParam, paths } from '#lib/paths'
 import { getBacklinks, getNextBoard } from '#lib/resources/mentions/queries'
 import { getEntry } from '#lib/resources/queries'
-import { contentsOf, entryKinds, minutesToRead } from '#lib/resources/view-entry'
+import { entryKinds, minutesToRead, tableOfContentsOf } from '#lib/resources/view-entry'
 import { libraryKinds } from '#lib/resources/view-library'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
@@ -80,7 +80,7 @@ export default async function EntryPage({ params, searchParams }: Props): Promis
           </Notice>
         ) : null}
         <div className="entry-columns">
-          <EntryContents contents={contentsOf(tree)} />
+          <EntryContents contents={tableOfContentsOf(tree)} />
           <div className="min-w-0">
             <EntryText tree={tree} />
             <EntrySources sources={sources} />
