@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
-import type { Contents } from '#lib/resources/view-entry'
+import type { TableOfContentsItems } from '#lib/resources/view-entry'
 
 /** The table of contents: beside the text on wide screens, otherwise collapsed above it. Works without JavaScript. */
-export function EntryContents({ contents }: { contents: Contents }): ReactNode {
+export function EntryContents({ contents }: { contents: TableOfContentsItems }): ReactNode {
   if (contents.length < 2) return null
   return (
     <>
@@ -20,7 +20,7 @@ export function EntryContents({ contents }: { contents: Contents }): ReactNode {
   )
 }
 
-function List({ contents }: { contents: Contents }): ReactNode {
+function List({ contents }: { contents: TableOfContentsItems }): ReactNode {
   return (
     <ol>
       {contents.map(({ id, text, parts }) => (

@@ -73,11 +73,11 @@ export function minutesToRead(words: number): number {
 }
 
 /** Headings for the table of contents. `parts` are the third-level headings below a second-level one. */
-export type Contents = { id: string; text: string; parts: { id: string; text: string }[] }[]
+export type TableOfContentsItems = { id: string; text: string; parts: { id: string; text: string }[] }[]
 
 /** Builds the table of contents from the h2 and h3 headings that have an id. */
-export function tableOfContentsOf(tree: Root): Contents {
-  const contents: Contents = []
+export function tableOfContentsOf(tree: Root): TableOfContentsItems {
+  const contents: TableOfContentsItems = []
   for (const node of tree.children) {
     if (node.type !== 'element' || !/^h[23]$/.test(node.tagName)) continue
     const id = idOf(node)
