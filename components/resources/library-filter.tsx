@@ -7,19 +7,19 @@ import {
   isFiltered,
   type Library,
   type LibraryChoices,
+  type LibraryFilters,
   type LibrarySort,
-  type LibraryWish,
   libraryKinds,
   librarySorts,
 } from '#lib/resources/view-library'
 import type { Filter } from '#lib/search/queries'
 
 type Props = {
-  wish: LibraryWish
+  wish: LibraryFilters
   /** The sort order if the URL specifies none. */
   usualSort: LibrarySort
   choices: LibraryChoices
-  href: (wish: LibraryWish) => string
+  href: (wish: LibraryFilters) => string
 }
 
 const discussedLabel = 'Discussed at our events'
@@ -96,7 +96,7 @@ function MoreFilters({ wish, usualSort, choices, href }: Props): ReactNode {
   // Tag counts cover the whole library, so hide them while another filter is active.
   const showsCounts = !isFiltered({ ...wish, tag: undefined })
   /** A chip that sets a filter, or removes it if it is set. */
-  const toggle = (name: keyof LibraryWish, value: unknown, current: boolean, label: string, count?: number) => (
+  const toggle = (name: keyof LibraryFilters, value: unknown, current: boolean, label: string, count?: number) => (
     <Chip key={String(value)} href={href({ ...wish, [name]: current ? undefined : value })} {...{ current, count }}>
       <bdi>{label}</bdi>
     </Chip>

@@ -13,9 +13,9 @@ import { kindOrder, type ManagedResource } from './view.ts'
 import {
   type Library,
   type LibraryChoices,
+  type LibraryFilters,
   type LibraryItem,
   type LibraryKind,
-  type LibraryWish,
   libraryKindOrder,
 } from './view-library.ts'
 
@@ -27,7 +27,7 @@ const lookalikesShown = 5
  * A page of resources and our own pages. Only organizers get drafts.
  * @param ids - the matches of a search, if there is one
  */
-export async function getLibrary(actor: Actor, wish: LibraryWish = {}, ids?: ReadonlySet<string>): Promise<Library> {
+export async function getLibrary(actor: Actor, wish: LibraryFilters = {}, ids?: ReadonlySet<string>): Promise<Library> {
   const { kind, tag, year, discussed, sort = 'recent' } = wish
   const which = { tag, year, discussed, ids: ids && [...ids], drafts: mayEditLibrary(actor) }
   const read = (page: number) =>
@@ -70,7 +70,7 @@ export async function getResources(
     page = 1,
     limit,
     url,
-  }: LibraryWish & { limit: number; url?: string | undefined },
+  }: LibraryFilters & { limit: number; url?: string | undefined },
 ): Promise<{ resources: Listed[]; total: number }> {
   const ids = url === undefined ? undefined : [(await findResourceByUrl(db(), url))?.id ?? []].flat()
   const which = { tag, year, discussed, ids, kinds: kind ? [kind] : kindOrder }

@@ -1,6 +1,12 @@
 import { z } from 'zod'
 import { checkbox, optional, pageNumber, searchText } from '#lib/text'
-import { type LibraryKind, type LibrarySort, type LibraryWish, libraryKindOrder, librarySorts } from './view-library.ts'
+import {
+  type LibraryFilters,
+  type LibraryKind,
+  type LibrarySort,
+  libraryKindOrder,
+  librarySorts,
+} from './view-library.ts'
 
 export const librarySort = z.enum(Object.keys(librarySorts) as [LibrarySort])
 
@@ -15,7 +21,9 @@ const libraryQuery = z.object({
 })
 
 /** Parses the library's query string. Invalid values are ignored, except that an unknown kind returns null. */
-export function parseLibraryQuery(asked: Readonly<Record<string, string | string[] | undefined>>): LibraryWish | null {
+export function parseLibraryQuery(
+  asked: Readonly<Record<string, string | string[] | undefined>>,
+): LibraryFilters | null {
   const firsts = Object.entries(asked).map(([name, value]) => [name, [value].flat()[0]])
   return libraryQuery.safeParse(Object.fromEntries(firsts)).data ?? null
 }

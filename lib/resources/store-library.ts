@@ -2,10 +2,10 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { kindOf } from './view.ts'
 import { isEntryKind } from './view-entry.ts'
-import type { LibraryItem, LibraryKind, LibrarySort, LibraryWish } from './view-library.ts'
+import type { LibraryFilters, LibraryItem, LibraryKind, LibrarySort } from './view-library.ts'
 
 /** Which resources and pages to read. `ids` are the matches of a search. */
-export type Selection = Pick<LibraryWish, 'tag' | 'year' | 'discussed'> & {
+export type Selection = Pick<LibraryFilters, 'tag' | 'year' | 'discussed'> & {
   ids?: readonly string[] | undefined
   drafts?: boolean
 }

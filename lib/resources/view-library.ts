@@ -16,7 +16,7 @@ export const librarySorts = {
 export type LibrarySort = keyof typeof librarySorts
 
 /** The filters, order and page of the library's list. All filters apply together. `year` is the publication year. */
-export type LibraryWish = {
+export type LibraryFilters = {
   kind?: LibraryKind | undefined
   tag?: string | undefined
   year?: number | undefined
@@ -71,6 +71,6 @@ export function itemKindName(item: LibraryItem): string {
 }
 
 /** Whether any filter or search text is set. */
-export function isFiltered({ kind, tag, year, discussed, q }: LibraryWish): boolean {
+export function isFiltered({ kind, tag, year, discussed, q }: LibraryFilters): boolean {
   return Boolean(kind || tag || year || discussed || q)
 }

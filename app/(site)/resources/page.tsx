@@ -15,12 +15,12 @@ import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getLibrary, getLibraryChoices } from '#lib/resources/queries-library'
 import { parseLibraryQuery } from '#lib/resources/schema-library'
-import { isFiltered, type LibraryWish, libraryKinds } from '#lib/resources/view-library'
+import { isFiltered, type LibraryFilters, libraryKinds } from '#lib/resources/view-library'
 import { type Filter, filterList } from '#lib/search/queries'
 
 type Props = PageProps<'/resources'>
 
-const href = ({ kind, ...wish }: LibraryWish) => paths.resources(kind, wish)
+const href = ({ kind, ...wish }: LibraryFilters) => paths.resources(kind, wish)
 
 export async function generateMetadata({ searchParams }: Props): Promise<Metadata> {
   const { kind, page } = parseLibraryQuery(await searchParams) ?? {}

@@ -7,7 +7,7 @@ import { findTargets } from '#lib/resources/mentions/store'
 import { getLibrary, getLibraryChoices, getPossibleDuplicates, getResourceByUrl } from '#lib/resources/queries-library'
 import { resourceBody } from '#lib/resources/schema'
 import { addManyResources, findResources, type NewResource } from '#lib/resources/store-batch'
-import type { LibraryWish } from '#lib/resources/view-library'
+import type { LibraryFilters } from '#lib/resources/view-library'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { aPage, aPaper, notesOn } from '#tests/support/mentions'
 
@@ -20,7 +20,7 @@ beforeEach(async () => {
 const said = (title: string, more: object = {}) => resourceBody.parse({ title, kind: 'paper', ...more })
 const add = async (title: string, more: object = {}) => valued(await addResource(olga, said(title, more)))
 const addMany = (items: NewResource[]) => transaction((tx) => addManyResources(tx, items))
-const titles = async (wish: LibraryWish) => (await getLibrary(visitor, wish)).items.map(({ title }) => title)
+const titles = async (wish: LibraryFilters) => (await getLibrary(visitor, wish)).items.map(({ title }) => title)
 
 describe('the list', () => {
   it('combines kind, tag, year and "discussed here", and counts what is left of each kind', async () => {

@@ -5,7 +5,7 @@ import { LibraryFilter } from '#components/resources/library-filter.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { KindIcon } from '#components/search/kind-icon.tsx'
 import { paths } from '#lib/paths'
-import { type LibraryWish, libraryKindOrder } from '#lib/resources/view-library'
+import { type LibraryFilters, libraryKindOrder } from '#lib/resources/view-library'
 
 const plain = (html: string) =>
   html
@@ -48,7 +48,7 @@ it('counts the uses of a tag', () => {
 })
 
 describe('the filters', () => {
-  const filters = (wish: LibraryWish) =>
+  const filters = (wish: LibraryFilters) =>
     linksOf(
       renderToStaticMarkup(
         <LibraryFilter
