@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import { EntryRow } from '#components/search/entry-row.tsx'
 import { type LibraryLink, pathOf } from '#lib/resources/mentions/view'
-import { kindOf, resourceKinds } from '#lib/resources/view'
+import { resourceKindOf, resourceKinds } from '#lib/resources/view'
 import { entryKinds, isEntryKind } from '#lib/resources/view-entry'
 
 function typeName({ kind, type }: LibraryLink): string | null {
   if (kind === 'page') return isEntryKind(type) ? entryKinds[type] : null
-  return resourceKinds[kindOf(type)].one
+  return resourceKinds[resourceKindOf(type)].one
 }
 
 /** A short list of resources and pages beside a text. Nothing if it is empty. */
@@ -19,7 +19,7 @@ export function LibraryLinks({ title, links }: { title: string; links: readonly 
         {links.map((link) => (
           <EntryRow
             key={pathOf(link)}
-            kind={link.kind === 'page' ? 'page' : kindOf(link.type)}
+            kind={link.kind === 'page' ? 'page' : resourceKindOf(link.type)}
             title={link.title}
             href={pathOf(link)}
             facts={[typeName(link), link.author].filter(Boolean).join(' · ')}

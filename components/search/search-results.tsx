@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { formatDay, formatMonth } from '#lib/date-format'
-import { kindOf } from '#lib/resources/view'
+import { resourceKindOf } from '#lib/resources/view'
 import { kinds } from '#lib/search/rules-kinds'
 import type { Excerpt, SearchResult } from '#lib/search/schema'
 import { withAnd } from '#lib/wording'
@@ -43,7 +43,7 @@ export function SearchResults({ results }: { results: readonly SearchResult[] })
 
 /** Chooses which icon a search result gets. */
 export function iconKindOf({ kind, label }: SearchResult): IconKind {
-  if (kind === 'resource') return kindOf(label ?? '')
+  if (kind === 'resource') return resourceKindOf(label ?? '')
   return label === 'tag' ? 'tag' : kind
 }
 

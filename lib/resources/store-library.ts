@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { kindOf } from './view.ts'
+import { resourceKindOf } from './view.ts'
 import { isEntryKind } from './view-entry.ts'
 import type { LibraryFilters, LibraryItem, LibraryKind, LibrarySort } from './view-library.ts'
 
@@ -65,7 +65,7 @@ export async function listLibraryItems(
     ) items ORDER BY ${orders[sort]} LIMIT ${limit} OFFSET ${offset}`
   return rows.map(({ kind, words, draft, ...row }) =>
     words === null
-      ? { ...row, kind: kindOf(kind), page: null }
+      ? { ...row, kind: resourceKindOf(kind), page: null }
       : { ...row, kind: 'page', page: { kind: isEntryKind(kind) ? kind : 'article', words, draft } },
   )
 }

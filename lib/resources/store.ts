@@ -3,7 +3,7 @@ import { Prisma } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { forceTrigramIndex, isSimilarTitle, similarityOf } from '#lib/search/store'
-import { kindOf, type ManagedResource, type ResourceFields, type SavedResource } from './view.ts'
+import { type ManagedResource, type ResourceFields, resourceKindOf, type SavedResource } from './view.ts'
 
 const columns = { slug: true, title: true, url: true, kind: true, author: true, year: true, line: true } as const
 
@@ -20,7 +20,7 @@ export async function readResource(tx: Tx, id: string): Promise<SavedResource | 
     where: { id },
     select: { id: true, tags: true, otherNames: true, revision: true, ...columns },
   })
-  return row && { ...row, kind: kindOf(row.kind) }
+  return row && { ...row, kind: resourceKindOf(row.kind) }
 }
 
 /** Blocks all other changes to resources until commit, by taking the same lock as their triggers. */
@@ -85,7 +85,7 @@ export async function listPossibleDuplicates(
     SELECT "id", "slug", "title", "url", "kind", "author", "year", "line", "tags" FROM "Resource" r
     WHERE r."id" <> ${id}::uuid AND (${isSame} OR ${isSimilarTitle(title, words)})
     ORDER BY (${isSame}) IS TRUE DESC, ${similarityOf(title, words)} DESC, r."id" LIMIT ${limit}`
-  return rows.map((row) => ({ ...row, kind: kindOf(row.kind) }))
+  return rows.map((row) => ({ ...row, kind: resourceKindOf(row.kind) }))
 }
 
 /** The slugs of resources, latest first. */

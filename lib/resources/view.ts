@@ -24,7 +24,7 @@ export function isResourceKind(text: string): text is ResourceKind {
 }
 
 /** Parses a stored resource kind. An unknown kind, as written by a later release, counts as `site`. */
-export function kindOf(text: string): ResourceKind {
+export function resourceKindOf(text: string): ResourceKind {
   return isResourceKind(text) ? text : 'site'
 }
 

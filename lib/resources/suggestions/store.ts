@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import type { NewResource } from '#lib/resources/store-batch'
-import { kindOf } from '#lib/resources/view'
+import { resourceKindOf } from '#lib/resources/view'
 import { withoutTracking } from '#lib/tracking'
 import type { Suggestion } from './view.ts'
 
@@ -19,7 +19,7 @@ export async function listSuggestions(
     orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
     take: limit,
   })
-  return rows.map(({ person, kind, ...row }) => ({ ...row, kind: kindOf(kind), by: person?.name ?? null }))
+  return rows.map(({ person, kind, ...row }) => ({ ...row, kind: resourceKindOf(kind), by: person?.name ?? null }))
 }
 
 /** The number of waiting suggestions. */
