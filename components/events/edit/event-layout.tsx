@@ -104,7 +104,7 @@ export function EventFormLayout({
       <div className="lg:row-span-2">
         <PictureFields fields={fields} name="cover" label="Cover" saved={extras.cover}>
           {typed.id && extras.coverSpec ? (
-            <ShuffleCover table={extras.coverSpec} fields={fields} />
+            <ShuffleCover cover={extras.coverSpec} fields={fields} />
           ) : (
             <p className="text-fine text-muted">
               Without a cover, each event gets a café table of its own. You can shuffle it under Edit.

@@ -11,7 +11,13 @@ import type { Fields } from './form-fields.ts'
  * An event's generated cover, with a button that picks a new seed for the form to save. Without JavaScript, the button
  * is a checkbox.
  */
-export function ShuffleCover({ table, fields: { field, typed } }: { table: CoverSpec; fields: Fields }): ReactNode {
+export function ShuffleCover({
+  cover: table,
+  fields: { field, typed },
+}: {
+  cover: CoverSpec
+  fields: Fields
+}): ReactNode {
   const [seed, setSeed] = useState(Number(typed.coverSeed) || null)
   const hydrated = useHydrated()
   return (
