@@ -21,14 +21,14 @@ export function answerWithPreview(
   event: EventView | null,
   photo?: { url: string },
 ): Promise<Response> {
-  const table = event ? coverSpecOf(event) : { accent: facts.accent ?? null, seed: 0, number: null }
+  const generatedCover = event ? coverSpecOf(event) : { accent: facts.accent ?? null, seed: 0, number: null }
   const draw = async () => {
     const cover = photo
       ? await getPhotoAsJpeg(visitor, photo)
       : event?.cover && (await getCoverImage(visitor, event.id))
     const logo = await getPreviewLogo(visitor)
-    return LinkPreviewImage(facts, cover ? { logo, cover } : { logo, table: drawCover(table, 'preview') })
+    return LinkPreviewImage(facts, cover ? { logo, cover } : { logo, table: drawCover(generatedCover, 'preview') })
   }
-  const shown = { ...facts, table, upload: (photo ?? event?.cover)?.url }
+  const shown = { ...facts, table: generatedCover, upload: (photo ?? event?.cover)?.url }
   return answerWithPicture(request, shown, draw, isForPost(request) ? linkedInPostSize : pictureSize)
 }

@@ -18,6 +18,6 @@ export default function ErrorPage({
   const [typed, setTyped] = useState<TypedField[]>([])
   useEffect(() => setTyped(storeFailedForm()), [])
   // After an upgrade, an old form needs a reload of its page. The text is restored there.
-  const again = typed.length > 0 ? () => location.reload() : reset
-  return <ErrorView code={error.digest} typed={typed} action={<Button onClick={again}>Try again</Button>} />
+  const retry = typed.length > 0 ? () => location.reload() : reset
+  return <ErrorView code={error.digest} typed={typed} action={<Button onClick={retry}>Try again</Button>} />
 }

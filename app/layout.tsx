@@ -47,7 +47,7 @@ function iconsOf(logoVersion: number | null): NonNullable<Metadata['icons']> {
 }
 
 // The page's background color from components/ui/tokens.css, as hex codes for the browser's toolbar.
-const enamel = { light: '#f4f7fa', dark: '#0d162c' }
+const toolbarColors = { light: '#f4f7fa', dark: '#0d162c' }
 
 /** Colors the browser's toolbar in the chosen theme, or that of the device. */
 export async function generateViewport(): Promise<Viewport> {
@@ -56,10 +56,10 @@ export async function generateViewport(): Promise<Viewport> {
     themeColor:
       theme === 'system'
         ? [
-            { media: '(prefers-color-scheme: light)', color: enamel.light },
-            { media: '(prefers-color-scheme: dark)', color: enamel.dark },
+            { media: '(prefers-color-scheme: light)', color: toolbarColors.light },
+            { media: '(prefers-color-scheme: dark)', color: toolbarColors.dark },
           ]
-        : enamel[theme],
+        : toolbarColors[theme],
   }
 }
 

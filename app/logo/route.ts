@@ -6,13 +6,13 @@ import { getLogo } from '#lib/site/queries'
 
 const copyKinds = ['icon', 'app', 'banner'] as const
 
-const nobody = () => new Response('There is no logo.', { status: 404, headers: { 'cache-control': 'no-store' } })
+const noLogo = () => new Response('There is no logo.', { status: 404, headers: { 'cache-control': 'no-store' } })
 
 /** The community's logo. Cached forever if the URL has its version, else revalidated each time. */
 export async function GET(request: Request): Promise<Response> {
   try {
     const logo = await getLogo(visitor)
-    if (!logo) return nobody()
+    if (!logo) return noLogo()
     const { searchParams } = new URL(request.url)
     const kind = copyKinds.find((name) => name === searchParams.get('as'))
     const { bytes, type } = kind ? await copyPicture(logo.bytes, kind) : logo

@@ -13,7 +13,7 @@ import { autosaveBody, linkNameBody, markdownBody, type TextRef, textRef } from 
 import type { Result } from '#lib/result'
 import { readUpload } from '#lib/site/pictures/queries'
 
-function onText<S extends z.ZodType, T>(
+function runTextAction<S extends z.ZodType, T>(
   form: FormData,
   schema: S,
   command: (actor: Actor, text: TextRef, input: z.output<S>) => Promise<Result<T>>,
@@ -27,17 +27,17 @@ function onText<S extends z.ZodType, T>(
 
 /** Saves the unsaved text of an editor, so that it can be restored. */
 export async function autosave(form: FormData): Promise<Result<null>> {
-  return onText(form, autosaveBody, autosaveText)
+  return runTextAction(form, autosaveBody, autosaveText)
 }
 
 /** Renders a text without saving it. */
 export async function preview(form: FormData): Promise<Result<Root>> {
-  return onText(form, markdownBody, (actor, text, { markdown }) => previewText(actor, text, markdown))
+  return runTextAction(form, markdownBody, (actor, text, { markdown }) => previewText(actor, text, markdown))
 }
 
 /** Suggests targets for a `[[link]]` that is being typed. */
 export async function findLinks(form: FormData): Promise<Result<LinkCompletion[]>> {
-  return onText(form, linkNameBody, (actor, text, { typed }) => listLinkSuggestions(actor, text, typed))
+  return runTextAction(form, linkNameBody, (actor, text, { typed }) => listLinkSuggestions(actor, text, typed))
 }
 
 /** Stores a picture, and returns its address. */

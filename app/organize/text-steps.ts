@@ -14,7 +14,7 @@ import { compareTexts, mergeLists } from '#lib/site/versions/rules'
 
 // Steps that the actions for notes and for library pages share.
 
-async function endUnsaved(text: TextRef, values: FormValues): Promise<Result<null>> {
+async function discardAutosave(text: TextRef, values: FormValues): Promise<Result<null>> {
   const own = parse(autosaveIds, values)
   return own.ok ? clearAutosaves(await currentActor(), text, own.value) : own
 }
@@ -28,7 +28,7 @@ function reopen(path: string, done: string): never {
 
 /** After a text was saved: discards its autosaved copy, and redirects to `path` with the confirmation `done`. */
 export async function finishText(text: TextRef, values: FormValues, path: string, done: string): Promise<never> {
-  await endUnsaved(text, values)
+  await discardAutosave(text, values)
   reopen(path, done)
 }
 
@@ -40,7 +40,7 @@ export async function handleEditorButton(
 ): Promise<TextFormState | null> {
   const { intent, compare, restore } = values
   if (intent === 'discard') {
-    const ended = await endUnsaved(text, values)
+    const ended = await discardAutosave(text, values)
     return ended.ok ? reopen(path, 'discarded') : { failure: ended.failure, values }
   }
   if (intent !== 'preview' && !compare && !restore) return null

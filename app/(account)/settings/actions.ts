@@ -23,7 +23,7 @@ import { addressBody, findableBody, profileBody, sessionBody } from '#lib/people
 import { switchSubscription } from '#lib/people/subscriptions/commands'
 import { subscriptionSwitch } from '#lib/people/subscriptions/schema'
 
-function showPart(part: string): never {
+function showSection(part: string): never {
   // A redirect that changes only the hash would show the old page.
   refresh()
   redirect(`${paths.settings()}#${part}`)
@@ -62,7 +62,7 @@ export async function callOffAddress(): Promise<void> {
 export async function switchInvitations(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, subscriptionSwitch, {
     command: (actor, { to }) => switchSubscription(actor, to),
-    done: () => showPart('invitations'),
+    done: () => showSection('invitations'),
   })
 }
 
@@ -70,7 +70,7 @@ export async function switchInvitations(_before: FormState, form: FormData): Pro
 export async function switchRegular(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, regularSwitch, {
     command: (actor, { seriesId, to }) => setOwnRegularStatus(actor, seriesId, to),
-    done: () => showPart('series'),
+    done: () => showSection('series'),
   })
 }
 
@@ -78,13 +78,13 @@ export async function switchRegular(_before: FormState, form: FormData): Promise
 export async function switchFindable(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, findableBody, {
     command: (actor, { to }) => setFindable(actor, to === 'on'),
-    done: () => showPart('search'),
+    done: () => showSection('search'),
   })
 }
 
 /** Gives the member's own calendar a new address. */
 export async function replaceCalendar(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, z.object({}), { command: resetCalendarUrl, done: () => showPart('calendar') })
+  return runForm(form, z.object({}), { command: resetCalendarUrl, done: () => showSection('calendar') })
 }
 
 /** Signs out one device. */

@@ -20,7 +20,7 @@ export const metadata: Metadata = {
   alternates: { canonical: paths.about() },
 }
 
-const booksShown = 6
+const maxBooks = 6
 
 export default async function AboutPage(): Promise<ReactNode> {
   const actor = await currentActor()
@@ -57,10 +57,10 @@ export default async function AboutPage(): Promise<ReactNode> {
         <Section
           id="books"
           title="Books"
-          aside={books > booksShown ? <TextLink href={paths.resources('book')}>See all {books} books</TextLink> : null}
+          aside={books > maxBooks ? <TextLink href={paths.resources('book')}>See all {books} books</TextLink> : null}
         >
           <ul className="grid gap-2">
-            {library.items.slice(0, booksShown).map(({ slug, title, author }) => (
+            {library.items.slice(0, maxBooks).map(({ slug, title, author }) => (
               <li key={slug} className="wrap-anywhere">
                 <TextLink href={paths.resource(slug)}>
                   <bdi>{title}</bdi>

@@ -70,7 +70,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
           <RetainedDataList lasting={storedUntilDeletion} />
           <p>
             If you joined a board as a guest, your name stays there until an organizer removes it. To ask for that,{' '}
-            <Write contact={site.contactEmail} />.
+            <ContactLink contact={site.contactEmail} />.
           </p>
           <p>
             If you asked for emails about future events: your email address, when and where you subscribed, and the IP
@@ -121,8 +121,8 @@ export default async function PrivacyPage(): Promise<ReactNode> {
           <p>
             <TextLink href={paths.settings()}>In your settings</TextLink>, you can download everything we keep about
             you, correct it, or delete it. What you wrote together with others stays, without your name. If something
-            here is wrong, <Write contact={site.contactEmail} />. You can also complain to the data protection authority
-            where you live.
+            here is wrong, <ContactLink contact={site.contactEmail} />. You can also complain to the data protection
+            authority where you live.
           </p>
         </Prose>
       </Section>
@@ -152,7 +152,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
   )
 }
 
-function Write({ contact }: { contact: string | null }): ReactNode {
+function ContactLink({ contact }: { contact: string | null }): ReactNode {
   return contact ? (
     <>
       email <MailAddress {...splitEmailAddress(contact)} />

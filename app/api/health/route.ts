@@ -12,7 +12,7 @@ import * as api from '#lib/site/api'
 export const GET = handle(api.readHealth, async ({ request }) => {
   const health = await readHealth()
   const { status } = health
-  const shown: api.ShownHealth = (await seesDetails(request)) ? health : { status }
+  const shown: api.ShownHealth = (await maySeeDetails(request)) ? health : { status }
   const serves = status === 'ok' || status === 'degraded'
   return Response.json(shown, {
     status: serves ? 200 : 503,
@@ -21,7 +21,7 @@ export const GET = handle(api.readHealth, async ({ request }) => {
 })
 
 /** Details are for the site's own machine and for organizers. Without a database, organizers cannot be recognized. */
-async function seesDetails(request: Request): Promise<boolean> {
+async function maySeeDetails(request: Request): Promise<boolean> {
   if (requestContext().loopback) return true
   return isOrganizer(await actorOf(request.headers.get('cookie')).catch(() => visitor))
 }

@@ -35,7 +35,7 @@ export async function revokeToken(_before: FormState, form: FormData): Promise<F
 }
 
 /** Runs a command for the webhook or message with the form's id, then shows the confirmation. */
-async function forChosen(
+async function runWithId(
   form: FormData,
   command: (actor: Actor, id: string) => Promise<Result<null>>,
   done: Done,
@@ -56,15 +56,15 @@ export async function addHook(_before: FormState, form: FormData): Promise<FormS
 
 /** Removes a webhook. */
 export async function removeHook(_before: FormState, form: FormData): Promise<FormState> {
-  return forChosen(form, removeWebhook, 'webhook-removed')
+  return runWithId(form, removeWebhook, 'webhook-removed')
 }
 
 /** Sends a test message to a webhook, and waits for the answer. */
 export async function testHook(_before: FormState, form: FormData): Promise<FormState> {
-  return forChosen(form, testWebhook, 'webhook-tested')
+  return runWithId(form, testWebhook, 'webhook-tested')
 }
 
 /** Sends a failed message again. */
 export async function resendMessage(_before: FormState, form: FormData): Promise<FormState> {
-  return forChosen(form, resendWebhook, 'webhook-resent')
+  return runWithId(form, resendWebhook, 'webhook-resent')
 }

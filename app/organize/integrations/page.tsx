@@ -22,10 +22,10 @@ export default async function IntegrationsPage({
 }: PageProps<'/organize/integrations'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeIntegrations())
   const tokens = await getAccessTokens(actor)
-  const told = await getWebhooks(actor)
+  const loaded = await getWebhooks(actor)
   if (!tokens.ok) return refusedPage(tokens.failure)
-  if (!told.ok) return refusedPage(told.failure)
-  const { webhooks, deliveries } = told.value
+  if (!loaded.ok) return refusedPage(loaded.failure)
+  const { webhooks, deliveries } = loaded.value
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   return (
     <Page className="group/desk">

@@ -24,7 +24,7 @@ import { changeLogo, remind, saveSettings, takeLogoAway } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: site settings', robots: { index: false } }
 
-const words: Record<string, string> = {
+const confirmations: Record<string, string> = {
   saved: 'Saved. It’s live on every page.',
   reminder: 'Saved. It applies to all events from now on.',
   logo: 'Your new logo is in place.',
@@ -36,12 +36,12 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
   if (!mayEditSite(actor)) return forbiddenPage('Only organizers can change site settings.')
   const { done, at } = await searchParams
   const [site, texts, backups] = await Promise.all([currentSite(), getSiteTexts(actor), getBackupStatus(actor)])
-  const said = typeof done === 'string' && Object.hasOwn(words, done) ? words[done] : null
+  const confirmation = typeof done === 'string' && Object.hasOwn(confirmations, done) ? confirmations[done] : null
   const since = String(at)
   return (
     <Page>
       <OrganizeNav active="settings" />
-      {said ? <FlashMessage key={since} title={said} className="mb-8" /> : null}
+      {confirmation ? <FlashMessage key={since} title={confirmation} className="mb-8" /> : null}
       <PageHeader title="Site settings" />
       <SettingsForm
         key={`form ${since}`}

@@ -42,17 +42,17 @@ const Form = z.object({
  * future events, and makes them a regular of the series.
  */
 export async function saveSeat(form: FormData): Promise<void> {
-  await answer(form, 'yes', rsvpAsMember)
+  await runRsvpCommand(form, 'yes', rsvpAsMember)
 }
 
 /** Cancels a member's RSVP. */
 export async function cancelSeat(form: FormData): Promise<void> {
-  await answer(form, 'no', cancelAsMember)
+  await runRsvpCommand(form, 'no', cancelAsMember)
 }
 
 /** Undoes a member's cancellation. */
 export async function undoCancel(form: FormData): Promise<void> {
-  await answer(form, 'yes', undoCancelAsMember)
+  await runRsvpCommand(form, 'yes', undoCancelAsMember)
 }
 
 /** Publishes a draft from its preview. */
@@ -64,9 +64,9 @@ export async function publishDraft(_before: FormState, form: FormData): Promise<
 }
 
 /** Runs the command, then returns to the event's page, which shows the result or why it was refused. */
-async function answer(
+async function runRsvpCommand(
   form: FormData,
-  said: 'yes' | 'no',
+  choice: 'yes' | 'no',
   command: (actor: Actor, eventId: string, wish: SeatChoices) => Promise<Result<unknown>>,
 ): Promise<never> {
   const read = Form.safeParse(Object.fromEntries(form))
@@ -87,7 +87,7 @@ async function answer(
     )
   }
   // The redirect needs a different URL, not just a hash (#rsvp): browsers would only scroll, and show the old page.
-  redirect(paths.eventAnswered(slug, !done.ok && done.failure.kind === 'limited' ? 'later' : said))
+  redirect(paths.eventAnswered(slug, !done.ok && done.failure.kind === 'limited' ? 'later' : choice))
 }
 
 const Role = z.object({ eventId: id, slug: storedSlug, role: eventRole, named: z.enum(['on', 'off']).optional() })

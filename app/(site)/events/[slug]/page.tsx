@@ -98,7 +98,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     site,
     gathering,
     subscribed,
-    kept,
+    formDraft,
     againDraft,
     link,
     known,
@@ -130,7 +130,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const { board, privacy, faces } = gathering
   // After the RSVP form was sent, the page shows that result instead of the remembered seat.
   const remembered =
-    over || kept || sent === '1' ? null : await getRememberedSeat(actor, await currentCookies(), event.id)
+    over || formDraft || sent === '1' ? null : await getRememberedSeat(actor, await currentCookies(), event.id)
   const access = known && { ...known, joinUrl: joinPath ?? known.joinUrl }
   const live = !over && board?.stage === 'running'
   const card: RsvpCardProps = {
@@ -150,7 +150,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
           }
         : null,
     remembered,
-    draft: kept,
+    draft: formDraft,
     againDraft,
     sent: sent === undefined ? null : sent === 'link' || sent === 'other' ? sent : 'request',
     later: said === 'later',
@@ -159,7 +159,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const { isNew, title } = rsvpCardState(card)
   // A phone's first screen has room for one button only, so it links to the form below the description.
   const shortcut =
-    isNew && !sent && !kept && !againDraft
+    isNew && !sent && !formDraft && !againDraft
       ? { href: '#rsvp', plain: true, children: title }
       : past && event.hasNotes && { href: paths.notes(event.slug), children: 'Read the notes' }
   const facts = [

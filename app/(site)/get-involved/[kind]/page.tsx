@@ -40,7 +40,7 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
           <OfferForm
             kind={kind}
             side={side}
-            topic={topicIn(asked.topic)}
+            topic={topicFromQuery(asked.topic)}
             draft={draft}
             own={actor.kind === 'member' ? { name: actor.name, email: actor.email } : null}
           />
@@ -54,6 +54,6 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
 }
 
 /** The topic from the query string, which prefills the form. */
-function topicIn(given: string | string[] | undefined): string | undefined {
+function topicFromQuery(given: string | string[] | undefined): string | undefined {
   return typeof given === 'string' ? given.slice(0, 140) : undefined
 }

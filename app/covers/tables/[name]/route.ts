@@ -8,8 +8,8 @@ type Context = { params: Promise<{ name: string }> }
 /** A generated cover. Its name describes the drawing, so it needs no database and never changes. */
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   const { name } = await params
-  const table = parseCoverFileName(name)
-  if (!table) return pictureNotFound()
-  const bytes = getGeneratedCover(table)
+  const cover = parseCoverFileName(name)
+  if (!cover) return pictureNotFound()
+  const bytes = getGeneratedCover(cover)
   return fileResponse(request, { bytes, type: 'image/svg+xml', version: name, caching: 'forever' })
 }

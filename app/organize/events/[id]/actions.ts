@@ -10,11 +10,11 @@ import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
 
-const Which = z.object({ id })
+const eventIdForm = z.object({ id })
 
 /** Publishes a draft. */
 export async function publish(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, Which, {
+  return runForm(form, eventIdForm, {
     command: (actor, { id }) => publishEvent(actor, id),
     done: ({ id }) => redirect(`${paths.organizeEvent(id)}?done=published`),
   })
@@ -22,7 +22,7 @@ export async function publish(_before: FormState, form: FormData): Promise<FormS
 
 /** Restores a canceled event and invites its guests again. */
 export async function restore(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, Which.extend(choiceFields), {
+  return runForm(form, eventIdForm.extend(choiceFields), {
     command: (actor, input) => restoreEvent(actor, input.id, input),
     done: ({ id }) => redirect(`${paths.organizeEvent(id)}?done=restored`),
   })
@@ -30,7 +30,7 @@ export async function restore(_before: FormState, form: FormData): Promise<FormS
 
 /** Makes a published event a draft again. */
 export async function withdraw(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, Which, {
+  return runForm(form, eventIdForm, {
     command: (actor, { id }) => unpublishEvent(actor, id),
     done: ({ id }, { stopped }) =>
       redirect(`${paths.organizeEvent(id)}?done=${stopped ? 'withdrawn-stopped' : 'withdrawn'}`),
@@ -39,7 +39,7 @@ export async function withdraw(_before: FormState, form: FormData): Promise<Form
 
 /** Deletes a draft. */
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, Which, {
+  return runForm(form, eventIdForm, {
     command: (actor, { id }) => deleteDraft(actor, id),
     done: () => redirectWithConfirmation(paths.organize(), 'deleted'),
   })

@@ -28,7 +28,7 @@ import type { Result } from '#lib/result'
 import { id } from '#lib/text'
 
 /** Runs a command with the values of a form, and shows the offer again. */
-async function run<Input extends { id: string }>(
+async function runOfferCommand<Input extends { id: string }>(
   form: FormData,
   schema: z.ZodType<Input>,
   command: (actor: Actor, input: Input) => Promise<Result<null>>,
@@ -49,37 +49,37 @@ async function run<Input extends { id: string }>(
 
 /** Emails the person who made the offer. */
 export async function answer(_before: FormState, form: FormData): Promise<FormState> {
-  return run(form, offerAnswer, answerOffer, () => 'answered')
+  return runOfferCommand(form, offerAnswer, answerOffer, () => 'answered')
 }
 
 /** Moves the offer to another state. */
 export async function change(_before: FormState, form: FormData): Promise<FormState> {
-  return run(form, offerChange, changeOffer, ({ state }) => (state === 'open' ? state : `offer-${state}`))
+  return runOfferCommand(form, offerChange, changeOffer, ({ state }) => (state === 'open' ? state : `offer-${state}`))
 }
 
 /** Plans the offer for an event. */
 export async function plan(_before: FormState, form: FormData): Promise<FormState> {
-  return run(form, offerPlan, planOffer, () => 'saved')
+  return runOfferCommand(form, offerPlan, planOffer, () => 'saved')
 }
 
 /** Emails the person who made this offer and the person whose offer matches it. */
 export async function match(_before: FormState, form: FormData): Promise<FormState> {
-  return run(form, offerPair.extend({ id }), matchOffers, () => 'offers-matched')
+  return runOfferCommand(form, offerPair.extend({ id }), matchOffers, () => 'offers-matched')
 }
 
 /** Publishes what someone wants to learn, or withdraws it. */
 export async function publish(_before: FormState, form: FormData): Promise<FormState> {
-  return run(form, offerTopic, publishTopic, ({ intent }) =>
+  return runOfferCommand(form, offerTopic, publishTopic, ({ intent }) =>
     intent === 'publish' ? 'topic-published' : 'topic-withdrawn',
   )
 }
 
 /** Adds a note for organizers. */
 export async function note(_before: FormState, form: FormData): Promise<FormState> {
-  return run(form, offerNote, addOfferNote, () => 'saved')
+  return runOfferCommand(form, offerNote, addOfferNote, () => 'saved')
 }
 
 /** Deletes a note. */
 export async function deleteNote(_before: FormState, form: FormData): Promise<FormState> {
-  return run(form, offerNoteId, deleteOfferNote, () => 'note-deleted')
+  return runOfferCommand(form, offerNoteId, deleteOfferNote, () => 'note-deleted')
 }

@@ -22,8 +22,8 @@ import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { id, revisionNumber } from '#lib/text'
 
-const Which = z.object({ id })
-const Edit = Which.extend({ revision: revisionNumber })
+const seriesIdForm = z.object({ id })
+const Edit = seriesIdForm.extend({ revision: revisionNumber })
 const End = seriesEndBody.extend({ id })
 
 /** Previews an edit of a series. Saves it once the organizer has seen the preview. */
@@ -44,13 +44,13 @@ export async function saveSeries(_before: SeriesState, form: FormData): Promise<
   const saved = await runAction((actor) =>
     editSeries(actor, which.value.id, which.value.revision, series.value, choices.value, extras),
   )
-  if (!saved.ok && saved.failure.code === 'edited-meanwhile') return meanwhile(values, which.value.id, saved.failure)
+  if (!saved.ok && saved.failure.code === 'edited-meanwhile') return withConflict(values, which.value.id, saved.failure)
   if (!saved.ok) return refused(saved.failure)
   return showSaved(which.value.id)
 }
 
 /** Adds to the form what another organizer has saved in the meantime. */
-async function meanwhile(typed: FormValues, seriesId: string, failure: Failure): Promise<SeriesState> {
+async function withConflict(typed: FormValues, seriesId: string, failure: Failure): Promise<SeriesState> {
   const found = await getManagedSeries(await currentActor(), seriesId)
   if (!found.ok) return { failure: found.failure, values: typed, plan: null }
   const extras = await getCoverAndVenue(await currentActor(), { of: 'series', id: seriesId }, found.value.place)
@@ -63,7 +63,7 @@ const showSaved = (id: string, done = 'series-saved') =>
 
 /** Publishes the upcoming drafts of a series. */
 export async function publish(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, Which, {
+  return runForm(form, seriesIdForm, {
     command: (actor, { id }) => publishDrafts(actor, id),
     done: ({ id }) => redirectWithConfirmation(paths.organizeSeries(id), 'published'),
   })
@@ -102,7 +102,7 @@ export async function end(_before: FormState, form: FormData): Promise<FormState
 
 /** Deletes a series without RSVPs. */
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, Which, {
+  return runForm(form, seriesIdForm, {
     command: (actor, { id }) => deleteSeries(actor, id),
     done: () => redirectWithConfirmation(paths.organize(), 'deleted'),
   })

@@ -44,21 +44,21 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   // Starting a sign-in has set the browser's cookie. If it is missing, cookies are blocked.
   if (browser.cookie) return refuse(cookiesNeeded().failure)
   const limited = await limitProviders(address)
-  const answered = limited.ok ? await readAnswer(provider, query, pending) : limited
+  const answered = limited.ok ? await readProviderProfile(provider, query, pending) : limited
   if (!answered.ok) return refuse(answered.failure)
-  const judged = checkProfile(answered.value, provider.name)
-  if (!judged.ok) {
+  const checked = checkProfile(answered.value, provider.name)
+  if (!checked.ok) {
     log().warn(
-      { provider: provider.id, code: judged.failure.code },
+      { provider: provider.id, code: checked.failure.code },
       'a sign-in provider did not verify the email address',
     )
-    return refuse(judged.failure, answered.value.email)
+    return refuse(checked.failure, answered.value.email)
   }
   const userAgent = request.headers.get('user-agent') ?? ''
-  const done = await signInByProvider({ email: judged.value.email, to }, browser.hash, userAgent)
+  const done = await signInByProvider({ email: checked.value.email, to }, browser.hash, userAgent)
   if (!done.ok) return refuse(done.failure)
   if ('link' in done.value) {
-    const values = { name: judged.value.name ?? '' }
+    const values = { name: checked.value.name ?? '' }
     const draft = await saveRejectedForm(browser.hash, 'provider-name', { values, failure: nameNeeded().failure })
     return reply(303, [clearPendingSignInCookie()], `${done.value.link}?draft=${draft}`)
   }
@@ -68,7 +68,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
 })
 
 /** The person's profile from the provider, or an error. */
-async function readAnswer(
+async function readProviderProfile(
   provider: SignInProvider,
   query: Record<string, string | undefined>,
   pending: PendingSignIn | null,

@@ -15,7 +15,7 @@ export const GET = handle(readRoles, async ({ actor, params }) => {
   return event ? ok({ roles: await getEventRoles(actor, event.id) }) : noSuchEvent()
 })
 
-function act(actor: Actor, eventId: string, wish: OwnRoleAction): Promise<Result<null>> {
+function runRoleAction(actor: Actor, eventId: string, wish: OwnRoleAction): Promise<Result<null>> {
   if (wish.action === 'name') return setNamedInRole(actor, eventId, wish.role, wish.named)
   return (wish.action === 'claim' ? claimRole : giveUpRole)(actor, eventId, wish.role)
 }
@@ -23,5 +23,5 @@ function act(actor: Actor, eventId: string, wish: OwnRoleAction): Promise<Result
 /** Claims a role for the signed-in member, gives it back, or lets the event's page name them. */
 export const POST = handle(changeOwnRole, async ({ actor, params, body }) => {
   const event = await getEvent(actor, params.slug)
-  return event ? runForActor(actor, (member) => act(member, event.id, body)) : noSuchEvent()
+  return event ? runForActor(actor, (member) => runRoleAction(member, event.id, body)) : noSuchEvent()
 })

@@ -10,11 +10,11 @@ import { cancelBody } from '#lib/events/schema'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
 
-const Which = z.object({ id }).extend(cancelBody.shape).extend(choiceFields)
+const cancelForm = z.object({ id }).extend(cancelBody.shape).extend(choiceFields)
 
 /** Cancels the event and emails everyone with an RSVP or a role. */
 export async function cancel(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, Which, {
+  return runForm(form, cancelForm, {
     command: (actor, input) => cancelEvent(actor, input.id, input.reason, input),
     done: ({ id }, { stopped }) =>
       redirect(`${paths.organizeEvent(id)}?done=${stopped ? 'cancelled-stopped' : 'cancelled'}`),

@@ -44,12 +44,12 @@ export async function saveEvent(_before: FormState, form: FormData): Promise<For
   const choices = parse(choicesBody, values)
   if (!choices.ok) return { failure: choices.failure, values, ...(confirmation && { confirmation }) }
   const saved = await runAction(() => editEvent(actor, eventId, revision, event.value, choices.value, extras))
-  if (!saved.ok && saved.failure.code === 'edited-meanwhile') return meanwhile(values, which.value.id, saved.failure)
+  if (!saved.ok && saved.failure.code === 'edited-meanwhile') return withConflict(values, which.value.id, saved.failure)
   if (!saved.ok) return { failure: saved.failure, values }
   redirect(`${paths.organizeEvent(which.value.id)}?done=saved`)
 }
 
-async function meanwhile(
+async function withConflict(
   typed: FormValues,
   eventId: string,
   failure: NonNullable<FormState['failure']>,

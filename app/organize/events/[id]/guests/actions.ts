@@ -31,21 +31,21 @@ export async function approve(_before: FormState, form: FormData): Promise<FormS
 
 /** Gives someone on the waitlist a free seat. */
 export async function seat(_before: FormState, form: FormData): Promise<FormState> {
-  return change(form, seatGuest, { going: 'seated' })
+  return changeGuest(form, seatGuest, { going: 'seated' })
 }
 
 /** Removes a guest, and emails them the reason. */
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
-  return change(form, removeGuest, { removed: 'guest-removed', declined: 'declined' })
+  return changeGuest(form, removeGuest, { removed: 'guest-removed', declined: 'declined' })
 }
 
 /** Declines an RSVP that waits for approval, and emails the guest the reason. */
 export async function decline(_before: FormState, form: FormData): Promise<FormState> {
-  return change(form, declineGuest, { declined: 'declined' })
+  return changeGuest(form, declineGuest, { declined: 'declined' })
 }
 
 /** @param done - the confirmation for each state that the command leads to */
-async function change(
+async function changeGuest(
   form: FormData,
   command: typeof removeGuest,
   done: Partial<Record<RsvpState, string>>,

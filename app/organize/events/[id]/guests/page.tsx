@@ -25,7 +25,7 @@ import { add, approve, decline, remove, seat } from './actions.ts'
 export const metadata: Metadata = { title: 'Organize: guests', robots: { index: false } }
 
 /** The most addresses that the page offers to copy. Longer lists must be downloaded. */
-const mostCopied = 500
+const maxCopiedAddresses = 500
 
 export default async function GuestsPage({
   params,
@@ -46,7 +46,7 @@ export default async function GuestsPage({
   const edits = mayEditEvents(actor)
   const changes = edits && !past && event.status === 'published'
   const addresses = maySeeAddresses(actor)
-  const copied = addresses && guests.counts.all <= mostCopied ? await getAllGuests(actor, id) : null
+  const copied = addresses && guests.counts.all <= maxCopiedAddresses ? await getAllGuests(actor, id) : null
   const going = copied?.ok ? copied.value.guests.filter(({ state }) => state === 'going') : []
   const walkIns = await getWalkIns(actor, id)
   const declines = leaving?.state === 'to-approve'

@@ -11,10 +11,10 @@ import { redirectWithConfirmation } from '#lib/http/show-done'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
 
-const Which = z.object({ id })
-const Choice = Which.extend(roleAssignment.shape)
-const Removal = Which.extend(roleRemoval.shape)
-const Invitation = Which.extend(moderatorBody.shape)
+const eventIdForm = z.object({ id })
+const Choice = eventIdForm.extend(roleAssignment.shape)
+const Removal = eventIdForm.extend(roleRemoval.shape)
+const Invitation = eventIdForm.extend(moderatorBody.shape)
 
 /** Gives someone a role by email address, or accepts a member who wants to moderate. */
 export async function assign(_before: FormState, form: FormData): Promise<FormState> {

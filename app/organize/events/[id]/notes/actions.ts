@@ -22,13 +22,13 @@ import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { id } from '#lib/text'
 
-const Which = z.object({ eventId: id })
-const acts = { draft: saveDraft, save: saveNotes, publish: publishNotes, unpublish: unpublishNotes }
+const eventIdForm = z.object({ eventId: id })
+const commands = { draft: saveDraft, save: saveNotes, publish: publishNotes, unpublish: unpublishNotes }
 const done = { draft: 'saved', save: 'saved', publish: 'published', unpublish: 'taken-back' }
 
 /** Saves the notes and, depending on the button, publishes or unpublishes them. */
 export async function writeNotes(_before: TextFormState, form: FormData): Promise<TextFormState> {
-  const which = parse(Which, formValues(form))
+  const which = parse(eventIdForm, formValues(form))
   if (!which.ok) return { failure: which.failure, values: formValues(form) }
   const { eventId } = which.value
   const text = { textKind: 'notes', textId: eventId } as const
@@ -38,7 +38,7 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
 
   const intent = notesIntent.parse(values.intent)
   const refused = async (failure: Failure) =>
-    intent === 'unpublish' ? takenBack(eventId, values, failure) : { failure, values }
+    intent === 'unpublish' ? unpublishDespiteError(eventId, values, failure) : { failure, values }
   if (badPhoto) return refused(badPhoto)
   const input = parse(notesBody, {
     ...values,
@@ -46,12 +46,13 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
     photos: values.photos === undefined ? undefined : picturesIn(values.photos),
   })
   if (!input.ok) return refused(input.failure)
-  const saved = await runAction((actor) => acts[intent](actor, eventId, input.value))
+  const saved = await runAction((actor) => commands[intent](actor, eventId, input.value))
   if (saved.ok) return finishText(text, values, paths.organizeNotes(eventId), done[intent])
   const answer = await refused(saved.failure)
-  const desk = saved.failure.code === 'edited-meanwhile' ? await getNotesForEditor(await currentActor(), eventId) : null
-  if (!desk?.ok || !desk.value.notes) return answer
-  return afterConflict(text, { failure: answer.failure, values }, notesValues(desk.value.notes), notesConflict)
+  const organizer =
+    saved.failure.code === 'edited-meanwhile' ? await getNotesForEditor(await currentActor(), eventId) : null
+  if (!organizer?.ok || !organizer.value.notes) return answer
+  return afterConflict(text, { failure: answer.failure, values }, notesValues(organizer.value.notes), notesConflict)
 }
 
 /** The form's values, with the photos that a browser without JavaScript has sent as files. */
@@ -67,7 +68,7 @@ async function withChosenPhotos(text: TextRef, form: FormData): Promise<FormStat
 }
 
 /** Unpublishes the notes even if the text in the form cannot be saved, and explains that. */
-async function takenBack(
+async function unpublishDespiteError(
   eventId: string,
   values: FormValues,
   failure: Failure,
@@ -76,13 +77,16 @@ async function takenBack(
   if (!done.ok) return { failure, values }
   refresh()
   const message = 'The notes are unpublished, so only their editors can see them. Your changes aren’t saved yet.'
-  const desk = await getNotesForEditor(await currentActor(), eventId)
-  return { failure: { ...failure, message }, values: afterUnpublishing(values, desk.ok ? desk.value.notes : null) }
+  const organizer = await getNotesForEditor(await currentActor(), eventId)
+  return {
+    failure: { ...failure, message },
+    values: afterUnpublishing(values, organizer.ok ? organizer.value.notes : null),
+  }
 }
 
 /** Creates the notes of an event. */
 export async function begin(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, Which, {
+  return runForm(form, eventIdForm, {
     command: (actor, { eventId }) => startNotes(actor, eventId),
     done: ({ eventId }) => redirect(paths.organizeNotes(eventId)),
   })

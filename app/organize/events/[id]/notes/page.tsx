@@ -23,7 +23,7 @@ import { begin, writeNotes } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: notes', robots: { index: false } }
 
-const words: Record<string, string> = {
+const confirmations: Record<string, string> = {
   saved: 'Saved.',
   discarded: 'Changes discarded.',
   published: 'Published. Everyone can read them now.',
@@ -36,17 +36,17 @@ export default async function EditNotesPage({
 }: PageProps<'/organize/events/[id]/notes'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeNotes(id))
-  const desk = await getNotesForEditor(actor, id)
-  if (!desk.ok) return refusedPage(desk.failure)
-  const { event, notes, mayPublish, hiddenWords, recap } = desk.value
+  const organizer = await getNotesForEditor(actor, id)
+  if (!organizer.ok) return refusedPage(organizer.failure)
+  const { event, notes, mayPublish, hiddenWords, recap } = organizer.value
   // Note-takers see no other page of the event.
   const hosts = (await getManagedEvent(actor, id)).ok
   const { done, at } = await searchParams
-  const said = typeof done === 'string' && Object.hasOwn(words, done) ? words[done] : null
+  const confirmation = typeof done === 'string' && Object.hasOwn(confirmations, done) ? confirmations[done] : null
   return (
     <Page>
       {hosts ? <EventNav id={id} active="notes" edits={mayEditEvents(actor)} /> : null}
-      {said ? <FlashMessage key={String(at)} title={said} className="mb-8" /> : null}
+      {confirmation ? <FlashMessage key={String(at)} title={confirmation} className="mb-8" /> : null}
       <PageHeader
         kicker={`Notes · ${formatDay(new Date(event.startsAt), event.timeZone)}`}
         title={event.title}
@@ -92,7 +92,7 @@ export default async function EditNotesPage({
       <ResetOnSave at={at}>
         <NotesWorkspace
           who={actor.id}
-          desk={desk.value}
+          desk={organizer.value}
           history={await getTextHistory(actor, { textKind: 'notes', textId: event.id })}
           record={await getBoardPrivacyInfo(actor, id)}
           write={writeNotes}

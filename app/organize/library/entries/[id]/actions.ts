@@ -27,18 +27,18 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
 
   const intent = entryIntent.parse(values.intent)
   const refused = async (failure: Failure) =>
-    intent === 'withdraw' && id !== 'new' ? takenBack(values, failure) : { failure, values }
-  const said = parse(entryBody, values)
-  if (!said.ok) return refused(said.failure)
+    intent === 'withdraw' && id !== 'new' ? unpublishDespiteError(values, failure) : { failure, values }
+  const input = parse(entryBody, values)
+  if (!input.ok) return refused(input.failure)
   if (id === 'new') {
-    const made = await runAction((actor) => createEntry(actor, said.value, intent))
+    const made = await runAction((actor) => createEntry(actor, input.value, intent))
     if (!made.ok) return refused(made.failure)
     // Uses the entry's new id, so that the unsaved text of another new page in another tab is not discarded.
     return finishText(textRefOfEntry(made.value.id), values, paths.organizeEntry(made.value.id), done[intent])
   }
   const revision = parse(revisionNumber, values.revision)
   if (!revision.ok) return refused(revision.failure)
-  const saved = await runAction((actor) => saveEntry(actor, { id, revision: revision.value }, said.value, intent))
+  const saved = await runAction((actor) => saveEntry(actor, { id, revision: revision.value }, input.value, intent))
   if (saved.ok) return finishText(textRefOfEntry(id), values, paths.organizeEntry(id), done[intent])
   const answer = await refused(saved.failure)
   const theirs = saved.failure.code === 'edited-meanwhile' ? await getEntryForEditor(await currentActor(), id) : null
@@ -52,7 +52,10 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
 }
 
 /** Unpublishes an entry even if the form cannot be saved, and explains that. */
-async function takenBack(values: FormValues, failure: Failure): Promise<{ failure: Failure; values: FormValues }> {
+async function unpublishDespiteError(
+  values: FormValues,
+  failure: Failure,
+): Promise<{ failure: Failure; values: FormValues }> {
   const done = await runAction((actor) => saveEntry(actor, { id: values.id ?? '', revision: 0 }, null, 'withdraw'))
   if (!done.ok) return { failure, values }
   refresh()

@@ -14,7 +14,7 @@ import { resourceBody } from '#lib/resources/schema'
 import type { Result } from '#lib/result'
 import { revisionNumber } from '#lib/text'
 
-const Which = z.object({ id: z.string().default('') })
+const resourceIdForm = z.object({ id: z.string().default('') })
 
 /** Adds or changes a resource. */
 export async function writeResource(_before: FormState, form: FormData): Promise<FormState> {
@@ -39,7 +39,7 @@ export async function writeResource(_before: FormState, form: FormData): Promise
 
 /** Merges a resource into another one, and shows that one. */
 export async function mergeInto(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, Which.extend({ into: z.string().default('') }), {
+  return runForm(form, resourceIdForm.extend({ into: z.string().default('') }), {
     command: (actor, { id, into }) => mergeResource(actor, id, into),
     done: ({ into }) => redirect(`${paths.organizeResource(into)}?done=resource-merged`),
   })
@@ -47,7 +47,7 @@ export async function mergeInto(_before: FormState, form: FormData): Promise<For
 
 /** Removes a resource. */
 export async function takeAway(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, Which, {
+  return runForm(form, resourceIdForm, {
     command: (actor, { id }) => removeResource(actor, id),
     done: () => redirect(`${paths.organizeLibrary()}?done=resource-removed`),
   })

@@ -17,7 +17,7 @@ export const GET = handle(readNotes, async ({ actor, params }) => {
   return ok({ notes: { status, revision, markdown, updatedAt, ...extras }, hiddenWords })
 })
 
-function act(actor: Actor, eventId: string, wish: NotesAction): Promise<Result<null>> {
+function runNotesAction(actor: Actor, eventId: string, wish: NotesAction): Promise<Result<null>> {
   if (wish.action === 'begin') return startNotes(actor, eventId)
   if (wish.action === 'unpublish') return unpublishNotes(actor, eventId, null)
   return wish.action === 'publish' ? publishNotes(actor, eventId, wish) : saveNotes(actor, eventId, wish)
@@ -25,5 +25,5 @@ function act(actor: Actor, eventId: string, wish: NotesAction): Promise<Result<n
 
 /** Begins, saves, publishes or unpublishes the notes. */
 export const POST = handle(changeNotes, ({ actor, params, body }) =>
-  runForActor(actor, (editor) => act(editor, params.eventId, body)),
+  runForActor(actor, (editor) => runNotesAction(editor, params.eventId, body)),
 )

@@ -11,7 +11,7 @@ import type { Result } from '#lib/result'
 /** Who does what at an event, for organizers and its moderators. */
 export const GET = handle(listEventRoles, ({ actor, params }) => getManagedRoles(actor, params.eventId))
 
-function act(actor: Actor, eventId: string, wish: RoleAction): Promise<Result<null>> {
+function runRoleAction(actor: Actor, eventId: string, wish: RoleAction): Promise<Result<null>> {
   if (wish.action === 'assign') return assignRole(actor, eventId, wish)
   return wish.action === 'remove'
     ? removeRole(actor, eventId, wish)
@@ -20,5 +20,5 @@ function act(actor: Actor, eventId: string, wish: RoleAction): Promise<Result<nu
 
 /** Gives someone a role, takes it back, or withdraws an invitation. */
 export const POST = handle(changeEventRoles, ({ actor, params, body }) =>
-  runForActor(actor, (organizer) => act(organizer, params.eventId, body)),
+  runForActor(actor, (organizer) => runRoleAction(organizer, params.eventId, body)),
 )

@@ -6,7 +6,7 @@ import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 import { ok, type Result } from '#lib/result'
 
-function act(actor: Actor, eventId: string, wish: EventStatusAction): Promise<Result<unknown>> {
+function runStatusAction(actor: Actor, eventId: string, wish: EventStatusAction): Promise<Result<unknown>> {
   if (wish.action === 'publish') return publishEvent(actor, eventId)
   if (wish.action === 'unpublish') return unpublishEvent(actor, eventId)
   if (wish.action === 'delete') return deleteDraft(actor, eventId)
@@ -15,6 +15,6 @@ function act(actor: Actor, eventId: string, wish: EventStatusAction): Promise<Re
 
 /** Publishes, unpublishes, cancels, restores or deletes an event. */
 export const POST = handle(changeEventStatus, async ({ actor, params, body }) => {
-  const done = await runForActor(actor, (organizer) => act(organizer, params.eventId, body))
+  const done = await runForActor(actor, (organizer) => runStatusAction(organizer, params.eventId, body))
   return done.ok ? ok(null) : done
 })
