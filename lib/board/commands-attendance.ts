@@ -10,5 +10,5 @@ export async function clearBoardAttendance(tx: Tx, boardId: Id): Promise<void> {
   if (!(await tx.board.findUnique({ where: { id: boardId }, select: { id: true } }))) return
   await lockEvent(tx, boardId)
   const command = { type: 'clear-attendance', id: newId() } as const
-  await runOnBoard(tx, boardId, [], (ledger) => ledger.system(command, commandHashOf(command), null))
+  await runOnBoard(tx, boardId, [], (batch) => batch.system(command, commandHashOf(command), null))
 }

@@ -14,7 +14,7 @@ import { ok, type Result } from '#lib/result'
 import { proposeForMember } from './commands.ts'
 import type { Claim } from './identity.ts'
 
-const nobody: Claim = { sessionId: null, guest: null }
+const emptyClaim: Claim = { sessionId: null, guest: null }
 
 type Author = { id: Id; name: string; nameHidden: boolean }
 
@@ -29,11 +29,11 @@ export async function carryOverForMember(
   const command: BoardCommand = { id, type: 'carry-in', fromBoardId: from.boardId, fromTopicId: from.topicId }
   const { name, nameHidden } = person
   const who: Identity = { personId: person.id, name, nameHidden, organizer: false, moderator: false, going }
-  const done = await runOnBoard(tx, eventId, [id], async (ledger) => {
+  const done = await runOnBoard(tx, eventId, [id], async (batch) => {
     const sources = await lockSources(tx, eventId, [from])
     if (sources.get(sourceKey(from))?.personId !== person.id) return refuse('not-yours')
-    ledger.setSources(sources)
-    return ledger.command(command, who, nobody)
+    batch.setSources(sources)
+    return batch.command(command, who, emptyClaim)
   })
   return done ?? noSuchBoard()
 }
@@ -43,9 +43,9 @@ export async function dropTopicForMember(
   tx: Tx,
   { eventId, personId, from }: { eventId: Id; personId: Id; from: TopicRef },
 ): Promise<Result<null>> {
-  const done = await runOnBoard(tx, from.boardId, [], async (ledger): Promise<Result<null>> => {
-    const topic = ledger.board.topics.get(from.topicId)
-    const author = ledger.board.participants.get(topic?.authorId ?? '')
+  const done = await runOnBoard(tx, from.boardId, [], async (batch): Promise<Result<null>> => {
+    const topic = batch.board.topics.get(from.topicId)
+    const author = batch.board.participants.get(topic?.authorId ?? '')
     if (!author || author.personId !== personId) return refuse('not-yours')
     if (topic?.dropped) return ok(null)
     await lockSources(tx, eventId, [from])
@@ -53,8 +53,8 @@ export async function dropTopicForMember(
     if (!waiting.some(({ topicId }) => topicId === from.topicId)) return refuse('taken-already')
     const id = newId()
     const command = { type: 'let-go' as const, id, topicId: from.topicId, participantId: author.id }
-    const told = ledger.system(command, commandHashOf(command), null)
-    return told.ok ? ok(null) : told
+    const result = batch.system(command, commandHashOf(command), null)
+    return result.ok ? ok(null) : result
   })
   return done ?? refuse('no-such-earlier-topic')
 }

@@ -15,18 +15,22 @@ export async function forgetOnBoard(
   tx: Tx,
   boardId: Id,
   personId: Id,
-  words: boolean,
+  deleteTexts: boolean,
   copies: readonly Id[] = [],
 ): Promise<void> {
-  await runOnBoard(tx, boardId, [], async (ledger) => {
-    const members = [...ledger.board.participants.values()].filter((one) => one.personId === personId)
+  await runOnBoard(tx, boardId, [], async (batch) => {
+    const members = [...batch.board.participants.values()].filter((one) => one.personId === personId)
     if (members.length === 0 && copies.length === 0) return
     const mine = members.map(({ id }) => id)
     // They may have joined as a guest before signing in.
     const participantIds = [...mine, ...(await mergedGuests(tx, boardId, mine))]
     await unlinkAnonymous(tx, boardId, participantIds)
     const id = newId()
-    ledger.system({ type: 'forget', id, participantIds, words, copies }, commandHashOf({ type: 'forget', id }), null)
-    await forgetInLog(tx, boardId, personId, words ? participantIds : [])
+    batch.system(
+      { type: 'forget', id, participantIds, words: deleteTexts, copies },
+      commandHashOf({ type: 'forget', id }),
+      null,
+    )
+    await forgetInLog(tx, boardId, personId, deleteTexts ? participantIds : [])
   })
 }

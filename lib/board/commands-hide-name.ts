@@ -15,7 +15,7 @@ import { fail, ok, type Result } from '#lib/result'
 export async function hideName(actor: Actor, change: { personId: string; hidden: boolean }): Promise<Result<null>> {
   if (!isOrganizer(actor)) return fail('forbidden', 'organizers-only', 'Only organizers hide names.')
   const { personId, hidden } = change
-  const there = await transaction(async (tx) => {
+  const exists = await transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
     if (!person || person.nameHidden === hidden) return person !== null
     await setNameHidden(tx, personId, hidden)
@@ -23,14 +23,14 @@ export async function hideName(actor: Actor, change: { personId: string; hidden:
     await recordAuditEntry(tx, actor, { act, subject: 'person', subjectId: personId })
     return true
   })
-  if (!there) return fail('not-found', 'no-such-person', 'We can’t find that person.')
+  if (!exists) return fail('not-found', 'no-such-person', 'We can’t find that person.')
   const type = hidden ? 'hide-name' : 'restore-name'
   for (const { boardId, participantId } of await boardsByNameHidden(db(), personId, !hidden))
     await transaction(async (tx) => {
       // Another organizer may have changed this in the meantime, so check the current value again.
       if ((await lockPerson(tx, personId))?.nameHidden !== hidden) return
-      await runOnBoard(tx, boardId, [], (ledger) =>
-        ledger.system({ type, id: newId(), participantId }, commandHashOf({ type, participantId }), null),
+      await runOnBoard(tx, boardId, [], (batch) =>
+        batch.system({ type, id: newId(), participantId }, commandHashOf({ type, participantId }), null),
       )
     })
   return ok(null)

@@ -14,10 +14,10 @@ export async function importTopics(
   topics: readonly { title: string; details: string; interest: number }[],
 ): Promise<Result<null>> {
   await ensureBoard(tx, eventId, true)
-  const done = await runOnBoard(tx, eventId, [], (ledger): Result<null> => {
+  const done = await runOnBoard(tx, eventId, [], (batch): Result<null> => {
     for (const topic of topics) {
       const command = { type: 'import-topic' as const, id: newId(), ...topic }
-      const added = ledger.system(command, commandHashOf({ id: command.id }), null)
+      const added = batch.system(command, commandHashOf({ id: command.id }), null)
       if (!added.ok) return added
     }
     return ok(null)

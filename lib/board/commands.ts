@@ -22,12 +22,12 @@ export async function runBoardCommand(
   command: BoardCommand,
   from?: string,
 ): Promise<Result<Answer>> {
-  if (claim.sessionId === null && claim.guest === null) return refuseNobody(claim, boardId)
+  if (claim.sessionId === null && claim.guest === null) return refuseUnidentified(claim, boardId)
   return countCommand(command.type, boardQueues().push(boardId, { type: 'command', claim, command, from }))
 }
 
 /** Refuses clients without session or guest cookie before they reach the queue. */
-async function refuseNobody(claim: Claim, boardId: Id): Promise<Result<never>> {
+async function refuseUnidentified(claim: Claim, boardId: Id): Promise<Result<never>> {
   const status = await readEventStatus(db(), boardId)
   return status === null ? noSuchBoard() : (checkEventStatus(status, null) ?? notAdmitted(claim))
 }
@@ -69,8 +69,8 @@ export async function proposeForMember(
     return fail('invalid', 'invalid', command.failure.message, { fields })
   }
   const who: Identity = { personId, name, nameHidden, organizer: false, moderator: false, going }
-  const nobody: Claim = { sessionId: null, guest: null }
-  const done = await runOnBoard(tx, boardId, [commandId], (ledger) => ledger.command(command.value, who, nobody))
+  const emptyClaim: Claim = { sessionId: null, guest: null }
+  const done = await runOnBoard(tx, boardId, [commandId], (batch) => batch.command(command.value, who, emptyClaim))
   return done ?? noSuchBoard()
 }
 

@@ -13,18 +13,18 @@ export type Claim = { sessionId: Id | null; guest: Id | null }
 /** How long a guest's cookie lasts, in seconds. */
 const guestSeconds = 30 * 86_400
 
-const cookieOf = (boardId: Id) => `guest-${boardId}`
+const cookieNameOf = (boardId: Id) => `guest-${boardId}`
 const macOf = (boardId: Id, participantId: Id) => sign('board-guest', boardId, participantId).subarray(0, 24)
 
 /** The Set-Cookie header for a guest. There is one cookie per board, since a guest belongs to one board. */
 export function guestCookie(boardId: Id, participantId: Id): string {
   const value = `${participantId}.${macOf(boardId, participantId).toString('base64url')}`
-  return setCookie(cookieOf(boardId), value, guestSeconds)
+  return setCookie(cookieNameOf(boardId), value, guestSeconds)
 }
 
 /** The Set-Cookie header that removes a guest's cookie, because the guest has signed in or left. */
 export function clearGuestCookie(boardId: Id): string {
-  return setCookie(cookieOf(boardId), '', 0)
+  return setCookie(cookieNameOf(boardId), '', 0)
 }
 
 /** Reads the session and this board's guest from a Cookie header. Each is null unless its signature is valid. */
@@ -34,7 +34,7 @@ export async function claimOf(header: string | null, boardId: Id): Promise<Claim
 
 /** The guest that a Cookie header names for this board, if its signature is right. */
 export function claimedGuest(header: string | null, boardId: Id): Id | null {
-  const [participantId, mac, more] = (readCookie(header, cookieOf(boardId)) ?? '').split('.')
+  const [participantId, mac, more] = (readCookie(header, cookieNameOf(boardId)) ?? '').split('.')
   if (!participantId || !mac || more !== undefined || !isId(participantId)) return null
   return sameBytes(macOf(boardId, participantId), Buffer.from(mac, 'base64url')) ? participantId : null
 }

@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import { isolateBidi, type MailBlock } from '#lib/mail/layout'
 
 /** How many topics an email names. */
-const named = 3
+const maxNamedTopics = 3
 
 /**
  * The "Still interested?" part of an email: a guest's topics from earlier meetings that can be carried over, with a
@@ -16,7 +16,7 @@ export async function stillInterestedBlocks(
   const waiting = await readWaitingTopics(db(), eventId, personId)
   if (waiting.length === 0) return []
   const open = waiting.filter(({ anonymous }) => !anonymous)
-  const lines = open.slice(0, named).map(({ title }) => `“${isolateBidi(title)}”`)
+  const lines = open.slice(0, maxNamedTopics).map(({ title }) => `“${isolateBidi(title)}”`)
   const more = waiting.length - lines.length
   if (more > 0) lines.push(lines.length > 0 ? `and ${more} more` : `${more} that you proposed anonymously`)
   return [

@@ -29,6 +29,6 @@ export async function setPrivacy(tx: Tx, eventId: Id, settings: Partial<Privacy>
   await lockEvent(tx, eventId)
   await ensureBoard(tx, eventId, true)
   const command = { type: 'set-privacy', id: newId(), settings } as const
-  await runOnBoard(tx, eventId, [], (ledger) => ledger.system(command, commandHashOf(command), null))
+  await runOnBoard(tx, eventId, [], (batch) => batch.system(command, commandHashOf(command), null))
   return true
 }

@@ -8,16 +8,16 @@ import { ok, type Result } from '#lib/result'
 /** A web address from a line of notes, with its context. */
 export type PastedAddress = { url: string; text: string; topic: string; event: { slug: string; title: string } }
 
-const linesRead = 200
-const shown = 30
+const maxLinesRead = 200
+const maxShown = 30
 
 /** The latest URLs in boards' notes that are not in the library yet. For organizers. */
 export async function getPastedAddresses(actor: Actor): Promise<Result<PastedAddress[]>> {
-  const lines = await readLinesWithAddresses(db(), linesRead)
+  const lines = await readLinesWithAddresses(db(), maxLinesRead)
   const pasted = lines.flatMap(({ kind, ...line }) => addressesOf({ kind, ...line }).map((url) => ({ url, ...line })))
   const urls = pasted.map(({ url }) => url)
   const fresh = await getNewUrls(actor, urls)
   if (!fresh.ok) return fresh
   const left = new Set(fresh.value)
-  return ok(pasted.filter(({ url }) => left.delete(url)).slice(0, shown))
+  return ok(pasted.filter(({ url }) => left.delete(url)).slice(0, maxShown))
 }

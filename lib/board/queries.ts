@@ -25,13 +25,13 @@ export type { BoardPage } from '#lib/board/view/shape'
  * and merges a guest who has signed in with the member.
  */
 export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardPage>> {
-  const [there, who, here] = await Promise.all([
+  const [existing, who, here] = await Promise.all([
     readBoard(db(), boardId),
     identify(boardId, claim.sessionId),
     readConnected(db(), boardId, locallyConnected(boardId)),
     syncServerClock(),
   ])
-  const first = there ?? (await makeBoard(boardId, who?.organizer ?? false))
+  const first = existing ?? (await makeBoard(boardId, who?.organizer ?? false))
   if (!first || (first.status === 'draft' && !who?.organizer)) return noSuchBoard()
   const claimed = await mergeSignedInGuest(claim, who, boardId, first.board)
   const settled =

@@ -7,7 +7,7 @@ const shared = globalThis as { __quorumClock?: Clock }
 shared.__quorumClock ??= { leadMs: 0, measuredAt: 0, measuring: null }
 const clock = shared.__quorumClock
 
-const freshMs = 60_000
+const syncIntervalMs = 60_000
 const samples = 3
 
 /** The database's time in ms, estimated without a query. Used for timers, and for the time that browsers get. */
@@ -17,7 +17,7 @@ export function serverNow(): number {
 
 /** Measures the offset to the database's clock, at most once a minute. Only the first call waits for the result. */
 export async function syncServerClock(): Promise<void> {
-  if (performance.now() - clock.measuredAt < freshMs && clock.measuredAt > 0) return
+  if (performance.now() - clock.measuredAt < syncIntervalMs && clock.measuredAt > 0) return
   clock.measuring ??= measure().finally(() => {
     clock.measuring = null
   })

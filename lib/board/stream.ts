@@ -32,10 +32,10 @@ export type StreamRequest = {
  */
 export async function openBoardStream(
   opening: StreamRequest,
-  central: Hub = hub(),
+  boardHub: Hub = hub(),
 ): Promise<Result<ReadableStream<Uint8Array>>> {
   for (;;) {
-    const stream = await central.trackChangesDuring((heard) => tryToOpen(opening, central, heard))
+    const stream = await boardHub.trackChangesDuring((changedPeople) => tryToOpen(opening, boardHub, changedPeople))
     if (stream) return stream
   }
 }
@@ -43,26 +43,26 @@ export async function openBoardStream(
 /** Opens the stream. Returns null if the viewer's session or role has changed meanwhile. */
 async function tryToOpen(
   opening: StreamRequest,
-  central: Hub,
-  heard: ReadonlySet<Id | null>,
+  boardHub: Hub,
+  changedPeople: ReadonlySet<Id | null>,
 ): Promise<Result<ReadableStream<Uint8Array>> | null> {
   const { claim, boardId, address, place, signal } = opening
-  const room = central.room(boardId)
-  const [there, who] = await Promise.all([
+  const room = boardHub.room(boardId)
+  const [existing, who] = await Promise.all([
     room.live.ready(place?.version),
     identify(boardId, claim.sessionId),
     syncServerClock(),
   ])
   const organizer = who?.organizer ?? false
-  const board = there ?? (await makeBoard(room, organizer))
-  if (!board) central.forget(boardId)
+  const board = existing ?? (await makeBoard(room, organizer))
+  if (!board) boardHub.forget(boardId)
   if (!board || !(await room.mayRead(organizer))) return noSuchBoard()
   // The room handles an ended timebox after this reader has entered, so that they count as present for the Roman vote.
   if (await mergeSignedInGuest(claim, who, boardId, board)) await room.live.ready()
   if (signal.aborted) return ok(new ReadableStream({ start: (controller) => controller.close() }))
-  if (who && (heard.has(null) || heard.has(who.personId))) return null
+  if (who && (changedPeople.has(null) || changedPeople.has(who.personId))) return null
   const viewer = { sessionId: claim.sessionId, who, guest: claim.guest }
-  const counted = central.streamLimits.take(viewer, address)
+  const counted = boardHub.streamLimits.take(viewer, address)
   return counted.ok ? ok(streamOf(room, viewer, opening, counted.value)) : counted
 }
 
@@ -76,7 +76,7 @@ function streamOf(
   room: Room,
   viewer: Viewer,
   { place, signal, connection }: StreamRequest,
-  countOff: () => void,
+  releaseSlot: () => void,
 ): ReadableStream<Uint8Array> {
   let finish: () => void = () => undefined
   return new ReadableStream<Uint8Array>(
@@ -84,12 +84,12 @@ function streamOf(
       start: (controller) => {
         const sink = sinkOf(controller, connection, () => finish())
         const reader = room.enter(viewer, sink, place)
-        const forget = trackStream((reason) => room.dismiss(reader, reason))
+        const untrack = trackStream((reason) => room.dismiss(reader, reason))
         finish = () => {
           sink.close()
           room.leave(reader)
-          countOff()
-          forget()
+          releaseSlot()
+          untrack()
           signal.removeEventListener('abort', finish)
         }
         signal.addEventListener('abort', finish)
