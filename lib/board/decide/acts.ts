@@ -26,7 +26,7 @@ export function withLogEntry(board: Board, command: Logged, by: Id, events: Boar
  * Prepends a log entry with the data for undo. Undo does not reopen a Roman vote, since everyone has seen the result.
  * After the undo, the vote's outcome no longer takes effect automatically: the moderator decides.
  */
-export function withUndoableEntry(board: Board, act: Kept, events: BoardEvent[], at: Instant): BoardEvent[] {
+export function withUndoableEntry(board: Board, act: LogEntryFields, events: BoardEvent[], at: Instant): BoardEvent[] {
   const undo = undoDataOf(board, events.reduce(evolve, board))
     .filter(({ path: [key, , field], from }) => !(key === 'rounds' && field === 'closedAt' && from === null))
     .map((place) => (place.path.at(-1) === 'actsAt' ? { ...place, from: null } : place))
@@ -34,7 +34,7 @@ export function withUndoableEntry(board: Board, act: Kept, events: BoardEvent[],
   return [{ type: 'acted', actId, ...done, undo, at }, ...events]
 }
 
-type Kept = { id: Id; kind: ActKind; by: Id | null; target: Id | null; table?: number }
+type LogEntryFields = { id: Id; kind: ActKind; by: Id | null; target: Id | null; table?: number }
 
 /**
  * Ends a deputy's role because a moderator is back, also on a closed board. Refused if there is another deputy by now.
@@ -68,14 +68,14 @@ export function decideUndo(board: Board, command: UndoCommand, by: Id, at: Insta
   const leftMs = last?.kind === 'pause-timebox' ? tableOf(board, tableNumberOf(last)).current?.timebox.leftMs : null
   const end = leftMs ? { endsAt: at + leftMs } : {}
   const undone: BoardEvent = { type: 'undone', actId, by: by || null, ...end, whole: true, at }
-  if (!showsVotes(board, evolve(board, undone))) return [undone]
+  if (!revealsVotes(board, evolve(board, undone))) return [undone]
   const act = { actId: command.id, kind: 'show-votes' satisfies ActKind, by: by || null, target: null, undo: null }
   return [{ type: 'acted', ...act, at }, undone]
 }
 
 type UndoCommand = Extract<BoardCommand, { type: 'undo' }>
 
-const showsVotes = (before: Board, after: Board) => votesAreHidden(before) && !votesAreHidden(after)
+const revealsVotes = (before: Board, after: Board) => votesAreHidden(before) && !votesAreHidden(after)
 
 type Logged = LoggedCommand | Extract<BoardCommand, { type: 'remove-line' }>
 
@@ -96,8 +96,8 @@ function kindOf(command: Logged, before: Board, after: Board): ActKind {
     case 'set-phase':
       return `phase-${command.phase}`
     case 'change-settings':
-      if (showsVotes(before, after)) return 'show-votes'
-      return showsVotes(after, before) ? 'hide-votes' : command.type
+      if (revealsVotes(before, after)) return 'show-votes'
+      return revealsVotes(after, before) ? 'hide-votes' : command.type
     case 'extend-timebox':
       return command.seconds > 0 ? 'extend-timebox' : 'shorten-timebox'
     case 'hide':

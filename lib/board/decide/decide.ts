@@ -48,8 +48,8 @@ import { requeueTopic } from './votes.ts'
  * `office`: the ids of the participants who are organizers or moderators of the event.
  * `appointed`: the sender is one of those. `started`: the event's start time has passed.
  */
-export type BoardActor = Acting | { system: true }
-type Acting = {
+export type BoardActor = ParticipantActor | { system: true }
+type ParticipantActor = {
   id: Id
   moderator: boolean
   appointed?: boolean
@@ -70,17 +70,19 @@ export function decide(
   now: Instant,
 ): Result<BoardEvent[]> {
   const at = Math.max(now, board.lastAt)
-  if (isOfTheSite(command)) return 'system' in by ? ofTheSite(board, command, at) : refuse('not-admitted')
+  if (isSystemCommand(command)) return 'system' in by ? decideSystemCommand(board, command, at) : refuse('not-admitted')
   if ('system' in by) return refuse('not-admitted')
   const refused = refusalOfCommand(situationOf(board, by), command, at)
   if (refused) return refused
   const hidden =
-    checkAgainstVotes(board, command) ?? checkUndoConflict(board, command) ?? toStored(board, command, by, at)
+    checkAgainstVotes(board, command) ??
+    checkUndoConflict(board, command) ??
+    checkWithStoredData(board, command, by, at)
   if (hidden) return refuse(hidden)
   const events = eventsOf(board, command, by, at)
-  const beyond =
-    isDeputy(board, by.id) && !by.appointed && toDeputy(board, events.reduce(evolve, board), command, by.id)
-  if (beyond) return refuse(beyond)
+  const exceedsRole =
+    isDeputy(board, by.id) && !by.appointed && checkDeputyLimits(board, events.reduce(evolve, board), command, by.id)
+  if (exceedsRole) return refuse(exceedsRole)
   if (isLogged(command)) return ok(withLogEntry(board, command, by.id, events, at))
   // Authors may remove their own lines. If a moderator removes someone else's, that is logged.
   const removesOthers = command.type === 'remove-line' && events.some(({ type }) => type === 'line-taken')
@@ -90,7 +92,7 @@ export function decide(
 /**
  * Why a deputy may not make this change, or null. Compares the resulting state, so that undo can't bypass the check.
  */
-function toDeputy(before: Board, after: Board, command: BoardCommand, deputyId: Id): RefusalCode | null {
+function checkDeputyLimits(before: Board, after: Board, command: BoardCommand, deputyId: Id): RefusalCode | null {
   if (isLessPrivate(before.settings, after.settings)) return 'stays-private'
   if (command.type === 'undo' && before.acts.get(command.actId)?.by === deputyId) return null
   if (before.stage === 'closed' && after.stage !== 'closed') return 'not-for-deputies'
@@ -101,10 +103,10 @@ function toDeputy(before: Board, after: Board, command: BoardCommand, deputyId: 
 }
 
 /** Checks the rules that need data from the database in addition to the board. */
-function toStored(
+function checkWithStoredData(
   board: Board,
   command: BoardCommand,
-  { id, standIn, sources = new Map(), office }: Acting,
+  { id, standIn, sources = new Map(), office }: ParticipantActor,
   at: Instant,
 ): RefusalCode | null {
   switch (command.type) {
@@ -130,11 +132,11 @@ export function applyEvents(board: Board, events: readonly BoardEvent[], now: In
   return { ...next, version: board.version + 1, lastAt: Math.max(board.lastAt, now) }
 }
 
-function isOfTheSite(command: BoardCommand | SystemCommand): command is SystemCommand {
+function isSystemCommand(command: BoardCommand | SystemCommand): command is SystemCommand {
   return Object.hasOwn(SYSTEM_COMMANDS, command.type)
 }
 
-function ofTheSite(board: Board, command: SystemCommand, at: Instant): Result<BoardEvent[]> {
+function decideSystemCommand(board: Board, command: SystemCommand, at: Instant): Result<BoardEvent[]> {
   switch (command.type) {
     case 'time-up':
     case 'round-up':
@@ -173,15 +175,15 @@ function ofTheSite(board: Board, command: SystemCommand, at: Instant): Result<Bo
 }
 
 /** The events of an allowed command. */
-function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant): BoardEvent[] {
+function eventsOf(board: Board, command: BoardCommand, by: ParticipantActor, at: Instant): BoardEvent[] {
   const { id: participantId } = by
   if ('timeboxId' in command) return decideTimebox(board, command, participantId, at)
   switch (command.type) {
     case 'propose': {
       const { title, details, anonymous } = command
       const position = nextPosition(board.topics)
-      const said = { topicId: command.id, authorId: participantId, position, title, details, at }
-      return [{ type: 'topic-proposed', ...said, ...(anonymous && { anonymous }) }]
+      const fields = { topicId: command.id, authorId: participantId, position, title, details, at }
+      return [{ type: 'topic-proposed', ...fields, ...(anonymous && { anonymous }) }]
     }
     case 'carry-in':
       return decideCarryIn(board, command, by, at)
@@ -237,7 +239,7 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
     case 'set-phase':
       return setPhase(board, command.phase, at)
     case 'reopen':
-      return [reopened(board, by.started === true, at)]
+      return [reopenEvent(board, by.started === true, at)]
     case 'start-clock': {
       const lengthMs = command.seconds * 1000
       return [{ type: 'clock-started', clock: { id: command.id, lengthMs, endsAt: at + lengthMs }, at }]
@@ -315,14 +317,14 @@ function eventsOf(board: Board, command: BoardCommand, by: Acting, at: Instant):
  * The event that reopens a board: in the discussion phase if a topic was discussed and the meeting has started, else in
  * the collecting phase.
  */
-function reopened(board: Board, started: boolean, at: Instant): BoardEvent {
-  const goesOn = started && [...board.topics.values()].some(({ discussedOrder }) => discussedOrder !== null)
-  const phase = goesOn ? 'discussing' : 'collecting'
+function reopenEvent(board: Board, started: boolean, at: Instant): BoardEvent {
+  const resumesDiscussion = started && [...board.topics.values()].some(({ discussedOrder }) => discussedOrder !== null)
+  const phase = resumesDiscussion ? 'discussing' : 'collecting'
   return { type: 'phase-set', phase, ...flagsOfPhase(phase, 'before', board.settings), at }
 }
 
 /** Turns a timestamp into a tie-break seed that fits the int column. Any number works if no one can choose it. */
-const lotAt = (at: Instant) => at % 2_147_483_647
+const tieBreakSeedAt = (at: Instant) => at % 2_147_483_647
 
 /**
  * Closing finishes every running topic. Setting the current phase again has no effect. When voting ends, topics are
@@ -332,7 +334,7 @@ function setPhase(board: Board, phase: Phase, at: Instant): BoardEvent[] {
   if (phase === board.phase) return []
   const finished = phase === 'closed' ? finishTopics(board, runningTopicsOf(board), at) : []
   const switches = flagsOfPhase(phase, board.stage, board.settings)
-  const lot = phase === 'discussing' ? { lot: lotAt(at) } : {}
+  const lot = phase === 'discussing' ? { lot: tieBreakSeedAt(at) } : {}
   const after = { ...board, ...switches, phase }
   const wasOpen = board.phase === 'voting' || board.stage === 'before' || votesAreHidden(board)
   const voteIsOver = phase !== 'voting' && wasOpen && !votesAreHidden(after)

@@ -11,13 +11,13 @@ import type { SystemCommand } from './people.ts'
 /** The events of an allowed command about a table's timebox. */
 export function decideTimebox(board: Board, command: TimeboxCommand, participantId: Id, at: Instant): BoardEvent[] {
   const current = runningTopicsOf(board).find(({ timebox }) => timebox.id === command.timeboxId)
-  return current ? atItsTable(board, current, ofTimebox(board, current, command, participantId, at)) : []
+  return current ? withTableNumber(board, current, timeboxEvents(board, current, command, participantId, at)) : []
 }
 
-const atItsTable = (board: Board, { table }: RunningTopic, events: BoardEvent[]): BoardEvent[] =>
+const withTableNumber = (board: Board, { table }: RunningTopic, events: BoardEvent[]): BoardEvent[] =>
   events.map((event) => ({ ...event, ...tableFieldOf(board, table) }))
 
-function ofTimebox(
+function timeboxEvents(
   board: Board,
   current: RunningTopic,
   command: TimeboxCommand,
@@ -51,14 +51,14 @@ function ofTimebox(
   }
 }
 
-type Due = Extract<SystemCommand, { type: 'time-up' | 'round-up' | 'outcome-due' }>
+type TimerCommand = Extract<SystemCommand, { type: 'time-up' | 'round-up' | 'outcome-due' }>
 
 /**
  * Decides the commands that timers send: the Roman vote opens when a timebox ends, closes when its own time is up, and
  * its outcome takes effect some seconds later. Several processes may send the same command, so each is idempotent. A
  * command is refused if it comes early or would override a moderator's decision.
  */
-export function decideTimerCommand(board: Board, command: Due, at: Instant): Result<BoardEvent[]> {
+export function decideTimerCommand(board: Board, command: TimerCommand, at: Instant): Result<BoardEvent[]> {
   // A Roman vote has the id of its timebox.
   const timeboxId = command.type === 'time-up' ? command.timeboxId : command.roundId
   const current = runningTopicsOf(board).find(({ timebox }) => timebox.id === timeboxId)
@@ -78,7 +78,7 @@ export function decideTimerCommand(board: Board, command: Due, at: Instant): Res
       if (round?.id !== command.roundId || round.endsAt !== command.endsAt) return refuse('timebox-gone')
       if (round.closedAt !== null) return refuse('timebox-gone')
       if (at < command.endsAt) return refuse('not-time-yet')
-      return ok([closing(board, current, round, at)])
+      return ok([roundClosedEvent(board, current, round, at)])
     case 'outcome-due':
       if (round?.id !== command.roundId || round.actsAt !== command.actsAt) return refuse('timebox-gone')
       if (at < command.actsAt) return refuse('not-time-yet')
@@ -86,7 +86,7 @@ export function decideTimerCommand(board: Board, command: Due, at: Instant): Res
   }
 }
 
-function closing(board: Board, { timebox, table }: RunningTopic, round: Round, at: Instant): BoardEvent {
+function roundClosedEvent(board: Board, { timebox, table }: RunningTopic, round: Round, at: Instant): BoardEvent {
   const outcome = outcomeOf(round, timebox.number >= board.settings.ladder.length)
   const actsAt = outcome === 'undecided' ? null : at + OVERRULE_MS
   return { type: 'round-closed', roundId: round.id, outcome, actsAt, ...tableFieldOf(board, table), at }
@@ -99,7 +99,7 @@ function outcome(board: Board, current: RunningTopic, round: Round, id: Id, at: 
   return withUndoableEntry(
     board,
     { id, kind, by: null, target: current.topicId, ...tableFieldOf(board, current.table) },
-    atItsTable(board, current, events),
+    withTableNumber(board, current, events),
     at,
   )
 }

@@ -15,10 +15,10 @@ export function setTakeaway(
   authorId: Id,
   at: Instant,
 ): BoardEvent[] {
-  const said = { kind: 'takeaway', text, at } as const
+  const fields = { kind: 'takeaway', text, at } as const
   const own = takeawayBy(board, authorId)
-  if (own) return [{ type: 'line-edited', lineId: own.id, ...said }]
-  return [{ type: 'line-added', lineId: id, topicId: null, authorId, position: nextPosition(board.lines), ...said }]
+  if (own) return [{ type: 'line-edited', lineId: own.id, ...fields }]
+  return [{ type: 'line-added', lineId: id, topicId: null, authorId, position: nextPosition(board.lines), ...fields }]
 }
 
 /** Removes a participant's takeaway. Returns no events if they have none. */
@@ -65,7 +65,7 @@ export function decideCarryIn(
   if (!source) return []
   const own = source.personId !== null && source.personId === board.participants.get(by.id)?.personId
   const { title, details } = source
-  const said = { topicId, authorId: by.id, position: nextPosition(board.topics), title, details, at }
+  const fields = { topicId, authorId: by.id, position: nextPosition(board.topics), title, details, at }
   const anonymous = own && source.anonymous
-  return [{ type: 'topic-proposed', ...said, ...(anonymous && { anonymous }), carried: { ...from, own } }]
+  return [{ type: 'topic-proposed', ...fields, ...(anonymous && { anonymous }), carried: { ...from, own } }]
 }

@@ -13,13 +13,13 @@ export const takenBackTitle = 'Taken back by its author'
 export function forgetParticipants(
   board: Board,
   participantIds: readonly Id[],
-  words: boolean,
+  deleteTexts: boolean,
   copies: readonly Id[],
   at: Instant,
 ): BoardEvent[] {
   const theirs = new Set(participantIds.filter((id) => board.participants.has(id)))
   const left = [...theirs].map((participantId): BoardEvent => ({ type: 'participant-forgotten', participantId, at }))
-  if (!words) return left
+  if (!deleteTexts) return left
   const topics = [...board.topics.values()].filter(
     ({ id, authorId, anonymous }) => !anonymous && (theirs.has(authorId) || copies.includes(id)),
   )
@@ -40,9 +40,9 @@ export function removeTopic(
   topicId: Id,
   withdrawn: boolean,
   at: Instant,
-  goesToo: ReadonlySet<Id> = new Set(),
+  alsoRemoved: ReadonlySet<Id> = new Set(),
 ): BoardEvent[] {
-  const staying = topicsMergedInto(board, topicId).filter((id) => !goesToo.has(id))
+  const staying = topicsMergedInto(board, topicId).filter((id) => !alsoRemoved.has(id))
   // Removes the topic first, so that its votes are free for the separated topics.
   return [
     { type: 'topic-removed', topicId, withdrawn, at },
@@ -55,9 +55,9 @@ export function removeTopic(
  * discussion. Anonymous topics, and all texts under the Chatham House Rule, stay: removing them would reveal the
  * author.
  */
-export function removeParticipant(board: Board, participantId: Id, words: boolean, at: Instant): BoardEvent[] {
+export function removeParticipant(board: Board, participantId: Id, deleteTexts: boolean, at: Instant): BoardEvent[] {
   const removed: BoardEvent = { type: 'participant-removed', participantId, at }
-  if (!words || board.settings.chathamHouse) return [removed]
+  if (!deleteTexts || board.settings.chathamHouse) return [removed]
   const gone = new Set<Id>()
   for (const { id, authorId, anonymous, status } of board.topics.values())
     if (authorId === participantId && !anonymous && findTopic(board, id) && status !== 'discussing') gone.add(id)

@@ -22,7 +22,7 @@ export type SystemCommand =
   | { type: 'moderator-back'; id: Id; deputyId: Id; at: Instant }
   | { type: 'meeting-started'; id: Id }
   | { type: 'clear-attendance'; id: Id }
-  | Joining
+  | JoinCommand
   | { type: 'claim-guest'; id: Id; guestId: Id; personId: Id; name: string; hidden?: boolean }
   | { type: 'attend' | 'list'; id: Id; participantId: Id }
   | { type: 'hide-name' | 'restore-name'; id: Id; participantId: Id }
@@ -48,7 +48,7 @@ export const SYSTEM_COMMANDS = {
 } as const satisfies Record<SystemCommand['type'], true>
 
 /** `welcome` has the facts that decide whether the person may join a restricted board. */
-type Joining = {
+type JoinCommand = {
   type: 'join'
   id: Id
   participantId: Id
@@ -133,8 +133,8 @@ export function checkAdmission(
 export function claimableGuest(board: Board, guestId: Id | null, personId: Id): Participant | undefined {
   const guest = guestId === null ? undefined : board.participants.get(guestId)
   if (!guest || guest.personId !== null) return undefined
-  const goesOn = guest.removedAt === null || (isRemoved(guest) && !participantOf(board, personId))
-  return goesOn ? guest : undefined
+  const isClaimable = guest.removedAt === null || (isRemoved(guest) && !participantOf(board, personId))
+  return isClaimable ? guest : undefined
 }
 
 /**
@@ -153,8 +153,8 @@ export function claimGuest(
   if (!claimableGuest(board, guestId, personId)) return ok([])
   const member = participantOf(board, personId)
   if (member) return ok([{ type: 'guest-merged', guestId, participantId: member.id, at }])
-  const veiled = command.hidden ? setHidden(board, 'person', guestId, true, at) : []
-  return ok([{ type: 'guest-claimed', participantId: guestId, personId, name, at }, ...veiled])
+  const hideEvents = command.hidden ? setHidden(board, 'person', guestId, true, at) : []
+  return ok([{ type: 'guest-claimed', participantId: guestId, personId, name, at }, ...hideEvents])
 }
 
 /** How long all moderators must be disconnected before a member with a confirmed RSVP may become deputy, in ms. */
@@ -186,8 +186,8 @@ export function checkTakeOver(
 /** Hides a text or a name, or shows it again. Idempotent. */
 export function setHidden(board: Board, what: Hideable, targetId: Id, hidden: boolean, at: Instant): BoardEvent[] {
   const rows = { topic: board.topics, line: board.lines, person: board.participants }[what]
-  const there = rows.get(targetId)
-  if (!there || there.hidden === hidden) return []
+  const target = rows.get(targetId)
+  if (!target || target.hidden === hidden) return []
   return [{ type: hidden ? 'hidden' : 'restored', what, targetId, at }]
 }
 
