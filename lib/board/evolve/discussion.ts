@@ -17,13 +17,13 @@ type DiscussionEvent = Extract<
 export function startTopic(board: Board, event: Extract<BoardEvent, { type: 'topic-started' }>): Board {
   const { topicId, timebox, table = 1, at } = event
   const started = withTopic(board, topicId, { status: 'discussing', rank: null, table: event.table ?? null })
-  return turnedTo(started, table, { topicId, timebox, clockStartedAt: at, roundId: null })
+  return withCurrentTopic(started, table, { topicId, timebox, clockStartedAt: at, roundId: null })
 }
 
 /** Parks a topic. If a table is discussing it, that discussion ends. */
 export function parkTopic(board: Board, topicId: Id, at: Instant): Board {
   const running = runningTopicsOf(board).find((one) => one.topicId === topicId)
-  const left = running ? turnedTo(ended(board, running, at), running.table, null) : board
+  const left = running ? withCurrentTopic(endTimebox(board, running, at), running.table, null) : board
   return withTopic(left, topicId, { status: 'parked', rank: null })
 }
 
@@ -38,7 +38,7 @@ export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Boar
   switch (event.type) {
     case 'round-opened': {
       const { roundId: id, topicId, headCount, endsAt = null } = event
-      const round: Round = { ...OPEN, id, topicId, openedAt: at, endsAt, headCount, thumbs: new Map() }
+      const round: Round = { ...OPEN_ROUND, id, topicId, openedAt: at, endsAt, headCount, thumbs: new Map() }
       return withCurrent({ ...board, rounds: withEntry(board.rounds, id, round) }, { roundId: id })
     }
     case 'thumb-raised': {
@@ -53,21 +53,21 @@ export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Boar
     case 'topic-continued': {
       const continued = (board.topics.get(event.topicId)?.continued ?? 0) + 1
       const clockStartedAt = current.clockStartedAt === null ? null : at
-      const next = withTopic(ended(board, current, at), event.topicId, { continued })
+      const next = withTopic(endTimebox(board, current, at), event.topicId, { continued })
       return withCurrent(next, { timebox: event.timebox, clockStartedAt, roundId: null })
     }
     case 'topic-finished': {
       const { topicId, discussedOrder } = event
-      const over = withTopic(ended(board, current, at), topicId, {
+      const over = withTopic(endTimebox(board, current, at), topicId, {
         status: 'discussed',
         discussedOrder,
         discussedAt: at,
       })
-      return turnedTo(over, table, null)
+      return withCurrentTopic(over, table, null)
     }
     case 'timebox-paused': {
       const paused = { ...timebox, endsAt: null, leftMs: event.leftMs }
-      return withCurrent(spend(board, current, at), { clockStartedAt: null, timebox: paused })
+      return withCurrent(addSpentTime(board, current, at), { clockStartedAt: null, timebox: paused })
     }
     case 'timebox-resumed':
       return withCurrent(board, { clockStartedAt: at, timebox: { ...timebox, endsAt: event.endsAt, leftMs: null } })
@@ -85,20 +85,20 @@ export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Boar
   }
 }
 
-const OPEN = { closedAt: null, outcome: null, actsAt: null } as const
+const OPEN_ROUND = { closedAt: null, outcome: null, actsAt: null } as const
 
 /** At most this much time after a timebox ends counts as discussion, in ms, because a board may be left open. */
 const OVERTIME_MS = 30 * 60 * 1000
 
 /** Adds the running timebox's time to the topic, and closes the Roman vote. */
-function ended(board: Board, current: Current, at: Instant): Board {
+function endTimebox(board: Board, current: Current, at: Instant): Board {
   const { topicId, timebox, clockStartedAt, roundId } = current
   const round = roundId === null ? undefined : board.rounds.get(roundId)
   const closed = round ? withRound(board, round.id, { closedAt: round.closedAt ?? at, actsAt: null }) : board
-  return spend(closed, { topicId, timebox, clockStartedAt }, at)
+  return addSpentTime(closed, { topicId, timebox, clockStartedAt }, at)
 }
 
-function spend(board: Board, current: Omit<Current, 'roundId'>, at: Instant): Board {
+function addSpentTime(board: Board, current: Omit<Current, 'roundId'>, at: Instant): Board {
   const { topicId, timebox, clockStartedAt } = current
   const topic = board.topics.get(topicId)
   if (!topic || clockStartedAt === null) return board
@@ -107,7 +107,7 @@ function spend(board: Board, current: Omit<Current, 'roundId'>, at: Instant): Bo
 }
 
 /** Sets a table's topic. Also lowers its raised hands and clears its speaker, which belonged to the previous topic. */
-function turnedTo(board: Board, table: number, current: Current | null): Board {
+function withCurrentTopic(board: Board, table: number, current: Current | null): Board {
   const up = [...board.participants.values()].filter((one) => one.handAt !== null && tableNumberOf(one) === table)
   const participants = up.reduce((rows, { id }) => withFields(rows, id, { handAt: null }), board.participants)
   return withTable({ ...board, participants }, table, { current, speakerId: null })

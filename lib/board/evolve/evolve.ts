@@ -45,7 +45,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
       const lot = event.lot ?? board.lot
       const closedAt = stage === 'closed' ? at : null
       const topics = event.byVotes ? withoutRanks(board.topics) : board.topics
-      return withVotingAnew(
+      return resetWhenVotingOpens(
         { ...board, phase, stage, proposing, voting, lot, closedAt, clock: null, topics },
         board.phase,
       )
@@ -57,8 +57,8 @@ export function evolve(board: Board, event: BoardEvent): Board {
 
     case 'topic-proposed': {
       const { topicId: id, position, authorId, title, details, at, anonymous = false, carried = null } = event
-      const said = { id, position, authorId, anonymous, title, details, carried, proposedAt: at }
-      const topic: Topic = { ...UNTOUCHED, ...said, interest: event.interest ?? 0 }
+      const proposal = { id, position, authorId, anonymous, title, details, carried, proposedAt: at }
+      const topic: Topic = { ...NEW_TOPIC, ...proposal, interest: event.interest ?? 0 }
       const next = { ...board, topics: withEntry(board.topics, id, topic) }
       // An `authorId` equal to the topic's id means no author: the topic was imported, or it is anonymous and its
       // author was deleted (store/forget.ts).
@@ -145,7 +145,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
 
     case 'joined': {
       const { participantId: id, personId, name, at } = event
-      const participant: Participant = { ...NEW_HERE, id, personId, name, joinedAt: at, listed: !event.unlisted }
+      const participant: Participant = { ...NEW_PARTICIPANT, id, personId, name, joinedAt: at, listed: !event.unlisted }
       return { ...board, participants: withEntry(board.participants, id, participant) }
     }
     case 'attended':
@@ -153,7 +153,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'attendance-cleared':
       return {
         ...board,
-        participants: mapped(board.participants, (one) => ({ ...one, attended: false, rating: null })),
+        participants: mapValues(board.participants, (one) => ({ ...one, attended: false, rating: null })),
       }
     case 'listed':
       return withParticipant(board, event.participantId, { listed: true })
@@ -201,7 +201,7 @@ function undoAct(board: Board, event: Extract<BoardEvent, { type: 'undone' }>): 
   return applyDiscussionEvent(markUndone(board, actId, by), { type: 'timebox-resumed', endsAt, table, at })
 }
 
-const UNTOUCHED = {
+const NEW_TOPIC = {
   status: 'open',
   spentMs: 0,
   continued: 0,
@@ -226,7 +226,7 @@ const UNTOUCHED = {
  */
 function withoutAuthor(board: Board, { id, proposedAt }: Topic): Board {
   const nobody: Participant = {
-    ...NEW_HERE,
+    ...NEW_PARTICIPANT,
     id,
     personId: null,
     name: '',
@@ -236,7 +236,7 @@ function withoutAuthor(board: Board, { id, proposedAt }: Topic): Board {
   return { ...withTopic(board, id, { authorId: id }), participants: withEntry(board.participants, id, nobody) }
 }
 
-const NEW_HERE = {
+const NEW_PARTICIPANT = {
   removedAt: null,
   hidden: false,
   moderates: false,
@@ -250,17 +250,17 @@ const NEW_HERE = {
 } as const
 
 /** When voting opens, resets who is done voting, and discards the moderator's order. */
-function withVotingAnew(board: Board, before: Board['phase']): Board {
+function resetWhenVotingOpens(board: Board, before: Board['phase']): Board {
   if (board.phase !== 'voting' || before === 'voting') return board
-  const participants = mapped(board.participants, (row) => (row.done ? { ...row, done: false } : row))
+  const participants = mapValues(board.participants, (row) => (row.done ? { ...row, done: false } : row))
   return { ...board, participants, topics: withoutRanks(board.topics) }
 }
 
 function withoutRanks(topics: Board['topics']): Board['topics'] {
-  return mapped(topics, (row) => (row.rank === null ? row : { ...row, rank: null }))
+  return mapValues(topics, (row) => (row.rank === null ? row : { ...row, rank: null }))
 }
 
-function mapped<V>(rows: ReadonlyMap<Id, V>, change: (row: V) => V): ReadonlyMap<Id, V> {
+function mapValues<V>(rows: ReadonlyMap<Id, V>, change: (row: V) => V): ReadonlyMap<Id, V> {
   return new Map([...rows].map(([id, row]) => [id, change(row)]))
 }
 
@@ -278,7 +278,7 @@ function withHidden(board: Board, what: Hideable, id: Id, hidden: boolean): Boar
 function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board {
   const memberIsHere = board.participants.get(memberId)?.removedAt === null
   const isFinal = board.stage === 'closed'
-  const takes = memberIsHere && !board.ballots.has(memberId)
+  const takesBallot = memberIsHere && !board.ballots.has(memberId)
   const gone = withParticipant(board, guestId, {
     ...RESET_ON_LEAVING,
     name: '',
@@ -289,23 +289,28 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
   const rating = board.participants.get(memberId)?.rating ?? board.participants.get(guestId)?.rating ?? null
   const either = (field: 'attended' | 'listed') => [memberId, guestId].some((id) => board.participants.get(id)?.[field])
   const both = withParticipant(gone, memberId, { rating, attended: either('attended'), listed: either('listed') })
-  const joined = isFinal && !takes ? withoutRoles(both, guestId) : withoutRolesAndVotes(both, guestId)
+  const joined = isFinal && !takesBallot ? withoutRoles(both, guestId) : withoutRolesAndVotes(both, guestId)
   const table = board.participants.get(guestId)?.table
   const left = table && memberIsHere ? seatParticipant(joined, memberId, table) : joined
-  const voting: Ballots = takes ? transferVotes(left, board, guestId, memberId) : left
+  const voting: Ballots = takesBallot ? transferVotes(left, board, guestId, memberId) : left
   const one = {
     ...left,
     ...voting,
-    topics: renamed(left.topics, ['authorId', 'introducerId'], guestId, memberId),
-    lines: renamed(left.lines, ['authorId', 'ownerId'], guestId, memberId),
-    acts: reassignGuestInUndo(dropDepartedFromUndo(left.acts, guestId), guestId, takes ? memberId : null),
+    topics: replaceParticipantId(left.topics, ['authorId', 'introducerId'], guestId, memberId),
+    lines: replaceParticipantId(left.lines, ['authorId', 'ownerId'], guestId, memberId),
+    acts: reassignGuestInUndo(dropDepartedFromUndo(left.acts, guestId), guestId, takesBallot ? memberId : null),
   }
   return isFinal ? one : { ...one, ballots: withoutSelfVotes(one, memberId) }
 }
 
 /** Replaces one participant id with another in these fields of all rows. */
-function renamed<T>(rows: ReadonlyMap<Id, T>, fields: readonly (keyof T)[], from: Id, to: Id): ReadonlyMap<Id, T> {
-  return mapped(rows, (row) => {
+function replaceParticipantId<T>(
+  rows: ReadonlyMap<Id, T>,
+  fields: readonly (keyof T)[],
+  from: Id,
+  to: Id,
+): ReadonlyMap<Id, T> {
+  return mapValues(rows, (row) => {
     const theirs = fields.filter((field) => row[field] === from)
     return theirs.length === 0 ? row : { ...row, ...Object.fromEntries(theirs.map((field) => [field, to])) }
   })

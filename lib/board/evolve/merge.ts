@@ -11,19 +11,19 @@ export function mergeTopics(
   board: Board,
   { topicId, intoId, paperReleased = 0 }: Omit<Extract<BoardEvent, { type: 'topics-merged' }>, 'type' | 'at'>,
 ): Board {
-  const went = new Map<Id, MergedVotes>()
+  const movedVotes = new Map<Id, MergedVotes>()
   let { ballots } = board
   for (const [participantId, ballot] of board.ballots) {
     const votes = ballot.get(topicId) ?? 0
     if (votes === 0) continue
-    const kept = Math.min(votes, roomFor(board, participantId, intoId))
-    went.set(participantId, { moved: kept, released: votes - kept })
-    ballots = withBallot(ballots, participantId, addVotes(addVotes(ballot, topicId, -votes), intoId, kept))
+    const movedCount = Math.min(votes, votesAllowedOn(board, participantId, intoId))
+    movedVotes.set(participantId, { moved: movedCount, released: votes - movedCount })
+    ballots = withBallot(ballots, participantId, addVotes(addVotes(ballot, topicId, -votes), intoId, movedCount))
   }
   const paperVotes = paperVotesMoved(board, topicId, intoId)
   const gone = { status: 'merged', mergedInto: intoId, rank: null, paperVotes, paperReleased } as const
-  const topics = withPaper(withFields(board.topics, topicId, gone), intoId, paperVotes)
-  return { ...board, ballots, topics, merged: withEntry(board.merged, topicId, went) }
+  const topics = addPaperVotes(withFields(board.topics, topicId, gone), intoId, paperVotes)
+  return { ...board, ballots, topics, merged: withEntry(board.merged, topicId, movedVotes) }
 }
 
 /**
@@ -39,7 +39,7 @@ export function unmergeTopic(board: Board, topicId: Id, whole: boolean): Board {
     const left = { ...board, ballots: withBallot(ballots, participantId, addVotes(ballot, intoId, -taken)) }
     const here = board.participants.get(participantId)?.removedAt === null
     const free = Math.min(
-      roomFor(left, participantId, topicId),
+      votesAllowedOn(left, participantId, topicId),
       board.settings.votesEach - votesSpent(left, participantId),
     )
     const back = whole ? Math.max(0, Math.min(taken + (here ? released : 0), free)) : taken
@@ -52,7 +52,7 @@ export function unmergeTopic(board: Board, topicId: Id, whole: boolean): Board {
   }
   const { paperReleased = 0 } = board.topics.get(topicId) ?? {}
   const taken = Math.min(paperVotesOf(board, topicId), paperVotesOf(board, intoId))
-  const topics = withPaper(board.topics, intoId, -taken)
+  const topics = addPaperVotes(board.topics, intoId, -taken)
   const paperVotes = whole ? Math.min(taken + paperReleased, paperVotesAvailable({ ...board, topics })) : taken
   const back = { status: 'open', mergedInto: null, paperVotes, paperReleased: 0 } as const
   return { ...board, ballots, topics: withFields(topics, topicId, back), merged: withoutEntry(board.merged, topicId) }
@@ -77,7 +77,7 @@ export function withBallot(ballots: Board['ballots'], participantId: Id, ballot:
 }
 
 /** How many more votes this participant may have on a topic. */
-function roomFor({ settings, topics, ballots }: Board, participantId: Id, topicId: Id): number {
+function votesAllowedOn({ settings, topics, ballots }: Board, participantId: Id, topicId: Id): number {
   const topic = topics.get(topicId)
   // Anonymous topics are exempt, since releasing a vote for one would reveal its author.
   if (!settings.selfVotes && topic?.authorId === participantId && !topic.anonymous) return 0
@@ -87,6 +87,6 @@ function roomFor({ settings, topics, ballots }: Board, participantId: Id, topicI
 
 const paperVotesOf = ({ topics }: Board, topicId: Id) => topics.get(topicId)?.paperVotes ?? 0
 
-function withPaper(topics: Board['topics'], topicId: Id, by: number): Board['topics'] {
+function addPaperVotes(topics: Board['topics'], topicId: Id, by: number): Board['topics'] {
   return withFields(topics, topicId, { paperVotes: (topics.get(topicId)?.paperVotes ?? 0) + by })
 }

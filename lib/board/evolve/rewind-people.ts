@@ -9,15 +9,16 @@ export function reassignGuestInUndo(
   guestId: Id,
   memberId: Id | null,
 ): ReadonlyMap<Id, Act> {
-  const about = ({ path: [key, id], from, to }: Place) =>
+  const matches = ({ path: [key, id], from, to }: FieldChange) =>
     (key === 'ballots' && id === guestId) || (key === 'merged' && (has(from, guestId) || has(to, guestId)))
-  const kept = (act: Act) => (act.undo?.some(about) ? { ...act, undo: without(act.undo, guestId, memberId) } : act)
+  const kept = (act: Act) =>
+    act.undo?.some(matches) ? { ...act, undo: reassignVotes(act.undo, guestId, memberId) } : act
   return new Map([...acts].map(([id, act]) => [id, kept(act)]))
 }
 
 /** Removes a departed person's roles and raised hand from the undo data, so that undo does not restore them. */
 export function dropDepartedFromUndo(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<Id, Act> {
-  return keptExcept(dropHandAndFloorFromUndo(acts, id), ({ path: [key, of, field = ''], from }) => {
+  return dropFromUndo(dropHandAndFloorFromUndo(acts, id), ({ path: [key, of, field = ''], from }) => {
     if (key === 'deputy') return (from as Deputy | null)?.id === id
     return key === 'participants' && of === id && ['removedAt', 'moderates'].includes(field)
   })
@@ -25,29 +26,30 @@ export function dropDepartedFromUndo(acts: ReadonlyMap<Id, Act>, id: Id): Readon
 
 /** Removes a participant's raised hand and speaker role from the undo data, after they have left their table. */
 export function dropHandAndFloorFromUndo(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<Id, Act> {
-  return keptExcept(acts, ({ path, from }) =>
+  return dropFromUndo(acts, ({ path, from }) =>
     path.at(-1) === 'speakerId' ? from === id : path[1] === id && path[2] === 'handAt',
   )
 }
 
-function keptExcept(acts: ReadonlyMap<Id, Act>, about: (place: Place) => boolean): ReadonlyMap<Id, Act> {
-  const kept = (act: Act) => (act.undo?.some(about) ? { ...act, undo: act.undo.filter((place) => !about(place)) } : act)
+function dropFromUndo(acts: ReadonlyMap<Id, Act>, matches: (change: FieldChange) => boolean): ReadonlyMap<Id, Act> {
+  const kept = (act: Act) =>
+    act.undo?.some(matches) ? { ...act, undo: act.undo.filter((change) => !matches(change)) } : act
   return new Map([...acts].map(([actId, act]) => [actId, kept(act)]))
 }
 
-type Place = UndoData[number]
+type FieldChange = UndoData[number]
 type People = [Id, unknown][]
 
 const has = (people: unknown, id: Id) => (people as People | null)?.some(([one]) => one === id) ?? false
 
-function without(undo: UndoData, guestId: Id, memberId: Id | null): UndoData {
-  const ballotOf = (id: Id | null) => (place: Place) => place.path[0] === 'ballots' && place.path[1] === id
-  const others = undo.filter((place) => !ballotOf(guestId)(place))
+function reassignVotes(undo: UndoData, guestId: Id, memberId: Id | null): UndoData {
+  const ballotOf = (id: Id | null) => (change: FieldChange) => change.path[0] === 'ballots' && change.path[1] === id
+  const others = undo.filter((change) => !ballotOf(guestId)(change))
   if (memberId === null) return others
   const kept = undo.some(ballotOf(memberId)) ? others : undo
-  return kept.map((place) => {
-    if (ballotOf(guestId)(place)) return { ...place, path: ['ballots', memberId] }
-    return place.path[0] === 'merged' ? { ...place, from: renamed(place.from), to: renamed(place.to) } : place
+  return kept.map((change) => {
+    if (ballotOf(guestId)(change)) return { ...change, path: ['ballots', memberId] }
+    return change.path[0] === 'merged' ? { ...change, from: renamed(change.from), to: renamed(change.to) } : change
   })
 
   function renamed(people: unknown): unknown {

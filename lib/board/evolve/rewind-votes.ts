@@ -11,7 +11,7 @@ import { RESET_ON_LEAVING, withoutRolesAndVotes } from './votes.ts'
  * Reverses the merges and separations of an undone action, so that votes cast since then move with their topics.
  * Returns the new board and the changes that still have to be reverted.
  */
-export function revertMerges(board: Board, undo: UndoData, asLeft: UndoData): { board: Board; places: UndoData } {
+export function revertMerges(board: Board, undo: UndoData, unchanged: UndoData): { board: Board; places: UndoData } {
   let next = board
   for (const { path, from } of undo) {
     const [key, topicId = '', field] = path
@@ -20,15 +20,15 @@ export function revertMerges(board: Board, undo: UndoData, asLeft: UndoData): { 
   }
   const { ballots, merged } = next
   const touched = votersIn(undo)
-  const back = votersIn(asLeft)
-  const places = asLeft.map((place) => {
-    const { path, from } = place
-    const went = path[0] === 'merged' && from !== null ? merged.get(path[1] ?? '') : undefined
-    if (!went) return place
+  const back = votersIn(unchanged)
+  const places = unchanged.map((change) => {
+    const { path, from } = change
+    const movedVotes = path[0] === 'merged' && from !== null ? merged.get(path[1] ?? '') : undefined
+    if (!movedVotes) return change
     // Participants who have not voted since get their recorded votes back. For the others, the new merge counts.
-    const since = [...went].filter(([id]) => !back.has(id))
-    const was = (from as [Id, MergedVotes][]).filter(([id]) => (touched.has(id) ? back.has(id) : !went.has(id)))
-    return { ...place, from: [...since, ...was] }
+    const since = [...movedVotes].filter(([id]) => !back.has(id))
+    const was = (from as [Id, MergedVotes][]).filter(([id]) => (touched.has(id) ? back.has(id) : !movedVotes.has(id)))
+    return { ...change, from: [...since, ...was] }
   })
   return { board: { ...board, ballots, merged }, places }
 }

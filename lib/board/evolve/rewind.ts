@@ -8,49 +8,53 @@ import { cleanUpAfterUndo, enforceVoteLimits, revertMerges } from './rewind-vote
 // detects whether those fields have changed since.
 
 /** How many log entries keep their undo data, for the whole board and for each table. */
-const UNDOABLE = 20
+const MAX_UNDOABLE = 20
 /** How many entries the moderator log keeps. */
-const KEPT = 300
+const MAX_LOG_ENTRIES = 300
 
 /** The maps whose rows are compared field by field. Names and texts are never undone. */
-const ROWS = ['topics', 'lines', 'participants', 'rounds', 'otherTables'] as const
-const WORDS: ReadonlySet<string> = new Set(['title', 'details', 'text', 'name'])
+const COMPARED_BY_FIELD = ['topics', 'lines', 'participants', 'rounds', 'otherTables'] as const
+const TEXT_FIELDS: ReadonlySet<string> = new Set(['title', 'details', 'text', 'name'])
 /** The maps whose entries are compared as a whole: a participant's ballot, or the votes of a merged topic. */
-const WHOLES = ['ballots', 'merged'] as const
+const COMPARED_BY_ENTRY = ['ballots', 'merged'] as const
 type NotUndone = 'version' | 'lastAt' | 'acts' | 'tableCount'
 /** All other fields, each compared as a whole. */
 const SCALARS = Object.keys({
   ...{ stage: true, phase: true, proposing: true, voting: true, sealed: true, settings: true, locked: true },
   ...{ closedAt: true, clock: true, lot: true, codeNumber: true, paperVoters: true, speakerId: true, deputy: true },
   current: true,
-} satisfies Record<Exclude<keyof Board, (typeof ROWS | typeof WHOLES)[number] | NotUndone>, true>)
+} satisfies Record<
+  Exclude<keyof Board, (typeof COMPARED_BY_FIELD | typeof COMPARED_BY_ENTRY)[number] | NotUndone>,
+  true
+>)
 
-type Places = Record<string, unknown>
+type AnyFields = Record<string, unknown>
 
 /** The fields that differ between two states, with their old and new values. Leaves out texts and the log. */
 export function undoDataOf(before: Board, after: Board): UndoData {
   const places: { path: string[]; from: unknown; to: unknown }[] = []
-  const note = (path: string[], from: unknown, to: unknown) => {
+  const record = (path: string[], from: unknown, to: unknown) => {
     if (from !== to && JSON.stringify(from) !== JSON.stringify(to))
       places.push({ path, from: from ?? null, to: to ?? null })
   }
-  const was = before as unknown as Places
-  const is = after as unknown as Places
-  for (const key of SCALARS) note([key], was[key], is[key])
-  for (const key of WHOLES) {
+  const was = before as unknown as AnyFields
+  const is = after as unknown as AnyFields
+  for (const key of SCALARS) record([key], was[key], is[key])
+  for (const key of COMPARED_BY_ENTRY) {
     if (before[key] === after[key]) continue
     for (const id of new Set([...before[key].keys(), ...after[key].keys()]))
-      note([key, id], plain(before[key].get(id)), plain(after[key].get(id)))
+      record([key, id], toJsonValue(before[key].get(id)), toJsonValue(after[key].get(id)))
   }
-  for (const key of ROWS) {
+  for (const key of COMPARED_BY_FIELD) {
     if (before[key] === after[key]) continue
-    for (const [id, row] of after[key] as ReadonlyMap<Id, object>) noteRow(note, key, id, before[key].get(id), row)
+    for (const [id, row] of after[key] as ReadonlyMap<Id, object>)
+      recordRowChanges(record, key, id, before[key].get(id), row)
   }
   return places
 }
 
-function noteRow(
-  note: (path: string[], from: unknown, to: unknown) => void,
+function recordRowChanges(
+  record: (path: string[], from: unknown, to: unknown) => void,
   key: string,
   id: Id,
   before: object | undefined,
@@ -58,10 +62,10 @@ function noteRow(
 ): void {
   // Skips new rows, since no undoable action creates one.
   if (!before || before === after) return
-  const was = before as Places
-  const is = after as Places
+  const was = before as AnyFields
+  const is = after as AnyFields
   for (const field of Object.keys(after))
-    if (!WORDS.has(field)) note([key, id, field], plain(was[field]), plain(is[field]))
+    if (!TEXT_FIELDS.has(field)) record([key, id, field], toJsonValue(was[field]), toJsonValue(is[field]))
 }
 
 /**
@@ -71,38 +75,39 @@ function noteRow(
  */
 export function mayUndo(board: Board, act: Act): boolean {
   if (!act.undo) return false
-  if (act.undo.some((place) => (!isVotes(place) || act.kind === 'fresh-ballots') && !isAsLeft(board, place)))
+  if (act.undo.some((change) => (!isVotes(change) || act.kind === 'fresh-ballots') && !isUnchangedSince(board, change)))
     return false
   const back = withActUndone(board, act.id, true)
   if (votesConflictWith(board, back.settings)) return false
   return ![...back.ballots.keys()].some((id) => votesSpent(back, id) > back.settings.votesEach)
 }
 
-type Place = UndoData[number]
-const isVotes = ({ path: [key = ''] }: Place) => (WHOLES as readonly string[]).includes(key)
-const isAsLeft = (board: Board, { path, to }: Place) => inOrder(at(board, path)) === inOrder(to)
+type FieldChange = UndoData[number]
+const isVotes = ({ path: [key = ''] }: FieldChange) => (COMPARED_BY_ENTRY as readonly string[]).includes(key)
+const isUnchangedSince = (board: Board, { path, to }: FieldChange) =>
+  canonicalJson(valueAt(board, path)) === canonicalJson(to)
 
 /**
  * Serializes a value with its fields and entries sorted, for comparison. Votes are read from the database in any order,
  * and jsonb reorders fields.
  */
-function inOrder(value: unknown): string {
+function canonicalJson(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)
   // Lists of pairs come from maps (see `toJsonValue`), so their order does not matter.
   if (Array.isArray(value)) {
-    const items = value.map(inOrder)
+    const items = value.map(canonicalJson)
     return `[${(value.every(Array.isArray) ? items.toSorted() : items).join()}]`
   }
-  const fields = Object.entries(value).map(([key, inner]) => `${JSON.stringify(key)}:${inOrder(inner)}`)
+  const fields = Object.entries(value).map(([key, inner]) => `${JSON.stringify(key)}:${canonicalJson(inner)}`)
   return `{${fields.toSorted().join()}}`
 }
 
-function at(board: Board, [key = '', id, field]: readonly string[]): unknown {
-  const value = (board as unknown as Places)[key]
+function valueAt(board: Board, [key = '', id, field]: readonly string[]): unknown {
+  const value = (board as unknown as AnyFields)[key]
   if (id === undefined) return value ?? null
   const row = (value as ReadonlyMap<Id, unknown>).get(id)
-  if (field !== undefined) return plain((row as Places | undefined)?.[field]) ?? null
-  return plain(row) ?? null
+  if (field !== undefined) return toJsonValue((row as AnyFields | undefined)?.[field]) ?? null
+  return toJsonValue(row) ?? null
 }
 
 /** Restores the values from before an action. */
@@ -114,7 +119,7 @@ function rewind(board: Board, undo: UndoData): Board {
     else {
       const rows = next[key] ?? new Map()
       if (field !== undefined)
-        next[key] = withEntry(rows, id, { ...(rows.get(id) as object), [field]: mapped(field, from) })
+        next[key] = withEntry(rows, id, { ...(rows.get(id) as object), [field]: fromJsonValue(field, from) })
       else next[key] = from === null ? withoutEntry(rows, id) : withEntry(rows, id, new Map(from as []))
     }
   }
@@ -122,11 +127,11 @@ function rewind(board: Board, undo: UndoData): Board {
 }
 
 /** Turns a map into a list of entries, for JSON. */
-function plain(value: unknown): unknown {
+function toJsonValue(value: unknown): unknown {
   return value instanceof Map ? [...value] : value
 }
 
-const mapped = (field: string, value: unknown) => (field === 'thumbs' ? new Map(value as []) : value)
+const fromJsonValue = (field: string, value: unknown) => (field === 'thumbs' ? new Map(value as []) : value)
 
 /** Appends an entry to the moderator log, and drops the entries and undo data that exceed its limits. */
 export function appendLogEntry(board: Board, event: Extract<BoardEvent, { type: 'acted' }>): Board {
@@ -144,10 +149,10 @@ export function appendLogEntry(board: Board, event: Extract<BoardEvent, { type: 
     undoneBy: null,
     undo,
   })
-  const old = [...acts.values()].filter((act) => act.table === table).at(-UNDOABLE - 1)
+  const old = [...acts.values()].filter((act) => act.table === table).at(-MAX_UNDOABLE - 1)
   if (old?.undo) acts.set(old.id, { ...old, undo: null })
   const [oldest = ''] = acts.keys()
-  if (acts.size > KEPT) acts.delete(oldest)
+  if (acts.size > MAX_LOG_ENTRIES) acts.delete(oldest)
   return { ...board, acts }
 }
 
@@ -158,10 +163,10 @@ export function appendLogEntry(board: Board, event: Extract<BoardEvent, { type: 
 export function withActUndone(board: Board, actId: Id, whole: boolean, by: Id | null = null): Board {
   const act = board.acts.get(actId)
   if (!act?.undo) return board
-  const asLeft = act.undo.filter((place) => !isVotes(place) || isAsLeft(board, place))
-  const { board: base, places } = whole ? revertMerges(board, act.undo, asLeft) : { board, places: asLeft }
+  const unchanged = act.undo.filter((change) => !isVotes(change) || isUnchangedSince(board, change))
+  const { board: base, places } = whole ? revertMerges(board, act.undo, unchanged) : { board, places: unchanged }
   const back = whole ? cleanUpAfterUndo(rewind(base, places), act.undo) : rewind(base, places)
-  const returned = asLeft
+  const returned = unchanged
     .filter(({ path, from, to }) => path[0] === 'topics' && to === 'removed' && !(whole && from === 'discussed'))
     .map(({ path }) => path[1] ?? '')
   return markUndone(enforceVoteLimits(back, returned, whole ? votesSpent : votesCast), actId, by)
@@ -175,7 +180,7 @@ export function markUndone(board: Board, actId: Id, undoneBy: Id | null): Board 
 /**
  * The kinds of log entries that are only informational. They are never undone, and don't block undoing earlier ones.
  */
-const REPORTS: ReadonlySet<string> = new Set(['moderator-back', 'show-votes'])
+const INFORMATIONAL_KINDS: ReadonlySet<string> = new Set(['moderator-back', 'show-votes'])
 
 /**
  * The log entry that can be undone now. Entries are undone in reverse order, separately for each table. A take-over
@@ -183,10 +188,10 @@ const REPORTS: ReadonlySet<string> = new Set(['moderator-back', 'show-votes'])
  * @param table - returns this table's own last entry, instead of the last one of the whole board
  */
 export function lastAct({ acts, deputy }: Pick<Board, 'acts' | 'deputy'>, table?: number): Act | undefined {
-  const isPassed = ({ kind, at: since, undo, undone: isUndone }: Act) =>
-    isUndone || (undo === null && REPORTS.has(kind)) || (kind === 'take-over' && deputy?.at !== since)
+  const isSkipped = ({ kind, at: since, undo, undone: isUndone }: Act) =>
+    isUndone || (undo === null && INFORMATIONAL_KINDS.has(kind)) || (kind === 'take-over' && deputy?.at !== since)
   const concerns = (act: Act) => table === undefined || act.table === null || act.table === table
-  const last = [...acts.values()].findLast((act) => concerns(act) && !isPassed(act))
+  const last = [...acts.values()].findLast((act) => concerns(act) && !isSkipped(act))
   return last?.undo && (table === undefined || last.table === table) ? last : undefined
 }
 

@@ -25,8 +25,8 @@ export function withoutRolesAndVotes(board: Board, participantId: Id): Board {
 export function transferVotes(now: Ballots, before: Ballots, guestId: Id, memberId: Id): Ballots {
   const ballot = before.ballots.get(guestId)
   const merged = [...now.merged].map(([topicId, people]) => {
-    const his = people.get(guestId)
-    return [topicId, his ? withEntry(withoutEntry(people, guestId), memberId, his) : people] as const
+    const guestVotes = people.get(guestId)
+    return [topicId, guestVotes ? withEntry(withoutEntry(people, guestId), memberId, guestVotes) : people] as const
   })
   return { ballots: ballot ? withEntry(now.ballots, memberId, ballot) : now.ballots, merged: new Map(merged) }
 }
