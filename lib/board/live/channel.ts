@@ -38,8 +38,8 @@ export class Channel {
     const next = view(board, this.kind, this.#cancelled)
     const patch = diffViews(this.#view, next)
     const bytes = resumableFrame('patch', patch, next.version, this.kind)
-    this.#forget(lessShown(this.#view, next))
-    this.#ring.push({ from: this.version, about: aboutOf(patch), bytes })
+    this.#forget(idsShownWithLess(this.#view, next))
+    this.#ring.push({ from: this.version, about: changedIdsOf(patch), bytes })
     if (this.#ring.length > ringSize) this.#ring.shift()
     this.#view = next
     this.#snapshot = null
@@ -75,31 +75,33 @@ export class Channel {
 }
 
 /** The ids of what a patch adds or changes. */
-function aboutOf(patch: ViewPatch): ReadonlySet<Id> {
+function changedIdsOf(patch: ViewPatch): ReadonlySet<Id> {
   return new Set(
     LISTS.flatMap((list) => [...(patch[list]?.put ?? []), ...(patch[list]?.edit ?? [])].map(({ id }) => id)),
   )
 }
 
-const words = ['title', 'details', 'text', 'name']
+const textFields = ['title', 'details', 'text', 'name']
 /** Fields that are not confidential: earlier patches may keep them after they disappear from the view. */
-const passing = ['hand', 'moderates', 'placed']
+const harmlessFields = ['hand', 'moderates', 'placed']
 
 /** The ids of items that the later view hides or shows with less detail, for example without votes. */
-function lessShown(before: BoardView, after: BoardView): Id[] {
+function idsShownWithLess(before: BoardView, after: BoardView): Id[] {
   return LISTS.flatMap((list) => {
     if (before[list] === after[list]) return []
     const now = new Map<Id, object>(after[list]?.map((item) => [item.id, item]))
-    return (before[list] ?? []).filter((item) => isLess(item, now.get(item.id))).map(({ id }) => id)
+    return (before[list] ?? []).filter((item) => showsLess(item, now.get(item.id))).map(({ id }) => id)
   })
 }
 
-function isLess(before: object, after: object | undefined): boolean {
+function showsLess(before: object, after: object | undefined): boolean {
   if (!after) return true
   const now = new Map<string, unknown>(Object.entries(after))
   return Object.entries(before).some(([key, value]) => {
-    if (!now.has(key)) return !passing.includes(key)
+    if (!now.has(key)) return !harmlessFields.includes(key)
     const other = now.get(key)
-    return key === 'merged' ? JSON.stringify(other) !== JSON.stringify(value) : words.includes(key) && other !== value
+    return key === 'merged'
+      ? JSON.stringify(other) !== JSON.stringify(value)
+      : textFields.includes(key) && other !== value
   })
 }

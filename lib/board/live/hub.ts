@@ -14,7 +14,7 @@ import { identify } from './viewers.ts'
 const presenceMs = 10_000
 const sessionsMs = 60_000
 /** How long a room without readers is kept, in ms, so that clients can resume. */
-const keepMs = 60_000
+const idleRoomMs = 60_000
 
 /** Holds a `Room` for each board that is streamed by this process, and listens for changes by other processes. */
 export class Hub {
@@ -35,7 +35,7 @@ export class Hub {
       onBoardChange((boardId, board) => this.#rooms.get(boardId)?.live.accept(board)),
       listen(
         'quorum_board',
-        (news) => this.#onNews(news),
+        (payload) => this.#onNews(payload),
         () => this.#onGap(),
       ),
       listen(
@@ -65,13 +65,13 @@ export class Hub {
    * Runs the callback that opens a stream. Until it returns, changes of sessions and roles can't reach the new reader,
    * so `changedPeople` collects the ids of the people affected. A null in it means that anyone may be affected.
    */
-  async trackChangesDuring<T>(work: (heard: ReadonlySet<Id | null>) => Promise<T>): Promise<T> {
-    const heard = new Set<Id | null>()
-    this.#arrivals.add(heard)
+  async trackChangesDuring<T>(work: (changedPeople: ReadonlySet<Id | null>) => Promise<T>): Promise<T> {
+    const changedPeople = new Set<Id | null>()
+    this.#arrivals.add(changedPeople)
     try {
-      return await work(heard)
+      return await work(changedPeople)
     } finally {
-      this.#arrivals.delete(heard)
+      this.#arrivals.delete(changedPeople)
     }
   }
 
@@ -90,8 +90,8 @@ export class Hub {
     this.#rooms.clear()
   }
 
-  #onNews(news: string): void {
-    const [boardId = '', version] = news.split(':')
+  #onNews(payload: string): void {
+    const [boardId = '', version] = payload.split(':')
     this.#rooms.get(boardId)?.noteVersion(Number(version) || null)
   }
 
@@ -128,7 +128,7 @@ export class Hub {
     }
     const since = this.#idleSince.get(boardId) ?? performance.now()
     this.#idleSince.set(boardId, since)
-    if (performance.now() - since < keepMs) return
+    if (performance.now() - since < idleRoomMs) return
     room.close()
     this.#rooms.delete(boardId)
     this.#idleSince.delete(boardId)
@@ -160,7 +160,7 @@ export class Hub {
 
   /** Reads the sessions of one person's readers again, or of all readers. Signing out ends the stream. */
   #recheck(personId: Id | null): void {
-    for (const heard of this.#arrivals) heard.add(personId)
+    for (const changedPeople of this.#arrivals) changedPeople.add(personId)
     for (const [boardId, room] of this.#rooms)
       for (const reader of room.readers.keys()) {
         const { who } = reader.viewer

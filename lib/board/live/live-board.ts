@@ -57,9 +57,9 @@ export class LiveBoard {
    * @param seen - the version that a client got from another process, whose notification may not have arrived yet
    */
   async ready(seen = 0): Promise<Board | null> {
-    const misses = () => this.behind || (this.board?.version ?? 0) < seen
+    const isOutdated = () => this.behind || (this.board?.version ?? 0) < seen
     // If a notification arrives during the read, reads again, up to three times.
-    for (let tries = 0; misses() && tries < 3; tries++) {
+    for (let tries = 0; isOutdated() && tries < 3; tries++) {
       this.#reading ??= this.#read().finally(() => {
         this.#reading = null
       })

@@ -19,7 +19,7 @@ export type Viewer = { sessionId: Id | null; who: Identity | null; guest: Id | n
 export type ViewerAccess = { kind: ViewKind; moderator: boolean; participant: Participant | undefined }
 
 /** How many bytes a reader may fall behind before it is disconnected. The client reconnects and resumes. */
-const mostBacklog = 64 * 1024
+const maxBacklogBytes = 64 * 1024
 
 /**
  * What a viewer may see and do. A guest is identified by their cookie until they sign in, then by the session.
@@ -65,7 +65,7 @@ export class Reader {
   viewer: Viewer
   access: ViewerAccess
   readonly #sink: Sink
-  #allowance = mostBacklog
+  #allowance = maxBacklogBytes
   #sources: unknown[] = []
   #me = ''
 

@@ -14,7 +14,7 @@ import { LiveBoard } from './live-board.ts'
 import { accessOf, isModerator, Reader, type Sink, type Viewer } from './reader.ts'
 
 /** How long to wait after a NOTIFY before reading, in ms. This process's own commits arrive sooner and need no read. */
-const echoMs = 5
+const readDelayMs = 5
 const retryMs = 1_000
 const presenceMs = 1_000
 /** If this process stalls, all its readers miss the pulse. Their reconnects are spread to this many per second. */
@@ -34,8 +34,8 @@ export class Room {
   #pulsing = false
   #wasOver = false
   /** The state sent in the last flush. Null if a reader's access or private view may be based on another state. */
-  #told: Board | null = null
-  #disarm: () => void = () => undefined
+  #lastSent: Board | null = null
+  #clearTimers: () => void = () => undefined
   #present = 0
   #away = false
   #longAway = false
@@ -45,7 +45,7 @@ export class Room {
       boardId,
       (board) => this.#onState(board),
       (status) => this.#onStatus(status),
-      () => this.#tellPresence(),
+      () => this.#sendPresence(),
     )
     this.#presence = presence
   }
@@ -54,31 +54,31 @@ export class Room {
    * Adds a reader. Sends the changes since `position` or the whole view, and then every further change. The board must
    * have been read before.
    */
-  enter(viewer: Viewer, sink: Sink, place: StreamPosition | null): Reader {
+  enter(viewer: Viewer, sink: Sink, position: StreamPosition | null): Reader {
     const { board } = this.live
     if (!board) throw new Error('The board must be read before a reader can enter.')
     const reader = new Reader(viewer, accessOf(board, viewer, this.#hasEnded()), sink)
-    const told = this.#channels.get(reader.access.kind)?.version ?? board.version
+    const sentVersion = this.#channels.get(reader.access.kind)?.version ?? board.version
     // A client must not get an older state than it saw at another process, so pending changes are sent now.
-    if (place && place.version > told && this.#timers.has('flush')) this.#flush()
+    if (position && position.version > sentVersion && this.#timers.has('flush')) this.#flush()
     const channel = this.#channel(reader.access.kind, board)
     reader.begin(frame('beat', { now: serverNow() }))
     // A position does not include the event's status, so the whole view is sent while the event is canceled.
-    const resumes = place?.kind === channel.kind && this.live.status !== 'cancelled'
-    const missed = resumes ? channel.since(place.version) : null
+    const resumes = position?.kind === channel.kind && this.live.status !== 'cancelled'
+    const missed = resumes ? channel.since(position.version) : null
     for (const bytes of missed ?? [channel.snapshot()]) reader.begin(bytes)
     const me = reader.privateViewFrame(this.live.boardId, board)
     if (me) reader.begin(me)
-    this.#told = null
+    this.#lastSent = null
     if (this.readers.size === 0) {
       this.#flushedVersion = board.version
-      this.#arm(board)
+      this.#scheduleTimers(board)
     }
     this.readers.set(reader, { depart: this.#arrive(reader) })
-    if (this.#count(board)) this.#after('count', presenceMs, () => this.#tellPresence())
+    if (this.#count(board)) this.#after('count', presenceMs, () => this.#sendPresence())
     this.#welcomeBack(reader, board)
     reader.begin(frame('presence', this.#presenceNow()))
-    if (this.#meets()) reader.begin(this.#pulseFrame(true))
+    if (this.#isMeeting()) reader.begin(this.#pulseFrame(true))
     this.#catchUpSoon()
     return reader
   }
@@ -98,7 +98,7 @@ export class Room {
   leave(reader: Reader): void {
     this.readers.get(reader)?.depart()
     if (!this.readers.delete(reader)) return
-    if (this.readers.size === 0) this.#disarm()
+    if (this.readers.size === 0) this.#clearTimers()
   }
 
   /** Ends a reader's stream. */
@@ -119,14 +119,14 @@ export class Room {
 
   /** Updates the readers' access after sessions or roles have changed. */
   refreshAccess(): void {
-    this.#told = null
+    this.#lastSent = null
     this.#flushSoon()
   }
 
   /** Counts who is connected, and sends the number if it changed. */
   recount(): void {
     const { board } = this.live
-    if (board && this.#count(board)) this.#after('count', presenceMs, () => this.#tellPresence())
+    if (board && this.#count(board)) this.#after('count', presenceMs, () => this.#sendPresence())
   }
 
   /**
@@ -139,7 +139,7 @@ export class Room {
     if (away === this.#away && longAway === this.#longAway) return
     this.#away = away
     this.#longAway = longAway
-    this.#after('count', presenceMs, () => this.#tellPresence())
+    this.#after('count', presenceMs, () => this.#sendPresence())
   }
 
   /** Hides the counts of early votes if the meeting has started. */
@@ -161,8 +161,8 @@ export class Room {
    * follows.
    */
   pulse(): void {
-    const meets = this.#meets()
-    if (meets || this.#pulsing) this.broadcast(this.#pulseFrame(meets))
+    const isMeeting = this.#isMeeting()
+    if (isMeeting || this.#pulsing) this.broadcast(this.#pulseFrame(isMeeting))
   }
 
   /** Updates the readers' access if the meeting has ended since the last call, or has resumed. */
@@ -174,7 +174,7 @@ export class Room {
 
   /** Stops all timers. There must be no readers left. */
   close(): void {
-    this.#disarm()
+    this.#clearTimers()
     for (const timer of this.#timers.values()) clearTimeout(timer)
     this.#timers.clear()
     this.#presence.forget(this.live.boardId)
@@ -189,7 +189,7 @@ export class Room {
    * Whether the meeting is in progress: the board is open, and it is in the discussion phase or within the event's
    * hours.
    */
-  #meets(): boolean {
+  #isMeeting(): boolean {
     const { board, meeting, status } = this.live
     if (!board || board.stage === 'closed' || status === 'cancelled') return false
     if (board.phase === 'discussing') return true
@@ -212,9 +212,9 @@ export class Room {
   }
 
   #onState(board: Board): void {
-    this.#disarm()
+    this.#clearTimers()
     if (this.readers.size === 0) return
-    this.#arm(board)
+    this.#scheduleTimers(board)
     this.#flushSoon()
   }
 
@@ -231,8 +231,8 @@ export class Room {
     }
   }
 
-  #arm(board: Board): void {
-    this.#disarm = scheduleNextTimer(this.live.boardId, board)
+  #scheduleTimers(board: Board): void {
+    this.#clearTimers = scheduleNextTimer(this.live.boardId, board)
   }
 
   #after(timer: Timer, ms: number, work: () => void): void {
@@ -245,7 +245,7 @@ export class Room {
   }
 
   #catchUpSoon(): void {
-    if (this.live.behind) this.#after('read', echoMs, () => this.#catchUp())
+    if (this.live.behind) this.#after('read', readDelayMs, () => this.#catchUp())
   }
 
   #catchUp(): void {
@@ -281,22 +281,22 @@ export class Room {
       const { kind } = reader.access
       if (!patches.has(kind)) patches.set(kind, this.#channels.get(kind)?.advance(board) ?? null)
     }
-    const voters = this.#told && votersBetween(this.#told, board)
-    this.#told = board
+    const voters = this.#lastSent && votersBetween(this.#lastSent, board)
+    this.#lastSent = board
     for (const reader of [...this.readers.keys()]) {
       const { kind, participant } = reader.access
       const patch = patches.get(kind)
-      if (!voters || (participant && voters.has(participant.id))) this.#tell(reader, board, patches)
+      if (!voters || (participant && voters.has(participant.id))) this.#sendTo(reader, board, patches)
       else if (patch && !reader.send(patch)) this.leave(reader)
     }
     if (!voters) this.recount()
-    const gathers = patchDelayMs(this.readers.size, board.version - this.#flushedVersion)
+    const delayMs = patchDelayMs(this.readers.size, board.version - this.#flushedVersion)
     this.#flushedVersion = board.version
     // However many readers there are, sending takes at most half of the time.
-    this.#nextFlushAt = began + Math.max(gathers, 2 * (performance.now() - began))
+    this.#nextFlushAt = began + Math.max(delayMs, 2 * (performance.now() - began))
   }
 
-  #tell(reader: Reader, board: Board, patches: ReadonlyMap<ViewKind, Uint8Array | null>): void {
+  #sendTo(reader: Reader, board: Board, patches: ReadonlyMap<ViewKind, Uint8Array | null>): void {
     const before = reader.access
     reader.access = accessOf(board, reader.viewer, this.#hasEnded())
     const { kind, participant } = reader.access
@@ -336,7 +336,7 @@ export class Room {
     return differs
   }
 
-  #tellPresence(): void {
+  #sendPresence(): void {
     const { board } = this.live
     if (board) this.#count(board)
     this.broadcast(frame('presence', this.#presenceNow()))

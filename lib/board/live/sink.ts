@@ -22,11 +22,11 @@ export function sinkOf(
     over = true
     work()
   }
-  const held = () => highWaterMark - (controller.desiredSize ?? highWaterMark)
-  const isIdle = () => connection?.isOpen() === true && connection.backlog() === 0 && held() === 0
+  const bufferedBytes = () => highWaterMark - (controller.desiredSize ?? highWaterMark)
+  const isIdle = () => connection?.isOpen() === true && connection.backlog() === 0 && bufferedBytes() === 0
   // Bytes reach the connection one event loop turn after they leave the stream. If both are idle for two turns in a
   // row, direct writes can't overtake an earlier frame.
-  const look = () => {
+  const switchToDirectIfIdle = () => {
     if (isIdle()) setImmediate(() => (direct ||= isIdle()))
   }
   return {
@@ -34,9 +34,9 @@ export function sinkOf(
       if (over) return
       if (direct && connection) return connection.write(bytes)
       controller.enqueue(bytes)
-      setImmediate(look)
+      setImmediate(switchToDirectIfIdle)
     },
-    backlog: () => (direct ? 0 : held()) + (connection?.backlog() ?? 0),
+    backlog: () => (direct ? 0 : bufferedBytes()) + (connection?.backlog() ?? 0),
     end: finish,
     // Discards the stream's buffer. A client that does not read would not notice the end, so the socket is closed, too.
     drop: () => {

@@ -6,7 +6,7 @@ import type { Viewer } from './reader.ts'
  * The limits on open streams: per person, per IP address for unknown viewers, and for all guests of an address. A whole
  * café may share one address, and one person can join under many guest names.
  */
-const most = { person: 20, address: 1_500, guests: 3_000 }
+const maxStreams = { person: 20, address: 1_500, guests: 3_000 }
 
 /** Limits the open streams of this process, per person, and per IP address for guests and unknown viewers. */
 export class StreamLimits {
@@ -15,11 +15,13 @@ export class StreamLimits {
   /** Counts a new stream, or refuses it. Returns a function to call when it ends. */
   take({ who, guest }: Viewer, address: string): Result<() => void> {
     const person = who?.personId ?? guest
-    const behind = who ? null : rateLimitKeyOf(address)
+    const addressKey = who ? null : rateLimitKeyOf(address)
     const counts: [key: string, most: number][] = []
-    if (person !== null) counts.push([person, most.person])
-    if (behind !== null)
-      counts.push(person === null ? [`address ${behind}`, most.address] : [`guests ${behind}`, most.guests])
+    if (person !== null) counts.push([person, maxStreams.person])
+    if (addressKey !== null)
+      counts.push(
+        person === null ? [`address ${addressKey}`, maxStreams.address] : [`guests ${addressKey}`, maxStreams.guests],
+      )
     if (counts.some(([key, limit]) => (this.#taken.get(key) ?? 0) >= limit))
       return fail('limited', 'too-many-streams', 'This board is open too many times. Close a few, then try again.', {
         retryAfter: 10,

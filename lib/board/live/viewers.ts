@@ -4,10 +4,10 @@ import { db } from '#lib/db/client'
 
 type Identify = (boardId: Id, sessionId: Id | null) => Promise<Identity | null>
 type Read = (boardId: Id, sessionIds: readonly Id[]) => Promise<ReadonlyMap<Id, Identity>>
-type Asked = Map<Id, PromiseWithResolvers<Identity | null>>
+type PendingLookups = Map<Id, PromiseWithResolvers<Identity | null>>
 
 /** How long session look-ups are batched, in ms: `least`, plus `each` for every other recent session, up to `most`. */
-const gatherMs = { least: 3, each: 8, most: 500 }
+const batchDelayMs = { least: 3, each: 8, most: 500 }
 const secondMs = 1_000
 
 /**
@@ -15,10 +15,10 @@ const secondMs = 1_000
  * reconnect within milliseconds.
  */
 export function batchIdentityLookups(read: Read): Identify {
-  const gathering = new Map<Id, Asked>()
+  const gathering = new Map<Id, PendingLookups>()
   /** The time of each session's last look-up, oldest first. */
   const askedAt = new Map<Id, number>()
-  let lately = 0
+  let recentCount = 0
   let lastAt = 0
 
   /**
@@ -29,9 +29,9 @@ export function batchIdentityLookups(read: Read): Identify {
     const now = performance.now()
     const weigh = (at: number) => Math.exp((at - now) / secondMs)
     const own = askedAt.get(sessionId)
-    const others = Math.max(0, lately * weigh(lastAt) - (own === undefined ? 0 : weigh(own)))
+    const others = Math.max(0, recentCount * weigh(lastAt) - (own === undefined ? 0 : weigh(own)))
     if (own === undefined && now - lastAt < 1) return others
-    lately = others + 1
+    recentCount = others + 1
     lastAt = now
     askedAt.delete(sessionId)
     askedAt.set(sessionId, now)
@@ -42,7 +42,7 @@ export function batchIdentityLookups(read: Read): Identify {
     return others
   }
 
-  async function answer(boardId: Id, group: Asked): Promise<void> {
+  async function answer(boardId: Id, group: PendingLookups): Promise<void> {
     try {
       const found = await read(boardId, [...group.keys()])
       for (const [sessionId, { resolve }] of group) resolve(found.get(sessionId) ?? null)
@@ -54,10 +54,10 @@ export function batchIdentityLookups(read: Read): Identify {
   return async (boardId, sessionId) => {
     if (sessionId === null) return null
     const others = countOthers(sessionId)
-    const asked: Asked = gathering.get(boardId) ?? new Map()
+    const asked: PendingLookups = gathering.get(boardId) ?? new Map()
     if (!gathering.has(boardId)) {
       gathering.set(boardId, asked)
-      const wait = Math.min(gatherMs.most, gatherMs.least + gatherMs.each * others)
+      const wait = Math.min(batchDelayMs.most, batchDelayMs.least + batchDelayMs.each * others)
       setTimeout(() => {
         gathering.delete(boardId)
         void answer(boardId, asked)
