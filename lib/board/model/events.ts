@@ -14,7 +14,7 @@ import type {
   UndoData,
 } from './state.ts'
 
-type Happening =
+type PlainEvent =
   | { type: 'joined'; participantId: Id; personId: Id | null; name: string; unlisted?: true }
   | { type: 'guest-claimed'; participantId: Id; personId: Id; name: string }
   | { type: 'guest-merged'; guestId: Id; participantId: Id }
@@ -54,9 +54,9 @@ type Happening =
   | { type: 'phase-set'; phase: Phase; stage: Stage; proposing: boolean; voting: boolean; lot?: number; byVotes?: true }
   | { type: 'tables-set'; count: number }
   | { type: 'sat'; participantId: Id; table: number }
-  | TableHappening
-  | ({ type: 'line-added'; lineId: Id; topicId: Id | null; authorId: Id; position: number } & LineWords)
-  | ({ type: 'line-edited'; lineId: Id } & LineWords)
+  | TableEvent
+  | ({ type: 'line-added'; lineId: Id; topicId: Id | null; authorId: Id; position: number } & LineContent)
+  | ({ type: 'line-edited'; lineId: Id } & LineContent)
   | { type: 'line-removed'; lineId: Id }
   | { type: 'line-taken'; lineId: Id }
   | { type: 'hand-raised' | 'hand-lowered'; participantId: Id }
@@ -64,7 +64,7 @@ type Happening =
   | { type: 'restored'; what: Hideable; targetId: Id }
 
 /** The events of one table. A missing `table` means table 1. */
-type TableHappening = { table?: number } & (
+type TableEvent = { table?: number } & (
   | { type: 'topic-started'; topicId: Id; timebox: Timebox }
   | { type: 'timebox-paused'; leftMs: number }
   | { type: 'timebox-resumed'; endsAt: Instant }
@@ -90,7 +90,7 @@ type TopicProposed = {
   /** The votes that an imported topic had. */
   interest?: number
 }
-type LineWords = { kind: LineKind; text: string; ownerId?: Id | null; due?: string | null }
+type LineContent = { kind: LineKind; text: string; ownerId?: Id | null; due?: string | null }
 
 /**
  * `acted` precedes the events of a moderator's action and logs it. `undone` reverts an action; for a pause, `endsAt` is
@@ -98,28 +98,28 @@ type LineWords = { kind: LineKind; text: string; ownerId?: Id | null; due?: stri
  * With `whole`, votes cast since the action are adjusted too: they move with topics that are separated again, and
  * participants who are removed again lose theirs. `whole` and `by` are missing in older logs.
  */
-type Acted =
+type ModeratorLogEvent =
   | { type: 'acted'; actId: Id; kind: string; by: Id | null; target: Id | null; table?: number; undo: UndoData | null }
   | { type: 'undone'; actId: Id; by?: Id | null; endsAt?: Instant; whole?: true }
 
 /** What happened on a board, including the names and texts. `at` never decreases. */
-export type BoardEvent = (Happening | Acted) & { at: Instant }
+export type BoardEvent = (PlainEvent | ModeratorLogEvent) & { at: Instant }
 
-type Words = 'name' | 'title' | 'details' | 'text'
-type WithoutWords<E> = E extends unknown ? Omit<E, Words> : never
+type TextField = 'name' | 'title' | 'details' | 'text'
+type WithoutTexts<E> = E extends unknown ? Omit<E, TextField> : never
 
 /** An event as it is stored in the log: without names and texts, so that a person's data can be deleted. */
-export type LoggedEvent = WithoutWords<BoardEvent>
+export type LoggedEvent = WithoutTexts<BoardEvent>
 
 /** Removes names and texts from an event. */
 export function stripTexts(event: BoardEvent): LoggedEvent {
-  const { name: _name, title: _title, details: _details, text: _text, ...rest } = { ...NO_WORDS, ...event }
+  const { name: _name, title: _title, details: _details, text: _text, ...rest } = { ...EMPTY_TEXTS, ...event }
   return rest as LoggedEvent
 }
 
 /** Restores a logged event for `evolve`, with empty names and texts. */
 export function withEmptyTexts(event: LoggedEvent): BoardEvent {
-  return { ...NO_WORDS, ...event } as BoardEvent
+  return { ...EMPTY_TEXTS, ...event } as BoardEvent
 }
 
-const NO_WORDS = { name: '', title: '', details: '', text: '' }
+const EMPTY_TEXTS = { name: '', title: '', details: '', text: '' }

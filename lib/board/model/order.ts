@@ -38,7 +38,7 @@ export function sortTopics(
   votes: ReadonlyMap<Id, Votes> | null,
 ): Topic[] {
   const byVotes = votes !== null && (board.phase === 'discussing' || board.phase === 'closed')
-  const had = byVotes ? authorsHeard(board) : new Set<Id>()
+  const had = byVotes ? discussedAuthors(board) : new Set<Id>()
   const keys = new Map(topics.map((topic) => [topic.id, keyOf(topic)]))
   function keyOf(topic: Topic): number[] {
     if (topic.discussedOrder !== null) return [2, topic.discussedOrder]
@@ -46,7 +46,7 @@ export function sortTopics(
     if (topic.rank !== null) return [0, 0, topic.rank]
     if (!byVotes) return [0, 1, topic.position]
     const turn = !topic.anonymous && had.has(topic.authorId) ? 1 : 0
-    return [0, 1, -(votes?.get(topic.id)?.all ?? 0), turn, lotOf(board.lot, topic.id), topic.position]
+    return [0, 1, -(votes?.get(topic.id)?.all ?? 0), turn, tieBreakerOf(board.lot, topic.id), topic.position]
   }
   return topics.toSorted((a, b) => compare(keys.get(a.id) ?? [], keys.get(b.id) ?? []))
 }
@@ -64,21 +64,21 @@ export function queueOf(board: Board): Id[] {
 }
 
 /** The authors who have had a topic discussed. Anonymous topics do not count. */
-function authorsHeard({ topics }: Pick<Board, 'topics'>): ReadonlySet<Id> {
-  const heard = new Set<Id>()
+function discussedAuthors({ topics }: Pick<Board, 'topics'>): ReadonlySet<Id> {
+  const authors = new Set<Id>()
   for (const { id, authorId, anonymous, status } of topics.values())
     if (!anonymous && (status === 'discussed' || status === 'discussing') && findTopic({ topics }, id))
-      heard.add(authorId)
-  return heard
+      authors.add(authorId)
+  return authors
 }
 
 /**
  * A pseudo-random number that breaks ties between topics (FNV-1a, 32 bits). The seed `lot` comes from the time at which
  * the discussion began, which no one can choose, so a crafted topic id gives no advantage.
  */
-function lotOf(lot: number, topicId: Id): number {
+function tieBreakerOf(lot: number, topicId: Id): number {
   let hash = 0x811c9dc5
-  for (const sign of `${lot} ${topicId}`) hash = Math.imul(hash ^ (sign.codePointAt(0) ?? 0), 0x01000193)
+  for (const character of `${lot} ${topicId}`) hash = Math.imul(hash ^ (character.codePointAt(0) ?? 0), 0x01000193)
   // Mixes the high bits in; otherwise the last characters would only affect the low bits.
   hash ^= hash >>> 16
   hash = Math.imul(hash, 0x85ebca6b)

@@ -22,7 +22,7 @@ function linkIsAddress(line: { kind: string; text: string }): boolean {
   return line.kind !== 'link' || findUrls(line.text).length > 0
 }
 /** False if a line that is not an action has an owner or a due date. */
-function onlyActionsAreDone(line: { kind: string; ownerId?: string | null; due?: string | null }): boolean {
+function onlyActionsAreAssigned(line: { kind: string; ownerId?: string | null; due?: string | null }): boolean {
   return line.kind === 'action' || (!line.ownerId && !line.due)
 }
 const NOT_AN_ACTION = { path: ['kind'], error: 'Only actions can have an owner and a due date.' }
@@ -64,20 +64,21 @@ const assigned = {
   ownerId: id.nullable().exactOptional().describe('Only for actions: the participant who does it.'),
   due: dueDate.nullable().exactOptional().describe('Only for actions: the due date.'),
 }
-const bare = <T extends string>(type: T) => z.strictObject({ id, type: z.literal(type) })
-const aTopic = <T extends string>(type: T) => z.strictObject({ ...topicRef, type: z.literal(type) })
-const aPerson = <T extends string>(type: T) => z.strictObject({ ...personRef, type: z.literal(type) })
-const meant = z
+const plainCommand = <T extends string>(type: T) => z.strictObject({ id, type: z.literal(type) })
+const topicCommand = <T extends string>(type: T) => z.strictObject({ ...topicRef, type: z.literal(type) })
+const personCommand = <T extends string>(type: T) => z.strictObject({ ...personRef, type: z.literal(type) })
+const expectedId = z
   .uuid('This doesn’t say which timer or topic it’s for. If you pressed a button, reload the page.')
   .toLowerCase()
   .describe(
     'The timebox, topic or clock that the sender saw. A late command is refused instead of affecting the next one.',
   )
-const ofTimebox = { id, timeboxId: meant }
-const aTimebox = <T extends string>(type: T) => z.strictObject({ ...ofTimebox, type: z.literal(type) })
-const aHand = <T extends string>(type: T) => z.strictObject({ ...personRef, topicId: meant, type: z.literal(type) })
+const timeboxRef = { id, timeboxId: expectedId }
+const timeboxCommand = <T extends string>(type: T) => z.strictObject({ ...timeboxRef, type: z.literal(type) })
+const handCommand = <T extends string>(type: T) =>
+  z.strictObject({ ...personRef, topicId: expectedId, type: z.literal(type) })
 const phase = z.enum(['collecting', 'voting', 'discussing', 'closed'], 'Choose a phase.')
-const stayed = <T extends string>(type: T) =>
+const leftoverCommand = <T extends string>(type: T) =>
   z.strictObject({
     id,
     type: z.literal(type),
@@ -95,26 +96,26 @@ export const boardCommand = z.discriminatedUnion(
     z.strictObject({ id, type: z.literal('propose'), title, details, anonymous: z.literal(true).exactOptional() }),
     z.strictObject({ id, type: z.literal('carry-in'), fromBoardId: id, fromTopicId: id }),
     z.strictObject({ ...topicRef, type: z.literal('edit-topic'), title, details }),
-    aTopic('withdraw-topic'),
-    aTopic('remove-topic'),
-    aTopic('offer-intro'),
-    aTopic('withdraw-intro'),
-    aTopic('park-topic'),
-    aTopic('unpark-topic'),
+    topicCommand('withdraw-topic'),
+    topicCommand('remove-topic'),
+    topicCommand('offer-intro'),
+    topicCommand('withdraw-intro'),
+    topicCommand('park-topic'),
+    topicCommand('unpark-topic'),
     z.strictObject({ ...topicRef, type: z.literal('move-topic'), beforeId: id.nullable() }),
     z.strictObject({ ...topicRef, type: z.literal('merge-topics'), intoId: id }),
-    aTopic('unmerge-topic'),
-    stayed('drop-topic'),
-    stayed('carry-topic'),
+    topicCommand('unmerge-topic'),
+    leftoverCommand('drop-topic'),
+    leftoverCommand('carry-topic'),
     z.strictObject({ id, type: z.literal('rate'), value: z.int('Choose one of the five.').min(1).max(5) }),
     z.strictObject({ id, type: z.literal('set-takeaway'), text: oneLine('The takeaway') }),
-    bare('remove-takeaway'),
+    plainCommand('remove-takeaway'),
     z.strictObject({ id, type: z.literal('change-name'), name: participantName }),
 
-    aTopic('vote'),
-    aTopic('unvote'),
+    topicCommand('vote'),
+    topicCommand('unvote'),
     z.strictObject({ id, type: z.literal('set-done'), done: z.boolean('Say whether you’re done.') }),
-    bare('fresh-ballots'),
+    plainCommand('fresh-ballots'),
     z.strictObject({ id, type: z.literal('set-paper-voters'), count: paperCount }),
     z.strictObject({ ...topicRef, type: z.literal('set-paper-votes'), votes: paperCount }),
 
@@ -126,14 +127,14 @@ export const boardCommand = z.discriminatedUnion(
         .exactOptional()
         .describe('The phase that the sender saw. The command is refused if the board is in another phase by now.'),
     }),
-    bare('reopen'),
+    plainCommand('reopen'),
     z.strictObject({ id, type: z.literal('start-clock'), seconds: boardSeconds('The time', 10) }),
-    z.strictObject({ id, type: z.literal('stop-clock'), clockId: meant }),
+    z.strictObject({ id, type: z.literal('stop-clock'), clockId: expectedId }),
     z.strictObject({ id, type: z.literal('change-settings'), settings: boardRuleChanges }),
-    bare('lock-board'),
-    bare('unlock-board'),
-    bare('take-over'),
-    bare('renew-code'),
+    plainCommand('lock-board'),
+    plainCommand('unlock-board'),
+    plainCommand('take-over'),
+    plainCommand('renew-code'),
     z.strictObject({ id, type: z.literal('undo'), actId: id }),
 
     z.strictObject({ id, type: z.literal('set-tables'), count: oneToTwelve(`Choose 1 to ${MAX_TABLES} tables.`) }),
@@ -143,10 +144,10 @@ export const boardCommand = z.discriminatedUnion(
       type: z.literal('start-topic'),
       table: table.exactOptional().describe('The default is 1.'),
     }),
-    aTimebox('pause-timebox'),
-    aTimebox('resume-timebox'),
+    timeboxCommand('pause-timebox'),
+    timeboxCommand('resume-timebox'),
     z.strictObject({
-      ...ofTimebox,
+      ...timeboxRef,
       type: z.literal('extend-timebox'),
       seconds: z
         .int('Enter whole seconds.')
@@ -154,27 +155,27 @@ export const boardCommand = z.discriminatedUnion(
         .max(600, 'Add 10 minutes or less at a time.')
         .refine((seconds) => seconds !== 0, 'Add or take off at least 1 second.'),
     }),
-    aTimebox('end-timebox'),
-    aTimebox('continue-topic'),
-    aTimebox('finish-topic'),
-    aTimebox('hold-outcome'),
+    timeboxCommand('end-timebox'),
+    timeboxCommand('continue-topic'),
+    timeboxCommand('finish-topic'),
+    timeboxCommand('hold-outcome'),
     z.strictObject({
-      ...ofTimebox,
+      ...timeboxRef,
       type: z.literal('thumb'),
       value: z.enum(['up', 'sideways', 'down'], 'Vote with your thumb up, sideways, or down.'),
     }),
-    aHand('raise-hand'),
-    aHand('lower-hand'),
-    z.strictObject({ id, topicId: meant, type: z.literal('call-on'), participantId: id.nullable() }),
+    handCommand('raise-hand'),
+    handCommand('lower-hand'),
+    z.strictObject({ id, topicId: expectedId, type: z.literal('call-on'), participantId: id.nullable() }),
 
     z
       .strictObject({ ...topicRef, type: z.literal('add-line'), kind: lineKind, text: lineText, ...assigned })
       .refine(linkIsAddress, NOT_AN_ADDRESS)
-      .refine(onlyActionsAreDone, NOT_AN_ACTION),
+      .refine(onlyActionsAreAssigned, NOT_AN_ACTION),
     z
       .strictObject({ id, lineId: id, type: z.literal('edit-line'), kind: lineKind, text: lineText, ...assigned })
       .refine(linkIsAddress, NOT_AN_ADDRESS)
-      .refine(onlyActionsAreDone, NOT_AN_ACTION),
+      .refine(onlyActionsAreAssigned, NOT_AN_ACTION),
     z.strictObject({ id, lineId: id, type: z.literal('remove-line') }),
 
     z.strictObject({
@@ -182,9 +183,9 @@ export const boardCommand = z.discriminatedUnion(
       type: z.literal('remove-participant'),
       words: z.literal(true).exactOptional().describe('Also removes their topics and notes.'),
     }),
-    aPerson('readmit-participant'),
-    aPerson('make-moderator'),
-    aPerson('end-moderator'),
+    personCommand('readmit-participant'),
+    personCommand('make-moderator'),
+    personCommand('end-moderator'),
     z.strictObject({ ...hideable, type: z.literal('hide') }),
     z.strictObject({ ...hideable, type: z.literal('restore') }),
   ],

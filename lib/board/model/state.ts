@@ -357,15 +357,15 @@ export function findLine(board: Pick<Board, 'topics' | 'lines'>, lineId: Id): Li
 }
 
 // Cached per board state, since it is looked up for every connected client.
-const takeaways = new WeakMap<Board['lines'], ReadonlyMap<Id, Line>>()
+const takeawayCache = new WeakMap<Board['lines'], ReadonlyMap<Id, Line>>()
 
 /** A participant's takeaway of the closing round. The later one, if they also added one as a guest. */
 export function takeawayBy({ lines }: Pick<Board, 'lines'>, participantId: Id): Line | undefined {
-  let byAuthor = takeaways.get(lines)
+  let byAuthor = takeawayCache.get(lines)
   if (!byAuthor) {
     const closing = [...lines.values()].filter(({ topicId, removed }) => topicId === null && !removed)
     byAuthor = new Map(closing.map((line) => [line.authorId, line]))
-    takeaways.set(lines, byAuthor)
+    takeawayCache.set(lines, byAuthor)
   }
   return byAuthor.get(participantId)
 }
