@@ -10,28 +10,28 @@ export type BoardSize = Amount & { text: number }
 export const BOARD_LIMITS: Amount = { topics: 1_000, lines: 5_000 }
 
 /** The limit is needed because every board page lists all participants. */
-const MOST_GUESTS = 2_000
+const MAX_GUESTS = 2_000
 
 /** Guests cannot add to a board of this size, so a flood of fake guests still leaves room for members. */
-const GUESTS_FILL: BoardSize = { topics: 500, lines: 2_500, text: 200_000 }
+const BOARD_LIMITS_FOR_GUESTS: BoardSize = { topics: 500, lines: 2_500, text: 200_000 }
 
 /** The limits for one member. Withdrawn topics count, removed lines do not. */
-const EACH: Amount = { topics: 30, lines: 300 }
-const EACH_GUEST: Amount = { topics: 10, lines: 100 }
-const EACH_MODERATOR: Amount = { topics: 300, lines: 1_200 }
+const MEMBER_LIMITS: Amount = { topics: 30, lines: 300 }
+const GUEST_LIMITS: Amount = { topics: 10, lines: 100 }
+const MODERATOR_LIMITS: Amount = { topics: 300, lines: 1_200 }
 
 /** The limits for this participant: higher for moderators, who often write for others, and lower for guests. */
 export function participantLimitsOf({ moderator, guest }: { moderator: boolean; guest: boolean }): Amount {
-  if (moderator) return EACH_MODERATOR
-  return guest ? EACH_GUEST : EACH
+  if (moderator) return MODERATOR_LIMITS
+  return guest ? GUEST_LIMITS : MEMBER_LIMITS
 }
 
 /** Whether another guest may join. */
 export function hasRoomForGuest({ participants }: Pick<Board, 'participants'>): boolean {
-  if (participants.size < MOST_GUESTS) return true
+  if (participants.size < MAX_GUESTS) return true
   let guests = 0
   for (const { personId, removedAt } of participants.values()) if (personId === null && removedAt === null) guests += 1
-  return guests < MOST_GUESTS
+  return guests < MAX_GUESTS
 }
 
 /** Why another topic or line does not fit on the board, or null. */
@@ -41,27 +41,27 @@ export function checkBoardCapacity(
   guest: boolean,
 ): 'board-full' | 'full-for-guests' | null {
   if (shown[what] >= BOARD_LIMITS[what]) return 'board-full'
-  return guest && shown[what] >= GUESTS_FILL[what] ? 'full-for-guests' : checkTextCapacity(shown, guest)
+  return guest && shown[what] >= BOARD_LIMITS_FOR_GUESTS[what] ? 'full-for-guests' : checkTextCapacity(shown, guest)
 }
 
 /** Why a guest may not add or edit text on a board with this much text, or null. */
 export function checkTextCapacity(shown: BoardSize, guest: boolean): 'full-for-guests' | null {
-  return guest && shown.text >= GUESTS_FILL.text ? 'full-for-guests' : null
+  return guest && shown.text >= BOARD_LIMITS_FOR_GUESTS.text ? 'full-for-guests' : null
 }
 
 /** How many topics this participant may still propose. */
-export function topicsLeft(board: Holding<'topics'>, participantId: Id, moderator: boolean): number {
+export function topicsLeft(board: BoardWith<'topics'>, participantId: Id, moderator: boolean): number {
   const { topics } = participantLimitsOf({ moderator, guest: isGuest(board, participantId) })
   return Math.max(0, topics - countOf(board.topics, participantId))
 }
 
 /** How many lines this participant may still write. Lines on removed topics count, removed lines do not. */
-export function linesLeft(board: Holding<'lines'>, participantId: Id, moderator: boolean): number {
+export function linesLeft(board: BoardWith<'lines'>, participantId: Id, moderator: boolean): number {
   const { lines } = participantLimitsOf({ moderator, guest: isGuest(board, participantId) })
   return Math.max(0, lines - countOf(board.lines, participantId))
 }
 
-type Holding<K extends 'topics' | 'lines'> = Pick<Board, K | 'participants'>
+type BoardWith<K extends 'topics' | 'lines'> = Pick<Board, K | 'participants'>
 
 function isGuest({ participants }: Pick<Board, 'participants'>, id: Id): boolean {
   return participants.get(id)?.personId === null
@@ -87,8 +87,8 @@ const removals = new WeakMap<Board['topics'], number>()
 
 /** How many topics were withdrawn or removed. Cached per board state, since it is needed for every connected client. */
 export function removedCount(topics: Board['topics']): number {
-  const known = removals.get(topics)
-  if (known !== undefined) return known
+  const cached = removals.get(topics)
+  if (cached !== undefined) return cached
   let count = 0
   for (const { status } of topics.values()) if (status === 'removed') count += 1
   removals.set(topics, count)
@@ -101,8 +101,8 @@ type Rows = ReadonlyMap<Id, { authorId: Id }>
 const counted = new WeakMap<Rows, ReadonlyMap<Id, number>>()
 
 function countOf(rows: Rows, authorId: Id): number {
-  const known = counted.get(rows)
-  if (known) return known.get(authorId) ?? 0
+  const cached = counted.get(rows)
+  if (cached) return cached.get(authorId) ?? 0
   const counts = new Map<Id, number>()
   for (const row of rows.values()) counts.set(row.authorId, (counts.get(row.authorId) ?? 0) + 1)
   counted.set(rows, counts)

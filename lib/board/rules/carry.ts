@@ -35,7 +35,7 @@ export function checkCarryIn(
 ): RefusalCode | null {
   const source = sources.get(sourceKey(from))
   if (!source) return 'no-such-earlier-topic'
-  if (source.taken || liveCopies(board, from) > 0) return 'taken-already'
+  if (source.taken || countCopies(board, from) > 0) return 'taken-already'
   return source.stays ? null : 'no-such-earlier-topic'
 }
 
@@ -47,12 +47,12 @@ export function checkRestoredCopies(
 ): RefusalCode | null {
   for (const { id, status, carried } of after.topics.values()) {
     if (!carried || status === 'removed' || before.topics.get(id)?.status !== 'removed') continue
-    if (sources.get(sourceKey(carried))?.taken || liveCopies(after, carried) > 1) return 'taken-already'
+    if (sources.get(sourceKey(carried))?.taken || countCopies(after, carried) > 1) return 'taken-already'
   }
   return null
 }
 
-function liveCopies({ topics }: Pick<Board, 'topics'>, from: { boardId: Id; topicId: Id }): number {
+function countCopies({ topics }: Pick<Board, 'topics'>, from: { boardId: Id; topicId: Id }): number {
   let copies = 0
   for (const { status, carried } of topics.values())
     if (status !== 'removed' && carried?.boardId === from.boardId && carried.topicId === from.topicId) copies += 1

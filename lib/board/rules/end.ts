@@ -23,7 +23,12 @@ export function countLeftovers(topics: readonly { status: TopicStatus; dropped?:
 
 type Closing = Pick<Situation, 'stage' | 'closedAt'>
 
-function toClosedWithin({ stage, closedAt }: Closing, now: Instant, ms: number, late: RefusalCode): RefusalCode | null {
+function checkClosedWithin(
+  { stage, closedAt }: Closing,
+  now: Instant,
+  ms: number,
+  late: RefusalCode,
+): RefusalCode | null {
   if (stage !== 'closed') return 'not-closed'
   // The view of a canceled meeting's board has the stage `closed`, but no closing time.
   if (closedAt === null) return 'board-closed'
@@ -32,12 +37,12 @@ function toClosedWithin({ stage, closedAt }: Closing, now: Instant, ms: number, 
 
 /** Why the meeting may not be rated now, or null. */
 export function checkRate(board: Closing, now: Instant): RefusalCode | null {
-  return toClosedWithin(board, now, RATING_MS, 'rating-over')
+  return checkClosedWithin(board, now, RATING_MS, 'rating-over')
 }
 
 /** Why the closing round is not open now, or null. */
 export function checkClosingRound(board: Closing, now: Instant): RefusalCode | null {
-  return toClosedWithin(board, now, CLOSING_ROUND_MS, 'closing-round-over')
+  return checkClosedWithin(board, now, CLOSING_ROUND_MS, 'closing-round-over')
 }
 
 /** Why the sender may not add or change their takeaway, or null. */

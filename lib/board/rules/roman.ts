@@ -25,9 +25,9 @@ export function tallyOf(round: Pick<Round, 'thumbs'>): Tally {
  * Sideways and missing thumbs are neutral, and a tie moves on. From the last configured timebox on, one thumb down is
  * enough to move on.
  */
-export function outcomeOf(round: Pick<Round, 'thumbs' | 'headCount'>, pastLadder: boolean): Outcome {
+export function outcomeOf(round: Pick<Round, 'thumbs' | 'headCount'>, isLastTimebox: boolean): Outcome {
   const { up, down } = tallyOf(round)
   if (round.thumbs.size * 2 <= round.headCount) return 'undecided'
-  if (pastLadder) return up > 0 && down === 0 ? 'continue' : 'move-on'
+  if (isLastTimebox) return up > 0 && down === 0 ? 'continue' : 'move-on'
   return up > down ? 'continue' : 'move-on'
 }

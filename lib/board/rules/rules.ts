@@ -22,7 +22,7 @@ type Access = {
   /** The command also works on a closed board. */
   closed?: true
   /** Moderators may send it at any time, also without joining the board. */
-  care?: true
+  anytime?: true
 }
 
 /**
@@ -42,8 +42,8 @@ const ACCESS = {
   'move-topic': { by: 'moderators', logged: true },
   'merge-topics': { by: 'moderators', logged: true },
   'unmerge-topic': { by: 'moderators', logged: true },
-  'drop-topic': { by: 'moderators', logged: true, closed: true, care: true },
-  'carry-topic': { by: 'moderators', logged: true, closed: true, care: true },
+  'drop-topic': { by: 'moderators', logged: true, closed: true, anytime: true },
+  'carry-topic': { by: 'moderators', logged: true, closed: true, anytime: true },
   rate: { by: 'participants', closed: true },
   'set-takeaway': { by: 'participants', closed: true },
   'remove-takeaway': { by: 'participants', closed: true },
@@ -57,7 +57,7 @@ const ACCESS = {
   'set-paper-votes': { by: 'moderators', logged: true },
 
   'set-phase': { by: 'moderators', logged: true },
-  reopen: { by: 'moderators', logged: true, closed: true, care: true },
+  reopen: { by: 'moderators', logged: true, closed: true, anytime: true },
   'start-clock': { by: 'moderators', logged: true },
   'stop-clock': { by: 'moderators', logged: true },
   'change-settings': { by: 'moderators', logged: true },
@@ -90,8 +90,8 @@ const ACCESS = {
   'readmit-participant': { by: 'moderators', logged: true },
   'make-moderator': { by: 'moderators', logged: true },
   'end-moderator': { by: 'moderators', logged: true },
-  hide: { by: 'moderators', logged: true, care: true },
-  restore: { by: 'moderators', logged: true, care: true },
+  hide: { by: 'moderators', logged: true, anytime: true },
+  restore: { by: 'moderators', logged: true, anytime: true },
 } as const satisfies Record<CommandType, Access>
 
 const accessTo = (type: CommandType): Access => ACCESS[type]
@@ -108,12 +108,12 @@ export function isLogged(command: BoardCommand): command is LoggedCommand {
 
 /** Whether moderators may send this command at any time, also without joining the board. */
 export function isAllowedAnytime(type: CommandType): boolean {
-  return accessTo(type).care === true
+  return accessTo(type).anytime === true
 }
 
 /** Why this command is refused now, or null. Server and browser use the same function. `now` is the server's time. */
 export function refusalOfCommand(situation: Situation, command: BoardCommand, now: Instant): Result<never> | null {
-  const code = toAccess(situation, command.type) ?? toCommand(situation, command, now)
+  const code = checkAccess(situation, command.type) ?? checkCommandRule(situation, command, now)
   if (code === 'topic-elsewhere' && command.type === 'start-topic')
     return fail(
       'conflict',
@@ -123,9 +123,9 @@ export function refusalOfCommand(situation: Situation, command: BoardCommand, no
   return code === null ? null : refuse(code)
 }
 
-function toAccess(situation: Situation, type: CommandType): RefusalCode | null {
-  const { by, closed, care } = accessTo(type)
-  if (care && situation.moderator) return null
+function checkAccess(situation: Situation, type: CommandType): RefusalCode | null {
+  const { by, closed, anytime } = accessTo(type)
+  if (anytime && situation.moderator) return null
   if (situation.stage === 'closed' && !closed) return 'board-closed'
   if (!situation.me) return 'not-admitted'
   const { moderator, removed } = situation.me
@@ -137,18 +137,18 @@ function toAccess(situation: Situation, type: CommandType): RefusalCode | null {
 }
 
 /** Checks the command's own rule, after access was checked. Returns why it is refused, or null. */
-function toCommand(situation: Situation, command: BoardCommand, now: Instant): RefusalCode | null {
+function checkCommandRule(situation: Situation, command: BoardCommand, now: Instant): RefusalCode | null {
   if ('timeboxId' in command) return checkTimeboxCommand(situation, command, now)
   switch (command.type) {
     case 'propose':
     case 'carry-in':
-      return toPropose(situation)
+      return checkPropose(situation)
     case 'edit-topic':
-      return toEditTopic(situation, command.topicId)
+      return checkEditTopic(situation, command.topicId)
     case 'withdraw-topic':
-      return toOwnTopic(situation, command.topicId)
+      return checkOwnTopic(situation, command.topicId)
     case 'remove-topic':
-      return toRemoveTopic(situation, command.topicId)
+      return checkRemoveTopic(situation, command.topicId)
     case 'offer-intro':
       return checkOfferIntro(situation, command.topicId)
     case 'withdraw-intro':
@@ -189,7 +189,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
       return situation.voting ? checkTopicOpen(situation, command.topicId) : 'not-voting'
 
     case 'set-phase':
-      return toSetPhase(situation, command)
+      return checkSetPhase(situation, command)
     case 'reopen':
       if (situation.me?.deputy) return 'not-for-deputies'
       return situation.stage === 'closed' ? null : 'not-closed'
@@ -204,7 +204,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
     case 'take-over':
       return situation.me?.moderator ? 'moderates-already' : null
     case 'undo':
-      return toUndo(situation, command.actId)
+      return checkUndo(situation, command.actId)
 
     case 'set-tables':
       return checkSetTables(situation, command.count)
@@ -219,10 +219,10 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
       return checkCallOn(situation, command)
 
     case 'add-line':
-      return toAddLine(situation, command)
+      return checkAddLine(situation, command)
     case 'edit-line':
     case 'remove-line':
-      return toLine(situation, command)
+      return checkChangeLine(situation, command)
 
     case 'remove-participant':
       return checkRemoveParticipant(situation, command.participantId)
@@ -234,7 +234,7 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
       return checkEndModerator(situation, command.participantId)
     case 'hide':
     case 'restore':
-      return toHide(situation, command.what, command.targetId)
+      return checkHide(situation, command.what, command.targetId)
 
     case 'fresh-ballots':
     case 'change-settings':
@@ -245,13 +245,13 @@ function toCommand(situation: Situation, command: BoardCommand, now: Instant): R
   }
 }
 
-function toHide({ topic, line, person }: Situation, what: Hideable, id: Id): RefusalCode | null {
+function checkHide({ topic, line, person }: Situation, what: Hideable, id: Id): RefusalCode | null {
   if (what === 'topic') return topic(id) ? null : 'no-such-topic'
   if (what === 'line') return line(id) ? null : 'no-such-line'
   return person(id) ? null : 'no-such-participant'
 }
 
-function toPropose({ proposing, me, shown }: Situation): RefusalCode | null {
+function checkPropose({ proposing, me, shown }: Situation): RefusalCode | null {
   if (!proposing) return 'not-proposing'
   if ((me?.topicsLeft ?? 0) <= 0) return 'too-many-topics'
   return checkBoardCapacity('topics', shown, me?.guest === true)
@@ -259,35 +259,35 @@ function toPropose({ proposing, me, shown }: Situation): RefusalCode | null {
 
 type LineCommand<T> = Extract<BoardCommand, { type: T }>
 
-function toAddLine(situation: Situation, command: LineCommand<'add-line'>): RefusalCode | null {
+function checkAddLine(situation: Situation, command: LineCommand<'add-line'>): RefusalCode | null {
   const { topic, me, shown } = situation
   if (!topic(command.topicId)) return 'no-such-topic'
   if ((me?.linesLeft ?? 0) <= 0) return 'too-many-lines'
-  return toOwner(situation, command.ownerId) ?? checkBoardCapacity('lines', shown, me?.guest === true)
+  return checkOwner(situation, command.ownerId) ?? checkBoardCapacity('lines', shown, me?.guest === true)
 }
 
-function toOwner({ person }: Situation, ownerId: Id | null | undefined): RefusalCode | null {
+function checkOwner({ person }: Situation, ownerId: Id | null | undefined): RefusalCode | null {
   return ownerId && !person(ownerId) ? 'no-such-participant' : null
 }
 
-function toOwnTopic(situation: Situation, topicId: Id): RefusalCode | null {
+function checkOwnTopic(situation: Situation, topicId: Id): RefusalCode | null {
   const topic = situation.topic(topicId)
   if (!topic) return 'no-such-topic'
   if (!topic.mine) return 'not-yours'
   return isLeftover(topic) ? null : 'topic-not-open'
 }
 
-function toEditTopic(situation: Situation, topicId: Id): RefusalCode | null {
-  const refused = toOwnTopic(situation, topicId) ?? checkNotHidden(situation.topic(topicId))
+function checkEditTopic(situation: Situation, topicId: Id): RefusalCode | null {
+  const refused = checkOwnTopic(situation, topicId) ?? checkNotHidden(situation.topic(topicId))
   return refused ?? checkTextCapacity(situation.shown, situation.me?.guest === true)
 }
 
-function toRemoveTopic(situation: Situation, topicId: Id): RefusalCode | null {
+function checkRemoveTopic(situation: Situation, topicId: Id): RefusalCode | null {
   if (!situation.topic(topicId)) return 'no-such-topic'
   return tableDiscussing(situation, topicId) ? 'topic-in-progress' : null
 }
 
-function toSetPhase(
+function checkSetPhase(
   situation: Situation,
   { phase, from }: Extract<BoardCommand, { type: 'set-phase' }>,
 ): RefusalCode | null {
@@ -297,7 +297,7 @@ function toSetPhase(
   return goesBack && situation.tables.some(({ current }) => current) ? 'topic-in-progress' : null
 }
 
-function toUndo(situation: Situation, actId: Id): RefusalCode | null {
+function checkUndo(situation: Situation, actId: Id): RefusalCode | null {
   const { tables, lastAct, stage, me } = situation
   const table = tables.findIndex(({ undoable }) => undoable === actId) + 1
   if (table) return checkControlsTable(situation, table)
@@ -305,12 +305,12 @@ function toUndo(situation: Situation, actId: Id): RefusalCode | null {
   return stage === 'closed' ? 'board-closed' : 'not-the-last-act'
 }
 
-function toLine(situation: Situation, command: LineCommand<'edit-line' | 'remove-line'>): RefusalCode | null {
+function checkChangeLine(situation: Situation, command: LineCommand<'edit-line' | 'remove-line'>): RefusalCode | null {
   const line = situation.line(command.lineId)
   if (!line || line.closing) return 'no-such-line'
   const mayRemove = command.type === 'remove-line' && situation.me?.moderator === true
   if (!line.mine && !mayRemove) return 'not-yours'
   if (command.type === 'remove-line') return null
-  const refused = checkNotHidden(line) ?? toOwner(situation, command.ownerId)
+  const refused = checkNotHidden(line) ?? checkOwner(situation, command.ownerId)
   return refused ?? checkTextCapacity(situation.shown, situation.me?.guest === true)
 }

@@ -20,12 +20,12 @@ export function checkTimeboxCommand(situation: Situation, command: TimeboxComman
   }
   const sitsThere = (situation.me?.table ?? 1) === table
   const refused = command.type === 'thumb' ? (sitsThere ? null : 'other-table') : checkControlsTable(situation, table)
-  return refused ?? toCurrent(facts, facts.current, command, now)
+  return refused ?? checkTimeboxState(facts, facts.current, command, now)
 }
 
 /** Refuses a command about a topic or line that a moderator has hidden. */
-export function checkNotHidden(there: { hidden: boolean } | undefined): RefusalCode | null {
-  return there?.hidden ? 'hidden-by-moderator' : null
+export function checkNotHidden(item: { hidden: boolean } | undefined): RefusalCode | null {
+  return item?.hidden ? 'hidden-by-moderator' : null
 }
 
 /** Why this topic may not be discussed next at this table, or null. */
@@ -42,7 +42,7 @@ export function checkStartTopic(situation: Situation, topicId: Id, table: number
   return topic.status === 'open' ? checkNotHidden(topic) : 'topic-not-open'
 }
 
-function toCurrent(
+function checkTimeboxState(
   { round }: TableFacts,
   { timebox, roundId }: NonNullable<TableFacts['current']>,
   command: TimeboxCommand,

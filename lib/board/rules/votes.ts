@@ -11,23 +11,23 @@ import { checkNotHidden } from './timebox.ts'
 export function checkAgainstVotes(board: Board, command: BoardCommand): RefusalCode | null {
   switch (command.type) {
     case 'change-settings':
-      return toSettings(board, command.settings)
+      return checkSettingsChange(board, command.settings)
     case 'set-paper-voters':
-      return paperFits(board.settings, command.count, paperVotesOf(board)) ? null : 'too-many-paper-votes'
+      return paperVotesFit(board.settings, command.count, paperVotesOf(board)) ? null : 'too-many-paper-votes'
     case 'set-paper-votes': {
       const votes = paperVotesOf(board).set(command.topicId, command.votes)
-      return paperFits(board.settings, board.paperVoters, votes) ? null : 'too-many-paper-votes'
+      return paperVotesFit(board.settings, board.paperVoters, votes) ? null : 'too-many-paper-votes'
     }
     default:
       return null
   }
 }
 
-function toSettings(board: Board, change: Partial<Settings>): RefusalCode | null {
+function checkSettingsChange(board: Board, change: Partial<Settings>): RefusalCode | null {
   const next = { ...board.settings, ...change }
   if (votesConflictWith(board, next)) return 'votes-cast'
   for (const id of board.ballots.keys()) if (votesSpent(board, id) > next.votesEach) return 'votes-spent'
-  return paperFits(next, board.paperVoters, paperVotesOf(board)) ? null : 'votes-spent'
+  return paperVotesFit(next, board.paperVoters, paperVotesOf(board)) ? null : 'votes-spent'
 }
 
 /**
@@ -41,7 +41,7 @@ export function paperVotesOf({ topics }: Pick<Board, 'topics'>): Map<Id, number>
 }
 
 /** Whether this many people can have cast these votes within the rules. */
-function paperFits(
+function paperVotesFit(
   settings: Pick<Settings, 'votesEach' | 'stacking'>,
   voters: number,
   votes: ReadonlyMap<Id, number>,
@@ -133,7 +133,7 @@ export function votesConflictWith(
   const { settings, paperVoters } = board
   const rules = ['stacking', 'selfVotes', 'votesNamed'] as const
   if (rules.every((rule) => next[rule] === settings[rule])) return false
-  if (!paperFits({ ...settings, stacking: next.stacking }, paperVoters, paperVotesOf(board))) return true
+  if (!paperVotesFit({ ...settings, stacking: next.stacking }, paperVoters, paperVotesOf(board))) return true
   for (const id of board.ballots.keys()) if (votesCast(board, id) > 0) return true
   return [...board.merged.values()].some((people) => [...people.values()].some(({ released }) => released > 0))
 }
