@@ -20,7 +20,7 @@ const authorsAreHidden = Prisma.sql`(b."authorsHidden" AND b."phase" IN ('collec
 const anonymous = Prisma.sql`(t."anonymous" OR e."chathamHouse") AS "anonymous"`
 
 /** SQL: topic `t` of board `b` and event `e` can be carried over to event `here`. */
-const waits = Prisma.sql`(b."stage" = 'closed' AND e."status" = 'published' AND e."startsAt" < here."startsAt"
+const canCarryOver = Prisma.sql`(b."stage" = 'closed' AND e."status" = 'published' AND e."startsAt" < here."startsAt"
   AND e."startsAt" > here."startsAt" - make_interval(months => ${CARRY_OVER_LIMITS.months}::int)
   AND t."status" IN ('open', 'parked') AND NOT t."dropped" AND NOT t."hidden" AND NOT t."takenBack")`
 
@@ -33,7 +33,7 @@ const copies = Prisma.sql`FROM "Topic" c JOIN "Event" ce ON ce."id" = c."boardId
 const votes = Prisma.sql`(t."paperVotes" + coalesce((SELECT sum(v."votes") FROM "Vote" v
   WHERE v."boardId" = t."boardId" AND v."topicId" = t."id"), 0))::int`
 
-const columns = (refs: readonly TopicRef[]) =>
+const unnestRefs = (refs: readonly TopicRef[]) =>
   Prisma.sql`unnest(${refs.map(({ boardId }) => boardId)}::uuid[], ${refs.map(({ topicId }) => topicId)}::uuid[])`
 
 type SourceRow = TopicRef & {
@@ -52,13 +52,13 @@ type SourceRow = TopicRef & {
 export async function lockSources(tx: Tx, boardId: Id, refs: readonly TopicRef[]): Promise<Sources> {
   if (refs.length === 0) return new Map()
   await tx.$queryRaw`
-    SELECT 1 FROM "Topic" t JOIN ${columns(refs)} AS r(board, topic) ON t."boardId" = r.board AND t."id" = r.topic
+    SELECT 1 FROM "Topic" t JOIN ${unnestRefs(refs)} AS r(board, topic) ON t."boardId" = r.board AND t."id" = r.topic
     ORDER BY t."boardId", t."id" FOR NO KEY UPDATE OF t`
   // A separate statement, because only one that begins after the lock sees what the lock's last holder committed.
   const rows = await tx.$queryRaw<SourceRow[]>`
     SELECT t."boardId", t."id" AS "topicId", t."title", t."details", ${anonymous}, p."personId",
-      ${waits} AS "stays", EXISTS (SELECT 1 ${copies} AND c."boardId" <> ${boardId}::uuid) AS "taken"
-    FROM ${columns(refs)} AS r(board, topic)
+      ${canCarryOver} AS "stays", EXISTS (SELECT 1 ${copies} AND c."boardId" <> ${boardId}::uuid) AS "taken"
+    FROM ${unnestRefs(refs)} AS r(board, topic)
       JOIN "Topic" t ON t."boardId" = r.board AND t."id" = r.topic
       JOIN "Participant" p ON p."boardId" = t."boardId" AND p."id" = t."authorId"
       JOIN "Board" b ON b."id" = t."boardId" JOIN "Event" e ON e."id" = t."boardId"
@@ -73,14 +73,14 @@ export type WaitingRow = TopicRef & { title: string; details: string; personId: 
  * The topics of earlier boards that can be carried over to this one, most votes first. If there are too many, those of
  * the latest meetings are returned. `authorId` limits them to one person's topics.
  */
-export async function readWaitingTopics(tx: Tx, boardId: Id, of?: Id): Promise<WaitingRow[]> {
-  const whose = of === undefined ? Prisma.empty : Prisma.sql`AND p."personId" = ${of}::uuid`
+export async function readWaitingTopics(tx: Tx, boardId: Id, authorId?: Id): Promise<WaitingRow[]> {
+  const whose = authorId === undefined ? Prisma.empty : Prisma.sql`AND p."personId" = ${authorId}::uuid`
   const latest = await tx.$queryRaw<(WaitingRow & { votes: number })[]>`
     ${prepared} SELECT t."boardId", t."id" AS "topicId", t."title", t."details", ${anonymous}, p."personId", ${votes} AS "votes"
     FROM "Event" here JOIN "Event" e ON e."startsAt" < here."startsAt" JOIN "Board" b ON b."id" = e."id"
       JOIN "Topic" t ON t."boardId" = b."id"
       JOIN "Participant" p ON p."boardId" = t."boardId" AND p."id" = t."authorId"
-    WHERE here."id" = ${boardId}::uuid AND ${waits} AND NOT EXISTS (SELECT 1 ${copies}) ${whose}
+    WHERE here."id" = ${boardId}::uuid AND ${canCarryOver} AND NOT EXISTS (SELECT 1 ${copies}) ${whose}
     ORDER BY e."startsAt" DESC, e."id", "votes" DESC, t."position" LIMIT ${CARRY_OVER_LIMITS.topics}`
   return latest.toSorted((a, b) => b.votes - a.votes)
 }
@@ -109,7 +109,7 @@ export async function readCarriedTopics(tx: Tx, boardId: Id, personId: Id): Prom
 /** A meeting at which a topic was proposed or carried over. `step` 0 is the latest. */
 export type TopicHistoryRow = TopicHistoryStep & { fromBoardId: Id; fromTopicId: Id; step: number }
 
-const MOST_STEPS = 24
+const MAX_HISTORY_STEPS = 24
 
 /** SQL for `votesAreHidden` (model/state.ts). */
 const votesAreHidden = Prisma.sql`(b."votesHidden" AND (b."stage" = 'running' AND b."voting"
@@ -129,11 +129,11 @@ export async function readTopicHistory(
   return tx.$queryRaw<TopicHistoryRow[]>`
     WITH RECURSIVE chain AS (
       SELECT r.board AS "fromBoardId", r.topic AS "fromTopicId", 0 AS "step", r.board AS "boardId", r.topic AS "topicId"
-      FROM ${columns(refs)} AS r(board, topic)
+      FROM ${unnestRefs(refs)} AS r(board, topic)
       UNION ALL
       SELECT c."fromBoardId", c."fromTopicId", c."step" + 1, t."carriedBoardId", t."carriedTopicId"
       FROM chain c JOIN "Topic" t ON t."boardId" = c."boardId" AND t."id" = c."topicId"
-      WHERE t."carriedTopicId" IS NOT NULL AND c."step" < ${MOST_STEPS}
+      WHERE t."carriedTopicId" IS NOT NULL AND c."step" < ${MAX_HISTORY_STEPS}
     )
     SELECT c."fromBoardId", c."fromTopicId", c."step", ${anonymous},
       CASE WHEN NOT t."hidden" AND t."status" <> 'removed' THEN t."title" END AS "title",

@@ -40,11 +40,11 @@ export async function unlinkAnonymous(tx: Tx, boardId: Id, participantIds: reado
  * Removes a person's id from the command log, since it links what they did on several boards. Also replaces the hashes
  * of the commands of `textsDeletedFor`, from which their deleted texts could be guessed.
  */
-export async function forgetInLog(tx: Tx, boardId: Id, personId: Id, wordsOf: readonly Id[]): Promise<void> {
+export async function forgetInLog(tx: Tx, boardId: Id, personId: Id, textsDeletedFor: readonly Id[]): Promise<void> {
   await tx.$executeRaw`
     UPDATE "BoardCommand" SET "events" = replace("events"::text, ${`"${personId}"`}, 'null')::jsonb
      WHERE "boardId" = ${boardId}::uuid AND position(${personId} IN "events"::text) > 0`
   await tx.$executeRaw`
     UPDATE "BoardCommand" SET "bodyHash" = md5(random()::text)
-     WHERE "boardId" = ${boardId}::uuid AND "participantId" = ANY(${[...wordsOf]}::uuid[])`
+     WHERE "boardId" = ${boardId}::uuid AND "participantId" = ANY(${[...textsDeletedFor]}::uuid[])`
 }

@@ -88,15 +88,15 @@ export async function findByJoinCode(tx: Tx, joinCode: string): Promise<{ slug: 
   return board?.event ?? null
 }
 
-type Versioned = Pick<StoredBoard, 'status' | 'now' | 'started' | 'over'> & { version: number; repeats: boolean }
+type LockedVersion = Pick<StoredBoard, 'status' | 'now' | 'started' | 'over'> & { version: number; repeats: boolean }
 
 /**
  * Locks a board without waiting, and reads its version, the event's state, the database's time, and whether any of
  * these commands was accepted before. Null if the board is locked or missing. Trust the other fields only if the
  * version is the expected one: they may miss a commit that happened during this statement.
  */
-export async function lockIfFree(tx: Tx, boardId: Id, commandIds: readonly Id[]): Promise<Versioned | null> {
-  const rows = await tx.$queryRaw<Versioned[]>`
+export async function lockIfFree(tx: Tx, boardId: Id, commandIds: readonly Id[]): Promise<LockedVersion | null> {
+  const rows = await tx.$queryRaw<LockedVersion[]>`
     ${prepared} SELECT b."version", e."status"::text AS "status", e."startsAt" <= clock_timestamp() AS "started",
       e."endsAt" <= clock_timestamp() OR ${hasNotes} AS "over",
       (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS "now",
@@ -198,7 +198,7 @@ export async function readCommands(
   const rows = await tx.$queryRaw<(AcceptedCommand & { commandId: Id })[]>`
     SELECT "commandId", "participantId", "bodyHash", "answer", (extract(epoch FROM "at") * 1000)::float8 AS "at"
     FROM "BoardCommand" WHERE "boardId" = ${boardId}::uuid AND "commandId" = ANY(${commandIds}::uuid[])`
-  return new Map(rows.map(({ commandId, ...remembered }) => [commandId, remembered]))
+  return new Map(rows.map(({ commandId, ...accepted }) => [commandId, accepted]))
 }
 
 /** The boards on which this person's name is hidden, or is not, in id order for locking (rule 1). */
@@ -247,7 +247,7 @@ export async function readQuorumParticipants(tx: Tx, boardId: Id, here: readonly
 }
 
 /** SQL: whether the person is an organizer (q) or a moderator of the event (m). */
-const byOffice = Prisma.sql`(m."personId" IS NOT NULL OR q."role" = 'organizer')`
+const isAppointed = Prisma.sql`(m."personId" IS NOT NULL OR q."role" = 'organizer')`
 
 /** SQL: how long no moderator has been connected, in ms, counted from the start of the meeting at the earliest. */
 const awayMs = Prisma.sql`(
@@ -256,7 +256,7 @@ const awayMs = Prisma.sql`(
   FROM "Participant" p LEFT JOIN "Person" q ON q."id" = p."personId"
     LEFT JOIN "EventModerator" m ON m."personId" = p."personId" AND m."eventId" = b."id"
   WHERE p."boardId" = b."id" AND p."removedAt" IS NULL
-    AND (p."moderates" OR p."id" = b."deputyId" OR ${byOffice}))`
+    AND (p."moderates" OR p."id" = b."deputyId" OR ${isAppointed}))`
 
 /** How long no moderator has been connected to the board, in ms. Null before the meeting starts. */
 export async function readModeratorAwayMs(tx: Tx, boardId: Id): Promise<number | null> {
@@ -270,7 +270,7 @@ export async function readAppointedModerators(tx: Tx, boardId: Id): Promise<Read
   const rows = await tx.$queryRaw<{ id: Id }[]>`
     SELECT p."id" FROM "Participant" p JOIN "Person" q ON q."id" = p."personId"
       LEFT JOIN "EventModerator" m ON m."personId" = p."personId" AND m."eventId" = p."boardId"
-    WHERE p."boardId" = ${boardId}::uuid AND ${byOffice}`
+    WHERE p."boardId" = ${boardId}::uuid AND ${isAppointed}`
   return new Set(rows.map(({ id }) => id))
 }
 

@@ -17,23 +17,23 @@ import type {
 } from '#lib/board/model/state'
 import { IDLE_TABLES } from '#lib/board/model/state'
 
-type InTables = 'topics' | 'ballots' | 'merged' | 'rounds' | 'lines' | 'participants' | 'acts'
+type InOtherSqlTables = 'topics' | 'ballots' | 'merged' | 'rounds' | 'lines' | 'participants' | 'acts'
 
 /** The fields of a board that are columns of its row. */
-export type OwnFields = Omit<Board, InTables | 'settings' | 'deputy' | 'clock' | 'current' | 'otherTables'>
+export type OwnFields = Omit<Board, InOtherSqlTables | 'settings' | 'deputy' | 'clock' | 'current' | 'otherTables'>
 
 /** The deputy, clock and tables, as columns of the board's row. */
-export type FlattenedColumns = CurrentParts & {
+export type FlattenedColumns = CurrentColumns & {
   deputyId: Id | null
   deputyAt: Instant | null
   clockId: Id | null
   clockLengthMs: number | null
   clockEndsAt: Instant | null
   /** The tables from 2 on that have a topic or a speaker, by number. */
-  otherTables: Record<Id, CurrentParts & { speakerId: Id | null }> | null
+  otherTables: Record<Id, CurrentColumns & { speakerId: Id | null }> | null
 }
 
-type CurrentParts = {
+type CurrentColumns = {
   currentTopicId: Id | null
   timeboxId: Id | null
   timeboxNumber: number | null
@@ -73,9 +73,10 @@ export function boardFrom({ own, settings, parts, ...rows }: StoredBoardRow): Bo
     participantId,
     { moved: count, released },
   ])
-  const went = nested(moved)
+  const mergedVotes = nested(moved)
   // A merged topic without votes has no rows, but must be in the map until it is separated.
-  for (const { id, mergedInto } of topics ?? []) if (mergedInto !== null && !went.has(id)) went.set(id, new Map())
+  for (const { id, mergedInto } of topics ?? [])
+    if (mergedInto !== null && !mergedVotes.has(id)) mergedVotes.set(id, new Map())
   return {
     ...own,
     settings,
@@ -85,7 +86,7 @@ export function boardFrom({ own, settings, parts, ...rows }: StoredBoardRow): Bo
     otherTables: otherTablesFrom(parts),
     topics: byId(topics),
     ballots: nested(votes ?? []),
-    merged: went,
+    merged: mergedVotes,
     rounds: byId((rounds ?? []).map((round) => ({ ...round, thumbs: raised.get(round.id) ?? new Map() }))),
     lines: byId(lines),
     participants: byId(participants),
@@ -97,7 +98,7 @@ export function boardFrom({ own, settings, parts, ...rows }: StoredBoardRow): Bo
 export function flattenedColumnsOf({ deputy, clock, current, otherTables }: Board): FlattenedColumns {
   const busy = [...otherTables].flatMap(([number, table]) =>
     table.current || table.speakerId
-      ? [[number, { ...currentParts(table.current), speakerId: table.speakerId }] as const]
+      ? [[number, { ...currentColumnsOf(table.current), speakerId: table.speakerId }] as const]
       : [],
   )
   return {
@@ -106,12 +107,12 @@ export function flattenedColumnsOf({ deputy, clock, current, otherTables }: Boar
     clockId: clock?.id ?? null,
     clockLengthMs: clock?.lengthMs ?? null,
     clockEndsAt: clock?.endsAt ?? null,
-    ...currentParts(current),
+    ...currentColumnsOf(current),
     otherTables: busy.length > 0 ? Object.fromEntries(busy) : null,
   }
 }
 
-function currentParts(current: Current | null): CurrentParts {
+function currentColumnsOf(current: Current | null): CurrentColumns {
   const { timebox } = current ?? {}
   return {
     currentTopicId: current?.topicId ?? null,
@@ -141,7 +142,7 @@ function otherTablesFrom({ otherTables }: FlattenedColumns): Board['otherTables'
   return new Map([...IDLE_TABLES, ...busy])
 }
 
-function currentFrom(parts: CurrentParts): Current | null {
+function currentFrom(parts: CurrentColumns): Current | null {
   const { currentTopicId: topicId, timeboxId: id, timeboxNumber: number, timeboxLengthMs: lengthMs } = parts
   if (topicId === null || id === null || number === null || lengthMs === null) return null
   const timebox = { id, number, lengthMs, endsAt: parts.timeboxEndsAt, leftMs: parts.timeboxLeftMs }

@@ -36,7 +36,7 @@ export type SqlTable<V> = {
   key: string[]
   row?: (value: V) => object
   /** Rows with a higher number are written later, because unique keys are checked row by row. */
-  turn?: (value: V) => number
+  writeOrder?: (value: V) => number
 }
 
 /** Formats an instant as an ISO string for SQL. */
@@ -102,7 +102,7 @@ export const topicTable: SqlTable<Topic> = {
   }),
   // One batch may finish a topic and start the next, or remove a carried topic and carry it over again. Unique keys
   // forbid two running topics at a table, and two copies of a topic, so the old row must be written first.
-  turn: ({ status, carried }) => (status === 'discussing' ? 2 : carried && status !== 'removed' ? 1 : 0),
+  writeOrder: ({ status, carried }) => (status === 'discussing' ? 2 : carried && status !== 'removed' ? 1 : 0),
 }
 
 export const roundTable: SqlTable<Round> = {
@@ -268,8 +268,8 @@ export async function upsertRows<V extends object>(
 
 /** The SQL of `upsertRows`. */
 export function upsertSql<V extends object>(table: SqlTable<V>, boardId: Id, put: readonly [Id, V][]): Prisma.Sql {
-  const turnOf = (value: V) => table.turn?.(value) ?? 0
-  const sorted = put.toSorted(([a, one], [b, other]) => turnOf(one) - turnOf(other) || (a < b ? -1 : 1))
+  const writeOrderOf = (value: V) => table.writeOrder?.(value) ?? 0
+  const sorted = put.toSorted(([a, one], [b, other]) => writeOrderOf(one) - writeOrderOf(other) || (a < b ? -1 : 1))
   const rows = sorted.map(([, value]) => jsonRow(table.columns, table.row?.(value) ?? value))
   const names = Object.keys(table.columns)
   const updates = names.filter((name) => !table.key.includes(name)).map((name) => `"${name}" = excluded."${name}"`)

@@ -26,7 +26,7 @@ function changedCells<V>(before: Nested<V>, after: Nested<V>): { put: [Id, Id, V
 export async function saveVotes(tx: Tx, boardId: Id, before: Board, after: Board): Promise<Prisma.Sql | null> {
   const { put, gone } = changedCells(before.ballots, after.ballots)
   const taken = gone.map(([participantId, topicId]) => ({ participantId, topicId }))
-  await dropCells(tx, 'Vote', boardId, taken)
+  await deleteVoteRows(tx, 'Vote', boardId, taken)
   const given = put.map(([participantId, topicId, votes]) => ({ participantId, topicId, votes }))
   return given.length > 0 ? upsertSql(voteTable, boardId, keyed(given)) : null
 }
@@ -35,14 +35,19 @@ export async function saveVotes(tx: Tx, boardId: Id, before: Board, after: Board
 export async function saveMerged(tx: Tx, boardId: Id, before: Board, after: Board): Promise<void> {
   const { put, gone } = changedCells(before.merged, after.merged)
   const back = gone.map(([topicId, participantId]) => ({ participantId, topicId }))
-  await dropCells(tx, 'MergedVote', boardId, back)
-  const went = put.map(([topicId, participantId, counts]) => ({ topicId, participantId, ...counts }))
-  await upsertRows(tx, mergedTable, boardId, keyed(went))
+  await deleteVoteRows(tx, 'MergedVote', boardId, back)
+  const mergedVotes = put.map(([topicId, participantId, counts]) => ({ topicId, participantId, ...counts }))
+  await upsertRows(tx, mergedTable, boardId, keyed(mergedVotes))
 }
 
 type Cell = { participantId: Id; topicId: Id }
 
-async function dropCells(tx: Tx, table: 'Vote' | 'MergedVote', boardId: Id, cells: readonly Cell[]): Promise<void> {
+async function deleteVoteRows(
+  tx: Tx,
+  table: 'Vote' | 'MergedVote',
+  boardId: Id,
+  cells: readonly Cell[],
+): Promise<void> {
   if (cells.length === 0) return
   const people = cells.map(({ participantId }) => participantId)
   const topicIds = cells.map(({ topicId }) => topicId)
