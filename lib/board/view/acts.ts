@@ -13,18 +13,18 @@ const aboutPeople = (kind: string) =>
  * that would reveal where they sat.
  */
 export function viewActs(board: Board, kind: ViewKind, over: boolean): ActView[] {
-  const named = ({ table }: Act) => kind !== 'public' && !(over && table !== null)
-  const veiled = (act: string) =>
+  const showsName = ({ table }: Act) => kind !== 'public' && !(over && table !== null)
+  const hidesTarget = (act: string) =>
     (kind === 'public' && aboutPeople(act)) ||
     (kind !== 'moderator' && act === 'set-paper-votes' && votesAreHidden(board))
   return [...board.acts.values()].map((act) => ({
     id: act.id,
     kind: act.kind,
-    by: named(act) ? act.by : null,
-    target: veiled(act.kind) ? null : act.target,
+    by: showsName(act) ? act.by : null,
+    target: hidesTarget(act.kind) ? null : act.target,
     at: act.at,
     ...(act.table !== null && { table: act.table }),
     ...(act.undone && { undone: true as const }),
-    ...(act.undoneBy && named(act) && { undoneBy: act.undoneBy }),
+    ...(act.undoneBy && showsName(act) && { undoneBy: act.undoneBy }),
   }))
 }

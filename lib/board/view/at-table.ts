@@ -11,8 +11,8 @@ export function atTable(view: BoardView, number: number): BoardView {
     const { hand, ...rest } = person
     return hand && (person.table ?? 1) !== number ? rest : person
   })
-  const ofTheBoard = view.acts.find(({ id, table: at }) => id === view.undoable && !at)
-  const undoable = table.undoable ?? ofTheBoard?.id ?? null
+  const boardWideAct = view.acts.find(({ id, table: at }) => id === view.undoable && !at)
+  const undoable = table.undoable ?? boardWideAct?.id ?? null
   return { ...view, current, round, speakerId, undoable, people, counts: { ...view.counts, hands } }
 }
 
@@ -28,6 +28,6 @@ export function withTableQueue(view: BoardView, number: number): BoardView {
     const table = topic.status === 'open' && seats.get(topic.introducerId ?? topic.authorId ?? '')
     return table && table !== number ? { ...topic, elsewhere: table } : topic
   })
-  const turn = ({ status, elsewhere }: TopicView) => (elsewhere ? 1 : status === 'open' ? 0 : 2)
-  return { ...view, topics: marked.toSorted((a, b) => turn(a) - turn(b)) }
+  const sortGroupOf = ({ status, elsewhere }: TopicView) => (elsewhere ? 1 : status === 'open' ? 0 : 2)
+  return { ...view, topics: marked.toSorted((a, b) => sortGroupOf(a) - sortGroupOf(b)) }
 }

@@ -16,7 +16,7 @@ export type TimerState = Tables & Pick<Board, 'rounds'>
 /** The next timer of each table, earliest first. */
 export function nextTimers(board: TimerState): NextTimer[] {
   return runningTopicsOf(board)
-    .flatMap((current) => dueAt(current, board) ?? [])
+    .flatMap((current) => timerOf(current, board) ?? [])
     .toSorted((a, b) => a.at - b.at)
 }
 
@@ -25,7 +25,7 @@ export function nextTimer(board: TimerState): NextTimer | null {
   return nextTimers(board)[0] ?? null
 }
 
-function dueAt({ timebox, roundId }: Current, { rounds }: TimerState): NextTimer | null {
+function timerOf({ timebox, roundId }: Current, { rounds }: TimerState): NextTimer | null {
   const round = roundId === null ? undefined : rounds.get(roundId)
   if (!round) return timebox.endsAt === null ? null : { type: 'time-up', at: timebox.endsAt, timeboxId: timebox.id }
   const { closedAt, endsAt, actsAt } = round

@@ -15,7 +15,7 @@ export type Queue = {
 }
 
 /** No estimate is made if the meeting's end is more than this far away, in ms. */
-const NEAR_MS = 12 * 60 * 60 * 1000
+const MAX_DISTANCE_MS = 12 * 60 * 60 * 1000
 
 /**
  * The expected time per topic, in ms: the mean of the discussed ones. Before there are any, the first timebox and half
@@ -32,16 +32,16 @@ export function expectedMsPerTopic({ topics, settings: { ladder } }: Pick<Queue,
  * its clock. Null far from the meeting, or if its end is unknown.
  */
 export function estimateFinishLine(queue: Queue, now: Instant, until: Instant | null): FinishLine | null {
-  if (until === null || Math.abs(until - now) > NEAR_MS) return null
+  if (until === null || Math.abs(until - now) > MAX_DISTANCE_MS) return null
   const perTopicMs = expectedMsPerTopic(queue)
   const waiting = queue.topics.filter(({ status, hidden, elsewhere }) => status === 'open' && !hidden && !elsewhere)
-  const leftMs = until - now - atHand(queue, perTopicMs, now)
+  const leftMs = until - now - currentTopicLeftMs(queue, perTopicMs, now)
   const count = Math.max(0, Math.floor(leftMs / perTopicMs))
   return { fits: waiting.slice(0, count).map(({ id }) => id), waiting: waiting.length, perTopicMs }
 }
 
 /** How long the current topic will still take, in ms. */
-function atHand({ topics, current }: Queue, perTopicMs: number, now: Instant): number {
+function currentTopicLeftMs({ topics, current }: Queue, perTopicMs: number, now: Instant): number {
   if (!current) return 0
   const { topicId, timebox, clockStartedAt } = current
   const before = topics.find(({ id }) => id === topicId)?.spentMs ?? 0

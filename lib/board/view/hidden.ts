@@ -5,21 +5,21 @@ import type { OwnHidden } from './shape.ts'
 export const HIDDEN_TEXT = 'Hidden by a moderator'
 export const HIDDEN_NAME = 'Someone'
 
-type Words = 'title' | 'details' | 'text' | 'name'
-const SHOWN = { title: HIDDEN_TEXT, details: '', text: HIDDEN_TEXT, name: HIDDEN_NAME } as const
+type TextField = 'title' | 'details' | 'text' | 'name'
+const PLACEHOLDERS = { title: HIDDEN_TEXT, details: '', text: HIDDEN_TEXT, name: HIDDEN_NAME } as const
 
 /** Replaces the texts of a hidden item with placeholders. Moderators still get the texts, marked as hidden. */
 export function maskIfHidden<T extends object>(item: T, hidden: boolean, moderator: boolean): T & { hidden?: true } {
   if (!hidden) return item
   if (moderator) return { ...item, hidden: true }
   const shown: Record<string, unknown> = { ...item, hidden: true }
-  for (const key of Object.keys(SHOWN) as Words[]) if (key in item) shown[key] = SHOWN[key]
+  for (const key of Object.keys(PLACEHOLDERS) as TextField[]) if (key in item) shown[key] = PLACEHOLDERS[key]
   return shown as T & { hidden: true }
 }
 
 /** A participant's own hidden texts, or null if there are none. Leaves out removed topics and their lines. */
 export function ownHidden(board: Pick<Board, 'topics' | 'lines'>, participantId: Id): OwnHidden[] | null {
-  const { topics, lines } = hiddenBy(board)
+  const { topics, lines } = hiddenByAuthor(board)
   const hidden: OwnHidden[] = []
   for (const { id, title, details, status } of topics.get(participantId) ?? [])
     if (status !== 'removed') hidden.push({ id, title, details })
@@ -33,7 +33,7 @@ export function ownHidden(board: Pick<Board, 'topics' | 'lines'>, participantId:
  * texts.
  */
 export function hiddenTextsKey(board: Pick<Board, 'topics' | 'lines'>, participantId: Id): string {
-  const { topics, lines } = hiddenBy(board)
+  const { topics, lines } = hiddenByAuthor(board)
   const ids = [...(topics.get(participantId) ?? []), ...(lines.get(participantId) ?? [])].map(({ id }) => id)
   return ids.join(' ')
 }
@@ -41,9 +41,9 @@ export function hiddenTextsKey(board: Pick<Board, 'topics' | 'lines'>, participa
 type Authored = { id: Id; authorId: Id; hidden: boolean }
 
 // Cached per board state, since it is looked up for every connected client.
-const known = new WeakMap<ReadonlyMap<Id, Authored>, ReadonlyMap<Id, Authored[]>>()
+const cache = new WeakMap<ReadonlyMap<Id, Authored>, ReadonlyMap<Id, Authored[]>>()
 
-function hiddenBy({ topics, lines }: Pick<Board, 'topics' | 'lines'>): {
+function hiddenByAuthor({ topics, lines }: Pick<Board, 'topics' | 'lines'>): {
   topics: ReadonlyMap<Id, Topic[]>
   lines: ReadonlyMap<Id, Line[]>
 } {
@@ -51,10 +51,10 @@ function hiddenBy({ topics, lines }: Pick<Board, 'topics' | 'lines'>): {
 }
 
 function byAuthor<T extends Authored>(rows: ReadonlyMap<Id, T>): ReadonlyMap<Id, T[]> {
-  const found = known.get(rows)
+  const found = cache.get(rows)
   if (found) return found as ReadonlyMap<Id, T[]>
   const groups = new Map<Id, T[]>()
   for (const row of rows.values()) if (row.hidden) groups.set(row.authorId, [...(groups.get(row.authorId) ?? []), row])
-  known.set(rows, groups)
+  cache.set(rows, groups)
   return groups
 }

@@ -1,10 +1,10 @@
 type Named = { name: string; guest?: boolean | undefined; hidden?: true }
 
 // Cached per list of people, since every topic card looks it up.
-const known = new WeakMap<readonly Named[], ReadonlySet<string>>()
+const memberNamesCache = new WeakMap<readonly Named[], ReadonlySet<string>>()
 
 /** Normalizes a name for comparison: without case, spaces, and a number as in "Ana (2)". */
-function plain(name: string): string {
+function normalizeName(name: string): string {
   return name
     .normalize('NFKC')
     .replace(/ \(\d+\)$/, '')
@@ -16,7 +16,8 @@ function plain(name: string): string {
 export function displayNameAmong({ name, guest, hidden }: Named, people: readonly Named[]): string {
   if (!guest || hidden) return name
   const members =
-    known.get(people) ?? new Set(people.filter((one) => !one.guest && !one.hidden).map((one) => plain(one.name)))
-  known.set(people, members)
-  return members.has(plain(name)) ? `${name} (guest)` : name
+    memberNamesCache.get(people) ??
+    new Set(people.filter((one) => !one.guest && !one.hidden).map((one) => normalizeName(one.name)))
+  memberNamesCache.set(people, members)
+  return members.has(normalizeName(name)) ? `${name} (guest)` : name
 }

@@ -23,7 +23,7 @@ export type ClientState = { view: BoardView; me: Me | null }
  * of the server's time.
  */
 export function check(view: BoardView, me: Me | null, command: BoardCommand, now: Instant): Result<null> {
-  return refusalOfCommand(situationSeen({ view, me }), command, now) ?? ok(null)
+  return refusalOfCommand(situationOfView({ view, me }), command, now) ?? ok(null)
 }
 
 /**
@@ -37,7 +37,8 @@ export function applyPending(
   now: Instant,
 ): ClientState {
   return pending.reduce<ClientState>(
-    (seen, command) => (refusalOfCommand(situationSeen(seen), command, now) ? seen : shownWith(seen, command)),
+    (state, command) =>
+      refusalOfCommand(situationOfView(state), command, now) ? state : applyOptimistically(state, command),
     { view, me },
   )
 }
@@ -47,7 +48,7 @@ export function tableChosen({ view, me }: ClientState): number | null {
   return (view.tables && view.people.find(({ id }) => id === me?.id)?.table) ?? null
 }
 
-function situationSeen({ view, me }: ClientState): Situation {
+function situationOfView({ view, me }: ClientState): Situation {
   const { stage, phase, proposing, voting, votesHidden, settings, locked, clock, closedAt } = view
   const tables = view.tables ?? [{ ...view, undoable: null }]
   return {
@@ -110,9 +111,9 @@ function situationSeen({ view, me }: ClientState): Situation {
   }
 }
 
-function shownWith(seen: ClientState, command: BoardCommand): ClientState {
-  const { view, me } = seen
-  if (!me) return seen
+function applyOptimistically(state: ClientState, command: BoardCommand): ClientState {
+  const { view, me } = state
+  if (!me) return state
   switch (command.type) {
     case 'vote': {
       const next = { ...me, votes: [...me.votes, command.topicId], votesLeft: me.votesLeft - 1 }
@@ -146,7 +147,7 @@ function shownWith(seen: ClientState, command: BoardCommand): ClientState {
       }
       if (!view.topics.some((topic) => topic.id === id)) return { me: next, view: withTopic(view, me, command) }
       // A new secret topic may arrive in the shared view before `me`, which has its text.
-      return next.secrets && !me.topics.includes(id) ? { me: next, view } : seen
+      return next.secrets && !me.topics.includes(id) ? { me: next, view } : state
     }
     case 'edit-topic': {
       const { topicId, title, details } = command
@@ -160,19 +161,19 @@ function shownWith(seen: ClientState, command: BoardCommand): ClientState {
     case 'withdraw-intro':
       return { me, view: withoutIntro(view, command.topicId) }
     case 'withdraw-topic':
-      return withdrawn(view, me, command.topicId)
+      return withTopicWithdrawn(view, me, command.topicId)
     case 'move-topic':
-      return { me, view: withPlace(view, command.topicId, command.beforeId) }
+      return { me, view: withTopicMoved(view, command.topicId, command.beforeId) }
     case 'sit':
-      return seated(view, me, command.table)
+      return withSeat(view, me, command.table)
     case 'thumb':
       return withThumb(view, me, command.value)
     case 'add-line': {
       const { id, topicId, kind, text } = command
-      if (view.lines.some((line) => line.id === id)) return seen
+      if (view.lines.some((line) => line.id === id)) return state
       // The line's topic may have been merged into another since.
-      const under = situationSeen(seen).topic(topicId)?.mergedInto ?? topicId
-      const shown = { text: lineTextOn(view, topicId, text), authorId: me.id, ...assigned(view, command) }
+      const under = situationOfView(state).topic(topicId)?.mergedInto ?? topicId
+      const shown = { text: lineTextOn(view, topicId, text), authorId: me.id, ...assignmentOf(view, command) }
       const line: LineView = { id, topicId: under, kind, ...shown, pending: true }
       return { me: { ...me, linesLeft: me.linesLeft - 1 }, view: { ...view, lines: [...view.lines, line] } }
     }
@@ -182,7 +183,7 @@ function shownWith(seen: ClientState, command: BoardCommand): ClientState {
         if (line.id !== lineId) return line
         const { ownerId: _owner, due: _due, ...rest } = line
         const shown = line.text === SECRET_TEXT ? SECRET_TEXT : text
-        return { ...rest, kind, text: shown, ...assigned(view, command), pending: true }
+        return { ...rest, kind, text: shown, ...assignmentOf(view, command), pending: true }
       }
       return { me, view: { ...view, lines: view.lines.map(edited) } }
     }
@@ -194,15 +195,15 @@ function shownWith(seen: ClientState, command: BoardCommand): ClientState {
     }
     case 'hide':
     case 'restore':
-      return { me, view: withVeil(view, command.what, command.targetId, command.type === 'hide') }
+      return { me, view: withHidden(view, command.what, command.targetId, command.type === 'hide') }
     default:
-      return unchanged(seen, command)
+      return unchanged(state, command)
   }
 }
 
 /** The commands without an optimistic update. Those of participants otherwise show at once, also offline. */
-type Awaited = LoggedCommand['type'] | 'carry-in' | 'undo' | 'call-on' | 'change-name'
-const unchanged = (seen: ClientState, _command: { type: Awaited }): ClientState => seen
+type NotOptimistic = LoggedCommand['type'] | 'carry-in' | 'undo' | 'call-on' | 'change-name'
+const unchanged = (state: ClientState, _command: { type: NotOptimistic }): ClientState => state
 
 /** Changes the participant's takeaway in its place, or adds it last. */
 function withTakeaway(view: BoardView, me: Me, command: { id: Id; text: string }): ClientState {
@@ -227,19 +228,19 @@ function withHand(view: BoardView, id: Id, up: boolean): BoardView {
 }
 
 /** Marks a topic, line or person as hidden or not. The text stays, since the sender is a moderator. */
-function withVeil(view: BoardView, what: Hideable, id: Id, hidden: boolean): BoardView {
-  const turn = <T extends { id: Id; hidden?: true }>(list: T[]): T[] =>
+function withHidden(view: BoardView, what: Hideable, id: Id, hidden: boolean): BoardView {
+  const update = <T extends { id: Id; hidden?: true }>(list: T[]): T[] =>
     list.map((item) => {
       if (item.id !== id) return item
       const { hidden: _was, ...rest } = item
       return (hidden ? { ...rest, hidden: true } : rest) as T
     })
-  if (what === 'topic') return { ...view, topics: turn(view.topics) }
-  if (what === 'person') return { ...view, people: turn(view.people) }
-  return withClosing({ ...view, lines: turn(view.lines) }, turn(view.closing ?? []))
+  if (what === 'topic') return { ...view, topics: update(view.topics) }
+  if (what === 'person') return { ...view, people: update(view.people) }
+  return withClosing({ ...view, lines: update(view.lines) }, update(view.closing ?? []))
 }
 
-function assigned(
+function assignmentOf(
   { settings }: BoardView,
   { ownerId, due }: { ownerId?: Id | null; due?: string | null },
 ): Pick<LineView, 'ownerId' | 'due'> {
@@ -272,7 +273,7 @@ function withTopic(view: BoardView, me: Me, command: Extract<BoardCommand, { typ
 }
 
 /** Moves a topic. From now on, all open topics keep the moderator's order. */
-function withPlace(view: BoardView, topicId: Id, beforeId: Id | null): BoardView {
+function withTopicMoved(view: BoardView, topicId: Id, beforeId: Id | null): BoardView {
   const isOpen = ({ status }: TopicView) => status === 'open'
   const open = view.topics.filter((topic) => isOpen(topic) && topic.id !== topicId)
   const at = open.findIndex(({ id }) => id === beforeId)
@@ -283,7 +284,7 @@ function withPlace(view: BoardView, topicId: Id, beforeId: Id | null): BoardView
 }
 
 /** Removes the topic with its lines and its Roman vote, and gives back the participant's own votes. */
-function withdrawn(view: BoardView, me: Me, topicId: Id): ClientState {
+function withTopicWithdrawn(view: BoardView, me: Me, topicId: Id): ClientState {
   const votes = me.votes.filter((id) => id !== topicId)
   const votesLeft = me.votesLeft + me.votes.length - votes.length
   const lines = view.lines.filter((line) => line.topicId === topicId)
@@ -369,7 +370,7 @@ function withThumb(view: BoardView, me: Me, value: ThumbValue | null): ClientSta
 /**
  * Moves the viewer to a table, which lowers their hand and removes their thumb. The tables' counts wait for the server.
  */
-function seated(view: BoardView, me: Me, table: number): ClientState {
+function withSeat(view: BoardView, me: Me, table: number): ClientState {
   const moves = (tableChosen({ view, me }) ?? 1) !== table
   const left = moves ? withThumb(withHand(view, me.id, false), me, null) : { view, me }
   const people = left.view.people.map((person) => (person.id === me.id ? { ...person, table } : person))

@@ -101,7 +101,7 @@ function withoutLists(view: BoardView) {
 function diffList<T extends { id: Id }>(before: readonly T[], after: readonly T[]): ListPatch<T> | null {
   if (before === after) return null
   const known = new Map(before.map((item) => [item.id, item]))
-  const kept = new Set(after.map((item) => item.id))
+  const remainingIds = new Set(after.map((item) => item.id))
   const put: T[] = []
   const edit: ListPatch<T>['edit'] = []
   for (const item of after) {
@@ -112,7 +112,7 @@ function diffList<T extends { id: Id }>(before: readonly T[], after: readonly T[
       if (fields) edit.push({ ...fields, id: item.id })
     }
   }
-  const gone = before.filter((item) => !kept.has(item.id)).map((item) => item.id)
+  const gone = before.filter((item) => !remainingIds.has(item.id)).map((item) => item.id)
   const patch: ListPatch<T> = {}
   if (put.length > 0) patch.put = put
   if (edit.length > 0) patch.edit = edit

@@ -12,14 +12,14 @@ type People = {
 }
 
 // Cached per board state, since most commands change no participant. Patches skip a list with the same reference.
-const known = new WeakMap<Board['participants'], Partial<Record<`${ViewKind} ${boolean} ${boolean}`, People>>>()
+const cache = new WeakMap<Board['participants'], Partial<Record<`${ViewKind} ${boolean} ${boolean}`, People>>>()
 
 /** The participants as one kind of viewer sees them. With `seated`, each has their table. */
 export function viewPeople({ participants, settings }: Board, kind: ViewKind, seated: boolean): People {
-  const views = known.get(participants) ?? {}
-  known.set(participants, views)
+  const views = cache.get(participants) ?? {}
+  cache.set(participants, views)
   const key = `${kind} ${seated} ${settings.chathamHouse}` as const
-  views[key] ??= (settings.chathamHouse ? peopleUnderRule : peopleOf)([...participants.values()], kind, seated)
+  views[key] ??= (settings.chathamHouse ? peopleUnderChathamHouse : peopleOf)([...participants.values()], kind, seated)
   return views[key]
 }
 
@@ -27,7 +27,7 @@ export function viewPeople({ participants, settings }: Board, kind: ViewKind, se
  * The participants under the Chatham House Rule. Leaves out people who never opened the board, and sorts by name
  * instead of joining time: both would reveal who proposed which topic.
  */
-function peopleUnderRule(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
+function peopleUnderChathamHouse(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
   const shown = participants.filter(({ listed, moderates, handAt, spoke }) => listed || moderates || handAt || spoke)
   const { people, removed, ...counts } = peopleOf(shown, kind, seated)
   return { ...counts, people: people.toSorted(byName), removed: removed.toSorted(byName) }
@@ -39,8 +39,8 @@ const byName = (a: PersonView, b: PersonView) => alphabet.compare(a.name, b.name
 function peopleOf(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
   const people = participants.filter((participant) => participant.removedAt === null)
   const removed = participants.filter(isRemoved)
-  const hands = handsOf(people)
-  const names = kind === 'public' ? null : namesApart(participants)
+  const hands = handPositionsOf(people)
+  const names = kind === 'public' ? null : numberDuplicateNames(participants)
   const shown = ({ id, name, personId, hidden, moderates, table }: Participant): PersonView => {
     const hand = hands.get(id) ?? 0
     const person = {
@@ -66,7 +66,7 @@ function peopleOf(participants: readonly Participant[], kind: ViewKind, seated: 
  * Numbers participants with the same name: the second Ana is "Ana (2)", and stays so if the first is removed. Guests
  * and members are numbered separately.
  */
-function namesApart(participants: readonly Participant[]): ReadonlyMap<Id, string> {
+function numberDuplicateNames(participants: readonly Participant[]): ReadonlyMap<Id, string> {
   const names = new Map<Id, string>()
   const counts = new Map<string, number>()
   for (const { id, name, personId, hidden } of participants) {
@@ -81,7 +81,7 @@ function namesApart(participants: readonly Participant[]): ReadonlyMap<Id, strin
 }
 
 /** Each raised hand's place at its table: people who have not spoken come first, then those who have waited longest. */
-function handsOf(people: readonly Participant[]): ReadonlyMap<Id, number> {
+function handPositionsOf(people: readonly Participant[]): ReadonlyMap<Id, number> {
   const up = people
     .filter(({ handAt }) => handAt !== null)
     .toSorted((a, b) => a.spoke - b.spoke || (a.handAt ?? 0) - (b.handAt ?? 0))

@@ -27,11 +27,11 @@ const names = ['Ada', 'Ben', 'Chidi', 'Dora', 'Emre', 'Fatima', 'Goran', 'Hanna'
 export const simulatedIds: readonly Id[] = names.map((_, at) => idOf(at + 1))
 
 /** How many times shorter the timeboxes are than on a real board. */
-const hurry = 5
+const speedUp = 5
 const shortestSeconds = 20
 /** The most topics on the board, and the most lines under a topic. */
-const mostTopics = 9
-const mostLines = 3
+const maxTopics = 9
+const maxLines = 3
 
 const topics = [
   ['Our backups have never been restored', 'Who has tried it, and what did it cost?'],
@@ -75,7 +75,7 @@ function idOf(number: number): Id {
 
 /** A board for a moderator to practice on: everyone has joined, nothing is proposed, and timeboxes are short. */
 export function newPracticeBoard(name: string, settings: Settings, now: Instant): Board {
-  const ladder = settings.ladder.map((seconds) => Math.max(shortestSeconds, Math.round(seconds / hurry)))
+  const ladder = settings.ladder.map((seconds) => Math.max(shortestSeconds, Math.round(seconds / speedUp)))
   const board = newBoard({ ...settings, ladder, admission: 'guests' }, now)
   const everybody = [
     [practiceModeratorId, name] as const,
@@ -115,7 +115,7 @@ function onceClosed(board: Board, id: Id, random: () => number): SimulatedComman
 }
 
 function proposal(board: Board, id: Id, random: () => number): SimulatedCommand | null {
-  if (!board.proposing || board.topics.size >= mostTopics) return null
+  if (!board.proposing || board.topics.size >= maxTopics) return null
   const known = new Set([...board.topics.values()].map(({ title }) => title))
   const topic = pick(
     topics.filter(([title]) => !known.has(title)),
@@ -171,7 +171,7 @@ function whileDiscussing(board: Board, id: Id, random: () => number): SimulatedC
   }
   const under = [...board.lines.values()].filter(({ topicId }) => topicId === current.topicId)
   const chance = random()
-  if (chance < 0.12 && under.length < mostLines) return aLine(board, current.topicId, random)
+  if (chance < 0.12 && under.length < maxLines) return addLineCommand(board, current.topicId, random)
   const raised = board.participants.get(id)?.handAt != null
   const hands = [...board.participants.values()].filter(
     (one) => one.handAt !== null && tableNumberOf(one) === table,
@@ -181,7 +181,7 @@ function whileDiscussing(board: Board, id: Id, random: () => number): SimulatedC
     : null
 }
 
-function aLine(board: Board, topicId: Id, random: () => number): SimulatedCommand | null {
+function addLineCommand(board: Board, topicId: Id, random: () => number): SimulatedCommand | null {
   const known = new Set([...board.lines.values()].map(({ text }) => text))
   const line = pick(
     lines.filter(([, text]) => !known.has(text)),

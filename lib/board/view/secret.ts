@@ -16,16 +16,16 @@ export function secretTopicsKey(board: Pick<Board, 'stage' | 'settings' | 'topic
 }
 
 // Cached per board state, since it is looked up for every connected client.
-const known = new WeakMap<Board['topics'], ReadonlyMap<Id, Topic[]>>()
+const cache = new WeakMap<Board['topics'], ReadonlyMap<Id, Topic[]>>()
 
 function byAuthor(topics: Board['topics']): ReadonlyMap<Id, Topic[]> {
-  const cached = known.get(topics)
+  const cached = cache.get(topics)
   if (cached) return cached
   // Not `Map.groupBy`: the practice board runs this in browsers, and Safari has it only since 17.4.
   const found = new Map<Id, Topic[]>()
   for (const topic of topics.values())
     if (topic.status !== 'removed' && !topic.carried)
       found.set(topic.authorId, [...(found.get(topic.authorId) ?? []), topic])
-  known.set(topics, found)
+  cache.set(topics, found)
   return found
 }

@@ -13,13 +13,13 @@ export function takeawaysOf({
   topics,
   lines,
 }: Pick<BoardView, 'closing' | 'topics' | 'lines'>): Takeaways {
-  const kept = lines.filter(({ kind, hidden }) => (kind === 'takeaway' || kind === 'decision') && !hidden)
+  const takeawayLines = lines.filter(({ kind, hidden }) => (kind === 'takeaway' || kind === 'decision') && !hidden)
   return {
     closing: closing.filter(({ hidden }) => !hidden),
     topics: topics
       .filter(({ hidden, secret }) => !hidden && !secret)
       .toSorted((a, b) => (a.discussedOrder ?? Number.MAX_SAFE_INTEGER) - (b.discussedOrder ?? Number.MAX_SAFE_INTEGER))
-      .map(({ id, title }) => ({ topicId: id, title, lines: kept.filter(({ topicId }) => topicId === id) }))
+      .map(({ id, title }) => ({ topicId: id, title, lines: takeawayLines.filter(({ topicId }) => topicId === id) }))
       .filter((topic) => topic.lines.length > 0),
   }
 }

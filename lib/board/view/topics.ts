@@ -13,21 +13,21 @@ export function viewTopics(board: Board, kind: ViewKind, cancelled: boolean): To
   return sortTopics(topics, board, votes).map((topic) => viewTopic(topic, board, { kind, cancelled, votes, merged }))
 }
 
-type Around = {
+type TopicContext = {
   kind: ViewKind
   cancelled: boolean
   votes: ReadonlyMap<Id, Votes> | null
   merged: ReadonlyMap<Id, Topic[]>
 }
 
-function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged }: Around): TopicView {
+function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged }: TopicContext): TopicView {
   const { id, position, spentMs, continued, discussedOrder } = topic
   const moderator = kind === 'moderator'
   const secret = !moderator && isSecret(board, topic)
   const named = seesNames(board, kind)
   const unnamed = board.settings.chathamHouse || (!moderator && (secret || authorsAreHidden(board)))
   const status = cancelled && topic.status === 'discussing' ? 'open' : topic.status
-  const all = { id, ...wordsOf(topic, secret), status, position, spentMs, continued, discussedOrder }
+  const all = { id, ...textsOf(topic, secret), status, position, spentMs, continued, discussedOrder }
   const shown: TopicView = maskIfHidden(all, topic.hidden, moderator)
   if (secret) shown.secret = true
   if (topic.anonymous) shown.anonymous = true
@@ -45,7 +45,7 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged 
   if (topic.carried) shown.carried = unnamed ? { ...topic.carried, own: false } : topic.carried
   if (others.length > 0)
     shown.merged = others.map((other) =>
-      maskIfHidden({ id: other.id, ...wordsOf(other, !moderator && isSecret(board, other)) }, other.hidden, moderator),
+      maskIfHidden({ id: other.id, ...textsOf(other, !moderator && isSecret(board, other)) }, other.hidden, moderator),
     )
   if (topic.paperVotes > 0 && (votes || moderator)) shown.paperVotes = topic.paperVotes
   if (!votes) return shown
@@ -56,7 +56,7 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged 
   return shown
 }
 
-function wordsOf({ title, details }: Topic, secret: boolean): Pick<TopicView, 'title' | 'details'> {
+function textsOf({ title, details }: Topic, secret: boolean): Pick<TopicView, 'title' | 'details'> {
   return secret ? { title: SECRET_TEXT, details: '' } : { title, details }
 }
 

@@ -14,11 +14,11 @@ export function ownUnnamedIds({ settings, lines, topics }: Board, participantId:
 }
 
 // Cached per board state, since it is looked up for every connected client.
-const known = new WeakMap<object, ReadonlyMap<unknown, { id: Id }[]>>()
+const cache = new WeakMap<object, ReadonlyMap<unknown, { id: Id }[]>>()
 
 function idsOf<T extends { id: Id }>(rows: ReadonlyMap<Id, T>, field: keyof T, participantId: Id): Id[] {
-  const groups = known.get(rows) ?? Map.groupBy(rows.values(), (row) => row[field])
-  known.set(rows, groups)
+  const groups = cache.get(rows) ?? Map.groupBy(rows.values(), (row) => row[field])
+  cache.set(rows, groups)
   return groups.get(participantId)?.map(({ id }) => id) ?? []
 }
 
