@@ -35,34 +35,35 @@ export type BatchResult = { answers: Result<Answer>[]; board: Board | null }
 export async function runBatch(
   tx: Tx,
   boardId: Id,
-  intakes: readonly BoardRequest[],
+  requests: readonly BoardRequest[],
   cached: Board | null,
 ): Promise<BatchResult> {
-  const sessions = intakes.flatMap((intake) => (intake.type === 'due' ? [] : (intake.claim.sessionId ?? [])))
-  const ids = [...new Set(intakes.flatMap((intake) => requestIdOf(intake) ?? []))]
-  const asks = (type: string) => intakes.some((intake) => intake.type === 'command' && intake.command.type === type)
-  if (intakes.some(mayChangeEvent)) await lockEvent(tx, boardId)
+  const sessions = requests.flatMap((request) => (request.type === 'due' ? [] : (request.claim.sessionId ?? [])))
+  const ids = [...new Set(requests.flatMap((request) => requestIdOf(request) ?? []))]
+  const hasCommand = (type: string) =>
+    requests.some((request) => request.type === 'command' && request.command.type === type)
+  if (requests.some(mayChangeEvent)) await lockEvent(tx, boardId)
   // Senders are normally read under the lock. But a missing board must be created first, which for a draft needs an
   // organizer.
-  const organizerAsks = async () =>
+  const isSentByOrganizer = async () =>
     [...(await readIdentities(tx, boardId, [...new Set(sessions)])).values()].some(({ organizer }) => organizer)
-  const found = await lockAndRead(tx, boardId, cached, ids, organizerAsks)
-  if (!found) return { answers: intakes.map(noSuchBoard), board: null }
+  const found = await lockAndRead(tx, boardId, cached, ids, isSentByOrganizer)
+  if (!found) return { answers: requests.map(noSuchBoard), board: null }
   const people = await readIdentities(tx, boardId, [...new Set(sessions)])
-  const timeUp = intakes.some((intake) => intake.type === 'due' && intake.command.type === 'time-up')
-  const ledger = new CommandBatch(boardId, found, found.known, {
+  const timeUp = requests.some((request) => request.type === 'due' && request.command.type === 'time-up')
+  const batch = new CommandBatch(boardId, found, found.known, {
     ...(timeUp && { room: await readQuorumParticipants(tx, boardId, locallyConnected(boardId)) }),
-    ...(asks('take-over') && { awayMs: await readModeratorAwayMs(tx, boardId) }),
-    ...(asks('remove-participant') && { office: await readAppointedModerators(tx, boardId) }),
+    ...(hasCommand('take-over') && { awayMs: await readModeratorAwayMs(tx, boardId) }),
+    ...(hasCommand('remove-participant') && { office: await readAppointedModerators(tx, boardId) }),
   })
-  const refs = sourcesOf(intakes, found.board)
-  if (refs.length > 0) ledger.setSources(await lockSources(tx, boardId, refs))
-  const answers = intakes.map((intake) => {
-    const sessionId = intake.type === 'due' ? null : intake.claim.sessionId
-    return ledger.decideRequest(intake, sessionId === null ? null : (people.get(sessionId) ?? null))
+  const refs = sourcesOf(requests, found.board)
+  if (refs.length > 0) batch.setSources(await lockSources(tx, boardId, refs))
+  const answers = requests.map((request) => {
+    const sessionId = request.type === 'due' ? null : request.claim.sessionId
+    return batch.decideRequest(request, sessionId === null ? null : (people.get(sessionId) ?? null))
   })
-  await saveLedger(tx, boardId, ledger)
-  return { answers, board: ledger.board }
+  await saveBatch(tx, boardId, batch)
+  return { answers, board: batch.board }
 }
 
 /**
@@ -74,13 +75,13 @@ export async function runOnBoard<T>(
   tx: Tx,
   boardId: Id,
   ids: readonly Id[],
-  work: (ledger: CommandBatch) => Promise<T> | T,
+  work: (batch: CommandBatch) => Promise<T> | T,
 ): Promise<T | null> {
   const found = await lockAndRead(tx, boardId, null, ids, async () => false)
   if (!found) return null
-  const ledger = new CommandBatch(boardId, found, found.known)
-  const done = await work(ledger)
-  await saveLedger(tx, boardId, ledger)
+  const batch = new CommandBatch(boardId, found, found.known)
+  const done = await work(batch)
+  await saveBatch(tx, boardId, batch)
   return done
 }
 
@@ -90,13 +91,13 @@ async function lockAndRead(
   boardId: Id,
   cached: Board | null,
   ids: readonly Id[],
-  organizerAsks: () => Promise<boolean>,
+  isSentByOrganizer: () => Promise<boolean>,
 ): Promise<(LockedBoard & { known: ReadonlyMap<Id, AcceptedCommand> }) | null> {
   const free = cached && (await lockIfFree(tx, boardId, ids))
   if (free && free.version === cached.version)
     return { ...free, board: cached, known: await readCommands(tx, boardId, free.repeats ? ids : []) }
   if (!free && !(await lockBoard(tx, boardId))) {
-    await ensureBoard(tx, boardId, await organizerAsks())
+    await ensureBoard(tx, boardId, await isSentByOrganizer())
     if (!(await lockBoard(tx, boardId))) return null
   }
   // A separate statement, because only one that begins after the lock sees what the lock's last holder committed, and
@@ -105,14 +106,10 @@ async function lockAndRead(
   return found && { ...found, known: await readCommands(tx, boardId, ids) }
 }
 
-async function saveLedger(
-  tx: Tx,
-  boardId: Id,
-  { before, board, entries, auditEntries: care }: CommandBatch,
-): Promise<void> {
+async function saveBatch(tx: Tx, boardId: Id, { before, board, entries, auditEntries }: CommandBatch): Promise<void> {
   if (entries.length === 0) return
   await saveBoard(tx, boardId, before, board, entries)
-  for (const { personId, act, what } of care)
+  for (const { personId, act, what } of auditEntries)
     await recordAuditEntry(
       tx,
       { kind: 'member', id: personId },

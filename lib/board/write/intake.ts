@@ -102,9 +102,9 @@ export function addsAnonymousTopic(command: BoardCommand, who: Identity | null, 
 }
 
 /** The id by which a retry is recognized. Null for a guest's sign-in, which needs none. */
-export function requestIdOf(intake: BoardRequest): Id | null {
-  if (intake.type === 'claim') return null
-  return intake.type === 'join' ? intake.id : intake.command.id
+export function requestIdOf(request: BoardRequest): Id | null {
+  if (request.type === 'claim') return null
+  return request.type === 'join' ? request.id : request.command.id
 }
 
 /** A hash of a command's body, regardless of the order of its fields. A retry has the same hash. */
@@ -125,10 +125,10 @@ export function withHeadCount(command: DueCommand, board: Board, room: readonly 
 
 /** The topics of earlier boards that these requests may carry over, or restore by undo. */
 export function sourcesOf(
-  intakes: readonly BoardRequest[],
+  requests: readonly BoardRequest[],
   { topics }: Pick<Board, 'topics'>,
 ): { boardId: Id; topicId: Id }[] {
-  const commands = intakes.flatMap((intake) => (intake.type === 'command' ? [intake.command] : []))
+  const commands = requests.flatMap((request) => (request.type === 'command' ? [request.command] : []))
   const coming = commands.flatMap((command) =>
     command.type === 'carry-in' ? [{ boardId: command.fromBoardId, topicId: command.fromTopicId }] : [],
   )
@@ -139,9 +139,9 @@ export function sourcesOf(
 }
 
 /** Whether a request may change the event's own row: its privacy, or its end time. */
-export function mayChangeEvent(intake: BoardRequest): boolean {
-  if (intake.type !== 'command') return false
-  const { command } = intake
+export function mayChangeEvent(request: BoardRequest): boolean {
+  if (request.type !== 'command') return false
+  const { command } = request
   return command.type === 'set-phase'
     ? command.phase === 'closed'
     : ['change-settings', 'undo', 'reopen'].includes(command.type)

@@ -37,7 +37,7 @@ import {
  * Facts that only some commands need. `awayMs`: how long no moderator has been connected (null before the meeting).
  * `office`: the organizers and the event's moderators. `room`: the participants who count for a quorum.
  */
-type Asked = { awayMs?: number | null; office?: ReadonlySet<Id>; room?: readonly Id[] }
+type ExtraFacts = { awayMs?: number | null; office?: ReadonlySet<Id>; room?: readonly Id[] }
 
 /** A board as it was read under the lock. */
 export type LockedBoard = Pick<StoredBoard, 'board' | 'status' | 'now'> & Partial<Pick<StoredBoard, 'started' | 'over'>>
@@ -51,7 +51,7 @@ export class CommandBatch {
   readonly entries: CommandLogEntry[] = []
   readonly auditEntries: ContentModeration[] = []
   readonly #boardId: Id
-  readonly #asked: Asked
+  readonly #request: ExtraFacts
   readonly #status: EventStatus
   readonly #now: Instant
   readonly #started: boolean
@@ -68,9 +68,9 @@ export class CommandBatch {
     boardId: Id,
     { board, status, now, started = false, over = false }: LockedBoard,
     known: ReadonlyMap<Id, AcceptedCommand>,
-    asked: Asked = {},
+    extraFacts: ExtraFacts = {},
   ) {
-    this.#asked = asked
+    this.#request = extraFacts
     this.#boardId = boardId
     this.before = board
     this.#board = board
@@ -92,17 +92,17 @@ export class CommandBatch {
   }
 
   /** Decides one request. `who` is the member of the request's session. */
-  decideRequest(intake: BoardRequest, who: Identity | null): Result<Answer> {
-    switch (intake.type) {
+  decideRequest(request: BoardRequest, who: Identity | null): Result<Answer> {
+    switch (request.type) {
       case 'command':
-        return this.command(intake.command, who, intake.claim)
+        return this.command(request.command, who, request.claim)
       case 'join':
-        return this.#join(intake, who)
+        return this.#join(request, who)
       case 'claim':
-        if (who && this.#status !== 'cancelled') this.#claimGuest(who, intake.claim)
+        if (who && this.#status !== 'cancelled') this.#claimGuest(who, request.claim)
         return ok(this.#answer(who && (this.#participant(who)?.id ?? null)))
       case 'due':
-        return this.#due(intake.command)
+        return this.#due(request.command)
     }
   }
 
@@ -112,12 +112,12 @@ export class CommandBatch {
    */
   command(command: BoardCommand, who: Identity | null, claim: Claim): Result<Answer> {
     const hash = commandHashOf(command)
-    const again = this.#recall(command.id, hash, this.#mine(who, claim))
-    if (again) return again
-    const care = isAllowedAnytime(command.type) && who?.moderator === true
-    const closed = care && this.#status !== 'draft' ? null : checkEventStatus(this.#status, who)
+    const earlierAnswer = this.#earlierAnswer(command.id, hash, this.#mine(who, claim))
+    if (earlierAnswer) return earlierAnswer
+    const bypassesChecks = isAllowedAnytime(command.type) && who?.moderator === true
+    const closed = bypassesChecks && this.#status !== 'draft' ? null : checkEventStatus(this.#status, who)
     if (closed) return closed
-    if (who && !care) this.#claimGuest(who, claim)
+    if (who && !bypassesChecks) this.#claimGuest(who, claim)
     const me = who ? this.#participant(who) : this.#guest(claim.guest)
     if (!who && !me) return notAdmitted(claim)
     const before = this.#board
@@ -126,21 +126,21 @@ export class CommandBatch {
     if (addsTopic && who?.unapproved && !moderator) return refuse('not-approved')
     const attendee = { checkedIn: who?.checkedIn === true, participant: me ?? null }
     if (!moderator && this.#needsTakingPart(command) && !tookPart(attendee)) return refuse('did-not-take-part')
-    const standIn = { going: who?.going === true, awayMs: this.#asked.awayMs ?? null }
-    const roles = { moderator, appointed: who?.moderator === true, office: this.#asked.office ?? new Set<Id>() }
-    const mayDo = { ...roles, standIn, started: this.#started, sources: this.#sources }
-    const unsigned = addsAnonymousTopic(command, who, this.#sources)
+    const standIn = { going: who?.going === true, awayMs: this.#request.awayMs ?? null }
+    const roles = { moderator, appointed: who?.moderator === true, office: this.#request.office ?? new Set<Id>() }
+    const actorFacts = { ...roles, standIn, started: this.#started, sources: this.#sources }
+    const isAnonymous = addsAnonymousTopic(command, who, this.#sources)
     // `set-done` doesn't count as taking part, because an early voter's page sends it automatically when it opens. Nor
     // does a topic that comes with an RSVP, which has neither session nor cookie.
     const isOwnAct = command.type !== 'set-done' && (claim.sessionId ?? claim.guest) !== null
     const by = (id: Id | null) =>
-      unsigned && !this.before.participants.has(id ?? '')
+      isAnonymous && !this.before.participants.has(id ?? '')
         ? refuse('join-first')
-        : this.#decide(command, { ...mayDo, id: id ?? '' }, hash, id, isOwnAct)
+        : this.#decide(command, { ...actorFacts, id: id ?? '' }, hash, id, isOwnAct)
     // Moderators can hide and remove texts without joining the board.
-    const done = me || care ? by(me?.id ?? null) : this.#joinedFirst(who as Identity, by)
-    const noted = done.ok && who && moderator ? contentModerationOf(command, before, me?.id ?? null) : null
-    if (noted && who) this.auditEntries.push({ personId: who.personId, ...noted })
+    const done = me || bypassesChecks ? by(me?.id ?? null) : this.#joinedFirst(who as Identity, by)
+    const moderation = done.ok && who && moderator ? contentModerationOf(command, before, me?.id ?? null) : null
+    if (moderation && who) this.auditEntries.push({ personId: who.personId, ...moderation })
     return done
   }
 
@@ -159,23 +159,23 @@ export class CommandBatch {
     return this.#decide(command, { system: true }, hash, participantId)
   }
 
-  #join(intake: Extract<BoardRequest, { type: 'join' }>, who: Identity | null): Result<Answer> {
-    const { claim, id, browser } = intake
-    const hash = commandHashOf(who ? { id } : { id, name: intake.name, browser })
-    const again = this.#recall(id, hash, this.#mine(who, claim))
-    if (again?.ok) return again
+  #join(request: Extract<BoardRequest, { type: 'join' }>, who: Identity | null): Result<Answer> {
+    const { claim, id, browser } = request
+    const hash = commandHashOf(who ? { id } : { id, name: request.name, browser })
+    const earlierAnswer = this.#earlierAnswer(id, hash, this.#mine(who, claim))
+    if (earlierAnswer?.ok) return earlierAnswer
     const known = this.#known.get(id)
     // A guest who never got the answer to joining has no cookie for this board. The participant's id proves nothing,
     // since everyone on the board can see it. The browser's own cookie does; it is part of the hash.
     const lost = !who && browser !== null && known?.bodyHash === hash
     if (lost && this.#guest(id)) return ok(known.answer)
-    if (again) return again
+    if (earlierAnswer) return earlierAnswer
     const closed = checkEventStatus(this.#status, who)
     if (closed) return closed
-    if (intake.member && !who) return signedOut()
+    if (request.member && !who) return signedOut()
     if (who) this.#claimGuest(who, claim)
     const here = who ? this.#participant(who) : this.#guest(claim.guest)
-    const { name, code, watching = false } = intake
+    const { name, code, watching = false } = request
     // Before the meeting, a member's page joins only when they start to write a topic, so listing them would reveal
     // that.
     const listed = !watching || this.#isOn() || who?.moderator === true
@@ -205,9 +205,9 @@ export class CommandBatch {
 
   #due(command: DueCommand): Result<Answer> {
     const hash = commandHashOf(command)
-    const again = this.#recall(command.id, hash, [null])
-    if (again) return again
-    const counted = withHeadCount(command, this.#board, this.#asked.room ?? [])
+    const earlierAnswer = this.#earlierAnswer(command.id, hash, [null])
+    if (earlierAnswer) return earlierAnswer
+    const counted = withHeadCount(command, this.#board, this.#request.room ?? [])
     return checkEventStatus(this.#status, null) ?? this.system(counted, hash, null)
   }
 
@@ -270,7 +270,7 @@ export class CommandBatch {
    * The first answer if this command was accepted before, a refusal if the id was used for another one, or null if it
    * is new.
    */
-  #recall(id: Id, hash: string, mine: readonly (Id | null)[]): Result<Answer> | null {
+  #earlierAnswer(id: Id, hash: string, mine: readonly (Id | null)[]): Result<Answer> | null {
     const known = this.#known.get(id)
     if (!known) return null
     if (known.bodyHash === hash && mine.includes(known.participantId)) return ok(known.answer)

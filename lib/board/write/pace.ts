@@ -14,49 +14,49 @@ const hour = { points: 2_000, duration: 3_600 }
  */
 const guests = { points: 20_000, duration: 600 }
 /** The limit for the guests of one IP address, so that they cannot use up the limit of all guests. */
-const neighbours = { points: 10_000, duration: 600 }
+const guestsPerAddress = { points: 10_000, duration: 600 }
 
 /** Limits how fast participants may send commands to this process. Counts by signed session or guest cookie. */
 export class CommandRateLimiter {
   readonly #burst = new RateLimiterMemory(burst)
   readonly #hour = new RateLimiterMemory(hour)
   readonly #guests = new RateLimiterMemory(guests)
-  readonly #neighbours = new RateLimiterMemory(neighbours)
+  readonly #neighbours = new RateLimiterMemory(guestsPerAddress)
 
   /**
    * Counts a request, or refuses it. Retries of accepted commands (`isRetry`) are counted separately, so that a client
    * over its limit still gets its answers. Joining is limited by IP address (lib/http/limits.ts).
    */
-  async admit(boardId: Id, intake: BoardRequest, again: boolean): Promise<Result<null>> {
-    if (intake.type === 'due' || intake.type === 'claim') return ok(null)
-    const { sessionId, guest } = intake.claim
+  async admit(boardId: Id, request: BoardRequest, isRetry: boolean): Promise<Result<null>> {
+    if (request.type === 'due' || request.type === 'claim') return ok(null)
+    const { sessionId, guest } = request.claim
     const who = sessionId ?? guest
     // Without a session or guest cookie only joining is possible, which is limited by IP address.
     if (who === null) return ok(null)
     const key = `${boardId} ${who}`
-    const atOnce = await take(
+    const atOnce = await consume(
       this.#burst,
-      `${key} ${again ? 'again' : 'new'}`,
+      `${key} ${isRetry ? 'again' : 'new'}`,
       'That was a lot at once. Please wait a moment.',
     )
-    if (!atOnce.ok || again) return atOnce
-    const spread = await take(this.#hour, key, 'That was a lot in one hour. Please wait a while.')
+    if (!atOnce.ok || isRetry) return atOnce
+    const spread = await consume(this.#hour, key, 'That was a lot in one hour. Please wait a while.')
     if (!spread.ok || sessionId !== null) return spread
-    const sentence = 'Guests have sent a lot to this board. Sign in to go on, or wait a few minutes.'
-    const from = intake.type === 'command' ? intake.from : undefined
+    const message = 'Guests have sent a lot to this board. Sign in to go on, or wait a few minutes.'
+    const from = request.type === 'command' ? request.from : undefined
     const near =
-      from === undefined ? spread : await take(this.#neighbours, `${boardId} ${rateLimitKeyOf(from)}`, sentence)
-    return near.ok ? take(this.#guests, boardId, sentence) : near
+      from === undefined ? spread : await consume(this.#neighbours, `${boardId} ${rateLimitKeyOf(from)}`, message)
+    return near.ok ? consume(this.#guests, boardId, message) : near
   }
 }
 
-async function take(limiter: RateLimiterMemory, key: string, sentence: string): Promise<Result<null>> {
+async function consume(limiter: RateLimiterMemory, key: string, message: string): Promise<Result<null>> {
   try {
     await limiter.consume(key)
     return ok(null)
   } catch (refused) {
     if (!(refused instanceof RateLimiterRes)) throw refused
     const retryAfter = Math.max(1, Math.ceil(refused.msBeforeNext / 1000))
-    return fail('limited', 'too-fast', sentence, { retryAfter })
+    return fail('limited', 'too-fast', message, { retryAfter })
   }
 }

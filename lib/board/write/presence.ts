@@ -9,14 +9,14 @@ const presentMs = 20_000
  * The participants of one board. `here` counts their open streams in this process. `seenUntil` says until when the
  * others count as connected.
  */
-type Room = { here: Map<Id, number>; seenUntil: Map<Id, number> }
+type BoardPresence = { here: Map<Id, number>; seenUntil: Map<Id, number> }
 
 /**
  * Tracks who is connected to which board: by open streams in this process, and by `seenAt` for the others. It counts
  * people, not streams, so reloading the page does not make anyone disappear.
  */
 export class Presence {
-  readonly #rooms = new Map<Id, Room>()
+  readonly #rooms = new Map<Id, BoardPresence>()
 
   /** Adds a stream of this participant. Returns a function that removes it. */
   arrive(boardId: Id, participantId: Id): () => void {
@@ -54,15 +54,15 @@ export class Presence {
   /** Records who is connected to these boards in one statement, and reads who is connected to other processes. */
   async touch(boardIds: readonly Id[]): Promise<PresenceRow[]> {
     const here = boardIds.flatMap((boardId) => this.here(boardId).map((participantId) => ({ boardId, participantId })))
-    const sightings = await recordPresence(db(), boardIds, here)
+    const rows = await recordPresence(db(), boardIds, here)
     const now = performance.now()
-    for (const { boardId, seen } of sightings) {
+    for (const { boardId, seen } of rows) {
       const room = this.#rooms.get(boardId) ?? { here: new Map(), seenUntil: new Map() }
       this.#rooms.set(boardId, room)
       for (const [id, until] of room.seenUntil) if (until <= now) room.seenUntil.delete(id)
       for (const [id, agoMs] of seen) if (!room.here.has(id)) room.seenUntil.set(id, now + presentMs - agoMs)
     }
-    return sightings
+    return rows
   }
 
   /** Removes a board that no one in this process reads. */

@@ -11,11 +11,11 @@ import { CommandRateLimiter } from './pace.ts'
 
 /** The most commands in one transaction, and the most that may wait for one board. */
 const batchSize = 64
-const mostWaiting = 2_000
+const maxWaiting = 2_000
 /** How many ids of accepted commands each queue caches, to recognize retries without a query. */
-const mostKnown = 4_096
+const maxCachedIds = 4_096
 /** How long the last state of an idle board is cached, in ms. */
-const keepMs = 60_000
+const idleCacheMs = 60_000
 
 /**
  * The queue of one board in this process. Waiting requests are decided in batches, each in one transaction under the
@@ -34,46 +34,47 @@ class BoardQueue {
     this.#onCommit = onCommit
     this.#batches = new Batcher({
       size: batchSize,
-      work: (intakes) => this.#commit(intakes),
+      work: (requests) => this.#commit(requests),
       onIdle: () => {
-        this.#idle = setTimeout(onIdle, keepMs).unref()
+        this.#idle = setTimeout(onIdle, idleCacheMs).unref()
       },
     })
   }
 
   /** Whether this process has accepted this command recently. */
-  knows(intake: BoardRequest): boolean {
-    return this.#known.has(requestIdOf(intake) ?? '')
+  hasAccepted(request: BoardRequest): boolean {
+    return this.#known.has(requestIdOf(request) ?? '')
   }
 
-  push(intake: BoardRequest): Promise<Result<Answer>> {
-    if (this.#batches.waiting >= mostWaiting)
+  push(request: BoardRequest): Promise<Result<Answer>> {
+    if (this.#batches.waiting >= maxWaiting)
       return Promise.resolve(
         fail('overloaded', 'board-overloaded', 'This board has more to do than it can. Please try again.', {
           retryAfter: 1,
         }),
       )
     clearTimeout(this.#idle)
-    return this.#batches.push(intake)
+    return this.#batches.push(request)
   }
 
-  async #commit(intakes: BoardRequest[]): Promise<Result<Answer>[]> {
+  async #commit(requests: BoardRequest[]): Promise<Result<Answer>[]> {
     const cached = this.#cached
     // Clears the cache first, since the board's state is unknown if the transaction fails.
     this.#cached = null
     const { answers, board } = await transaction<BatchResult>(
-      (tx) => runBatch(tx, this.#boardId, intakes, cached),
+      (tx) => runBatch(tx, this.#boardId, requests, cached),
       boardDb(),
     )
     this.#cached = board
-    for (const [index, intake] of intakes.entries()) if (answers[index]?.ok) this.#keep(requestIdOf(intake))
+    for (const [index, request] of requests.entries())
+      if (answers[index]?.ok) this.#rememberParticipant(requestIdOf(request))
     if (board !== null && board.version !== cached?.version) this.#onCommit(this.#boardId, board)
     return answers
   }
 
-  #keep(id: Id | null): void {
+  #rememberParticipant(id: Id | null): void {
     if (id !== null) this.#known.add(id)
-    if (this.#known.size <= mostKnown) return
+    if (this.#known.size <= maxCachedIds) return
     const [oldest = ''] = this.#known
     this.#known.delete(oldest)
   }
@@ -94,12 +95,12 @@ export class BoardQueues {
    * Adds a request to its board's queue. Resolves after the commit with the answer or a refusal. Rejects if it could
    * not be decided; the client may then send the same command again. Clients that send too fast are refused.
    */
-  async push(boardId: Id, intake: BoardRequest): Promise<Result<Answer>> {
-    const admitted = await this.#pace.admit(boardId, intake, this.#queues.get(boardId)?.knows(intake) ?? false)
+  async push(boardId: Id, request: BoardRequest): Promise<Result<Answer>> {
+    const admitted = await this.#pace.admit(boardId, request, this.#queues.get(boardId)?.hasAccepted(request) ?? false)
     if (!admitted.ok) return admitted
     // Clients can invent ids, so a board that does not exist gets no queue and no database connection.
-    const there = this.#queues.has(boardId) || (await readEventStatus(db(), boardId)) !== null
-    return there ? this.#queue(boardId).push(intake) : noSuchBoard()
+    const exists = this.#queues.has(boardId) || (await readEventStatus(db(), boardId)) !== null
+    return exists ? this.#queue(boardId).push(request) : noSuchBoard()
   }
 
   #queue(boardId: Id): BoardQueue {

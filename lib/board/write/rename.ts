@@ -17,8 +17,8 @@ export async function renameOnBoards(personId: Id): Promise<void> {
       const still = (await boardsWithOldName(tx, personId)).find((one) => one.boardId === boardId)
       if (!person || !still) return
       const command = { type: 'rename', participantId: still.participantId, name: person.name } as const
-      await runOnBoard(tx, boardId, [], (ledger) =>
-        ledger.system({ ...command, id: newId() }, commandHashOf(command), null),
+      await runOnBoard(tx, boardId, [], (batch) =>
+        batch.system({ ...command, id: newId() }, commandHashOf(command), null),
       )
     })
 }

@@ -27,7 +27,7 @@ export function nextScheduledCommand(boardId: Id, board: TimerState): ScheduledC
 
 function asCommand(boardId: Id, due: NextTimer): ScheduledCommand {
   const { at } = due
-  const id = identity(due.type, boardId, due.type === 'time-up' ? due.timeboxId : due.roundId, at)
+  const id = deterministicId(due.type, boardId, due.type === 'time-up' ? due.timeboxId : due.roundId, at)
   switch (due.type) {
     case 'time-up':
       return { at, command: { type: due.type, id, timeboxId: due.timeboxId, endsAt: at } }
@@ -38,7 +38,7 @@ function asCommand(boardId: Id, due: NextTimer): ScheduledCommand {
   }
 }
 
-function identity(type: string, boardId: Id, about: Id, at: Instant): Id {
+function deterministicId(type: string, boardId: Id, about: Id, at: Instant): Id {
   const hash = sign(type, boardId, about, String(at)).toString('hex')
   // RFC 9562, version 8: a format for custom ids.
   return `${hash.slice(0, 8)}-${hash.slice(8, 12)}-8${hash.slice(13, 16)}-a${hash.slice(17, 20)}-${hash.slice(20, 32)}`
@@ -64,7 +64,7 @@ export async function runDueTimers(boardId: Id, board: Board, now: Instant): Pro
 export async function hideEarlyVotesIfDue(boardId: Id, board: Board, { startsAt, endsAt }: Meeting): Promise<boolean> {
   const now = serverNow()
   if (!hasPublicEarlyVotes(board) || now < Date.parse(startsAt) || now >= Date.parse(endsAt)) return false
-  const id = identity('meeting-started', boardId, String(board.version), Date.parse(startsAt))
+  const id = deterministicId('meeting-started', boardId, String(board.version), Date.parse(startsAt))
   await boardQueues().push(boardId, { type: 'due', command: { type: 'meeting-started', id } })
   return true
 }
@@ -79,17 +79,17 @@ export function scheduleNextTimer(boardId: Id, board: Board): () => void {
   let timer: NodeJS.Timeout
   let disarmed = false
   const arm = (ms: number) => {
-    timer = setTimeout(() => void say(), Math.min(Math.max(0, ms), longestWaitMs))
+    timer = setTimeout(() => void fire(), Math.min(Math.max(0, ms), longestWaitMs))
   }
-  const say = async () => {
+  const fire = async () => {
     // Only the first command's result decides about a retry. If it succeeds, the new state schedules the others again.
-    const [said] = await sendDue(boardId, board, Math.max(due.at, serverNow())).catch((error: unknown) => {
+    const [result] = await sendDue(boardId, board, Math.max(due.at, serverNow())).catch((error: unknown) => {
       log().warn({ err: error, boardId }, 'could not run what is due on a board, trying again')
       return []
     })
-    if (disarmed || said?.ok) return
-    if (said && said.failure.code !== 'not-time-yet' && said.failure.kind !== 'overloaded') return
-    arm(Math.max(due.at - serverNow() + slackMs, said?.failure.code === 'not-time-yet' ? 20 : retryMs))
+    if (disarmed || result?.ok) return
+    if (result && result.failure.code !== 'not-time-yet' && result.failure.kind !== 'overloaded') return
+    arm(Math.max(due.at - serverNow() + slackMs, result?.failure.code === 'not-time-yet' ? 20 : retryMs))
   }
   arm(due.at - serverNow() + slackMs)
   return () => {
@@ -100,7 +100,7 @@ export function scheduleNextTimer(boardId: Id, board: Board): () => void {
 
 /** Ends a deputy's role because a moderator is connected. If this fails, the next moderator's stream tries again. */
 export function endDeputy(boardId: Id, { id: deputyId, at }: Deputy): void {
-  const id = identity('moderator-back', boardId, deputyId, at)
+  const id = deterministicId('moderator-back', boardId, deputyId, at)
   boardQueues()
     .push(boardId, { type: 'due', command: { type: 'moderator-back', id, deputyId, at } })
     .catch((error: unknown) => log().warn({ err: error, boardId }, 'could not end the role of a deputy'))
