@@ -10,12 +10,15 @@ import * as store from './store-items.ts'
 import { createMatcher, viewItem, withoutDuplicateNotes } from './view.ts'
 
 const perPage = 20
-const mostSimilar = 100
+const maxSimilar = 100
 
-const seerOf = (actor: Actor): store.Searcher => ({ organizer: isOrganizer(actor), member: actor.kind === 'member' })
+const searcherOf = (actor: Actor): store.Searcher => ({
+  organizer: isOrganizer(actor),
+  member: actor.kind === 'member',
+})
 const hasWords = ({ terms, phraseTerms }: Query) => terms.length + phraseTerms.length > 0
 
-async function understand(text: string, now: Date): Promise<Result<Query>> {
+async function parseSearch(text: string, now: Date): Promise<Result<Query>> {
   const query = parseSearchQuery(text)
   if (!query.ok || query.value.times.length === 0) return query
   const calendar = await store.readCalendar(db(), now)
@@ -26,7 +29,7 @@ async function understand(text: string, now: Date): Promise<Result<Query>> {
  * Whether to look for partial matches. A sentence also gets them after a few exact ones, because a long text may have
  * all of its words by chance.
  */
-function needsMore(query: Query, found: number): boolean {
+function needsPartialMatches(query: Query, found: number): boolean {
   if (found === 0) return hasWords(query)
   return found < 5 && query.isSentence && query.terms.length > 2 && query.phrases === ''
 }
@@ -39,15 +42,15 @@ export async function findEverywhere(
   now: Date = new Date(),
 ): Promise<Result<SearchAnswer>> {
   if (text.trim() === '') return ok({ results: [], similar: false, more: false })
-  const understood = await understand(text, now)
-  if (!understood.ok) return understood
-  const query = understood.value
-  const who = seerOf(actor)
-  const asked = await store.compileQuery(db(), query)
-  const exact = await store.findItems(db(), query, asked, who, [(page - 1) * perPage, perPage + 1])
+  const parsed = await parseSearch(text, now)
+  if (!parsed.ok) return parsed
+  const query = parsed.value
+  const who = searcherOf(actor)
+  const indexQuery = await store.compileQuery(db(), query)
+  const exact = await store.findItems(db(), query, indexQuery, who, [(page - 1) * perPage, perPage + 1])
   const close =
-    page === 1 && needsMore(query, exact.items.length)
-      ? await transaction((tx) => findClosest(tx, query, asked, who, perPage))
+    page === 1 && needsPartialMatches(query, exact.items.length)
+      ? await transaction((tx) => findClosest(tx, query, indexQuery, who, perPage))
       : store.nothingFound
   const others = close.items.filter(({ kind, id }) => !exact.items.some((item) => item.kind === kind && item.id === id))
   const needles = [...query.terms, ...query.phraseTerms].flatMap(({ needle }) => needle ?? [])
@@ -78,13 +81,13 @@ export type Filter = { ids: ReadonlySet<string>; similar: boolean; problem: stri
  */
 export async function filterList(actor: Actor, text: string, kinds: readonly ItemKind[]): Promise<Filter | null> {
   if (text.trim() === '') return null
-  const query = await understand(text, new Date())
+  const query = await parseSearch(text, new Date())
   if (!query.ok) return { ids: new Set(), similar: false, problem: query.failure.message }
-  const who = seerOf(actor)
-  const asked = await store.compileQuery(db(), withKinds(query.value, kinds))
-  const exact = await store.listIds(db(), query.value, asked, who)
+  const who = searcherOf(actor)
+  const indexQuery = await store.compileQuery(db(), withKinds(query.value, kinds))
+  const exact = await store.listIds(db(), query.value, indexQuery, who)
   if (exact.length > 0 || !hasWords(query.value)) return { ids: new Set(exact), similar: false, problem: null }
-  const { items } = await transaction((tx) => findClosest(tx, query.value, asked, who, mostSimilar))
+  const { items } = await transaction((tx) => findClosest(tx, query.value, indexQuery, who, maxSimilar))
   // Returns only the best partial matches, because the list is not sorted by relevance.
   const fewest = Math.min(...items.map(({ missing }) => missing.length))
   const ids = items.filter(({ missing }) => missing.length === fewest).map(({ id }) => id)

@@ -19,7 +19,7 @@ import {
 } from './rules-words.ts'
 
 /** In bytes. PostgreSQL refuses a word of 2 KB, and `foldText` makes some scripts, such as Korean, several times as long. */
-const longestFolded = 2_000
+const maxFoldedBytes = 2_000
 
 /** A search as text for PostgreSQL's `to_tsquery`; empty parts have no effect. */
 export type Query = {
@@ -42,7 +42,7 @@ export type Query = {
 }
 
 /** The score that a hint adds. For comparison, the word itself scores 1 in a title and 0.45 in a long text. */
-const worth = {
+const hintWeight = {
   kind: (isSentence: boolean) => (isSentence ? 1.1 : 0.95),
   time: (isSentence: boolean) => (isSentence ? 0.9 : 0.4),
 }
@@ -63,7 +63,7 @@ export function withCalendar(query: Query, calendar: Calendar): Query {
   const term: Term = {
     ...emptyTerm,
     ...{ typed, whole: literal, start: literal, spelled: times.flatMap(({ name, year }) => name ?? year ?? []) },
-    ...timeHints(times, calendar, worth.time(isSentence)),
+    ...timeHints(times, calendar, hintWeight.time(isSentence)),
   }
   // The new term goes first, because the last term is treated as incomplete.
   return { ...query, times: [], terms: [term, ...query.terms] }
@@ -75,7 +75,7 @@ const phraseOf = (words: readonly string[]) => `(${words.map(quoted).join(' <-> 
 const alsoKinds: Readonly<Record<string, string>> = { people: 'person', page: 'about', pages: 'about' }
 
 /** The query for a `kind:` or `tag:` filter. `papers`, `paper` and `Paper` are the same kind. */
-function markOf(field: string, value: string): string {
+function filterQueryOf(field: string, value: string): string {
   const name = wordsOf(value).join('-')
   const also = Object.hasOwn(alsoKinds, name) ? alsoKinds[name] : name
   const names = field === 'tag' ? [name] : [name, name.replace(/s$/, ''), `${name}s`, also]
@@ -88,14 +88,14 @@ function readSentence(text: string, needsWords: boolean): Pick<Query, 'terms' | 
   const words = readWords(spaced)
   const { times, rest } = extractTimes(words.map(({ key }) => key).join(' '))
   const all = rest.split(' ').filter(Boolean)
-  const telling = withoutFiller(rest)
+  const keywords = withoutFiller(rest)
   // “Go” with a capital letter is always the programming language.
-  if (!telling.includes('go') && words.some(({ typed }) => /^G[oO]$/.test(typed))) telling.push('go')
-  const isSentence = telling.length < all.length || times.some((time) => time.words.includes(' '))
-  const kept = new Set(needsWords && telling.length + times.length + runs.length === 0 ? all : telling)
+  if (!keywords.includes('go') && words.some(({ typed }) => /^G[oO]$/.test(typed))) keywords.push('go')
+  const isSentence = keywords.length < all.length || times.some((time) => time.words.includes(' '))
+  const kept = new Set(needsWords && keywords.length + times.length + runs.length === 0 ? all : keywords)
   const termOf = (word: Word): Term => {
     const marks = kindsNamed(word.key).map((kind) => `kind:${kind}`)
-    const term = { ...wordTerm(word), hints: marks.length > 0 ? [{ marks, worth: worth.kind(isSentence) }] : [] }
+    const term = { ...wordTerm(word), hints: marks.length > 0 ? [{ marks, worth: hintWeight.kind(isSentence) }] : [] }
     // A word with several capitals, such as DDIA or PoEAA, also matches the initials of titles. Other words do so only
     // if no text contains them.
     return /[A-Z].*[A-Z]/.test(word.typed) ? withInitials(term, initialsOf(term).slice(0, 1)) : term
@@ -143,7 +143,7 @@ export function parseSearchQuery(text: string): Result<Query> {
     const found = groups.phrase ?? groups.word ?? ''
     const folded = foldText(found)
     if (folded === '') continue
-    if (new TextEncoder().encode(folded).length > longestFolded)
+    if (new TextEncoder().encode(folded).length > maxFoldedBytes)
       return fail('invalid', 'too-long', 'That’s too long to search for. Try a few words.')
     const field = groups.field?.toLowerCase()
     const { runs, rest } = splitUnspaced(found)
@@ -152,7 +152,7 @@ export function parseSearchQuery(text: string): Result<Query> {
       if (!/^\d{4}(?:-\d\d(?:-\d\d)?)?$/.test(found))
         return fail('invalid', 'bad-date', `Write the date like this: ${field}:2024 or ${field}:2024-05.`)
       days[field] = found
-    } else if (field) marks.push(`${groups.not ? '!' : ''}${markOf(field, found)}`)
+    } else if (field) marks.push(`${groups.not ? '!' : ''}${filterQueryOf(field, found)}`)
     else if (groups.not) {
       excludedRuns.push(...runs.map((run) => `!${runTerm(run).pairs}`))
       if (list.length > 0) without.push(phraseOf(list))

@@ -32,12 +32,12 @@ const year = '(?:19|20)\\d\\d'
 const meeting = '(?:meetup|meeting|event|session|chat)'
 
 // “May” and abbreviated months are also ordinary words, so they count only where a date is likely.
-const unsure = `may|sept|${months.map((month) => month.slice(0, 3)).join('|')}`
+const ambiguousMonths = `may|sept|${months.map((month) => month.slice(0, 3)).join('|')}`
 const name = [
   ...Object.keys(seasons),
   ...months.filter((month) => month !== 'may'),
-  `(?<=(?:^| )(?:in|from|last|this|past|next|the|since|around|early|late|mid|of|or|during|on) )(?:${unsure})`,
-  `(?:${unsure})(?= (?:${year}|${meeting})\\b)`,
+  `(?<=(?:^| )(?:in|from|last|this|past|next|the|since|around|early|late|mid|of|or|during|on) )(?:${ambiguousMonths})`,
+  `(?:${ambiguousMonths})(?= (?:${year}|${meeting})\\b)`,
   'may$',
 ].join('|')
 
@@ -74,17 +74,17 @@ const anyYear = (list: readonly number[]) => list.map((month) => `when:${inYear(
 const yearMarks = (list: readonly number[]) => list.map((each) => `when:${each}`)
 
 /** The date tokens for a time expression: its most likely meaning, other possible meanings, and adjacent dates. */
-type Marks = { best: string[]; fair: string[]; near: string[] }
+type DateTokens = { best: string[]; fair: string[]; near: string[] }
 
-function someMonths(first: number, length: number): Marks {
+function someMonths(first: number, length: number): DateTokens {
   return { best: monthMarks(range(first, length)), fair: [], near: monthMarks([first - 1, first + length]) }
 }
 
-function someYears(first: number, length: number): Marks {
+function someYears(first: number, length: number): DateTokens {
   return { best: yearMarks(range(first, length)), fair: [], near: yearMarks([first - 1, first + length]) }
 }
 
-function named({ which, name = '', year }: TimeExpression, { today, timeZone }: Calendar): Marks {
+function tokensOfMonthOrSeason({ which, name = '', year }: TimeExpression, { today, timeZone }: Calendar): DateTokens {
   const now = monthOf(today)
   const season = seasons[name]
   const length = season === undefined ? 1 : 3
@@ -118,7 +118,7 @@ function named({ which, name = '', year }: TimeExpression, { today, timeZone }: 
 
 const daysIn: Readonly<Record<string, number>> = { day: 1, yesterday: 1, week: 7 }
 
-function relative({ which = '', count = '', unit = '' }: TimeExpression, { today }: Calendar): Marks {
+function tokensOfRelativeTime({ which = '', count = '', unit = '' }: TimeExpression, { today }: Calendar): DateTokens {
   const now = monthOf(today)
   if (unit === 'recently' || unit === 'lately') return someMonths(now - 2, 3)
   if (which === 'past' && unit === 'year') return someMonths(now - 12, 13)
@@ -134,12 +134,12 @@ function relative({ which = '', count = '', unit = '' }: TimeExpression, { today
   return someMonths(first, monthBefore(least - margin) - first + 1)
 }
 
-function marksOf(time: TimeExpression, calendar: Calendar): Marks {
+function dateTokensOf(time: TimeExpression, calendar: Calendar): DateTokens {
   const { name, year, decade, event } = time
-  if (name) return named(time, calendar)
+  if (name) return tokensOfMonthOrSeason(time, calendar)
   if (year) return someYears(Number(year), 1)
   if (decade) return someYears(Number(decade.padStart(4, '19')), 10)
-  if (!event) return relative(time, calendar)
+  if (!event) return tokensOfRelativeTime(time, calendar)
   return someMonths(monthOf((event === 'first' ? calendar.firstEvent : calendar.lastEvent) ?? calendar.today), 1)
 }
 
@@ -149,8 +149,8 @@ export function timeHints(
   calendar: Calendar,
   worth: number,
 ): { hints: Hint[]; near: Hint } {
-  const all = times.map((time) => marksOf(time, calendar))
-  const hint = (level: keyof Marks, share: number) => ({
+  const all = times.map((time) => dateTokensOf(time, calendar))
+  const hint = (level: keyof DateTokens, share: number) => ({
     marks: [...new Set(all.flatMap((marks) => marks[level]))],
     worth: worth * share,
   })

@@ -19,7 +19,7 @@ export type Term = {
   /** A hint that raises the score but is not a match, such as the month before the one that was typed. */
   near: Hint | null
   /**
-   * For highlighting: `spelled` has the word in all spellings, and `needle` is text to highlight wherever it occurs.
+   * For highlighting: `spellingsOf` has the word in all spellings, and `needle` is text to highlight wherever it occurs.
    */
   spelled: readonly string[]
   needle: string | null
@@ -131,7 +131,7 @@ const spellings: readonly [RegExp, string][] = [
   [/^(behavi|col|fav|flav|harb|hon|lab|neighb)or/, '$1our'],
 ]
 
-const sameThings = [
+const synonyms = [
   ['kubernetes', 'k8s'],
   ['postgresql', 'postgres'],
   ['database', 'db'],
@@ -140,9 +140,9 @@ const sameThings = [
 ]
 
 /** A word in its American and British spellings, and its usual short or long form. */
-function spelled(word: string): string[] {
+function spellingsOf(word: string): string[] {
   const others = spellings.map(([one, other]) => word.replace(one, other))
-  const same = word === 'go' ? ['golang'] : (sameThings.find((list) => list.includes(word)) ?? [])
+  const same = word === 'go' ? ['golang'] : (synonyms.find((list) => list.includes(word)) ?? [])
   return [...new Set([word, ...others, ...same])]
 }
 
@@ -152,22 +152,22 @@ function spelled(word: string): string[] {
  */
 export function wordTerm({ key, typed, isName }: Word): Term {
   const parts = key.split('_')
-  const telling = parts.filter((part) => !isCommonWord(part))
+  const keywords = parts.filter((part) => !isCommonWord(part))
   const joined = parts.join('')
   const either = (form: (word: string) => string) =>
     parts.length > 1
-      ? `((${(telling.length > 0 ? telling : parts).map(form).join(' & ')}) | ${form(joined)})`
+      ? `((${(keywords.length > 0 ? keywords : parts).map(form).join(' & ')}) | ${form(joined)})`
       : form(key)
   const startOf = (word: string) =>
-    `(${spelled(word)
+    `(${spellingsOf(word)
       .map((each) => `'${each}'${Math.min(each.length, word.length) > 2 ? ':*' : ''}`)
       .join(' | ')})`
   return {
     ...emptyTerm,
     typed,
-    whole: either((word) => anyWordQuery(spelled(word))),
+    whole: either((word) => anyWordQuery(spellingsOf(word))),
     start: either(startOf),
-    spelled: [...parts, joined].flatMap(spelled),
+    spelled: [...parts, joined].flatMap(spellingsOf),
     needle: isName && /\W/.test(typed) ? typed : null,
     plain: isName ? null : joined,
   }
@@ -197,7 +197,7 @@ export function correctedTerm(term: Term, words: readonly string[]): Term {
  * The longest word that is checked for typos, in letters. Each letter adds 53 candidates, and natural words are
  * shorter.
  */
-const longestCorrected = 20
+const maxCorrectedLength = 20
 
 const alphabet = [...'abcdefghijklmnopqrstuvwxyz']
 
@@ -206,7 +206,7 @@ const alphabet = [...'abcdefghijklmnopqrstuvwxyz']
  * words of up to three letters, since too many others are that close.
  */
 export function typoCandidates(word: string): string[] {
-  if (word.length < 4 || word.length > longestCorrected) return []
+  if (word.length < 4 || word.length > maxCorrectedLength) return []
   const letters = [...word]
   const at = (from: number, length: number, others: string) =>
     letters.slice(0, from).join('') + others + letters.slice(from + length).join('')

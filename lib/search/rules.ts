@@ -6,11 +6,11 @@ export const commonWords: readonly string[] =
   `a about all an and any are as at be been by can could did do does for from get go had has have how i if in into is it its
    let lets like me my need of on or our out should so some talk than that the their them then there these they this to up us
    use want was we were what when where which who why will with would you your`.split(/\s+/)
-const small = new Set(commonWords)
+const stopWords = new Set(commonWords)
 
 /** Whether a lower-case word is too common to tell texts apart. */
 export function isCommonWord(word: string): boolean {
-  return small.has(word)
+  return stopWords.has(word)
 }
 
 /** The longest search, in characters. */
@@ -24,7 +24,7 @@ export const longestTyped = 300
 
 /** The search terms in a typed text: lower-case words without stop words. Null if fewer than three letters remain. */
 export function wordsToFind(typed: string): string | null {
-  const words = wordsIn(typed).filter((word) => !small.has(word))
+  const words = wordsIn(typed).filter((word) => !stopWords.has(word))
   const text = words.join(' ')
   return (text.match(/[\p{L}\p{N}]/gu) ?? []).length < 3 ? null : text
 }
@@ -44,24 +44,24 @@ function trigramsOf(words: readonly string[]): Set<string> {
   return new Set(all)
 }
 
-const share = (same: number, one: number, other: number): number => same / (one + other - same || 1)
+const similarityOf = (same: number, one: number, other: number): number => same / (one + other - same || 1)
 
 /**
  * The least similarity at which two titles count as one topic. "Event sourcing" and "Event flows" in the sample data
  * are below it.
  */
-const sameFrom = 0.6
+const minSameTopicSimilarity = 0.6
 
 /** Whether two titles are about the same topic, in nearly the same words. */
 export function isSameTopic(one: string, other: string): boolean {
   const [a, b] = [trigramsOf(keyWords(one)), trigramsOf(keyWords(other))]
-  return share([...a].filter((trigram) => b.has(trigram)).length, a.size, b.size) >= sameFrom
+  return similarityOf([...a].filter((trigram) => b.has(trigram)).length, a.size, b.size) >= minSameTopicSimilarity
 }
 
 /** The words of a title without stop words; all words if nothing else remains ("Who are we?"). */
 function keyWords(title: string): string[] {
   const words = wordsIn(title)
-  const long = words.filter((word) => !small.has(word))
+  const long = words.filter((word) => !stopWords.has(word))
   return long.length > 0 ? long : words
 }
 
@@ -74,21 +74,23 @@ type Group = { title: string; trigrams: ReadonlySet<string>; meetings: Set<strin
  * Topics that a community discusses repeatedly, in at least two events, each under its latest title. Sorted by number
  * of events, then by date. Titles are indexed by trigram, so that several hundred take almost no time.
  */
-export function frequentTopics(talked: readonly DiscussedTitle[], most: number): string[] {
+export function frequentTopics(discussed: readonly DiscussedTitle[], most: number): string[] {
   const groups: Group[] = []
-  const having = new Map<string, number[]>()
-  for (const { title, meetingId } of talked) {
+  const groupsByTrigram = new Map<string, number[]>()
+  for (const { title, meetingId } of discussed) {
     const trigrams = trigramsOf(keyWords(title))
     if (trigrams.size === 0) continue
     const same = new Map<number, number>()
-    for (const trigram of trigrams) for (const at of having.get(trigram) ?? []) same.set(at, (same.get(at) ?? 0) + 1)
+    for (const trigram of trigrams)
+      for (const at of groupsByTrigram.get(trigram) ?? []) same.set(at, (same.get(at) ?? 0) + 1)
     const [best] = [...same]
-      .map(([at, count]) => ({ at, share: share(count, trigrams.size, groups[at]?.trigrams.size ?? 0) }))
-      .filter((found) => found.share >= sameFrom)
+      .map(([at, count]) => ({ at, share: similarityOf(count, trigrams.size, groups[at]?.trigrams.size ?? 0) }))
+      .filter((found) => found.share >= minSameTopicSimilarity)
       .toSorted((a, b) => b.share - a.share || a.at - b.at)
     if (best) groups[best.at]?.meetings.add(meetingId)
     else {
-      for (const trigram of trigrams) having.set(trigram, [...(having.get(trigram) ?? []), groups.length])
+      for (const trigram of trigrams)
+        groupsByTrigram.set(trigram, [...(groupsByTrigram.get(trigram) ?? []), groups.length])
       groups.push({ title, trigrams, meetings: new Set([meetingId]) })
     }
   }

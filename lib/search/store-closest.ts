@@ -25,20 +25,20 @@ import {
 } from './store-items.ts'
 
 /** The most terms that are looked up, and the most that are checked for typos. */
-const mostTerms = 12
-const mostCorrected = 6
+const maxTerms = 12
+const maxCorrected = 6
 
 /** How many common words are tried as the missing one. Each costs a look-up. */
-const mostDropped = 4
+const maxDropped = 4
 
 /** Matches that score less than this share of the best one are left out. */
-const leastShare = 0.5
+const minScoreShare = 0.5
 
 /** A term, how many items have it (at most `maxRanked`), and whether a typo in it was corrected. */
-type Counted = CompiledTerm & { count: number; isGuess: boolean }
+type CountedTerm = CompiledTerm & { count: number; isGuess: boolean }
 
 /** Counts the items that have each term as a whole word, or else as a prefix. */
-async function countTerms(tx: Tx, query: Query, who: Searcher, terms: readonly CompiledTerm[]): Promise<Counted[]> {
+async function countTerms(tx: Tx, query: Query, who: Searcher, terms: readonly CompiledTerm[]): Promise<CountedTerm[]> {
   // Ignores the query’s filters, since a word that occurs in other kinds or years is not a typo.
   const count = (term: CompiledTerm) => matchCountSql({ ...query, before: null, after: null }, who, queryOf(term))
   const counts = terms.map((term) => Prisma.sql`coalesce(nullif(${count(asWhole(term))}, 0), ${count(term)})`)
@@ -47,7 +47,7 @@ async function countTerms(tx: Tx, query: Query, who: Searcher, terms: readonly C
 }
 
 /** Returns those of the words and tokens that occur in the index. */
-async function indexed(tx: Tx, words: readonly string[]): Promise<string[]> {
+async function filterIndexed(tx: Tx, words: readonly string[]): Promise<string[]> {
   if (words.length === 0) return []
   const rows = await tx.$queryRaw<{ word: string }[]>`
     SELECT word FROM unnest(${words}::text[]) word
@@ -59,7 +59,7 @@ async function indexed(tx: Tx, words: readonly string[]): Promise<string[]> {
 async function wordsLike(tx: Tx, word: string): Promise<string[]> {
   // Words of up to three letters are not corrected, since too many others are similar to them.
   if (word.length < 4) return []
-  const near = await indexed(tx, typoCandidates(word))
+  const near = await filterIndexed(tx, typoCandidates(word))
   if (near.length > 0) return near
   const similar = await tx.$queryRaw<{ word: string }[]>`
     SELECT DISTINCT word FROM (SELECT "names" FROM "SearchItem" WHERE "names" %> ${word} LIMIT 50) s, string_to_table("names", ' ') word
@@ -68,14 +68,14 @@ async function wordsLike(tx: Tx, word: string): Promise<string[]> {
 }
 
 /** Replaces the terms that no item has with typo corrections or initials. */
-async function correct(tx: Tx, query: Query, terms: readonly Counted[]): Promise<readonly Counted[]> {
-  const unknown = terms.filter(({ plain, count }) => count === 0 && (plain?.length ?? 0) > 2).slice(0, mostCorrected)
+async function correctTerms(tx: Tx, query: Query, terms: readonly CountedTerm[]): Promise<readonly CountedTerm[]> {
+  const unknown = terms.filter(({ plain, count }) => count === 0 && (plain?.length ?? 0) > 2).slice(0, maxCorrected)
   if (unknown.length === 0) return terms
-  const guesses = new Map<Counted, Term>()
+  const guesses = new Map<CountedTerm, Term>()
   await forceTrigramIndex(tx)
   for (const term of unknown) {
     const words = await wordsLike(tx, term.plain ?? '')
-    const marks = await indexed(tx, initialsOf(term))
+    const marks = await filterIndexed(tx, initialsOf(term))
     if (words.length + marks.length > 0)
       guesses.set(term, withInitials(words.length > 0 ? correctedTerm(term, words) : term, marks))
   }
@@ -89,7 +89,7 @@ async function correct(tx: Tx, query: Query, terms: readonly Counted[]): Promise
  * The weight of a term. Rare words count more than common ones. Corrections count less, since they may be wrong: “slow”
  * is no typo of “show”.
  */
-function weightOf({ count, isGuess }: Counted): number {
+function weightOf({ count, isGuess }: CountedTerm): number {
   return isGuess ? 0.8 : 1 + 0.25 * Math.log(maxRanked / Math.max(count, 1))
 }
 
@@ -97,10 +97,10 @@ function weightOf({ count, isGuess }: Counted): number {
  * Queries that together find the best partial matches. A common word has too many matches to score them all, so the
  * items with all common words, or all but one, are looked up separately.
  */
-function lookUpsFor(terms: readonly Counted[]): string[] {
+function lookUpsFor(terms: readonly CountedTerm[]): string[] {
   const rare = terms.filter(({ count }) => count < maxRanked).map(queryOf)
   const common = terms.filter(({ count }) => count >= maxRanked).map((term) => queryOf(asWhole(term)))
-  const allButOne = common.length > 2 ? common.slice(0, mostDropped).map((_, at) => allOf(common.toSpliced(at, 1))) : []
+  const allButOne = common.length > 2 ? common.slice(0, maxDropped).map((_, at) => allOf(common.toSpliced(at, 1))) : []
   return [...new Set([anyOf(rare), allOf(common), ...allButOne, anyOf(common)])].filter(Boolean)
 }
 
@@ -115,13 +115,13 @@ export async function findClosest(
   who: Searcher,
   most: number,
 ): Promise<FoundItems> {
-  const all = [...exact.terms, ...exact.phraseTerms].slice(0, mostTerms)
+  const all = [...exact.terms, ...exact.phraseTerms].slice(0, maxTerms)
   // A single word without filters needs no count: the exact search has already shown that no item has it.
   const isAlone = all.length === 1 && !exact.phrases && !exact.marks && !query.before && !query.after
   const counted = isAlone
     ? all.map((term) => ({ ...term, count: 0, isGuess: false }))
     : await countTerms(tx, query, who, all)
-  const terms = await correct(tx, query, counted)
+  const terms = await correctTerms(tx, query, counted)
   const guesses = terms.filter(({ isGuess }) => isGuess)
   const asked = { ...exact, terms, phrases: '', stems: [...exact.stems, ...guesses.flatMap(({ spelled }) => spelled)] }
   const known = terms.filter(({ count, isGuess }) => count > 0 || isGuess)
@@ -131,7 +131,7 @@ export async function findClosest(
     if (found.items.length > 0) return found
   }
   const found = lookUpsFor(known).map((lookUp) => candidatesSql(query, who, allOf([lookUp, asked.marks]), maxRanked))
-  const way = {
+  const ranking = {
     matches: [Prisma.sql`SELECT DISTINCT ON ("kind", "id") * FROM (${Prisma.join(found, ' UNION ALL ')}) s`],
     score: Prisma.join(
       known.map((term) => Prisma.sql`${weightOf(term)}::real * ${termScoreSql(term)}`),
@@ -139,7 +139,7 @@ export async function findClosest(
     ),
     optional: terms,
   }
-  const { items, ...marked } = await readRanked(tx, asked, way, [0, most])
-  const least = (items[0]?.score ?? 0) * leastShare
+  const { items, ...marked } = await readRanked(tx, asked, ranking, [0, most])
+  const least = (items[0]?.score ?? 0) * minScoreShare
   return { items: items.filter(({ score }) => score >= least), ...marked }
 }

@@ -15,7 +15,7 @@ export type FoundItems = { items: FoundItem[]; stems: string[]; initials: string
 export const nothingFound: FoundItems = { items: [], stems: [], initials: [] }
 
 /** Offset and limit. */
-type Part = [skip: number, limit: number]
+type PageRange = [skip: number, limit: number]
 
 /**
  * A term with its queries, as text for a cast to `tsquery`. `wholeWords` matches whole words. `words` may also match
@@ -58,7 +58,8 @@ const textArray = (list: readonly Prisma.Sql[]) =>
   Prisma.sql`ARRAY[${list.length > 0 ? Prisma.join(list) : Prisma.empty}]::text[]`
 
 /** SQL condition: row `s` of the index is of one of these kinds. Literals, so that the planner knows them. */
-const isOf = (kinds: readonly ItemKind[]) => Prisma.raw(`s."kind" IN (${kinds.map((kind) => `'${kind}'`).join(', ')})`)
+const isOfKind = (kinds: readonly ItemKind[]) =>
+  Prisma.raw(`s."kind" IN (${kinds.map((kind) => `'${kind}'`).join(', ')})`)
 
 /** SQL condition: row `s` of the index matches a query. */
 function has(query: string): Prisma.Sql {
@@ -88,7 +89,7 @@ export async function compileQuery(
            to_tsquery('simple', ${phrases})::text AS "phrases",
            (!!(to_tsquery('simple', ${without}) || to_tsquery('english', ${without})) && ${marks}::tsquery)::text AS "marks",
            tsvector_to_array(to_tsvector('english', ${spelled})) AS "stems"`
-  const asked = all.map((term, at) => ({
+  const compiled = all.map((term, at) => ({
     ...term,
     words: anyOf([row?.starts[at] ?? '', term.pairs]),
     wholeWords: anyOf([row?.wholes[at] ?? '', term.pairs]),
@@ -98,8 +99,8 @@ export async function compileQuery(
     marks: '',
     stems: [],
     ...row,
-    terms: asked.slice(0, terms.length),
-    phraseTerms: asked.slice(terms.length),
+    terms: compiled.slice(0, terms.length),
+    phraseTerms: compiled.slice(terms.length),
   }
 }
 
@@ -114,16 +115,16 @@ const isSecret = Prisma.sql`(s."kind" = 'topic' AND (s."ownerId", s."id") IN (
  */
 const visible = ({ organizer, member }: Searcher) => Prisma.sql`
   ${organizer ? Prisma.sql`true` : Prisma.sql`s."public" AND (e."id" IS NULL OR e."status" <> 'draft') AND NOT ${isSecret}`}
-  AND ${member ? Prisma.sql`true` : Prisma.sql`NOT ${isOf(kindsWhere(({ seenBy }) => seenBy !== 'everyone'))}`}`
+  AND ${member ? Prisma.sql`true` : Prisma.sql`NOT ${isOfKind(kindsWhere(({ seenBy }) => seenBy !== 'everyone'))}`}`
 
 /** SQL condition: a date is within the limits of the query. */
-const within = ({ before, after }: Query, date: Prisma.Sql) => Prisma.sql`
+const isWithinDates = ({ before, after }: Query, date: Prisma.Sql) => Prisma.sql`
   ${before === null ? Prisma.sql`true` : Prisma.sql`${date} COLLATE "C" < ${before}`}
   AND ${after === null ? Prisma.sql`true` : Prisma.sql`left(${date}, length(${after})) COLLATE "C" > ${after}`}`
 
 /** SQL expression: a day within the limits of the query on which resource `s` was mentioned, or null. */
 const mentionWithin = (query: Query) => Prisma.sql`CASE WHEN s."mentioned" <> '{}'
-  THEN (SELECT day FROM unnest(s."mentioned") day WHERE ${within(query, Prisma.sql`day`)} LIMIT 1) END`
+  THEN (SELECT day FROM unnest(s."mentioned") day WHERE ${isWithinDates(query, Prisma.sql`day`)} LIMIT 1) END`
 
 /**
  * SQL: the rows `s` of the index, with their events `e`, that meet a condition and the date filters, and that the
@@ -133,7 +134,7 @@ function matching(query: Query, who: Searcher, where: Prisma.Sql): Prisma.Sql {
   // `= 1` gets a low selectivity estimate. Otherwise the planner would scan the table, hoping for early matches of the dates.
   const date = Prisma.sql`coalesce(e."date", ${mentionWithin(query)}, s."day")`
   return Prisma.sql`
-    FROM "SearchItem" s LEFT JOIN "Event" e ON e."id" = s."ownerId" WHERE ${where} AND ${visible(who)} AND (${within(query, date)})::int = 1`
+    FROM "SearchItem" s LEFT JOIN "Event" e ON e."id" = s."ownerId" WHERE ${where} AND ${visible(who)} AND (${isWithinDates(query, date)})::int = 1`
 }
 
 /** The most matches of a kind that are scored, so that a common word costs little more than a rare one. */
@@ -148,33 +149,34 @@ const lookups = [
   ...kindsWhere(({ numerous }) => numerous).map((kind) => [[kind], maxRanked] as const),
 ]
 
-const marksOf = (kinds: readonly ItemKind[]) => anyWordQuery(kinds.flatMap(indexedAs).map((kind) => `kind:${kind}`))
+const kindFilterOf = (kinds: readonly ItemKind[]) =>
+  anyWordQuery(kinds.flatMap(indexedAs).map((kind) => `kind:${kind}`))
 
 /** SQL query: up to `most` matches in no particular order, as candidates for scoring. */
-export function candidatesSql(query: Query, who: Searcher, asked: string, most: number): Prisma.Sql {
+export function candidatesSql(query: Query, who: Searcher, compiled: string, most: number): Prisma.Sql {
   // This `setweight` changes nothing, but decompresses a long text's words once instead of for each comparison of the
   // score.
   return Prisma.sql`(
     SELECT s."kind", s."ownerId", s."id", setweight(s."words", 'A', '{}') AS "words",
            coalesce(e."date", s."mentioned"[1], s."day") AS "date"
-    ${matching(query, who, has(asked))} LIMIT ${most})`
+    ${matching(query, who, has(compiled))} LIMIT ${most})`
 }
 
 /**
  * SQL queries: the newest items, for a search with only a date filter. All items match equally well, so `candidatesSql`
  * would miss the newest. Each query reads in date order and stops early, instead of sorting all items.
  */
-function newestOf(query: Query, who: Searcher, most: number): Prisma.Sql[] {
+function newestItemsSql(query: Query, who: Searcher, most: number): Prisma.Sql[] {
   const columns = Prisma.sql`s."kind", s."ownerId", s."id"`
   const events = Prisma.sql`
-    SELECT "id", "status", "date" FROM "Event" e WHERE ${within(query, Prisma.sql`e."date"`)}
+    SELECT "id", "status", "date" FROM "Event" e WHERE ${isWithinDates(query, Prisma.sql`e."date"`)}
       AND (${who.organizer} OR "status" <> 'draft') ORDER BY "date" DESC`
   const ofEvents = Prisma.sql`(
     SELECT ${columns}, e."date"
     FROM (${events}) e,
       LATERAL (
         SELECT ${columns} FROM "SearchItem" s
-        WHERE ${isOf(kindsWhere(({ date }) => date === 'event'))} AND s."ownerId" = e."id" AND ${visible(who)}
+        WHERE ${isOfKind(kindsWhere(({ date }) => date === 'event'))} AND s."ownerId" = e."id" AND ${visible(who)}
         ORDER BY s."kind", s."id" LIMIT ${most}) s
     ORDER BY e."date" DESC, s."kind", s."id" LIMIT ${most})`
   const mentioned = Prisma.sql`(
@@ -187,7 +189,7 @@ function newestOf(query: Query, who: Searcher, most: number): Prisma.Sql[] {
     (kind) => Prisma.sql`(
     SELECT ${columns}, s."day" AS "date"
     FROM "SearchItem" s, (SELECT NULL::uuid AS "id", NULL::"EventStatus" AS "status") e
-    WHERE ${isOf([kind])} AND ${visible(who)} AND ${within(query, Prisma.sql`s."day"`)}
+    WHERE ${isOfKind([kind])} AND ${visible(who)} AND ${isWithinDates(query, Prisma.sql`s."day"`)}
       AND (s."mentioned" = '{}' OR ${mentionWithin(query)} IS NULL)
       AND ${after === null ? Prisma.sql`true` : Prisma.sql`${date} > ${after}`}
     ORDER BY ${date} DESC NULLS LAST, s."id" LIMIT ${most})`,
@@ -196,33 +198,33 @@ function newestOf(query: Query, who: Searcher, most: number): Prisma.Sql[] {
 }
 
 /** A word's score by where it occurs: in the title (A); in author, tags or headings (B); in a short text (C). */
-const places = [
+const scoreByWeight = [
   ['A', 1],
   ['B', 0.8],
   ['C', 0.65],
 ] as const
-const inLongText = 0.45
+const longTextScore = 0.45
 
 /** SQL expression: how well row `s` matches a term, from 0 to about 1. */
 export function termScoreSql({ words, hints, near }: CompiledTerm): Prisma.Sql {
   const only = (weight: string) => words.replace(/('[^']*')(?::(\*))?/g, `$1:$2${weight}`)
-  const byPlace = places.map(([weight, worth]) => Prisma.sql`WHEN ${has(only(weight))} THEN ${worth}::real`)
+  const byPlace = scoreByWeight.map(([weight, worth]) => Prisma.sql`WHEN ${has(only(weight))} THEN ${worth}::real`)
   const byHint = ({ marks, worth }: Hint) => Prisma.sql`CASE WHEN ${has(anyWordQuery(marks))} THEN ${worth}::real END`
-  const byWords = Prisma.sql`CASE WHEN NOT ${has(words)} THEN 0 ${Prisma.join(byPlace, ' ')} ELSE ${inLongText}::real END`
+  const byWords = Prisma.sql`CASE WHEN NOT ${has(words)} THEN 0 ${Prisma.join(byPlace, ' ')} ELSE ${longTextScore}::real END`
   return Prisma.sql`greatest(${Prisma.join([byWords, ...[...hints, ...(near ? [near] : [])].map(byHint)])})`
 }
 
 /** SQL queries whose matches are combined, an SQL score for them, and the terms that a match may lack. */
-type Way = { matches: readonly Prisma.Sql[]; score: Prisma.Sql; optional?: readonly CompiledTerm[] }
+type Ranking = { matches: readonly Prisma.Sql[]; score: Prisma.Sql; optional?: readonly CompiledTerm[] }
 
 /** Scores the candidates and reads one page of the best. Returns only the part of each text around its first match. */
 export async function readRanked(
   tx: Tx,
-  asked: CompiledQuery,
-  { matches, score, optional = [] }: Way,
-  page: Part,
+  compiled: CompiledQuery,
+  { matches, score, optional = [] }: Ranking,
+  page: PageRange,
 ): Promise<FoundItems> {
-  const { stems, terms } = asked
+  const { stems, terms } = compiled
   const starts = [...stems.map((stem) => ` ${stem}`), ...terms.flatMap(({ needle }) => needle?.toLowerCase() ?? [])]
   const lacking = optional.map((term) => Prisma.sql`CASE WHEN NOT ${has(queryOf(term))} THEN ${term.typed} END`)
   const items = await tx.$queryRaw<FoundItem[]>`
@@ -248,14 +250,14 @@ export async function readRanked(
 export async function findItems(
   tx: Tx,
   query: Query,
-  asked: CompiledQuery,
+  compiled: CompiledQuery,
   who: Searcher,
-  page: Part,
+  page: PageRange,
 ): Promise<FoundItems> {
-  const { terms, phrases, marks } = asked
-  if (terms.length < 2) return findAsked(tx, query, asked, who, page)
+  const { terms, phrases, marks } = compiled
+  if (terms.length < 2) return findCompiled(tx, query, compiled, who, page)
   const finished = terms.map((term, at) => (at < terms.length - 1 ? asWhole(term) : term))
-  const found = await findAsked(tx, query, { ...asked, terms: finished }, who, page)
+  const found = await findCompiled(tx, query, { ...compiled, terms: finished }, who, page)
   if (found.items.length > 0) return found
   // No `LIMIT 1`: for that the planner would read the table, hoping for an early match.
   const exists = async (list: readonly CompiledTerm[]) => {
@@ -263,24 +265,37 @@ export async function findItems(
     return (await tx.$queryRaw<unknown[]>`SELECT 1 WHERE ${count} > 0`).length > 0
   }
   const isPastTheEnd = page[0] > 0 && (await exists(finished))
-  return !isPastTheEnd && (await exists(terms)) ? findAsked(tx, query, asked, who, page) : found
+  return !isPastTheEnd && (await exists(terms)) ? findCompiled(tx, query, compiled, who, page) : found
 }
 
 /** SQL expression: how many items match, up to `maxRanked`. */
-export function matchCountSql(query: Query, who: Searcher, asked: string): Prisma.Sql {
-  return Prisma.sql`(SELECT count(*)::int FROM (SELECT ${matching(query, who, has(asked))} LIMIT ${maxRanked}) found)`
+export function matchCountSql(query: Query, who: Searcher, compiled: string): Prisma.Sql {
+  return Prisma.sql`(SELECT count(*)::int FROM (SELECT ${matching(query, who, has(compiled))} LIMIT ${maxRanked}) found)`
 }
 
-async function findAsked(tx: Tx, query: Query, asked: CompiledQuery, who: Searcher, page: Part): Promise<FoundItems> {
-  const { terms, phrases, marks } = asked
+async function findCompiled(
+  tx: Tx,
+  query: Query,
+  compiled: CompiledQuery,
+  who: Searcher,
+  page: PageRange,
+): Promise<FoundItems> {
+  const { terms, phrases, marks } = compiled
   const words = allOf([...terms.map(queryOf), phrases])
   if (!words && !marks)
-    return readRanked(tx, asked, { matches: newestOf(query, who, page[0] + page[1]), score: Prisma.sql`0` }, page)
-  const matches = lookups.map(([kinds, most]) => candidatesSql(query, who, allOf([words, marks, marksOf(kinds)]), most))
+    return readRanked(
+      tx,
+      compiled,
+      { matches: newestItemsSql(query, who, page[0] + page[1]), score: Prisma.sql`0` },
+      page,
+    )
+  const matches = lookups.map(([kinds, most]) =>
+    candidatesSql(query, who, allOf([words, marks, kindFilterOf(kinds)]), most),
+  )
   // PostgreSQL’s rank also considers how frequent and how close together words are, but it can't score hints.
   const rank = words ? Prisma.sql`ts_rank(s."words", ${words}::tsquery)` : Prisma.sql`0`
   const score = terms.some(({ hints }) => hints.length > 0) ? Prisma.join(terms.map(termScoreSql), ' + ') : rank
-  return readRanked(tx, asked, { matches, score }, page)
+  return readRanked(tx, compiled, { matches, score }, page)
 }
 
 /** The ids of all items that match a search. */
@@ -290,8 +305,8 @@ export async function listIds(
   { terms, phrases, marks }: CompiledQuery,
   who: Searcher,
 ): Promise<string[]> {
-  const asked = allOf([...terms.map(queryOf), phrases, marks])
-  const rows = await tx.$queryRaw<{ id: string }[]>`SELECT s."id" ${matching(query, who, has(asked))}`
+  const compiled = allOf([...terms.map(queryOf), phrases, marks])
+  const rows = await tx.$queryRaw<{ id: string }[]>`SELECT s."id" ${matching(query, who, has(compiled))}`
   return rows.map(({ id }) => id)
 }
 

@@ -24,7 +24,7 @@ export type FoundItem = {
 
 /** The length of an excerpt, and how much of it comes before the first match, in characters. */
 const excerptLength = 200
-const before = 60
+const charsBeforeMatch = 60
 
 /** Where the searched words are in a text, in order. */
 export type Matcher = (text: string) => { index: number; length: number }[]
@@ -37,11 +37,11 @@ export function withoutDuplicateNotes(items: readonly FoundItem[], wantsNotes: b
   const [stays, goes] = wantsNotes ? ['notes', 'topic'] : ['topic', 'notes']
   // A topic without an address is on a board, not in the notes, so it is no duplicate.
   const isOfNotes = ({ kind, address }: FoundItem) => kind === 'notes' || (kind === 'topic' && address !== null)
-  const standIn = (item: FoundItem) =>
+  const replacementOf = (item: FoundItem) =>
     item.kind === goes && isOfNotes(item)
       ? items.find((other) => other.kind === stays && isOfNotes(other) && other.eventSlug === item.eventSlug)
       : undefined
-  return [...new Set(items.map((item) => standIn(item) ?? item))]
+  return [...new Set(items.map((item) => replacementOf(item) ?? item))]
 }
 
 /** A row of the index as pages and the API show it. */
@@ -57,7 +57,7 @@ export function viewItem(item: FoundItem, forOrganizer: boolean, matchesIn: Matc
     date: item.date,
     mentioned,
     draft: !item.public || (kind !== 'event' && item.eventStatus === 'draft'),
-    excerpt: markMatches(cut(item.body, matchesIn), matchesIn),
+    excerpt: markMatches(excerptAround(item.body, matchesIn), matchesIn),
     missing,
   }
 }
@@ -85,10 +85,10 @@ function hrefOf({ kind, id, label, title, address, eventSlug }: FoundItem, forOr
 }
 
 /** The part of a text around its first match. */
-function cut(text: string, matchesIn: Matcher): string {
+function excerptAround(text: string, matchesIn: Matcher): string {
   const first = matchesIn(text)[0]?.index ?? 0
-  const space = text.indexOf(' ', first - before)
-  const start = first <= before ? 0 : space >= 0 && space < first ? space + 1 : first
+  const space = text.indexOf(' ', first - charsBeforeMatch)
+  const start = first <= charsBeforeMatch ? 0 : space >= 0 && space < first ? space + 1 : first
   const end = start + excerptLength
   const part = end >= text.length ? text.slice(start) : text.slice(start, end).replace(/\s\S{0,40}$/, '')
   return `${start > 0 ? '… ' : ''}${part.toWellFormed()}${start + part.length < text.length ? ' …' : ''}`
