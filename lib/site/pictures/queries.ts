@@ -19,7 +19,7 @@ export type Bytes = Uint8Array<ArrayBuffer>
 /** An uploaded picture that can be decoded. `upright` starts a sharp pipeline, rotated by the EXIF orientation. */
 export type Upload = { open: SharpConstructor; upright: () => Sharp; hasAlpha: boolean }
 
-const patience = { seconds: 20 }
+const decodeTimeout = { seconds: 20 }
 
 /** The picture in a form; empty if there is none. */
 export async function readUpload(form: unknown, field: string): Promise<Bytes> {
@@ -30,7 +30,7 @@ export async function readUpload(form: unknown, field: string): Promise<Bytes> {
     : new Uint8Array()
 }
 
-let last: Promise<unknown> = Promise.resolve()
+let conversionQueue: Promise<unknown> = Promise.resolve()
 
 /**
  * Validates an uploaded picture and converts it with `draw`. The results have none of the upload's metadata, such as
@@ -43,8 +43,8 @@ export async function convertPicture<T>(
 ): Promise<Result<T>> {
   const type = checkPicture(bytes, use)
   if (!type.ok) return type
-  const mine = last.then(() => convert(bytes, use, draw))
-  last = mine.catch(() => undefined)
+  const mine = conversionQueue.then(() => convert(bytes, use, draw))
+  conversionQueue = mine.catch(() => undefined)
   return mine
 }
 
@@ -60,7 +60,7 @@ async function convert<T>(bytes: Bytes, use: PictureUse, draw: (upload: Upload) 
     const fits = checkPictureMemory(header, freeMemory(), use)
     if (!fits.ok) return fits
     const upright = () =>
-      open(bytes, { ...options, limitInputPixels: maxPicturePixels, autoOrient: true }).timeout(patience)
+      open(bytes, { ...options, limitInputPixels: maxPicturePixels, autoOrient: true }).timeout(decodeTimeout)
     return ok(await draw({ open, upright, hasAlpha }))
   } catch {
     return brokenPicture(use)
@@ -132,12 +132,12 @@ const copies = {
 export type PictureCopy = { bytes: Bytes; type: string; width: number; height: number }
 
 /** A cache of the latest copies, since every recipient of an email requests the same one. */
-const copied = lruCache<Promise<PictureCopy>>(32)
+const copyCache = lruCache<Promise<PictureCopy>>(32)
 
 /** A stored picture as PNG or JPEG, on white. */
 export function copyPicture(bytes: Bytes, kind: keyof typeof copies): Promise<PictureCopy> {
   const key = createHash('sha256').update(kind).update(bytes).digest('base64')
-  return copied(key, () => drawCopy(bytes, kind))
+  return copyCache(key, () => drawCopy(bytes, kind))
 }
 
 async function drawCopy(bytes: Bytes, kind: keyof typeof copies): Promise<PictureCopy> {

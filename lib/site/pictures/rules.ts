@@ -13,8 +13,8 @@ export const maxPicturePixels = 100_000_000
 /** The message for a file that is too large. The browser shows it before the upload, and the server after. */
 export const pictureTooLarge = 'That picture is over 25 MB. Choose a smaller one.'
 
-const startsWith = (bytes: Uint8Array, sign: readonly number[], at = 0) =>
-  sign.every((byte, index) => bytes[at + index] === byte)
+const startsWith = (bytes: Uint8Array, signature: readonly number[], at = 0) =>
+  signature.every((byte, index) => bytes[at + index] === byte)
 
 const png = [0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a]
 const jpeg = [0xff, 0xd8, 0xff]

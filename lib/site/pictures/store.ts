@@ -18,20 +18,20 @@ export async function createPicture(tx: Tx, picture: NewPicture, id = newId()): 
   return id
 }
 
-const shows = (text: string) => Prisma.raw(`picture_ids(${text}) @> ARRAY[p."id"]`)
+const refersToPicture = (text: string) => Prisma.raw(`picture_ids(${text}) @> ARRAY[p."id"]`)
 
 /** SQL: a row for each use of the picture `p`, with whether that use is public, and the notes that it belongs to. */
 const uses = Prisma.sql`
   SELECT e."status" <> 'draft' AS "isPublic", NULL::uuid AS "notesId" FROM "Event" e
-   WHERE e."coverId" = p."id" OR ${shows('e."summary"')}
-  UNION ALL SELECT false, NULL FROM "Series" s WHERE s."coverId" = p."id" OR ${shows('s."summary"')}
+   WHERE e."coverId" = p."id" OR ${refersToPicture('e."summary"')}
+  UNION ALL SELECT false, NULL FROM "Series" s WHERE s."coverId" = p."id" OR ${refersToPicture('s."summary"')}
   UNION ALL SELECT EXISTS (SELECT 1 FROM "Event" e WHERE e."place" = v."place" AND e."status" <> 'draft' AND e."mode" <> 'online'),
     NULL FROM "Venue" v WHERE v."photoId" = p."id"
   UNION ALL SELECT n."status" = 'published' AND e."status" <> 'draft', n."eventId"
-    FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId" WHERE ${shows('n."markdown" || n."photos"::text')}
-  UNION ALL SELECT y."status" = 'published', NULL FROM "Entry" y WHERE ${shows('y."markdown"')}
-  UNION ALL SELECT true, NULL FROM "SiteText" t WHERE ${shows('t."markdown"')}
-  UNION ALL SELECT false, o."notesId" FROM "TextVersion" o WHERE ${shows('o."markdown"')}`
+    FROM "Notes" n JOIN "Event" e ON e."id" = n."eventId" WHERE ${refersToPicture('n."markdown" || n."photos"::text')}
+  UNION ALL SELECT y."status" = 'published', NULL FROM "Entry" y WHERE ${refersToPicture('y."markdown"')}
+  UNION ALL SELECT true, NULL FROM "SiteText" t WHERE ${refersToPicture('t."markdown"')}
+  UNION ALL SELECT false, o."notesId" FROM "TextVersion" o WHERE ${refersToPicture('o."markdown"')}`
 
 /**
  * `isEdited`: the reader needs the picture to edit notes, because it is in the notes of their event or is not used yet.
