@@ -13,7 +13,7 @@ import { mayEditSite } from './policy.ts'
 import { getLogo } from './queries.ts'
 
 /** Three times the largest size on a page, for high-resolution screens. */
-const largest = { width: 720, height: 288 }
+const maxLogoSize = { width: 720, height: 288 }
 
 /** Converts an uploaded picture into a logo: upright, small and without metadata. */
 export async function prepareLogo(actor: Actor, bytes: Bytes): Promise<Result<Bytes>> {
@@ -23,14 +23,14 @@ export async function prepareLogo(actor: Actor, bytes: Bytes): Promise<Result<By
 /** Like `prepareLogo`, for a caller that has already checked permissions. */
 export async function convertLogo(bytes: Bytes): Promise<Result<Bytes>> {
   return convertPicture(bytes, 'logo', async ({ open, upright, hasAlpha }) => {
-    const picture = upright().resize({ ...largest, fit: 'inside', withoutEnlargement: true })
-    const logo = hasAlpha ? await onPlate(open, await picture.png().toBuffer()) : picture
+    const picture = upright().resize({ ...maxLogoSize, fit: 'inside', withoutEnlargement: true })
+    const logo = hasAlpha ? await addBackgroundIfLight(open, await picture.png().toBuffer()) : picture
     return Uint8Array.from(await logo.webp({ quality: 90, smartSubsample: true }).toBuffer())
   })
 }
 
 /** Adds a dark background to a light, transparent logo, since most pages are light. */
-async function onPlate(open: SharpConstructor, bytes: Buffer): Promise<Sharp> {
+async function addBackgroundIfLight(open: SharpConstructor, bytes: Buffer): Promise<Sharp> {
   const { lightness, coverage } = await measureLightness(open(bytes))
   const isLight = lightness > 0.8 && coverage < 0.98
   if (!isLight) return open(bytes)

@@ -73,9 +73,9 @@ export const boardRuleChanges = z
 /** A list of timeboxes in the format of `parseTimeboxes`. Reports errors for the whole list, because it is one form field. */
 export const timeboxesText = z.string('List the timeboxes.').transform((text, context) => {
   const ladder = parseTimeboxes(text)
-  const judged = ladder && rules.ladder.safeParse(ladder)
-  if (judged?.success) return judged.data
-  for (const message of new Set(judged?.error.issues.map((issue) => issue.message) ?? [TIMEBOXES_FORMAT_ERROR]))
+  const checked = ladder && rules.ladder.safeParse(ladder)
+  if (checked?.success) return checked.data
+  for (const message of new Set(checked?.error.issues.map((issue) => issue.message) ?? [TIMEBOXES_FORMAT_ERROR]))
     context.addIssue({ code: 'custom', message })
   return z.NEVER
 })

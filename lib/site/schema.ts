@@ -5,12 +5,12 @@ import { defaultAccent } from './rules-accent.ts'
 import { boardRules, extensionsText, maxTimeboxes, timeboxesText } from './schema-board.ts'
 import { defaultBoard } from './view.ts'
 
-const tooMany = 40
+const maxTopics = 40
 
 /** One topic per line. */
 const topicLines = prose('The topics', 6000).transform((text, context) => {
   const lines = text.split('\n').flatMap((line) => line.trim() || [])
-  if (lines.length > tooMany) context.addIssue({ code: 'custom', message: `List up to ${tooMany} topics.` })
+  if (lines.length > maxTopics) context.addIssue({ code: 'custom', message: `List up to ${maxTopics} topics.` })
   if (lines.some((line) => line.length > 140))
     context.addIssue({ code: 'custom', message: 'A topic can have up to 140 characters.' })
   return lines
