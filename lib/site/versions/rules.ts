@@ -24,25 +24,25 @@ function editsOf(before: string[], after: string[]): Edit[] {
 }
 
 /** A range of lines that one or both people edited. Edits that overlap, or insert at the same place, share a hunk. */
-type Stretch = { from: number; to: number; theirs: string[]; mine: string[] }
+type Hunk = { from: number; to: number; theirs: string[]; mine: string[] }
 
-function stretchesOf(theirs: Edit[], mine: Edit[]): Stretch[] {
+function hunksOf(theirs: Edit[], mine: Edit[]): Hunk[] {
   const edits = [
     ...theirs.map((edit) => ({ ...edit, side: 'theirs' as const })),
     ...mine.map((edit) => ({ ...edit, side: 'mine' as const })),
   ].sort((a, b) => a.from - b.from || a.to - b.to)
-  const stretches: Stretch[] = []
+  const hunks: Hunk[] = []
   for (const { from, to, lines, side } of edits) {
-    const last = stretches.at(-1)
+    const last = hunks.at(-1)
     if (last && (from < last.to || (from === last.from && to === last.to))) {
       last.to = Math.max(last.to, to)
       last[side].push(...lines)
-    } else stretches.push({ from, to, theirs: [], mine: [], [side]: [...lines] })
+    } else hunks.push({ from, to, theirs: [], mine: [], [side]: [...lines] })
   }
-  return stretches
+  return hunks
 }
 
-const holds = (all: string[], part: string[]) =>
+const containsLines = (all: string[], part: string[]) =>
   part.length === 0 || `\n${all.join('\n')}\n`.includes(`\n${part.join('\n')}\n`)
 
 /**
@@ -53,13 +53,13 @@ export function mergeTexts(base: string, theirs: string, mine: string): { text: 
   const lines = linesOf(base)
   const parts: string[][] = []
   let [at, overlaps] = [0, false]
-  for (const stretch of stretchesOf(editsOf(lines, linesOf(theirs)), editsOf(lines, linesOf(mine)))) {
-    parts.push(lines.slice(at, stretch.from))
-    at = stretch.to
-    if (holds(stretch.mine, stretch.theirs)) parts.push(stretch.mine)
-    else if (holds(stretch.theirs, stretch.mine)) parts.push(stretch.theirs)
+  for (const hunk of hunksOf(editsOf(lines, linesOf(theirs)), editsOf(lines, linesOf(mine)))) {
+    parts.push(lines.slice(at, hunk.from))
+    at = hunk.to
+    if (containsLines(hunk.mine, hunk.theirs)) parts.push(hunk.mine)
+    else if (containsLines(hunk.theirs, hunk.mine)) parts.push(hunk.theirs)
     else {
-      parts.push(stretch.theirs, stretch.mine)
+      parts.push(hunk.theirs, hunk.mine)
       overlaps = true
     }
   }

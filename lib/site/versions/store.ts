@@ -12,8 +12,8 @@ export type SavedText = { markdown: string; revision: number; updatedAt: Date; f
 /** Identifies a form's autosaves: its own, and the earlier autosave that it resumed. */
 export type OwnAutosaves = { formId: string; resumedId?: string | undefined }
 
-const mostVersions = 100
-const mostAutosaves = 20
+const maxVersions = 100
+const maxAutosaves = 20
 const latestFirst = [{ savedAt: 'desc' }, { revision: 'desc' }] satisfies Prisma.TextVersionOrderByWithRelationInput[]
 
 const isUnsaved = { formId: { not: null }, setAside: false }
@@ -27,7 +27,7 @@ const readableBy = (owner: VersionOwner, authorId: string) => ({
   OR: [{ formId: null }, { authorId }],
 })
 
-async function keepLatest(tx: Tx, where: Prisma.TextVersionWhereInput, count: number): Promise<void> {
+async function deleteAllButLatest(tx: Tx, where: Prisma.TextVersionWhereInput, count: number): Promise<void> {
   const older = await tx.textVersion.findMany({ where, select: { id: true }, orderBy: latestFirst, skip: count })
   if (older.length > 0) await tx.textVersion.deleteMany({ where: { id: { in: older.map(({ id }) => id) } } })
 }
@@ -74,7 +74,7 @@ export async function saveVersion(
   const latest = await readRevision(tx, owner)
   if (latest?.markdown === text.markdown && latest.fromBoard === (text.fromBoard ?? false)) return
   await createVersions(tx, [{ ...text, ...owner }], authorId)
-  await keepLatest(tx, { ...owner, formId: null }, mostVersions)
+  await deleteAllButLatest(tx, { ...owner, formId: null }, maxVersions)
 }
 
 /** Deletes what a form has autosaved. */
@@ -101,7 +101,7 @@ export async function createAutosave(
   autosave: { authorId: string; formId: string; markdown: string; revision: number; savedAt: Date; setAside: boolean },
 ): Promise<void> {
   await tx.textVersion.createMany({ data: [{ id: newId(), ...owner, ...autosave }] })
-  await keepLatest(tx, { ...owner, authorId: autosave.authorId, formId: { not: null } }, mostAutosaves)
+  await deleteAllButLatest(tx, { ...owner, authorId: autosave.authorId, formId: { not: null } }, maxAutosaves)
 }
 
 const itemColumns = {
