@@ -88,7 +88,7 @@ export async function sendWebhook(deliveryId: string, { last }: Attempt): Promis
 }
 
 /** Attempts are counted on the message, since postponing a job resets the job's own count. */
-const mostTries = 12
+const maxTries = 12
 
 async function deliver(deliveryId: string, last: boolean): Promise<void> {
   const message = await store.beginDelivery(deliveryId)
@@ -112,7 +112,7 @@ async function deliver(deliveryId: string, last: boolean): Promise<void> {
   }
   if (outcome === 'gone') await store.stopWebhook(webhookId, error)
   if (pausedUntil) await store.pauseWebhook(webhookId, pausedUntil)
-  const final = last || tries >= mostTries || outcome === 'gone'
+  const final = last || tries >= maxTries || outcome === 'gone'
   await store.markDelivery(deliveryId, { lastError: error, ...(final && { failedAt: new Date() }) })
   log().warn({ deliveryId, final }, 'a webhook did not take a message')
   if (!final) throw new Error(`webhook message ${deliveryId} was not accepted`)

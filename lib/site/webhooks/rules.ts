@@ -10,7 +10,7 @@ const allowHost = 'If it’s on your own network, ask whoever runs this site to 
 
 export const notPublicReason = `This address isn’t on the public internet. ${allowHost}`
 
-const wrong: Record<string, string> = {
+const errorMessages: Record<string, string> = {
   NOT_PUBLIC: notPublicReason,
   ENOTFOUND: `We can’t find a server with that name. ${allowHost}`,
   EAI_AGAIN: 'We can’t look up that name right now.',
@@ -23,11 +23,13 @@ const wrong: Record<string, string> = {
 /** Why a message did not arrive, for organizers. */
 export function deliveryErrorOf(error: unknown): string {
   const code = String((error as { code?: unknown }).code ?? '')
-  return Object.hasOwn(wrong, code) ? (wrong[code] ?? code) : `The request failed${code ? ` (${code})` : ''}.`
+  return Object.hasOwn(errorMessages, code)
+    ? (errorMessages[code] ?? code)
+    : `The request failed${code ? ` (${code})` : ''}.`
 }
 
 /** Discord and Slack send these texts with a 404 for a deleted webhook. A plain 404 may only mean a deployment. */
-const deleted = /Unknown Webhook|^no_service$/
+const deletedWebhookText = /Unknown Webhook|^no_service$/
 
 /** Classifies a webhook's response. Only 2xx means that the message arrived; 410 means that no more are wanted. */
 export function deliveryOutcomeOf({ status, text }: { status: number; text: string }): {
@@ -35,18 +37,21 @@ export function deliveryOutcomeOf({ status, text }: { status: number; text: stri
   error: string | null
 } {
   if (status >= 200 && status < 300) return { outcome: 'sent', error: null }
-  const said = text.replace(/\s+/g, ' ').replaceAll('\u0000', '').toWellFormed().trim().slice(0, 200)
-  const error = `The server answered ${status}${said ? `: ${said}` : '.'}`
-  return { outcome: status === 410 || (status === 404 && deleted.test(said)) ? 'gone' : 'failed', error }
+  const responseText = text.replace(/\s+/g, ' ').replaceAll('\u0000', '').toWellFormed().trim().slice(0, 200)
+  const error = `The server answered ${status}${responseText ? `: ${responseText}` : '.'}`
+  return {
+    outcome: status === 410 || (status === 404 && deletedWebhookText.test(responseText)) ? 'gone' : 'failed',
+    error,
+  }
 }
 
 /** The longest pause that a Retry-After header can cause, in ms. */
-const longestPause = 86_400_000
+const maxPauseMs = 86_400_000
 
 /** The end of the pause that a Retry-After header asks for, in seconds or as a date. Null if it asks for none. */
 export function retryAfterDate(retryAfter: string, now: Date): Date | null {
   const pause = /^[\d.]+$/.test(retryAfter) ? Number(retryAfter) * 1_000 : Date.parse(retryAfter) - now.getTime()
-  return pause > 0 ? new Date(now.getTime() + Math.min(pause, longestPause)) : null
+  return pause > 0 ? new Date(now.getTime() + Math.min(pause, maxPauseMs)) : null
 }
 
 /**

@@ -35,7 +35,7 @@ export type DeliveryView = {
   lastError: string | null
 }
 
-const words: Record<string, string> = {
+const kindLabels: Record<string, string> = {
   'event.published': 'Event published',
   'event.changed': 'Event changed or canceled',
   'rsvp.changed': 'RSVP changed',
@@ -45,7 +45,7 @@ const words: Record<string, string> = {
 
 /** The label for a kind of message. */
 export function kindLabel(kind: string): string {
-  return Object.hasOwn(words, kind) ? (words[kind] ?? kind) : kind
+  return Object.hasOwn(kindLabels, kind) ? (kindLabels[kind] ?? kind) : kind
 }
 
 /** A webhook's URL, shortened for display. For many services, its end is a secret. */
