@@ -7,9 +7,9 @@ import { Button } from '#components/ui/button.tsx'
 
 /** Opens the moderator log. Hidden while it is empty. */
 export function ModeratorLogButton({ timeZone }: { timeZone: string }): ReactNode {
-  const any = useBoard((state) => state.view.acts.length > 0)
+  const hasEntries = useBoard((state) => state.view.acts.length > 0)
   const openDialog = useDialog()
-  if (!any) return null
+  if (!hasEntries) return null
   return (
     <p className="needs-script">
       <Button size="small" variant="quiet" data-key="acts" onClick={() => openDialog({ kind: 'acts', timeZone })}>

@@ -12,7 +12,7 @@ import { paths } from '#lib/paths'
 import type { BoardEvent } from './board-header.tsx'
 
 /** "Split into tables" is offered only for more people than this. */
-const oneTable = 10
+const maxPeopleAtOneTable = 10
 
 /** Buttons for the less frequent moderator actions, shown beside the phase bar. */
 export function BoardTools({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAddress'> | undefined }): ReactNode {
@@ -22,7 +22,7 @@ export function BoardTools({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinA
   const votes = useBoard((state) => state.view.votesHidden || visibleVoteCount(state) > 0)
   const before = useBoard((state) => state.view.stage === 'before')
   const split = useBoard(({ view }) => view.tables !== undefined)
-  const many = useBoard(({ view }) => view.counts.people > oneTable)
+  const many = useBoard(({ view }) => view.counts.people > maxPeopleAtOneTable)
   const { practice } = useBoardLive()
   const openDialog = useDialog()
   return (

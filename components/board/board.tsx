@@ -48,7 +48,7 @@ import { JoinForm } from './join-form.tsx'
 import { MissedNotice } from './missed-notice.tsx'
 import { PrivacyNote } from './privacy-note.tsx'
 
-const useClosing = createLazyModuleHook(
+const useClosedSummaryModule = createLazyModuleHook(
   () => import('#components/board/closing/closed-summary.tsx'),
   ({ view }) => view.phase === 'closed',
 )
@@ -119,7 +119,7 @@ function BoardShell({
   const board = useRef<HTMLDivElement>(null)
   const until = useEventEnd(event)
   const moderation = useModeratorControls()
-  const closing = useClosing()
+  const closing = useClosedSummaryModule()
   const tables = useTables()
   // Preload the timer controls before the first topic starts, in case the connection drops later.
   useStageControls()
@@ -127,7 +127,7 @@ function BoardShell({
   useNoteFieldScrollAnchor(board)
   useReturnedVotesAnnouncement()
   useMarkEarlyVoterDone()
-  useNewPhaseFromTop(phase)
+  useScrollToTopOnPhaseChange(phase)
   useJoinDialog(first.slug, idea)
   return (
     <div ref={board} className="board">
@@ -157,9 +157,9 @@ function BoardShell({
         {phase === 'closed' ? (
           closing && <closing.ClosedSummary event={event}>{afterward}</closing.ClosedSummary>
         ) : phase === 'discussing' && !cancelled ? (
-          <Discussing until={until} timeZone={event.timeZone} />
+          <DiscussionLayout until={until} timeZone={event.timeZone} />
         ) : (
-          <Choosing idea={idea} still={cancelled} actions={actions} />
+          <ProposeAndVoteLayout idea={idea} still={cancelled} actions={actions} />
         )}
         <BallotReceipt />
         <div className="board-feet">
@@ -181,13 +181,13 @@ function BoardShell({
  * Scrolls to the top when the discussion starts or the board closes, because the whole layout changes and a phone may
  * be scrolled far down. Does not scroll while the user is typing.
  */
-function useNewPhaseFromTop(phase: Phase): void {
+function useScrollToTopOnPhaseChange(phase: Phase): void {
   const last = useRef(phase)
   useEffect(() => {
     if (last.current === phase) return
     last.current = phase
-    const writes = document.activeElement?.matches('main :is(input, textarea, select)') === true
-    if ((phase === 'discussing' || phase === 'closed') && !writes) scrollTo(0, 0)
+    const isTyping = document.activeElement?.matches('main :is(input, textarea, select)') === true
+    if ((phase === 'discussing' || phase === 'closed') && !isTyping) scrollTo(0, 0)
   }, [phase])
 }
 
@@ -203,7 +203,15 @@ function useJoinDialog(slug: string, idea: string): void {
 }
 
 /** The board while people propose and vote. The sidebar comes first, because there may be hundreds of topics. */
-function Choosing({ idea, still, actions }: { idea: string; still: boolean; actions: ReactNode }): ReactNode {
+function ProposeAndVoteLayout({
+  idea,
+  still,
+  actions,
+}: {
+  idea: string
+  still: boolean
+  actions: ReactNode
+}): ReactNode {
   const proposing = useBoard(({ view, me }) => view.proposing && me !== null && !me.removed)
   const hidden = useBoard((state) => state.view.votesHidden)
   const named = useBoard(({ view }) => view.settings.votesNamed && !view.settings.chathamHouse)
@@ -228,7 +236,7 @@ function Choosing({ idea, still, actions }: { idea: string; still: boolean; acti
         grid
         empty={
           <>
-            <p>{noTopics(still, others)}</p>
+            <p>{noTopicsText(still, others)}</p>
             {proposing ? (
               <Button className="propose-first needs-script mt-4" onClick={() => openDialog({ kind: 'propose' })}>
                 {others ? 'Propose a topic' : 'Propose the first topic'}
@@ -238,7 +246,7 @@ function Choosing({ idea, still, actions }: { idea: string; still: boolean; acti
         }
       />
       <AlreadyDiscussed />
-      <Parked grid />
+      <ParkedTopics grid />
       {still ? null : <EarlierTopics />}
       {actions}
     </div>
@@ -246,7 +254,7 @@ function Choosing({ idea, still, actions }: { idea: string; still: boolean; acti
 }
 
 /** The text for an empty topic list. `others` is true if other people's topics are hidden until voting starts. */
-function noTopics(still: boolean, others: boolean): string {
+function noTopicsText(still: boolean, others: boolean): string {
   if (others)
     return still ? 'You didn’t propose a topic.' : 'You haven’t proposed a topic yet. What should we talk about?'
   return still ? 'No topics were proposed.' : 'No topics yet. What should we talk about?'
@@ -258,20 +266,20 @@ function AlreadyDiscussed(): ReactNode {
 }
 
 /** The parked topics, if any. */
-function Parked({ grid = false }: { grid?: boolean }): ReactNode {
+function ParkedTopics({ grid = false }: { grid?: boolean }): ReactNode {
   const any = useBoard((state) => state.view.topics.some(({ status }) => status === 'parked'))
   return any ? <TopicList status="parked" title="Parked" grid={grid} /> : null
 }
 
 /** The board during the discussion, in three columns. On a phone the current topic and its notes come first. */
-function Discussing({ until, timeZone }: { until: Instant | null; timeZone: string }): ReactNode {
+function DiscussionLayout({ until, timeZone }: { until: Instant | null; timeZone: string }): ReactNode {
   return (
     <div className="board-body board-discussing">
       <Stage />
       <StageNotes />
       <TopicQueue until={until} timeZone={timeZone} />
       <TopicList status="discussed" title="Discussed" empty="Topics we’ve discussed show up here." />
-      <Parked />
+      <ParkedTopics />
     </div>
   )
 }

@@ -19,7 +19,7 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
   const closed = useBoard((state) => state.view.stage === 'closed')
   const member = useBoard((state) => state.viewer.member)
   const refused = useBoard(({ view, viewer }) => checkAdmission(view, viewer.member === null, viewer))
-  const lead = useBoard(({ view }) => leadOf(view, idea))
+  const lead = useBoard(({ view }) => joinIntroOf(view, idea))
   // The page may have truncated `idea` in the middle of an emoji.
   const withIdea = paths.proposeIdea(slug, idea.toWellFormed())
   // The sign-in page ignores a return path of more than 200 characters.
@@ -46,21 +46,29 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
   return (
     <Notice silent className="board-join">
       <p>
-        <WhyNot refused={refused} slug={slug} signIn={member ? null : signIn} /> You can still follow along.
+        <CannotJoinReason refused={refused} slug={slug} signIn={member ? null : signIn} /> You can still follow along.
       </p>
     </Notice>
   )
 }
 
 /** The join form's opening sentence, which says what will happen after joining. */
-function leadOf({ phase, proposing, settings }: BoardView, idea: string): string {
+function joinIntroOf({ phase, proposing, settings }: BoardView, idea: string): string {
   if (idea && proposing) return `Join to propose “${bidiIsolate(idea.toWellFormed())}”.`
   if (phase === 'discussing') return 'We’re discussing: join to speak, take notes, and vote on more time.'
   return `Everyone proposes topics and votes, then we discuss the favorites for ${lengthText(settings.ladder[0] ?? 300)} each.`
 }
 
 /** Why this client cannot join, and what to do about it. */
-function WhyNot({ refused, slug, signIn }: { refused: string; slug: string; signIn: string | null }): ReactNode {
+function CannotJoinReason({
+  refused,
+  slug,
+  signIn,
+}: {
+  refused: string
+  slug: string
+  signIn: string | null
+}): ReactNode {
   if (refused === 'board-locked') return 'The moderator locked this board, so no one new can join.'
   if (refused === 'rsvps-only')
     return (

@@ -17,7 +17,7 @@ import type { Phase } from '#lib/board/model/state'
 import type { BoardEvent } from './board-header.tsx'
 import { BoardTools } from './board-tools.tsx'
 
-const switches: Phase[] = ['collecting', 'voting', 'discussing']
+const switchablePhases: Phase[] = ['collecting', 'voting', 'discussing']
 
 /** The moderator's buttons for the phases of the event. */
 export function PhaseBar({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAddress'> | undefined }): ReactNode {
@@ -29,7 +29,7 @@ export function PhaseBar({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAdd
     <div className="phase-bar needs-script">
       <fieldset className="phases">
         <legend className="sr-only">Phase of the board</legend>
-        {switches.map((to) => (
+        {switchablePhases.map((to) => (
           <PhaseButton key={to} to={to} now={phase === to} />
         ))}
         <Button className="phase" variant="quiet" data-key="close" onClick={closeBoard}>
@@ -73,7 +73,7 @@ function NextPhase({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
   if (phase !== 'collecting' && phase !== 'voting') return null
   if (phase === 'collecting' && empty)
     return event?.joinAddress ? (
-      <FirstStep slug={event.slug} address={event.joinAddress} />
+      <InviteFirstStep slug={event.slug} address={event.joinAddress} />
     ) : (
       <p className="phase-advice">Ask everyone to add a topic.</p>
     )
@@ -93,7 +93,7 @@ function NextPhase({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
 }
 
 /** The moderator's first step on an empty board: invite people. */
-function FirstStep({ slug, address }: { slug: string; address: string }): ReactNode {
+function InviteFirstStep({ slug, address }: { slug: string; address: string }): ReactNode {
   const openDialog = useDialog()
   return (
     <div className="phase-next">
@@ -113,7 +113,7 @@ export function CloseBoardButton(): ReactNode {
 }
 
 /** Lists the tables that are still discussing, because in a split room the moderator can't see them all. */
-function stillRunning({ view, index }: BoardState): string {
+function activeTablesText({ view, index }: BoardState): string {
   const sentences = view.tables?.map(({ number, current }) => {
     const title = index.topics.get(current?.topicId ?? '')?.title
     return title ? `Table ${number} is still discussing “${bidiIsolate(title)}”. ` : ''
@@ -124,7 +124,7 @@ function stillRunning({ view, index }: BoardState): string {
 /** Returns a function that asks for confirmation and then closes the board for everyone. */
 function useCloseBoard(): () => void {
   const from = useBoard(pendingPhase)
-  const running = useBoard(stillRunning)
+  const running = useBoard(activeTablesText)
   const startsAt = useBoard(({ meeting }) => meeting?.startsAt ?? '')
   const early = () =>
     Date.parse(startsAt) > Date.now()
