@@ -50,7 +50,7 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
                 : []),
             ]}
           />
-          {wasHeld ? <WayToNotes event={event} /> : null}
+          {wasHeld ? <NotesButtons event={event} /> : null}
           {isEarly ? null : <ReopenButton className="mt-4" until={event.hasNotes ? event.endsAt : undefined} />}
           {children && wasHeld ? <div className="mt-4 max-lg:mb-8">{children}</div> : null}
         </div>
@@ -64,19 +64,19 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
   )
 }
 
-function WayToNotes({ event }: { event: BoardEvent }): ReactNode {
+function NotesButtons({ event }: { event: BoardEvent }): ReactNode {
   const { practice } = useBoardLive()
   const writes = useBoard(({ viewer }) => viewer.writesNotes === true)
   const publishes = useBoard(({ viewer }) => viewer.organizer === true)
   const owesTakeaway = useBoard(({ me }) => !me?.takeaway)
   // Keep to one primary button per screen: "Add takeaway" comes first.
-  const lead = useMayWriteTakeaway() && owesTakeaway ? 'secondary' : 'primary'
+  const buttonVariant = useMayWriteTakeaway() && owesTakeaway ? 'secondary' : 'primary'
   if (practice)
     return <p className="mt-5 text-muted">On a real board, we’d draft the notes now. Practice boards aren’t saved.</p>
   return (
     <div className="mt-5 flex flex-wrap items-center gap-3">
       {event.hasNotes ? (
-        <ButtonLink href={paths.notes(event.slug)} variant={lead}>
+        <ButtonLink href={paths.notes(event.slug)} variant={buttonVariant}>
           Read notes
         </ButtonLink>
       ) : (
@@ -87,7 +87,7 @@ function WayToNotes({ event }: { event: BoardEvent }): ReactNode {
         </p>
       )}
       {writes ? (
-        <ButtonLink href={paths.organizeNotes(event.id)} variant={event.hasNotes ? 'secondary' : lead}>
+        <ButtonLink href={paths.organizeNotes(event.id)} variant={event.hasNotes ? 'secondary' : buttonVariant}>
           Edit notes
         </ButtonLink>
       ) : null}

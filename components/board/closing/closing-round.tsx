@@ -30,14 +30,14 @@ export function useMayWriteTakeaway(): boolean {
 
 /** The closing round: asks each participant for one takeaway, and shows them all, the viewer's own first. */
 export function ClosingRound(): ReactNode {
-  const hasSay = useMayWriteTakeaway()
+  const mayWrite = useMayWriteTakeaway()
   const all = useBoard(({ view }) => view.closing) ?? []
   const own = useBoard(({ me }) => me?.takeaway)
   const unrated = useBoard(({ me }) => me?.rating === null)
   const refused = useBoard(({ refusals }) => takeawayPlace in refusals)
   const [editing, setEditing] = useState(false)
   const title = useRef<HTMLHeadingElement>(null)
-  if (!hasSay && all.length === 0 && !refused) return null
+  if (!mayWrite && all.length === 0 && !refused) return null
   const isOwn = ({ id }: TakeawayView) => id === own?.id
   const done = () => {
     if (editing) title.current?.focus()
@@ -51,12 +51,12 @@ export function ClosingRound(): ReactNode {
         </h2>
         {all.length > 0 ? <span className="fact text-muted">{counted(all.length, 'takeaway')}</span> : null}
       </div>
-      {hasSay && (editing || !own) ? (
+      {mayWrite && (editing || !own) ? (
         <Card tone="act" className="needs-script">
           <TakeawayForm saved={own?.text} onDone={done} />
         </Card>
       ) : null}
-      {hasSay && own && unrated && !editing ? (
+      {mayWrite && own && unrated && !editing ? (
         <p className="needs-script text-muted">
           Thank you. One more thing: <a href="#rate-title">rate the hour</a>.
         </p>
@@ -66,7 +66,7 @@ export function ClosingRound(): ReactNode {
         <ul className="takeaways">
           {[...all.filter(isOwn), ...all.filter((one) => !isOwn(one))].map((takeaway) => (
             <Takeaway key={takeaway.id} takeaway={takeaway} own={isOwn(takeaway)}>
-              {hasSay && !editing ? (
+              {mayWrite && !editing ? (
                 <Button size="small" variant="quiet" aria-label="Edit your takeaway" onClick={() => setEditing(true)}>
                   Edit
                 </Button>

@@ -8,7 +8,7 @@ import { Card } from '#components/ui/card.tsx'
 import { RATING_MS } from '#lib/board/rules/end'
 
 const values = [1, 2, 3, 4, 5]
-const ends: Readonly<Record<number, string>> = { 1: 'Not really', 5: 'Definitely' }
+const endLabels: Readonly<Record<number, string>> = { 1: 'Not really', 5: 'Definitely' }
 
 /** Asks participants to rate the hour, for seven days after it. Shows everyone the result once there are enough ratings. */
 export function RateHour(): ReactNode {
@@ -22,21 +22,21 @@ export function RateHour(): ReactNode {
   )
   const cancelled = useBoard((state) => state.view.cancelled)
   const ratings = useBoard((state) => state.view.ratings)
-  const said = ratingText(ratings)
-  if (cancelled || (!asked && !said)) return null
+  const summary = ratingText(ratings)
+  if (cancelled || (!asked && !summary)) return null
   return (
     <Card as="section" size="roomy" aria-labelledby="rate-title" className="rate">
       <h2 id="rate-title" className="text-title">
         {asked ? 'Was the hour worth your time?' : 'How people rated the hour'}
       </h2>
-      {asked ? <Question values={ratings.values} /> : null}
-      {said || asked ? <p className="fact text-muted">{said || 'We don’t show who gave which rating.'}</p> : null}
+      {asked ? <RatingScale values={ratings.values} /> : null}
+      {summary || asked ? <p className="fact text-muted">{summary || 'We don’t show who gave which rating.'}</p> : null}
       <RefusalMessage place="rate" />
     </Card>
   )
 }
 
-function Question({ values: often }: { values: readonly number[] | null }): ReactNode {
+function RatingScale({ values: counts }: { values: readonly number[] | null }): ReactNode {
   const { run } = useBoardLive()
   const mine = useBoard((state) => state.me?.rating ?? null)
   return (
@@ -54,18 +54,18 @@ function Question({ values: often }: { values: readonly number[] | null }): Reac
             {value}
           </span>
           <span className="sr-only">{value} of 5</span>
-          {ends[value] ? <span className="sr-only">, {ends[value]}</span> : null}
-          {often ? (
+          {endLabels[value] ? <span className="sr-only">, {endLabels[value]}</span> : null}
+          {counts ? (
             <span className="fact text-muted">
-              {often[value - 1]}
-              <span className="sr-only"> {often[value - 1] === 1 ? 'rating' : 'ratings'}</span>
+              {counts[value - 1]}
+              <span className="sr-only"> {counts[value - 1] === 1 ? 'rating' : 'ratings'}</span>
             </span>
           ) : null}
         </label>
       ))}
       <p className="rate-ends" aria-hidden="true">
-        <span>{ends[1]}</span>
-        <span>{ends[5]}</span>
+        <span>{endLabels[1]}</span>
+        <span>{endLabels[5]}</span>
       </p>
     </fieldset>
   )

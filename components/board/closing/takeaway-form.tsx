@@ -15,7 +15,7 @@ export const takeawayPlace = 'takeaway'
 export function TakeawayForm({ saved, onDone }: { saved?: string | undefined; onDone: () => void }): ReactNode {
   const { run, boardId } = useBoardLive()
   const field = useRef<HTMLTextAreaElement>(null)
-  const keepDraft = useDraft(saved === undefined ? `takeaway ${boardId}` : null, field)
+  const saveDraft = useDraft(saved === undefined ? `takeaway ${boardId}` : null, field)
   const busy = useBusy(takeawayPlace)
   const id = useId()
   const editing = saved !== undefined
@@ -29,7 +29,7 @@ export function TakeawayForm({ saved, onDone }: { saved?: string | undefined; on
     const text = field.current?.value.replace(/\s+/g, ' ').trim()
     if (!text) return field.current?.focus()
     if (!(await run({ type: 'set-takeaway', text }, takeawayPlace)).ok) return
-    keepDraft('')
+    saveDraft('')
     onDone()
   }
 
@@ -51,7 +51,7 @@ export function TakeawayForm({ saved, onDone }: { saved?: string | undefined; on
         enterKeyHint="send"
         aria-describedby={`${id}-readers`}
         defaultValue={saved}
-        onInput={(event) => keepDraft(event.currentTarget.value)}
+        onInput={(event) => saveDraft(event.currentTarget.value)}
         onKeyDown={(event) => {
           if (event.key === 'Escape' && editing) onDone()
           if (event.key === 'Enter' && !event.nativeEvent.isComposing) void send(event)

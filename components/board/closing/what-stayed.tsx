@@ -17,7 +17,7 @@ export function CarryOverList(): ReactNode {
   const cancelled = useBoard((state) => state.view.cancelled)
   const topics = useBoard((state) => state.view.topics.filter(isLeftover).toSorted(byVotes), sameItems)
   if (!moderator || cancelled || topics.length === 0) return null
-  const going = topics.filter(({ dropped }) => !dropped).length
+  const carriedCount = topics.filter(({ dropped }) => !dropped).length
   return (
     <section aria-labelledby="stayed-title" data-home="stayed-title" className="stayed">
       <div className="column-head">
@@ -25,7 +25,7 @@ export function CarryOverList(): ReactNode {
           Carry over to the next event
         </h2>
         <span className="fact text-muted">
-          {going} of {topics.length} carried over
+          {carriedCount} of {topics.length} carried over
         </span>
       </div>
       <p className="text-muted">
@@ -34,12 +34,12 @@ export function CarryOverList(): ReactNode {
       </p>
       <ul className="stayed-list">
         {topics.map((topic) => (
-          <Stayed key={topic.id} topic={topic} />
+          <CarryOverItem key={topic.id} topic={topic} />
         ))}
       </ul>
       {topics.length > 1 ? (
         <div className="needs-script flex flex-wrap gap-3">
-          {going > 0 ? (
+          {carriedCount > 0 ? (
             <CommandButton
               size="small"
               variant="secondary"
@@ -49,7 +49,7 @@ export function CarryOverList(): ReactNode {
               Drop all
             </CommandButton>
           ) : null}
-          {going < topics.length ? (
+          {carriedCount < topics.length ? (
             <CommandButton
               size="small"
               variant="secondary"
@@ -66,7 +66,7 @@ export function CarryOverList(): ReactNode {
   )
 }
 
-function Stayed({ topic: { id: topicId, title, dropped, votes, hidden } }: { topic: TopicView }): ReactNode {
+function CarryOverItem({ topic: { id: topicId, title, dropped, votes, hidden } }: { topic: TopicView }): ReactNode {
   const place = `stayed ${topicId}`
   return (
     <li className={dropped ? 'stayed-topic dropped' : 'stayed-topic'}>
