@@ -37,7 +37,7 @@ const titles = {
 }
 
 /** Dialogs without a form to submit. They get a Close button. */
-const open: readonly DialogKind['kind'][] = ['people', 'acts', 'invite', 'tables', 'keys', 'signals']
+const dialogsWithoutForm: readonly DialogKind['kind'][] = ['people', 'acts', 'invite', 'tables', 'keys', 'signals']
 
 /**
  * The board's modal `<dialog>`. The live region moves into the element given to the ref, as the page behind is inert.
@@ -45,7 +45,7 @@ const open: readonly DialogKind['kind'][] = ['people', 'acts', 'invite', 'tables
 export function BoardDialog({
   dialog,
   onClose,
-  liveRegionRef: voice,
+  liveRegionRef,
 }: {
   dialog: DialogKind
   onClose: () => void
@@ -83,7 +83,7 @@ export function BoardDialog({
           {titleOf(dialog)}
         </h2>
         <Content dialog={dialog} close={close} />
-        {open.includes(dialog.kind) ? (
+        {dialogsWithoutForm.includes(dialog.kind) ? (
           <div className="dialog-foot">
             <Button variant="secondary" onClick={close}>
               Close
@@ -91,7 +91,7 @@ export function BoardDialog({
           </div>
         ) : null}
       </div>
-      <div ref={voice} />
+      <div ref={liveRegionRef} />
     </dialog>
   )
 }
@@ -119,9 +119,9 @@ function Content({ dialog, close }: { dialog: DialogKind; close: () => void }): 
       return <ModeratorLog timeZone={dialog.timeZone} />
     case 'people':
       return (
-        <PeopleHere>
+        <PresenceRefresher>
           <PeopleList />
-        </PeopleHere>
+        </PresenceRefresher>
       )
     case 'name':
       return <NameForm close={close} />
@@ -130,7 +130,7 @@ function Content({ dialog, close }: { dialog: DialogKind; close: () => void }): 
     case 'invite':
       return <Invite address={dialog.address} slug={dialog.slug} />
     case 'tables':
-      return <Split address={dialog.address} slug={dialog.slug} />
+      return <LazySplitForm address={dialog.address} slug={dialog.slug} />
     case 'keys':
       return <ShortcutList />
     case 'settings':
@@ -172,13 +172,13 @@ const useSplitForm = createLazyModuleHook(
   () => true,
 )
 
-function Split(props: { address: string | null; slug: string }): ReactNode {
+function LazySplitForm(props: { address: string | null; slug: string }): ReactNode {
   const code = useSplitForm()
   return code && <code.SplitTablesForm {...props} />
 }
 
 /** Reloads the list of connected people on mount, and whenever someone joins or leaves. */
-function PeopleHere({ children }: { children: ReactNode }): ReactNode {
+function PresenceRefresher({ children }: { children: ReactNode }): ReactNode {
   const { refreshPresence: lookAround } = useBoardLive()
   const present = useBoard((state) => state.present)
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs when the number of people changes

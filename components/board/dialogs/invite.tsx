@@ -23,12 +23,12 @@ export function Invite({ address, slug }: { address: string; slug: string }): Re
   const code = useBoard((state) => state.me?.code)
   const moderator = useBoard(({ me, view }) => me?.moderator === true && view.stage !== 'closed')
   // The code is in the fragment, which browsers do not send to servers.
-  const whole = code ? `${address}#${code}` : address
+  const linkWithCode = code ? `${address}#${code}` : address
   return (
     <>
       <p>{locked ? 'This board is locked, so no one new can join. Anyone can follow along.' : whoMayJoin[admission]}</p>
       <div className="invite">
-        <QrCode text={whole} label={`QR code of ${withoutScheme(address)}`} className="invite-qr" />
+        <QrCode text={linkWithCode} label={`QR code of ${withoutScheme(address)}`} className="invite-qr" />
         <div className="grid content-center gap-4">
           <p>
             <span className="fact text-muted">Link</span>
@@ -44,7 +44,7 @@ export function Invite({ address, slug }: { address: string; slug: string }): Re
               <span className="invite-address fact">{`${code.slice(0, 5)}-${code.slice(5)}`}</span>
             </p>
           ) : null}
-          <CopyButton text={whole} />
+          <CopyButton text={linkWithCode} />
           <p>
             <a href={paths.wallScreen(slug)} target="_blank" rel="noreferrer">
               Open the big screen

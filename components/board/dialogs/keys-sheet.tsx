@@ -10,7 +10,7 @@ import { areShortcutsEnabled, keyCaps, setShortcutsEnabled, shortcutGroups, shor
 export function ShortcutList(): ReactNode {
   const moderator = useBoard(({ me }) => me?.moderator === true)
   const runs = useBoard(mayRunDiscussion)
-  const [on, turn] = useState(areShortcutsEnabled)
+  const [on, setOn] = useState(areShortcutsEnabled)
   const shown = shortcuts.filter(({ only }) => !only || (only === 'run' ? runs : moderator))
   return (
     <>
@@ -44,7 +44,7 @@ export function ShortcutList(): ReactNode {
         hint="Turn them off if you use voice control or keep pressing them by accident."
         checked={on}
         onChange={({ target }) => {
-          turn(target.checked)
+          setOn(target.checked)
           setShortcutsEnabled(target.checked)
         }}
       />

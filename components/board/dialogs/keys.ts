@@ -118,25 +118,25 @@ export function findShortcut({
   )
 }
 
-const kept = 'quorum board keys'
+const storageKey = 'quorum board keys'
 /** The in-memory fallback for the setting, for browsers without localStorage. */
-let chosen = true
+let enabledInMemory = true
 
 /** Whether shortcuts are on in this browser. Voice control may trigger them, so they can be turned off (WCAG 2.1.4). */
 export function areShortcutsEnabled(): boolean {
   try {
-    return localStorage.getItem(kept) !== 'off'
+    return localStorage.getItem(storageKey) !== 'off'
   } catch {
-    return chosen
+    return enabledInMemory
   }
 }
 
 /** Turns shortcuts on or off in this browser. */
 export function setShortcutsEnabled(on: boolean): void {
-  chosen = on
+  enabledInMemory = on
   try {
-    if (on) localStorage.removeItem(kept)
-    else localStorage.setItem(kept, 'off')
+    if (on) localStorage.removeItem(storageKey)
+    else localStorage.setItem(storageKey, 'off')
   } catch {
     // Without localStorage, shortcuts are on again after a reload.
   }

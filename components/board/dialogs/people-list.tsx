@@ -24,7 +24,7 @@ export function PeopleList(): ReactNode {
           <Person key={person.id} person={person} />
         ))}
       </ul>
-      <TakenOff />
+      <RemovedPeople />
       <RefusalMessage place="people" />
     </>
   )
@@ -47,13 +47,13 @@ function Person({ person }: { person: PersonView }): ReactNode {
       ) : null}
       <HideButton what="person" targetId={id} hidden={hidden === true} name={`name: ${name}`} place="people" />
       {mine ? <GuestNameButton /> : null}
-      <PersonActs person={person} mine={mine} />
+      <PersonActions person={person} mine={mine} />
     </li>
   )
 }
 
 /** A moderator's buttons for one person: appoint or dismiss as moderator, or remove. On their own row: step down. */
-function PersonActs({
+function PersonActions({
   person: { id, name, guest, moderates },
   mine,
 }: {
@@ -61,7 +61,7 @@ function PersonActs({
   mine: boolean
 }): ReactNode {
   const may = useBoard(({ me, view }) => me?.moderator === true && view.stage !== 'closed')
-  const keepsWords = useBoard(({ view }) => view.settings.chathamHouse)
+  const keepsContent = useBoard(({ view }) => view.settings.chathamHouse)
   const openDialog = useDialog()
   if (!may) return null
   const order = { type: 'remove-participant', participantId: id } as const
@@ -70,13 +70,13 @@ function PersonActs({
       kind: 'confirm',
       title: `Remove ${bidiIsolate(name)}?`,
       text: `They lose their votes but can still follow along. ${
-        keepsWords
+        keepsContent
           ? 'Under the Chatham House Rule, their topics and notes stay.'
           : 'Their topics and notes stay unless you remove those too. Anonymous topics always stay.'
       } You can let them back in.`,
       choices: [
         { yes: 'Remove', order },
-        ...(keepsWords ? [] : [{ yes: 'Remove with topics and notes', order: { ...order, words: true as const } }]),
+        ...(keepsContent ? [] : [{ yes: 'Remove with topics and notes', order: { ...order, words: true as const } }]),
       ],
       place: 'board',
     })
@@ -125,7 +125,7 @@ function PersonActs({
 }
 
 /** For moderators: removed people, and the button to let them back in. */
-function TakenOff(): ReactNode {
+function RemovedPeople(): ReactNode {
   const removed = useBoard((state) => state.view.removed)
   const closed = useBoard((state) => state.view.stage === 'closed')
   if (removed.length === 0) return null

@@ -1,10 +1,10 @@
 import { areShortcutsEnabled, findShortcut, type ShortcutKeyPress } from './keys.ts'
 
 /** Matches the elements that take text input. */
-const writing = 'input, textarea, select, [contenteditable]'
+const textInputSelector = 'input, textarea, select, [contenteditable]'
 
 /** Matches an open dialog. Shortcuts are off while there is one, even if the focus has left it. */
-const dialog = 'dialog[open]'
+const openDialogSelector = 'dialog[open]'
 
 /**
  * Runs the shortcut for a key press: clicks a visible button, focuses a field, or moves between cards. Does nothing while the
@@ -17,7 +17,7 @@ export function handleShortcut(
   const pressed = findShortcut(event)
   const from = event.target instanceof Element ? event.target : document.body
   if (!pressed?.action || event.repeat || event.defaultPrevented) return
-  if (from.closest(writing) || document.querySelector(dialog)) return
+  if (from.closest(textInputSelector) || document.querySelector(openDialogSelector)) return
   if (pressed.action === 'keys') {
     event.preventDefault()
     showSheet()
@@ -26,24 +26,26 @@ export function handleShortcut(
   if (!areShortcutsEnabled()) return
   if (pressed.action === 'next-card' || pressed.action === 'last-card') {
     event.preventDefault()
-    step(from, pressed.action === 'next-card' ? 1 : -1)
+    focusAdjacentCard(from, pressed.action === 'next-card' ? 1 : -1)
     return
   }
   const card = from.closest('.topic')
-  const button = inSight(card, pressed.action) ?? (pressed.inCard ? undefined : inSight(document, pressed.action))
+  const button =
+    findVisibleControl(card, pressed.action) ??
+    (pressed.inCard ? undefined : findVisibleControl(document, pressed.action))
   if (!button) return
   event.preventDefault()
   if (button.matches('input')) button.focus()
   else button.click()
 }
 
-function inSight(within: ParentNode | null, act: string): HTMLElement | undefined {
+function findVisibleControl(within: ParentNode | null, act: string): HTMLElement | undefined {
   // Safari has `checkVisibility` only since 17.4. Content of a closed `<details>` may still have a layout box.
   const shown = (one: HTMLElement) => one.getClientRects().length > 0 && !one.closest('details:not([open])')
   return [...(within?.querySelectorAll<HTMLElement>(`[data-key="${act}"]`) ?? [])].find(shown)
 }
 
-function step(from: Element, by: 1 | -1): void {
+function focusAdjacentCard(from: Element, by: 1 | -1): void {
   const cards = [...document.querySelectorAll<HTMLElement>('.topic')]
   const at = cards.findIndex((card) => card.contains(from))
   const next = at < 0 ? (by === 1 ? 0 : cards.length - 1) : at + by

@@ -18,7 +18,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
   const [errors, setErrors] = useState<FieldErrors>({})
   const busy = useBusy('settings')
 
-  const refuse = (form: HTMLFormElement, found: FieldErrors): void => {
+  const showErrors = (form: HTMLFormElement, found: FieldErrors): void => {
     setErrors(found)
     const first = [...form.elements].find(
       (field) => field instanceof HTMLElement && found[field.getAttribute('name') ?? ''],
@@ -35,7 +35,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
     const found = checkSettings(typed)
     if (found) {
       store.announce(Object.values(found).flat().join(' '))
-      refuse(form, found)
+      showErrors(form, found)
       return
     }
     const settings = changedSettings(opened, typed)
@@ -45,7 +45,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
     }
     const outcome = await run({ type: 'change-settings', settings }, 'settings')
     if (outcome.ok) close()
-    else refuse(form, settingsErrors(outcome.refusal, settings))
+    else showErrors(form, settingsErrors(outcome.refusal, settings))
   }
 
   const field = (name: string) => ({ scope: 'settings', name, errors: errors[name] })

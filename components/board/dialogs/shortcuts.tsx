@@ -9,9 +9,9 @@ import { handleShortcut } from './press-key.ts'
 export function BoardShortcuts(): ReactNode {
   const openDialog = useDialog()
   useEffect(() => {
-    const hear = (event: KeyboardEvent): void => handleShortcut(event, () => openDialog({ kind: 'keys' }))
-    document.addEventListener('keydown', hear)
-    return () => document.removeEventListener('keydown', hear)
+    const onKeyDown = (event: KeyboardEvent): void => handleShortcut(event, () => openDialog({ kind: 'keys' }))
+    document.addEventListener('keydown', onKeyDown)
+    return () => document.removeEventListener('keydown', onKeyDown)
   }, [openDialog])
   return (
     <p className="board-keys needs-script">

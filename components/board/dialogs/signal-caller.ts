@@ -17,7 +17,7 @@ export function createAlertScheduler(clock: Pick<BoardClock, 'now' | 'subscribe'
   let over = false
   let timers: ReturnType<typeof setTimeout>[] = []
 
-  function plan(): void {
+  function schedule(): void {
     for (const timer of timers) clearTimeout(timer)
     const { endsAt } = time
     if (endsAt === null) {
@@ -30,27 +30,27 @@ export function createAlertScheduler(clock: Pick<BoardClock, 'now' | 'subscribe'
     // The timer was ended early, or ran out while the device was asleep.
     if (over && !was) call('zero')
     timers = upcomingAlerts({ ...time, endsAt }, clock.now()).map(({ moment, at }) =>
-      setTimeout(reach, at - clock.now(), moment, at),
+      setTimeout(fire, at - clock.now(), moment, at),
     )
   }
 
-  function reach(moment: AlertPoint, at: Instant): void {
+  function fire(moment: AlertPoint, at: Instant): void {
     if (moment === 'zero') {
       over = true
       call('zero')
     } else if (clock.now() - at < lateMs) call('minute')
   }
 
-  const forget = clock.subscribe(plan)
+  const unsubscribe = clock.subscribe(schedule)
   return {
     /** Sets the timer to watch. A new timer that has already run out causes no alert. */
     watch(next: WatchedTimer): void {
       if (next.id !== time.id) over = next.endsAt !== null && next.endsAt <= clock.now()
       time = next
-      plan()
+      schedule()
     },
     stop(): void {
-      forget()
+      unsubscribe()
       for (const timer of timers) clearTimeout(timer)
     },
   }

@@ -15,18 +15,18 @@ export function TimerAlerts(): ReactNode {
   const title = useBoard((state) => state.index.topics.get(state.view.current?.topicId ?? '')?.title ?? '')
   const discussing = useBoard(({ view }) => view.phase === 'discussing' && !view.cancelled)
   const screenOn = useAlertEnabled('screen')
-  const about = useRef(title)
-  const caller = useRef<ReturnType<typeof createAlertScheduler> | null>(null)
+  const titleRef = useRef(title)
+  const scheduler = useRef<ReturnType<typeof createAlertScheduler> | null>(null)
   useEffect(() => {
-    about.current = title
+    titleRef.current = title
   }, [title])
   useEffect(() => {
-    const made = createAlertScheduler(clock, (moment) => playAlerts(moment, about.current))
-    caller.current = made
+    const made = createAlertScheduler(clock, (moment) => playAlerts(moment, titleRef.current))
+    scheduler.current = made
     return () => made.stop()
   }, [clock])
   const { id, endsAt, lengthMs } = time ?? { id: '', endsAt: null, lengthMs: 0 }
-  useEffect(() => caller.current?.watch({ id, endsAt, lengthMs }), [id, endsAt, lengthMs])
+  useEffect(() => scheduler.current?.watch({ id, endsAt, lengthMs }), [id, endsAt, lengthMs])
   useEffect(() => onGesture(unlockAudio), [])
   useEffect(() => (screenOn && discussing ? keepScreenOn() : undefined), [screenOn, discussing])
   return null

@@ -12,7 +12,7 @@ import {
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 
-const words: Record<AlertKind, { label: string; hint: string; cannot: string }> = {
+const alertTexts: Record<AlertKind, { label: string; hint: string; cannot: string }> = {
   sound: {
     label: 'Sound',
     hint: 'One ding with a minute left, two when time’s up.',
@@ -35,19 +35,19 @@ const words: Record<AlertKind, { label: string; hint: string; cannot: string }> 
   },
 }
 
-function whyNot(signal: AlertKind): string {
+function unsupportedReason(signal: AlertKind): string {
   const needsHttps = signal === 'notification' || signal === 'screen'
-  return needsHttps && globalThis.isSecureContext === false ? 'This only works over https.' : words[signal].cannot
+  return needsHttps && globalThis.isSecureContext === false ? 'This only works over https.' : alertTexts[signal].cannot
 }
 
 /** The switches for alerts in this browser. */
 export function AlertsForm(): ReactNode {
   const [on, setOn] = useState(() => Object.fromEntries(alertKinds.map((signal) => [signal, isAlertEnabled(signal)])))
   const [refused, setRefused] = useState<AlertKind | null>(null)
-  const turn = async (signal: AlertKind, wish: boolean): Promise<void> => {
-    const done = await setAlertEnabled(signal, wish)
+  const turn = async (signal: AlertKind, enabled: boolean): Promise<void> => {
+    const done = await setAlertEnabled(signal, enabled)
     setRefused(done ? null : signal)
-    setOn((before) => ({ ...before, [signal]: done ? wish : false }))
+    setOn((before) => ({ ...before, [signal]: done ? enabled : false }))
   }
   return (
     <>
@@ -58,8 +58,8 @@ export function AlertsForm(): ReactNode {
             key={signal}
             scope="signals"
             name={signal}
-            label={words[signal].label}
-            hint={isAlertSupported(signal) ? words[signal].hint : whyNot(signal)}
+            label={alertTexts[signal].label}
+            hint={isAlertSupported(signal) ? alertTexts[signal].hint : unsupportedReason(signal)}
             errors={
               refused === signal ? ['Your browser blocked this. Allow it in the browser’s settings for this site.'] : []
             }
