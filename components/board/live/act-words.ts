@@ -4,7 +4,7 @@ import type { BoardIndex } from './index.ts'
 import { bidiIsolate } from './words.ts'
 
 /** The text for each kind of log entry. It follows the actor's name, and `…` stands for the target topic or person. */
-const done = {
+const logTemplates = {
   'phase-collecting': 'went back to collecting topics',
   'phase-voting': 'started voting',
   'phase-discussing': 'started the discussion',
@@ -59,37 +59,37 @@ const done = {
 } as const satisfies Record<ActKind, string>
 
 export function hasLogTemplate(kind: string): kind is ActKind {
-  return Object.hasOwn(done, kind)
+  return Object.hasOwn(logTemplates, kind)
 }
 
-type Named = Pick<BoardIndex, 'topics' | 'people'>
+type NameIndex = Pick<BoardIndex, 'topics' | 'people'>
 
 /** A log entry as a sentence, such as "Mo started “Tea”". Uses only names that this viewer may see. */
 export function logEntryText(
   act: Pick<ActView, 'kind' | 'by' | 'target' | 'table'>,
-  named: Named,
+  named: NameIndex,
   meId?: string,
 ): string {
   const { kind, by, target, table } = act
   const unnamed = table ? 'Someone' : 'A moderator'
   const who = kind.startsWith('vote-') ? 'The vote' : by === meId ? 'You' : nameOf(by, named, unnamed)
-  if (kind === 'moderator-back') return done[kind].replace('…', () => targetName(kind, target, named))
-  const what = hasLogTemplate(kind) ? done[kind] : 'did something'
+  if (kind === 'moderator-back') return logTemplates[kind].replace('…', () => targetName(kind, target, named))
+  const what = hasLogTemplate(kind) ? logTemplates[kind] : 'did something'
   return `${who} ${what.replace('…', () => targetName(kind, target, named))}${table ? ` at table ${table}` : ''}`
 }
 
 /** Returns "undone by Mo", or just "undone" if the entry does not say by whom. */
-export function undoneText({ undoneBy }: Pick<ActView, 'undoneBy'>, named: Named, meId?: string): string {
+export function undoneText({ undoneBy }: Pick<ActView, 'undoneBy'>, named: NameIndex, meId?: string): string {
   if (!undoneBy) return 'undone'
   return `undone by ${undoneBy === meId ? 'you' : nameOf(undoneBy, named, 'a moderator')}`
 }
 
-function nameOf(id: string | null, { people }: Named, other: string): string {
+function nameOf(id: string | null, { people }: NameIndex, other: string): string {
   const name = people.get(id ?? '')?.name
   return name ? bidiIsolate(name) : other
 }
 
-function targetName(kind: string, target: string | null, named: Named): string {
+function targetName(kind: string, target: string | null, named: NameIndex): string {
   const topic = named.topics.get(target ?? '')
   const title = topic?.secret ? undefined : topic?.title
   if (title) return `“${bidiIsolate(title)}”`

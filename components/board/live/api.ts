@@ -5,16 +5,16 @@ import type { Earlier } from '#lib/board/view/carry'
 import { paths } from '#lib/paths'
 import type { Outcome, Refusal, SendResult } from './outbox.ts'
 
-const patienceMs = 15_000
+const requestTimeoutMs = 15_000
 
 /** HTTP statuses worth a retry: timeout, rate limit, database down, or a proxy that cannot reach the server. */
-const notNow = new Set([408, 425, 429, 502, 503, 504])
+const retryableStatuses = new Set([408, 425, 429, 502, 503, 504])
 
 /** Sends a command. A retry after a lost response is safe, because the command's id makes it idempotent. */
 export async function sendCommand(boardId: Id, command: BoardCommand): Promise<SendResult> {
   try {
     const response = await post(paths.api.boardCommands(boardId), command)
-    if (notNow.has(response.status)) return { kind: 'again', afterMs: retryAfterMs(response) }
+    if (retryableStatuses.has(response.status)) return { kind: 'again', afterMs: retryAfterMs(response) }
     if (!response.ok) return { kind: 'refused', refusal: await refusalOf(response) }
     const { version }: { version: number } = await response.json()
     return { kind: 'saved', version }
@@ -54,7 +54,10 @@ export async function fetchServerTime(): Promise<number> {
 
 /** The current board, as this client may see it. */
 export async function fetchBoard(boardId: Id): Promise<BoardPage> {
-  const response = await fetch(paths.api.board(boardId), { cache: 'no-store', signal: AbortSignal.timeout(patienceMs) })
+  const response = await fetch(paths.api.board(boardId), {
+    cache: 'no-store',
+    signal: AbortSignal.timeout(requestTimeoutMs),
+  })
   if (!response.ok) throw new Error(`The board answered ${response.status}.`)
   return response.json()
 }
@@ -62,7 +65,7 @@ export async function fetchBoard(boardId: Id): Promise<BoardPage> {
 /** Topics that earlier boards left open, as this client may see them. */
 export async function fetchEarlierTopics(boardId: Id): Promise<Earlier> {
   const address = paths.api.boardEarlier(boardId)
-  const response = await fetch(address, { cache: 'no-store', signal: AbortSignal.timeout(patienceMs) })
+  const response = await fetch(address, { cache: 'no-store', signal: AbortSignal.timeout(requestTimeoutMs) })
   if (!response.ok) throw new Error(`The board answered ${response.status}.`)
   return response.json()
 }
@@ -72,7 +75,7 @@ function post(address: string, body: unknown): Promise<Response> {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(body),
-    signal: AbortSignal.timeout(patienceMs),
+    signal: AbortSignal.timeout(requestTimeoutMs),
   })
 }
 

@@ -17,13 +17,13 @@ export type BoardClock = {
   /** Compares the estimate with a time that the server sent, and measures again if it has drifted. */
   checkDrift(server: number): void
   /** Calls the listener after each noticeable change of the offset. Returns a function that unsubscribes. */
-  subscribe(told: () => void): () => void
+  subscribe(listener: () => void): () => void
 }
 
-const samplesEach = 5
+const samplesPerMeasurement = 5
 /** A smaller difference from a time that the server sent is ignored, because the message may have been delayed. */
 const driftMs = 1_500
-const blinkMs = 40
+const noticeableChangeMs = 40
 
 /**
  * Creates an estimate of the server's clock.
@@ -31,16 +31,16 @@ const blinkMs = 40
  * @param local - reads this device's clock
  * @param server - the server's time when it rendered the page
  */
-export function createClock(ask: () => Promise<number>, local: () => number, server: number): BoardClock {
+export function createClock(fetchTime: () => Promise<number>, local: () => number, server: number): BoardClock {
   const listeners = new Set<() => void>()
   let offset = server - local()
   let measuring = false
 
   function set(next: number | null): void {
     if (next === null) return
-    const changed = Math.abs(next - offset) > blinkMs
+    const changed = Math.abs(next - offset) > noticeableChangeMs
     offset = next
-    if (changed) for (const told of listeners) told()
+    if (changed) for (const listener of listeners) listener()
   }
 
   async function measure(): Promise<void> {
@@ -48,9 +48,9 @@ export function createClock(ask: () => Promise<number>, local: () => number, ser
     measuring = true
     const samples: ClockSample[] = []
     try {
-      for (let count = 0; count < samplesEach; count++) {
+      for (let count = 0; count < samplesPerMeasurement; count++) {
         const asked = local()
-        const answer = await ask()
+        const answer = await fetchTime()
         samples.push({ asked, answered: local(), server: answer })
         if (count === 0) set(clockOffsetOf(samples))
       }
@@ -67,9 +67,9 @@ export function createClock(ask: () => Promise<number>, local: () => number, ser
     checkDrift(time) {
       if (Math.abs(time - (local() + offset)) > driftMs) void measure()
     },
-    subscribe(told) {
-      listeners.add(told)
-      return () => listeners.delete(told)
+    subscribe(listener) {
+      listeners.add(listener)
+      return () => listeners.delete(listener)
     },
   }
 }

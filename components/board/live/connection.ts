@@ -8,7 +8,7 @@ export type FrameName = (typeof frameNames)[number]
 
 /** The subset of `EventSource` that this module uses. */
 export type EventStream = {
-  addEventListener(name: string, heard: (event: { data?: unknown; lastEventId?: string }) => void): void
+  addEventListener(name: string, listener: (event: { data?: unknown; lastEventId?: string }) => void): void
   close(): void
 }
 
@@ -30,9 +30,9 @@ export const silenceTimeoutMs = 40_000
 /** A stream that sends `pulse` frames counts as stalled after two missed pulses plus twice this grace period. */
 const graceMs = 500
 /** The longest delay between two connection attempts, for a visible tab and for a hidden one. */
-const slowestMs = { visible: 5_000, hidden: 30_000 }
+const maxRetryDelayMs = { visible: 5_000, hidden: 30_000 }
 /** Quick retries after the tab wakes up, because the browser may reuse connections that died in the meantime. */
-const waking = { attempts: 4, apartMs: 400 }
+const wakeRetries = { attempts: 4, apartMs: 400 }
 
 /**
  * Keeps one stream open. EventSource's own retry gives up on some statuses, never notices a silent connection, and makes
@@ -47,14 +47,14 @@ export function createConnection(port: ConnectionPort) {
   let tries = 0
   let timers: ReturnType<typeof setTimeout>[] = []
 
-  const slowest = (): number => (port.visible() ? slowestMs.visible : slowestMs.hidden)
+  const maxRetryDelay = (): number => (port.visible() ? maxRetryDelayMs.visible : maxRetryDelayMs.hidden)
 
   function after(ms: number, work: () => void): void {
     timers.push(setTimeout(work, ms))
   }
 
   /** Clears all timers and closes every stream except the given ones. */
-  function drop(...kept: (EventStream | undefined)[]): void {
+  function closeAllExcept(...kept: (EventStream | undefined)[]): void {
     for (const timer of timers) clearTimeout(timer)
     timers = []
     for (const stream of streams) if (!kept.includes(stream)) stream.close()
@@ -63,20 +63,20 @@ export function createConnection(port: ConnectionPort) {
 
   function retry(): void {
     port.onState('reconnecting')
-    const pace = Math.min(slowest() / 1.5, 400 * 2 ** tries)
+    const delayMs = Math.min(maxRetryDelay() / 1.5, 400 * 2 ** tries)
     tries += 1
-    after(pace * (0.5 + Math.random()), open)
+    after(delayMs * (0.5 + Math.random()), open)
   }
 
-  function again(): void {
-    drop()
+  function closeAndRetry(): void {
+    closeAllExcept()
     retry()
   }
 
   function open(kept = streams.at(-1)): void {
-    drop(kept)
+    closeAllExcept(kept)
     attempt()
-    after(slowest() * (1 - Math.random() / 5), () => {
+    after(maxRetryDelay() * (1 - Math.random() / 5), () => {
       port.onState('reconnecting')
       open()
     })
@@ -85,22 +85,22 @@ export function createConnection(port: ConnectionPort) {
   /** Starts the timeout for the stream's next frame, and reconnects if none arrives. */
   function watch(stream: EventStream, { nextMs, spreadMs }: Frames['pulse']): void {
     if (nextMs === null) {
-      after(silenceTimeoutMs, again)
+      after(silenceTimeoutMs, closeAndRetry)
       return
     }
-    const doubt = () => {
+    const onStalled = () => {
       port.onState('reconnecting')
       after(Math.random() * spreadMs, () => replace(stream, spreadMs, 1_000))
     }
     // Two chained timers, because the first may fire before frames that arrived while the main thread was blocked.
-    after(2 * nextMs + graceMs, () => after(graceMs, doubt))
+    after(2 * nextMs + graceMs, () => after(graceMs, onStalled))
   }
 
   /** Tries new streams with backoff while the stalled one stays open, since the server may only be busy. */
   function replace(silent: EventStream, spreadMs: number, waitMs: number): void {
-    drop(silent, streams.at(-1))
+    closeAllExcept(silent, streams.at(-1))
     attempt()
-    after(waitMs + spreadMs, () => replace(silent, spreadMs, Math.min(slowest(), 2 * waitMs)))
+    after(waitMs + spreadMs, () => replace(silent, spreadMs, Math.min(maxRetryDelay(), 2 * waitMs)))
   }
 
   /** Opens one more stream. The first stream to deliver a frame is kept, and the others are closed. */
@@ -117,13 +117,13 @@ export function createConnection(port: ConnectionPort) {
     for (const name of frameNames)
       opened.addEventListener(name, ({ data, lastEventId }) => {
         if (!streams.includes(opened)) return
-        drop(opened)
+        closeAllExcept(opened)
         if (name === 'pulse') pulse = JSON.parse(String(data))
         watch(opened, pulse)
         if (lastEventId) since = lastEventId
         if (name === 'bye') {
           port.onFrame(name, String(data ?? ''))
-          again()
+          closeAndRetry()
           return
         }
         tries = 0
@@ -133,15 +133,15 @@ export function createConnection(port: ConnectionPort) {
   }
 
   /** Retries in quick succession. The first attempt stays open throughout, in case the network is only slow. */
-  function hurry(attempts: number): void {
-    after(waking.apartMs, () => {
+  function retryQuickly(attempts: number): void {
+    after(wakeRetries.apartMs, () => {
       open(streams[0])
-      if (attempts > 1) hurry(attempts - 1)
+      if (attempts > 1) retryQuickly(attempts - 1)
     })
   }
 
   function restart(): void {
-    drop()
+    closeAllExcept()
     tries = 0
     open()
   }
@@ -154,29 +154,29 @@ export function createConnection(port: ConnectionPort) {
     /**
      * Reconnects at once. `withSnapshot` requests a full snapshot, needed after a missed patch or a change of viewer.
      */
-    restart(afresh = false): void {
-      if (afresh) since = null
+    restart(withSnapshot = false): void {
+      if (withSnapshot) since = null
       restart()
     },
     /**
      * Closes the stream when the browser goes offline. The retry is delayed: an immediate one could connect and stall.
      */
     handleOffline(): void {
-      if (streams.length > 0) again()
+      if (streams.length > 0) closeAndRetry()
     },
     /** Closes the stream while the tab is hidden, because browsers limit the connections per site. */
     sleep(): void {
-      drop()
+      closeAllExcept()
       port.onState('asleep')
     },
     /** Resumes on a new stream: on a phone that was locked, the old one may have stalled without an error. */
     wake(): void {
       port.onState('connecting')
       restart()
-      hurry(waking.attempts)
+      retryQuickly(wakeRetries.attempts)
     },
     stop(): void {
-      drop()
+      closeAllExcept()
     },
   }
 }

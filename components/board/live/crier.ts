@@ -9,19 +9,19 @@ export function createAnnouncer(speak: (text: string) => void) {
   const waiting = new Map<AnnouncementKind, string>()
   let timer: ReturnType<typeof setTimeout> | undefined
 
-  function letOut(): void {
+  function flush(): void {
     timer = undefined
     if (waiting.size === 0) return
     speak([...waiting.values()].join(' '))
     waiting.clear()
-    timer = setTimeout(letOut, announcementIntervalMs)
+    timer = setTimeout(flush, announcementIntervalMs)
   }
 
   return {
     announce(kind: AnnouncementKind, text: string): void {
       waiting.delete(kind)
       waiting.set(kind, text)
-      if (timer === undefined) letOut()
+      if (timer === undefined) flush()
     },
 
     stop(): void {

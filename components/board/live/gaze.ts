@@ -2,13 +2,13 @@ import type { Id } from '#lib/board/model/state'
 import { hasBackgroundAlerts } from './signals.ts'
 
 /** How long a hidden tab keeps its stream: long enough to look something up in another tab. */
-const hiddenMs = 60_000
+const hiddenTabTimeoutMs = 60_000
 
 /** `onVisible` runs when the tab becomes visible, and `onSleep` when a hidden tab should close its stream. */
 export type TabVisibilityCallbacks = { onVisible(): void; onSleep(): void }
 
 /** A message between tabs: this board, or its wall, became visible (`front` is true) or hidden. */
-type Told = { boardId: Id; wall: boolean; front: boolean }
+type TabMessage = { boardId: Id; wall: boolean; front: boolean }
 
 /**
  * Decides when a hidden tab closes its stream. Over HTTP/1.1 all tabs of a browser share six connections to a site, so a
@@ -16,76 +16,72 @@ type Told = { boardId: Id; wall: boolean; front: boolean }
  * opens none. Two kinds of hidden tabs keep their stream: those with sounds or notifications on, unless the same board is
  * visible elsewhere; and the board behind its own wall screen, because the wall screen does not count as present.
  */
-export function watchTabVisibility(
-  boardId: Id,
-  { onVisible: onLook, onSleep: onAway }: TabVisibilityCallbacks,
-  wall = false,
-) {
+export function watchTabVisibility(boardId: Id, { onVisible, onSleep }: TabVisibilityCallbacks, wall = false) {
   let timer: ReturnType<typeof setTimeout> | undefined
   let tabs: BroadcastChannel | null = null
 
   const isHidden = (): boolean => document.visibilityState === 'hidden'
 
-  function leave(): void {
+  function sleep(): void {
     clearTimeout(timer)
-    onAway()
+    onSleep()
   }
 
-  function leaveLater(): void {
+  function sleepLater(): void {
     clearTimeout(timer)
     timer = setTimeout(() => {
-      if (!hasBackgroundAlerts()) onAway()
-    }, hiddenMs)
+      if (!hasBackgroundAlerts()) onSleep()
+    }, hiddenTabTimeoutMs)
   }
 
-  const tell = (front: boolean): void => tabs?.postMessage({ boardId, wall, front } satisfies Told)
+  const broadcast = (front: boolean): void => tabs?.postMessage({ boardId, wall, front } satisfies TabMessage)
 
-  function look(): void {
+  function onVisibilityChange(): void {
     const hidden = isHidden()
-    tell(!hidden)
-    if (hidden) leaveLater()
+    broadcast(!hidden)
+    if (hidden) sleepLater()
     else {
       clearTimeout(timer)
-      onLook()
+      onVisible()
     }
   }
 
   /** Reacts only to a restore from the back/forward cache. A freshly loaded page has just connected anyway. */
-  const restored = ({ persisted }: PageTransitionEvent): void => (persisted ? look() : undefined)
-  const gone = (): void => tell(false)
+  const onPageShow = ({ persisted }: PageTransitionEvent): void => (persisted ? onVisibilityChange() : undefined)
+  const onPageHide = (): void => broadcast(false)
 
-  function hear({ data: other }: MessageEvent<Told>): void {
+  function onTabMessage({ data: other }: MessageEvent<TabMessage>): void {
     if (!isHidden()) return
     const same = other.boardId === boardId
     const behindOwnWall = same && other.wall && !wall
     if (behindOwnWall && other.front) clearTimeout(timer)
-    else if (behindOwnWall) leaveLater()
-    else if (other.front && ((same && other.wall === wall) || !hasBackgroundAlerts())) leave()
+    else if (behindOwnWall) sleepLater()
+    else if (other.front && ((same && other.wall === wall) || !hasBackgroundAlerts())) sleep()
   }
 
   return {
     /** Starts watching the tab's visibility. Returns a function that stops watching. */
     start(): () => void {
-      tabs = channel()
-      tabs?.addEventListener('message', hear)
-      if (!isHidden()) tell(true)
-      else if (!hasBackgroundAlerts()) leave()
-      document.addEventListener('visibilitychange', look)
-      window.addEventListener('pageshow', restored)
-      window.addEventListener('pagehide', gone)
+      tabs = openTabChannel()
+      tabs?.addEventListener('message', onTabMessage)
+      if (!isHidden()) broadcast(true)
+      else if (!hasBackgroundAlerts()) sleep()
+      document.addEventListener('visibilitychange', onVisibilityChange)
+      window.addEventListener('pageshow', onPageShow)
+      window.addEventListener('pagehide', onPageHide)
       return () => {
         clearTimeout(timer)
-        window.removeEventListener('pagehide', gone)
+        window.removeEventListener('pagehide', onPageHide)
         tabs?.close()
-        document.removeEventListener('visibilitychange', look)
-        window.removeEventListener('pageshow', restored)
+        document.removeEventListener('visibilitychange', onVisibilityChange)
+        window.removeEventListener('pageshow', onPageShow)
       }
     },
   }
 }
 
 /** Opens the channel between tabs. Null if the browser lacks BroadcastChannel or blocks site data. */
-function channel(): BroadcastChannel | null {
+function openTabChannel(): BroadcastChannel | null {
   try {
     return new BroadcastChannel('quorum tabs')
   } catch {

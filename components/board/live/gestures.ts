@@ -3,10 +3,10 @@
  * wake locks only during a user gesture, and for touch `pointerdown` is too early
  * (https://webkit.org/blog/13862/the-user-activation-api/).
  */
-export function onGesture(work: () => void): () => void {
+export function onGesture(callback: () => void): () => void {
   const gestures = ['pointerup', 'keydown']
-  for (const name of gestures) document.addEventListener(name, work)
+  for (const name of gestures) document.addEventListener(name, callback)
   return () => {
-    for (const name of gestures) document.removeEventListener(name, work)
+    for (const name of gestures) document.removeEventListener(name, callback)
   }
 }

@@ -14,12 +14,15 @@ export type BoardIndex = {
 export function indexBoard(view: BoardView, last?: { view: BoardView; index: BoardIndex }): BoardIndex {
   const topics = last?.view.topics === view.topics ? last.index.topics : byId(view.topics)
   const people =
-    last?.view.people === view.people ? last.index.people : byId(view.people.map((person) => named(person, view)))
-  const linesOf = last?.view.lines === view.lines ? last.index.linesOf : grouped(view.lines, last?.index.linesOf)
+    last?.view.people === view.people
+      ? last.index.people
+      : byId(view.people.map((person) => withDisplayName(person, view)))
+  const linesOf =
+    last?.view.lines === view.lines ? last.index.linesOf : groupLinesByTopic(view.lines, last?.index.linesOf)
   return { topics, people, linesOf }
 }
 
-function named(person: PersonView, { people }: BoardView): PersonView {
+function withDisplayName(person: PersonView, { people }: BoardView): PersonView {
   const name = displayNameAmong(person, people)
   return name === person.name ? person : { ...person, name }
 }
@@ -28,7 +31,7 @@ function byId<T extends { id: Id }>(items: readonly T[]): ReadonlyMap<Id, T> {
   return new Map(items.map((item) => [item.id, item]))
 }
 
-function grouped(lines: readonly LineView[], last?: BoardIndex['linesOf']): BoardIndex['linesOf'] {
+function groupLinesByTopic(lines: readonly LineView[], last?: BoardIndex['linesOf']): BoardIndex['linesOf'] {
   const groups = new Map<Id, LineView[]>()
   for (const line of lines) {
     const group = groups.get(line.topicId)

@@ -40,8 +40,8 @@ const noCookies = {
   message: 'Your browser is blocking cookies. Allow them for this site, then join again.',
 }
 
-const gatherMs = 8
-const settleMs = 60
+const frameBatchMs = 8
+const settleDelayMs = 60
 
 /** Connects store, clock, outbox and stream. Nothing runs before `start`. */
 export function createBoardLive(
@@ -52,11 +52,11 @@ export function createBoardLive(
   const clock = createClock(server.time, Date.now, now)
   const store = createBoardStore({ view, me, present }, viewer, clock.now, fixedTable)
   let guestId: Id | null = null
-  let met = false
+  let hasReachedServer = false
   let whenJoined: (() => void) | null = null
 
   const outbox = createOutbox({
-    waitForPaint: painted,
+    waitForPaint,
     send: server.send,
     onChange: store.setPending,
     onRefused: ({ place, command }, refusal) => store.refuse(place, membership.handleRefusal(refusal), command),
@@ -68,15 +68,15 @@ export function createBoardLive(
   // The stream resumes from this page's version and view kind, because the process that rendered the page may be ahead
   // of the one that serves the stream.
   const participant = me && { removedAt: me.removed ? now : null, attended: !view.notesWithheld }
-  const held = viewKind(view, { moderator: viewer.moderator, participant, checkedIn: false })
+  const initialViewKind = viewKind(view, { moderator: viewer.moderator, participant, checkedIn: false })
   const connection = createConnection({
-    place: formatStreamPosition({ version: view.version, kind: held }),
+    place: formatStreamPosition({ version: view.version, kind: initialViewKind }),
     open: (since) => {
       // Canceling an event changes the view but not its version, so a canceled board always asks for a snapshot.
       const whole = since === null || store.server().view.cancelled
       return server.open(whole ? null : since)
     },
-    onFrame: hear,
+    onFrame: bufferFrame,
     onState: (link) => {
       if (link !== 'live') gap.open(store.server().view)
       store.setConnectionState(link)
@@ -107,15 +107,15 @@ export function createBoardLive(
   /** Fetches the whole board. Returns false if that fails; the stream then brings a snapshot later. */
   async function refresh(): Promise<boolean> {
     try {
-      takeBoard(await server.read())
-      met = true
+      applyBoard(await server.read())
+      hasReachedServer = true
       return true
     } catch {
       return false
     }
   }
 
-  function takeBoard({
+  function applyBoard({
     me,
     kind: _kind,
     present,
@@ -136,29 +136,29 @@ export function createBoardLive(
     outbox.settle(view.version)
   }
 
-  let inbox: (() => void)[] = []
+  let bufferedFrames: (() => void)[] = []
 
   /** Buffers frames briefly, so that the frames of one change (the view, then `me`) are applied in one render. */
-  function hear(name: FrameName, data: string): void {
-    met = true
+  function bufferFrame(name: FrameName, data: string): void {
+    hasReachedServer = true
     gap.recordFrame()
-    if (inbox.length === 0) setTimeout(readInbox, gatherMs)
-    inbox.push(() => take(name, JSON.parse(data)))
+    if (bufferedFrames.length === 0) setTimeout(flushFrames, frameBatchMs)
+    bufferedFrames.push(() => applyFrame(name, JSON.parse(data)))
   }
 
-  function readInbox(): void {
-    const frames = inbox
-    inbox = []
+  function flushFrames(): void {
+    const frames = bufferedFrames
+    bufferedFrames = []
     store.batch(() => {
       for (const read of frames) read()
     })
     const { version } = store.server().view
     // The `me` frame may arrive in a later packet, so keep the optimistic update a little longer.
-    if (outbox.list().length > 0) setTimeout(() => outbox.settle(version), settleMs)
+    if (outbox.list().length > 0) setTimeout(() => outbox.settle(version), settleDelayMs)
     void membership.join()
   }
 
-  function take(name: FrameName, frame: unknown): void {
+  function applyFrame(name: FrameName, frame: unknown): void {
     switch (name) {
       case 'snapshot':
         store.applySnapshot((frame as Frames['snapshot']).view)
@@ -187,12 +187,12 @@ export function createBoardLive(
     }
   }
 
-  const onLook = (): void => {
+  const onVisible = (): void => {
     connection.wake()
     void clock.measure()
     outbox.retryNow()
   }
-  const gaze = watchTabVisibility(boardId, { onVisible: onLook, onSleep: connection.sleep }, publicly)
+  const visibility = watchTabVisibility(boardId, { onVisible, onSleep: connection.sleep }, publicly)
 
   function onOnline(): void {
     // A sleeping tab reconnects only when it becomes visible.
@@ -201,35 +201,35 @@ export function createBoardLive(
   }
 
   /** Predicts whether the server will accept a command, taking pending phase changes into account. */
-  function verdictOn(command: BoardCommand): ReturnType<typeof check> {
+  function predictResult(command: BoardCommand): ReturnType<typeof check> {
     const { view, me } = store.get()
     return check({ ...view, phase: pendingPhase(store.get()) }, me, command, clock.now())
   }
 
   /** Gives a draft its id. In a split room, `start-topic` also gets the table that the page shows. */
-  function commandOf(order: CommandDraft): BoardCommand {
+  function commandOf(draft: CommandDraft): BoardCommand {
     const { table } = store.get()
-    return { id: newId(), ...(order.type === 'start-topic' && table && { table }), ...order } as BoardCommand
+    return { id: newId(), ...(draft.type === 'start-topic' && table && { table }), ...draft } as BoardCommand
   }
 
   /** Shows the confirmation for a new topic once the server has saved it. */
-  async function confirmed({ id, type }: BoardCommand, outcome: Promise<Outcome>): Promise<Outcome> {
+  async function confirmNewTopic({ id, type }: BoardCommand, outcome: Promise<Outcome>): Promise<Outcome> {
     const adds = type === 'propose' || type === 'carry-in'
     if (adds && (await outcome).ok) store.setAdded(id)
     return outcome
   }
 
   /** Runs a command optimistically. `place` names where a refusal is shown. */
-  function run(order: CommandDraft, place: string): Promise<Outcome> {
-    const command = commandOf(order)
-    const verdict = verdictOn(command)
+  function run(draft: CommandDraft, place: string): Promise<Outcome> {
+    const command = commandOf(draft)
+    const verdict = predictResult(command)
     store.clearRefusal(place)
-    if (verdict.ok) return confirmed(command, outbox.add(command, place))
+    if (verdict.ok) return confirmNewTopic(command, outbox.add(command, place))
     const { code, message } = membership.handleRefusal(verdict.failure)
     if (code === 'not-admitted') {
       store.askToJoin(command.type)
       // An anonymous topic sent right after joining would reveal its author, so it stays in its form.
-      whenJoined = 'anonymous' in order ? null : () => void run(order, place)
+      whenJoined = 'anonymous' in draft ? null : () => void run(draft, place)
     }
     store.refuse(place, { code, message }, command)
     return Promise.resolve({ ok: false, refusal: { code, message } })
@@ -245,7 +245,7 @@ export function createBoardLive(
     pageTime: now,
     run,
     /** Whether the board would accept this command now. Used before asking the user to confirm it. */
-    wouldAccept: (order: CommandDraft): boolean => verdictOn(commandOf(order)).ok,
+    wouldAccept: (draft: CommandDraft): boolean => predictResult(commandOf(draft)).ok,
     /** Reloads only the list of connected people. The rest of the response may be older than the stream's view. */
     refreshPresence: (): void =>
       void server.read().then(
@@ -265,7 +265,7 @@ export function createBoardLive(
     async join(name: string, code?: string): Promise<Outcome> {
       guestId ??= newId()
       // The server's first response sets a cookie, which lets it recognize a retried join after a lost response.
-      if (!met) await refresh()
+      if (!hasReachedServer) await refresh()
       const { member } = store.get().viewer
       const who = member ? { name: member.name, member: true as const } : { name }
       const outcome = await server.join({ id: guestId, ...who, ...(code && { code }) })
@@ -286,16 +286,16 @@ export function createBoardLive(
     start(): () => void {
       store.setPending(outbox.list(), false)
       // A practice board restarts on each page load, so there is no last-seen state to remember.
-      const forgets = server.practice ? undefined : seen.start()
+      const stopTrackingSeen = server.practice ? undefined : seen.start()
       void clock.measure()
       connection.start()
       outbox.start()
-      const looksAway = gaze.start()
+      const stopWatchingVisibility = visibility.start()
       window.addEventListener('online', onOnline)
       window.addEventListener('offline', connection.handleOffline)
       return () => {
-        looksAway()
-        forgets?.()
+        stopWatchingVisibility()
+        stopTrackingSeen?.()
         connection.stop()
         outbox.stop()
         window.removeEventListener('online', onOnline)
@@ -306,7 +306,7 @@ export function createBoardLive(
 }
 
 /** Resolves after the next paint, or after a timeout, because hidden tabs don't paint. */
-function painted(): Promise<void> {
+function waitForPaint(): Promise<void> {
   return new Promise((resolve) => {
     requestAnimationFrame(() => setTimeout(resolve))
     setTimeout(resolve, 100)

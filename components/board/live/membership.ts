@@ -6,9 +6,9 @@ import type { BoardServer } from './server.ts'
 import type { BoardStore } from './store.ts'
 
 /** Members join automatically, so for a member these refusal codes mean that the session has ended. */
-const strangers = new Set(['signed-out', 'not-joined', 'not-admitted'])
+const sessionEndedCodes = new Set(['signed-out', 'not-joined', 'not-admitted'])
 
-const justCame = {
+const justJoined = {
   code: 'join-first',
   message: 'You just joined, so people could have guessed this topic is yours. Send it again to post it.',
 }
@@ -21,7 +21,7 @@ const earlyMs = 15 * 60_000
 /** A margin for clock error, so that the request does not arrive before the start time by the server's clock. */
 const clockSlackMs = 2_000
 
-function isOn(meeting: Meeting | null, now: number, beforeMs = earlyMs): boolean {
+function isEventOn(meeting: Meeting | null, now: number, beforeMs = earlyMs): boolean {
   if (!meeting?.hasTime) return false
   return now >= Date.parse(meeting.startsAt) - beforeMs && now < Date.parse(meeting.endsAt)
 }
@@ -30,18 +30,19 @@ function isOn(meeting: Meeting | null, now: number, beforeMs = earlyMs): boolean
 export function createMembership(
   server: Pick<BoardServer, 'join'>,
   store: BoardStore,
-  comeBack: () => void,
+  reconnect: () => void,
   now: () => number = Date.now,
 ) {
   let joinsLeft = 3
   let joining = false
   let askedForList = false
 
-  const isOver = ({ code }: Refusal): boolean => store.get().viewer.member !== null && strangers.has(code)
+  const isSessionEnded = ({ code }: Refusal): boolean =>
+    store.get().viewer.member !== null && sessionEndedCodes.has(code)
 
-  function end(): void {
+  function endSession(): void {
     store.signOut()
-    comeBack()
+    reconnect()
   }
 
   /**
@@ -50,7 +51,8 @@ export function createMembership(
    */
   async function showOnList(): Promise<void> {
     const { view, me, meeting } = store.get()
-    const hasStarted = view.stage === 'running' || (view.stage === 'before' && isOn(meeting, now() - clockSlackMs, 0))
+    const hasStarted =
+      view.stage === 'running' || (view.stage === 'before' && isEventOn(meeting, now() - clockSlackMs, 0))
     if (askedForList || !view.settings.chathamHouse || !hasStarted || !me || me.removed) return
     if (view.people.some(({ id }) => id === me.id)) return
     askedForList = true
@@ -70,7 +72,7 @@ export function createMembership(
     if (!name || joinsLeft === 0 || !me) return
     if (joined) return showOnList()
     if (joining) return
-    const waits = view.stage === 'before' && !viewer.moderator && !isOn(meeting, now())
+    const waits = view.stage === 'before' && !viewer.moderator && !isEventOn(meeting, now())
     if (!writing && (view.stage === 'closed' || waits)) return
     joining = true
     const outcome = await server.join({ id: newId(), name, member: true, watching: true })
@@ -78,19 +80,19 @@ export function createMembership(
     if (outcome.ok) return
     joining = false
     if (!writing || outcome.refusal.code !== 'unreachable') joinsLeft -= 1
-    if (isOver(outcome.refusal)) end()
+    if (isSessionEnded(outcome.refusal)) endSession()
   }
 
   return {
     join,
     /** Returns the refusal to show. Also signs out if it means that the session ended, and joins on `join-first`. */
     handleRefusal({ code, message, fields }: Refusal): Refusal {
-      if (isOver({ code, message })) end()
-      if (code === justCame.code) {
+      if (isSessionEnded({ code, message })) endSession()
+      if (code === justJoined.code) {
         void join(true)
-        return justCame
+        return justJoined
       }
-      const away = store.get().signedOut && strangers.has(code)
+      const away = store.get().signedOut && sessionEndedCodes.has(code)
       return away ? signedOut : { code, message, ...(fields && { fields }) }
     },
     /** Stores the `me` frame. If a member's `me` turns null, they were signed out while this page was disconnected. */

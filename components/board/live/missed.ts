@@ -5,8 +5,8 @@ import { counted } from '#lib/wording'
 import { bidiIsolate } from './words.ts'
 
 /** Absences shorter than this get no "While you were away" notice. */
-const worthMs = 20_000
-const mostLines = 3
+const minAbsenceMs = 20_000
+const maxLines = 3
 
 /** The part of a view needed to tell later what has changed. */
 export type SeenView = Pick<BoardView, 'phase' | 'cancelled'> & {
@@ -25,13 +25,13 @@ export type MissedLine = { text: string; holds(view: BoardView, me: Me | null): 
 /** Summarizes what happened between two views in up to three lines, most important first. All expire with the phase. */
 export function missedBetween(before: SeenView, after: BoardView): MissedLine[] {
   const lines = [phaseLine, resetLine, topicLine, notesLine, proposedLine].flatMap((line) => line(before, after) ?? [])
-  return lines.slice(0, mostLines).map(({ text, holds }) => ({
+  return lines.slice(0, maxLines).map(({ text, holds: isStillTrue }) => ({
     text,
-    holds: (view, me) => view.phase === after.phase && view.cancelled === after.cancelled && holds(view, me),
+    holds: (view, me) => view.phase === after.phase && view.cancelled === after.cancelled && isStillTrue(view, me),
   }))
 }
 
-const phases = {
+const phaseTexts = {
   collecting: 'The board went back to collecting topics.',
   voting: 'Voting started.',
   discussing: 'The discussion started.',
@@ -40,7 +40,7 @@ const phases = {
 
 function phaseLine(before: SeenView, after: BoardView): MissedLine | null {
   if (!before.cancelled && after.cancelled) return { text: 'This event was canceled.', holds: () => true }
-  return before.phase === after.phase ? null : { text: phases[after.phase], holds: () => true }
+  return before.phase === after.phase ? null : { text: phaseTexts[after.phase], holds: () => true }
 }
 
 /** Whether votes were reset between two versions of the log, and not restored by Undo. */
@@ -53,12 +53,12 @@ export function votesWereReset(before: SeenView['acts'], after: readonly ActView
 
 function resetLine(before: SeenView, { acts, voting, settings }: BoardView): MissedLine | null {
   if (!votesWereReset(before.acts, acts)) return null
-  const stands = (view: BoardView) => votesWereReset(before.acts, view.acts)
-  if (!voting) return { text: 'Votes were reset.', holds: stands }
+  const isStillReset = (view: BoardView) => votesWereReset(before.acts, view.acts)
+  if (!voting) return { text: 'Votes were reset.', holds: isStillReset }
   const { votesEach } = settings
   return {
     text: `Votes were reset. You have ${counted(votesEach, 'new vote')}.`,
-    holds: (view, me) => stands(view) && view.voting && (me?.votesLeft ?? votesEach) === votesEach,
+    holds: (view, me) => isStillReset(view) && view.voting && (me?.votesLeft ?? votesEach) === votesEach,
   }
 }
 
@@ -69,16 +69,16 @@ function topicLine(before: SeenView, after: BoardView): MissedLine | null {
     after.topics.filter(({ id, status }) => status === to && was.get(id) !== to)
   const done = changedTo('discussed')
   const now = changedTo('discussing').find(({ id }) => id === after.current?.topicId)
-  const text = [done.length > 0 && `${named(done)} discussed.`, now && `Now it’s ${quoted(now)}.`]
+  const text = [done.length > 0 && `${topicsAsSubject(done)} discussed.`, now && `Now it’s ${quoted(now)}.`]
     .filter(Boolean)
     .join(' ')
-  const told = now ? [...done, now] : done
-  const holds = ({ topics }: BoardView) =>
-    told.every(({ id, status }) => topics.some((topic) => topic.id === id && topic.status === status))
-  return text ? { text, holds } : null
+  const mentioned = now ? [...done, now] : done
+  const isStillTrue = ({ topics }: BoardView) =>
+    mentioned.every(({ id, status }) => topics.some((topic) => topic.id === id && topic.status === status))
+  return text ? { text, holds: isStillTrue } : null
 }
 
-function named(topics: readonly TopicView[]): string {
+function topicsAsSubject(topics: readonly TopicView[]): string {
   const [first, ...more] = topics
   if (!first) return ''
   if (more.length === 0) return `${quoted(first)} was`
@@ -105,47 +105,49 @@ function notesLine(before: SeenView, after: BoardView): MissedLine | null {
 function proposedLine(before: SeenView, after: BoardView): MissedLine | null {
   const known = new Set(before.topics.flatMap(({ id, merged = [] }) => [id, ...merged.map((other) => other.id)]))
   const added = after.topics.filter(({ id, secret, hidden }) => !known.has(id) && !secret && !hidden)
-  return added.length > 0 ? { text: `${named(added)} proposed.`, holds: ({ topics }) => allShown(added, topics) } : null
+  return added.length > 0
+    ? { text: `${topicsAsSubject(added)} proposed.`, holds: ({ topics }) => allShown(added, topics) }
+    : null
 }
 
 type Item = { id: Id; hidden?: true }
 
 /** Whether none of these topics or notes has been removed or hidden since. */
-function allShown(told: readonly Item[], now: readonly Item[]): boolean {
+function allShown(mentioned: readonly Item[], now: readonly Item[]): boolean {
   const hiddenNow = new Map(now.map(({ id, hidden }) => [id, hidden === true]))
-  return told.every(({ id, hidden = false }) => hiddenNow.get(id) === hidden)
+  return mentioned.every(({ id, hidden = false }) => hiddenNow.get(id) === hidden)
 }
 
 export type GapTracker = ReturnType<typeof createGapTracker>
 
 /** Notices gaps in the stream, also after the machine slept, and reports what happened meanwhile. */
-export function createGapTracker(tell: (lines: MissedLine[]) => void, now: () => number = Date.now) {
-  let heardAt = now()
-  let left: LastSeen | null = null
+export function createGapTracker(onMissed: (lines: MissedLine[]) => void, now: () => number = Date.now) {
+  let lastFrameAt = now()
+  let lastSeen: LastSeen | null = null
   return {
     /** Continues an absence that began when the user left an earlier page in this tab. */
     resume(earlier: LastSeen | null): void {
-      left ??= earlier
+      lastSeen ??= earlier
     },
     /** Returns the state to store if the user leaves the page now. */
-    seen: (view: BoardView): LastSeen => left ?? { view, at: now() },
+    seen: (view: BoardView): LastSeen => lastSeen ?? { view, at: now() },
     /** Starts a gap. Call when the connection is lost. */
     open(view: BoardView): void {
-      left ??= { view, at: heardAt }
+      lastSeen ??= { view, at: lastFrameAt }
     },
     /** Records that a frame has arrived. */
     recordFrame(): void {
-      if (!left) heardAt = now()
+      if (!lastSeen) lastFrameAt = now()
     },
     /** Ends the gap and reports what was missed. Call when the view is up to date again. */
     close(view: BoardView): void {
-      const gap = left
-      left = null
+      const gap = lastSeen
+      lastSeen = null
       const away = gap ? now() - gap.at : 0
-      heardAt = now()
-      const lines = gap && away >= worthMs ? missedBetween(gap.view, view) : []
+      lastFrameAt = now()
+      const lines = gap && away >= minAbsenceMs ? missedBetween(gap.view, view) : []
       // A gap in which nothing happened must not clear the unread lines of an earlier gap.
-      if (lines.length > 0) tell(lines)
+      if (lines.length > 0) onMissed(lines)
     },
   }
 }

@@ -5,7 +5,7 @@ import { votesWereReset } from './missed.ts'
 import { deciderName, inSeconds, outcomeText } from './round-words.ts'
 import { bidiIsolate, lengthText, thumbChoices } from './words.ts'
 
-const phases = {
+const phaseTexts = {
   collecting: 'We’re collecting topics.',
   voting: 'Voting is open.',
   discussing: 'The discussion is starting.',
@@ -19,15 +19,15 @@ const phases = {
 export function boardAnnouncement(before: BoardView, after: BoardView): string | null {
   if (before.cancelled !== after.cancelled)
     return after.cancelled ? 'This event is canceled.' : 'This event is back on.'
-  const phase = before.phase === after.phase ? null : newsOfPhase(before, after)
+  const phase = before.phase === after.phase ? null : phaseAnnouncement(before, after)
   const news = [
     phase,
-    newsOfTables(before, after),
-    newsOfDeputy(before, after),
-    newsOfBallots(before, after),
-    newsOfClock(before, after),
-    newsOfRound(before, after),
-    newsOfTopic(before, after),
+    tablesAnnouncement(before, after),
+    deputyAnnouncement(before, after),
+    voteResetAnnouncement(before, after),
+    phaseTimerAnnouncement(before, after),
+    thumbVoteAnnouncement(before, after),
+    topicAnnouncement(before, after),
   ].filter((text) => text !== null)
   return news.length > 0 ? news.join(' ') : null
 }
@@ -41,12 +41,12 @@ export function roleAnnouncement(before: Me | null, after: Me | null): string | 
   return after.moderator ? 'You’re a moderator now.' : 'You’re no longer a moderator.'
 }
 
-function newsOfTables({ tables: was }: BoardView, { tables: is, phase }: BoardView): string | null {
+function tablesAnnouncement({ tables: was }: BoardView, { tables: is, phase }: BoardView): string | null {
   if (was?.length === is?.length || phase === 'closed') return null
   return is ? `There are ${is.length} tables now.` : 'We’re back at one table.'
 }
 
-function newsOfDeputy({ deputyId: was }: BoardView, { deputyId: is, people, phase }: BoardView): string | null {
+function deputyAnnouncement({ deputyId: was }: BoardView, { deputyId: is, people, phase }: BoardView): string | null {
   if (was === is || phase === 'closed') return null
   if (is === null) return 'There’s no acting moderator anymore.'
   const name = people.find(({ id }) => id === is)?.name
@@ -54,20 +54,20 @@ function newsOfDeputy({ deputyId: was }: BoardView, { deputyId: is, people, phas
 }
 
 /** Announces that the votes were reset. Null if they weren't, or if there were visibly none to reset. */
-function newsOfBallots(before: BoardView, after: BoardView): string | null {
+function voteResetAnnouncement(before: BoardView, after: BoardView): string | null {
   const any = before.votesHidden || before.topics.some(({ votes = 0 }) => votes > 0)
   return any && votesWereReset(before.acts, after.acts)
     ? `Votes were reset. Everyone has ${counted(after.settings.votesEach, 'new vote')}.`
     : null
 }
 
-function newsOfPhase(before: BoardView, after: BoardView): string {
-  const words = phases[after.phase]
+function phaseAnnouncement(before: BoardView, after: BoardView): string {
+  const words = phaseTexts[after.phase]
   if (before.phase !== 'voting' || after.phase === 'closed') return words
   return after.votesHidden ? `${words} Votes stay hidden until voting ends.` : `Voting is over. ${words}`
 }
 
-function newsOfClock({ clock: was, phase }: BoardView, { clock: is, phase: now }: BoardView): string | null {
+function phaseTimerAnnouncement({ clock: was, phase }: BoardView, { clock: is, phase: now }: BoardView): string | null {
   if (is && is.id !== was?.id) return `Timer set to ${lengthText(is.lengthMs / 1000)}.`
   return was && !is && phase === now ? 'The timer was stopped.' : null
 }
@@ -76,7 +76,7 @@ function newsOfClock({ clock: was, phase }: BoardView, { clock: is, phase: now }
  * Announces a thumb vote's result or a stopped countdown. Example: "Thumbs: 3 more time, 1 either, 2 move on. Another 3
  * minutes in 5 seconds."
  */
-function newsOfRound({ round: was }: BoardView, after: BoardView): string | null {
+function thumbVoteAnnouncement({ round: was }: BoardView, after: BoardView): string | null {
   const { round: is, current } = after
   if (!is || is.open || was?.id !== is.id) return null
   const stays = current?.roundId === is.id
@@ -94,7 +94,7 @@ function newsOfRound({ round: was }: BoardView, after: BoardView): string | null
   return parts.filter(Boolean).join(' ') || null
 }
 
-function newsOfTopic(before: BoardView, after: BoardView): string | null {
+function topicAnnouncement(before: BoardView, after: BoardView): string | null {
   const was = before.current
   const is = after.current
   const title = (topicId: string) => after.topics.find(({ id }) => id === topicId)?.title ?? 'a topic'

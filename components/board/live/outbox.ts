@@ -40,12 +40,12 @@ export type OutboxPort = {
   keys(): readonly string[]
 }
 
-const slowestMs = 15_000
+const maxBackoffMs = 15_000
 
 /** Sends commands one at a time, in order, and retries each with the same id until it is saved or refused. */
 export function createOutbox(port: OutboxPort) {
-  let keptAs = port.keys()
-  let pending: PendingCommand[] = restore(port.storage, keptAs)
+  let storedKeys = port.keys()
+  let pending: PendingCommand[] = restorePending(port.storage, storedKeys)
   let running = false
   let stopped = true
   let stuck = false
@@ -58,10 +58,10 @@ export function createOutbox(port: OutboxPort) {
     const unsaved = pending.filter(({ state }) => state !== 'saved')
     const [key, ...others] = port.keys()
     try {
-      for (const name of [...keptAs, ...others])
+      for (const name of [...storedKeys, ...others])
         if (name !== key || unsaved.length === 0) port.storage?.removeItem(name)
       if (key !== undefined && unsaved.length > 0) port.storage?.setItem(key, JSON.stringify(unsaved))
-      keptAs = key === undefined ? [] : [key]
+      storedKeys = key === undefined ? [] : [key]
     } catch {
       // With full or blocked storage, commands do not survive a reload.
     }
@@ -91,9 +91,9 @@ export function createOutbox(port: OutboxPort) {
     if (answer.kind === 'again') {
       stuck = true
       change(item.command.id, 'waiting')
-      const pace = Math.min(slowestMs, 500 * 2 ** tries) * (0.75 + Math.random() / 2)
+      const backoffMs = Math.min(maxBackoffMs, 500 * 2 ** tries) * (0.75 + Math.random() / 2)
       tries += 1
-      await pause(answer.afterMs ?? pace)
+      await pause(answer.afterMs ?? backoffMs)
       return
     }
     tries = 0
@@ -118,7 +118,7 @@ export function createOutbox(port: OutboxPort) {
     })
   }
 
-  async function pump(): Promise<void> {
+  async function drainQueue(): Promise<void> {
     if (running || stopped) return
     running = true
     for (;;) {
@@ -136,7 +136,7 @@ export function createOutbox(port: OutboxPort) {
     add(command: BoardCommand, place: string): Promise<Outcome> {
       const done = new Promise<Outcome>((resolve) => waiting.set(command.id, resolve))
       set([...pending, { command, place, state: 'waiting', version: null }])
-      void pump()
+      void drainQueue()
       return done
     },
     /** Removes the commands that the server's view already includes at this version. */
@@ -147,7 +147,7 @@ export function createOutbox(port: OutboxPort) {
     /** Starts sending, including commands left unsent by an earlier page load. */
     start(): void {
       stopped = false
-      void pump()
+      void drainQueue()
     },
     /** Skips the backoff and retries now. Call when the connection is back. */
     retryNow(): void {
@@ -161,9 +161,9 @@ export function createOutbox(port: OutboxPort) {
   }
 }
 
-function restore(keep: OutboxPort['storage'], keys: readonly string[]): PendingCommand[] {
+function restorePending(storage: OutboxPort['storage'], keys: readonly string[]): PendingCommand[] {
   try {
-    const items = keys.flatMap((key): PendingCommand[] => JSON.parse(keep?.getItem(key) ?? '[]'))
+    const items = keys.flatMap((key): PendingCommand[] => JSON.parse(storage?.getItem(key) ?? '[]'))
     return items.map((item) => ({ ...item, state: 'waiting', version: null }))
   } catch {
     return []

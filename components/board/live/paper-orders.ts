@@ -5,7 +5,7 @@ import type { CommandDraft } from './live-board.ts'
 /** Number of paper voters, and their votes by topic. */
 export type PaperCount = { voters: number; votes: ReadonlyMap<Id, number> }
 
-type PaperOrder = Extract<CommandDraft, { type: 'set-paper-voters' | 'set-paper-votes' }>
+type PaperCommand = Extract<CommandDraft, { type: 'set-paper-voters' | 'set-paper-votes' }>
 
 /** The paper voters and paper votes that the board has now, for its open topics. */
 export function paperCountOf({ paperVoters, topics }: Pick<BoardView, 'paperVoters' | 'topics'>): PaperCount {
@@ -20,13 +20,13 @@ export function paperCountOf({ paperVoters, topics }: Pick<BoardView, 'paperVote
 export function paperCommandsFromForm(
   board: Pick<BoardView, 'paperVoters' | 'topics'>,
   typed: Pick<FormData, 'get'>,
-): PaperOrder[] {
+): PaperCommand[] {
   const count = (name: string, now: number): number => {
     const text = typed.get(name)
     return typeof text === 'string' ? Number(text.trim()) : now
   }
   const now = paperCountOf(board)
-  const votes = new Map([...now.votes].map(([id, stands]) => [id, count(id, stands)]))
+  const votes = new Map([...now.votes].map(([id, current]) => [id, count(id, current)]))
   return paperCommandsBetween(now, { voters: count('voters', now.voters), votes })
 }
 
@@ -34,10 +34,10 @@ export function paperCommandsFromForm(
  * The commands that change the count `from` into `to`. They are ordered so that no step has more votes than its voters
  * may cast: add voters first, then lower votes, then raise votes, and remove voters last.
  */
-export function paperCommandsBetween(from: PaperCount, to: PaperCount): PaperOrder[] {
-  const voters: PaperOrder[] = from.voters === to.voters ? [] : [{ type: 'set-paper-voters', count: to.voters }]
+export function paperCommandsBetween(from: PaperCount, to: PaperCount): PaperCommand[] {
+  const voters: PaperCommand[] = from.voters === to.voters ? [] : [{ type: 'set-paper-voters', count: to.voters }]
   const changed = [...to.votes].filter(([id, votes]) => votes !== (from.votes.get(id) ?? 0))
   const fewerFirst = changed.toSorted(([a, x], [b, y]) => x - (from.votes.get(a) ?? 0) - (y - (from.votes.get(b) ?? 0)))
-  const votes = fewerFirst.map(([topicId, count]): PaperOrder => ({ type: 'set-paper-votes', topicId, votes: count }))
+  const votes = fewerFirst.map(([topicId, count]): PaperCommand => ({ type: 'set-paper-votes', topicId, votes: count }))
   return to.voters > from.voters ? [...voters, ...votes] : [...votes, ...voters]
 }

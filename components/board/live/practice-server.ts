@@ -14,39 +14,39 @@ import type { EventStream, FrameName } from './connection.ts'
 import type { BoardServer } from './server.ts'
 
 /** The range of the random delay between two actions of the simulated participants. */
-const thinkMs = { fewest: 250, most: 900 }
-const beatMs = 15_000
+const simulationDelayMs = { fewest: 250, most: 900 }
+const heartbeatMs = 15_000
 
-type Heard = Parameters<EventStream['addEventListener']>[1]
+type FrameListener = Parameters<EventStream['addEventListener']>[1]
 
 /** Runs a practice board in the browser, with the same rules as a real one. Simulated people take part while its stream is open. */
 export function createPracticeServer(first: Board): BoardServer {
   let board = first
-  let listeners: Map<FrameName, Heard> | null = null
+  let listeners: Map<FrameName, FrameListener> | null = null
   let timers: ReturnType<typeof setTimeout>[] = []
   let due: ReturnType<typeof setTimeout> | undefined
 
-  function tell<N extends FrameName>(name: N, frame: Frames[N]): void {
+  function emit<N extends FrameName>(name: N, frame: Frames[N]): void {
     listeners?.get(name)?.({ data: JSON.stringify(frame), lastEventId: `${board.version}.moderator` })
   }
 
-  const ownPart = () => privateView(board, practiceModeratorId, true)
+  const ownPrivateView = () => privateView(board, practiceModeratorId, true)
 
-  function act(command: BoardCommand | SystemCommand, by: BoardActor): Result<unknown> {
+  function execute(command: BoardCommand | SystemCommand, by: BoardActor): Result<unknown> {
     const now = Date.now()
     const decided = decide(board, command, by, now)
     if (!decided.ok) return decided
-    const before = { view: view(board, 'moderator'), me: ownPart() }
+    const before = { view: view(board, 'moderator'), me: ownPrivateView() }
     board = applyEvents(board, decided.value, now)
-    tell('patch', diffViews(before.view, view(board, 'moderator')))
-    const me = ownPart()
-    if (JSON.stringify(me) !== JSON.stringify(before.me)) tell('me', { version: board.version, me })
-    arm()
+    emit('patch', diffViews(before.view, view(board, 'moderator')))
+    const me = ownPrivateView()
+    if (JSON.stringify(me) !== JSON.stringify(before.me)) emit('me', { version: board.version, me })
+    scheduleDueCommand()
     return decided
   }
 
   /** Sets a timer for the next due command. Timers may fire a little early, so it may be set again. */
-  function arm(): void {
+  function scheduleDueCommand(): void {
     clearTimeout(due)
     const next = nextTimer(board)
     if (!next || !listeners) return
@@ -56,11 +56,11 @@ export function createPracticeServer(first: Board): BoardServer {
         const { at } = next
         if (next.type === 'time-up') {
           const headCount = headCountAt(board, next.timeboxId, [...board.participants.keys()])
-          act({ type: 'time-up', id, timeboxId: next.timeboxId, endsAt: at, headCount }, { system: true })
+          execute({ type: 'time-up', id, timeboxId: next.timeboxId, endsAt: at, headCount }, { system: true })
         } else if (next.type === 'round-up')
-          act({ type: 'round-up', id, roundId: next.roundId, endsAt: at }, { system: true })
-        else act({ type: 'outcome-due', id, roundId: next.roundId, actsAt: at }, { system: true })
-        if (nextTimer(board)?.at === at) arm()
+          execute({ type: 'round-up', id, roundId: next.roundId, endsAt: at }, { system: true })
+        else execute({ type: 'outcome-due', id, roundId: next.roundId, actsAt: at }, { system: true })
+        if (nextTimer(board)?.at === at) scheduleDueCommand()
       },
       Math.max(0, next.at - Date.now()),
     )
@@ -70,19 +70,22 @@ export function createPracticeServer(first: Board): BoardServer {
 
   function simulate(): void {
     const id = simulatedIds[Math.floor(Math.random() * simulatedIds.length)] as Id
-    const wish = nextSimulatedCommand(board, id, Math.random)
-    if (wish) act({ id: newId(), ...wish } as BoardCommand, { id, moderator: false })
-    const { fewest, most } = thinkMs
+    const draft = nextSimulatedCommand(board, id, Math.random)
+    if (draft) execute({ id: newId(), ...draft } as BoardCommand, { id, moderator: false })
+    const { fewest, most } = simulationDelayMs
     timers[0] = setTimeout(simulate, fewest + Math.random() * (most - fewest))
   }
 
   function begin(): void {
-    tell('beat', { now: Date.now() })
-    tell('snapshot', { kind: 'moderator', view: view(board, 'moderator') })
-    tell('me', { version: board.version, me: ownPart() })
-    tell('presence', { present: present(), away: false })
-    timers = [setTimeout(simulate, thinkMs.most), setInterval(() => tell('beat', { now: Date.now() }), beatMs)]
-    arm()
+    emit('beat', { now: Date.now() })
+    emit('snapshot', { kind: 'moderator', view: view(board, 'moderator') })
+    emit('me', { version: board.version, me: ownPrivateView() })
+    emit('presence', { present: present(), away: false })
+    timers = [
+      setTimeout(simulate, simulationDelayMs.most),
+      setInterval(() => emit('beat', { now: Date.now() }), heartbeatMs),
+    ]
+    scheduleDueCommand()
   }
 
   function end(): void {
@@ -95,13 +98,13 @@ export function createPracticeServer(first: Board): BoardServer {
   return {
     practice: true,
     send: async (command) => {
-      const done = act(command, { id: practiceModeratorId, moderator: true })
+      const done = execute(command, { id: practiceModeratorId, moderator: true })
       return done.ok ? { kind: 'saved', version: board.version } : { kind: 'refused', refusal: done.failure }
     },
     join: async () => ({ ok: true }),
     read: async () => ({
       ...view(board, 'moderator'),
-      me: ownPart(),
+      me: ownPrivateView(),
       kind: 'moderator',
       present: present(),
       here: [...board.participants.keys()],
@@ -113,13 +116,13 @@ export function createPracticeServer(first: Board): BoardServer {
     time: async () => Date.now(),
     open: () => {
       end()
-      const heard = new Map<FrameName, Heard>()
-      listeners = heard
+      const streamListeners = new Map<FrameName, FrameListener>()
+      listeners = streamListeners
       // Like a real stream, send the first frames asynchronously, after the caller has added its listeners.
-      setTimeout(() => listeners === heard && begin())
+      setTimeout(() => listeners === streamListeners && begin())
       return {
-        addEventListener: (name, hear) => heard.set(name as FrameName, hear),
-        close: () => heard === listeners && end(),
+        addEventListener: (name, listener) => streamListeners.set(name as FrameName, listener),
+        close: () => streamListeners === listeners && end(),
       }
     },
   }

@@ -6,24 +6,24 @@ import { onGesture } from './gestures.ts'
  */
 export function keepScreenOn(): () => void {
   let lock: WakeLockSentinel | null = null
-  let asking = false
-  let over = false
+  let requesting = false
+  let stopped = false
 
-  async function hold(): Promise<void> {
-    if (asking || lock?.released === false || document.visibilityState !== 'visible') return
-    asking = true
+  async function requestLock(): Promise<void> {
+    if (requesting || lock?.released === false || document.visibilityState !== 'visible') return
+    requesting = true
     lock = (await navigator.wakeLock?.request('screen').catch(() => null)) ?? null
-    asking = false
-    if (over) void lock?.release()
+    requesting = false
+    if (stopped) void lock?.release()
   }
 
-  void hold()
-  const forget = onGesture(hold)
-  document.addEventListener('visibilitychange', hold)
+  void requestLock()
+  const stopListening = onGesture(requestLock)
+  document.addEventListener('visibilitychange', requestLock)
   return () => {
-    over = true
-    forget()
-    document.removeEventListener('visibilitychange', hold)
+    stopped = true
+    stopListening()
+    document.removeEventListener('visibilitychange', requestLock)
     void lock?.release()
   }
 }

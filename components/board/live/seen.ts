@@ -12,13 +12,13 @@ export type LastSeenPort = { who(): Id | undefined; boardId: Id; view(): BoardVi
 export function createLastSeenStore(gap: GapTracker, { boardId, who, view }: LastSeenPort) {
   const name = (): string => draftKey(who() ?? '', `seen ${boardId}`)
 
-  function keep(): void {
+  function save(): void {
     const { at, view: seen } = gap.seen(view())
     storeTabDraft(name(), JSON.stringify({ at, view: outlineOf(seen) }))
   }
 
-  function look(): void {
-    if (document.visibilityState === 'hidden') keep()
+  function saveIfHidden(): void {
+    if (document.visibilityState === 'hidden') save()
   }
 
   return {
@@ -27,12 +27,12 @@ export function createLastSeenStore(gap: GapTracker, { boardId, who, view }: Las
      * it.
      */
     start(): () => void {
-      gap.resume(leftIn(readTabDraft(name())))
-      document.addEventListener('visibilitychange', look)
-      window.addEventListener('pagehide', keep)
+      gap.resume(parseLastSeen(readTabDraft(name())))
+      document.addEventListener('visibilitychange', saveIfHidden)
+      window.addEventListener('pagehide', save)
       return () => {
-        document.removeEventListener('visibilitychange', look)
-        window.removeEventListener('pagehide', keep)
+        document.removeEventListener('visibilitychange', saveIfHidden)
+        window.removeEventListener('pagehide', save)
       }
     },
   }
@@ -51,9 +51,9 @@ function outlineOf({ phase, cancelled, topics, lines, acts = [] }: SeenView): Se
 }
 
 /** Parses the stored last-seen state. Null if there is none, or if another release stored it in a different shape. */
-function leftIn(kept: string | null): LastSeen | null {
+function parseLastSeen(stored: string | null): LastSeen | null {
   try {
-    const { at, view } = JSON.parse(kept ?? '')
+    const { at, view } = JSON.parse(stored ?? '')
     return typeof at === 'number' && Array.isArray(view.topics) && Array.isArray(view.lines) ? { at, view } : null
   } catch {
     return null

@@ -6,13 +6,13 @@ export type AlertKind = (typeof alertKinds)[number]
 export type AlertPoint = 'minute' | 'zero'
 
 /** Timers up to this length, in seconds, have no alert at one minute left. */
-const shortSeconds = 90
+const shortTimerSeconds = 90
 
 /** Which alert point a timer passed between the readings `before` and `now` (seconds left), or null if none. */
 export function alertPointBetween(before: number, now: number, lengthSeconds: number): AlertPoint | null {
   if (before > 0 && now <= 0) return 'zero'
   const minute = before > 60 && now <= 60 && now > 50
-  return minute && lengthSeconds > shortSeconds ? 'minute' : null
+  return minute && lengthSeconds > shortTimerSeconds ? 'minute' : null
 }
 
 /** The alerts that are still to come for a timer, each with the time at which it is due. */
@@ -21,7 +21,7 @@ export function upcomingAlerts(
   now: Instant,
 ): { moment: AlertPoint; at: Instant }[] {
   const marks: { moment: AlertPoint; at: Instant }[] = [{ moment: 'zero', at: endsAt }]
-  if (lengthMs > shortSeconds * 1000) marks.push({ moment: 'minute', at: endsAt - 60_000 })
+  if (lengthMs > shortTimerSeconds * 1000) marks.push({ moment: 'minute', at: endsAt - 60_000 })
   return marks.filter(({ at }) => at > now)
 }
 
@@ -77,14 +77,14 @@ export async function setAlertEnabled(signal: AlertKind, on: boolean): Promise<b
 async function mayNotify(): Promise<boolean> {
   const answer = await Promise.resolve(Notification.requestPermission()).catch(() => 'denied')
   if (answer !== 'granted') return false
-  return attempt(() => new Notification('We’ll let you know like this when time’s up.', anew).close())
+  return tryQuietly(() => new Notification('We’ll let you know like this when time’s up.', notificationOptions).close())
 }
 
 /** The shared tag makes each notification replace the previous one. `renotify` makes it alert the user again. */
-const anew = { tag: 'quorum-time', renotify: true }
+const notificationOptions = { tag: 'quorum-time', renotify: true }
 
 /** Runs the callback and returns false if it throws, so that a failing alert cannot break the page. */
-function attempt(work: () => void): boolean {
+function tryQuietly(work: () => void): boolean {
   try {
     work()
     return true
@@ -99,46 +99,49 @@ export function hasBackgroundAlerts(): boolean {
 }
 
 /** Plays every enabled alert. A notification is shown only while the tab is hidden, or for a test. */
-export function playAlerts(moment: AlertPoint, about: string, tried = false): void {
-  if (isAlertEnabled('sound') && isAlertSupported('sound')) attempt(() => sound(moment))
+export function playAlerts(moment: AlertPoint, about: string, isTest = false): void {
+  if (isAlertEnabled('sound') && isAlertSupported('sound')) tryQuietly(() => playChime(moment))
   if (isAlertEnabled('vibration') && isAlertSupported('vibration'))
-    attempt(() => navigator.vibrate(moment === 'zero' ? [200, 100, 200] : 200))
+    tryQuietly(() => navigator.vibrate(moment === 'zero' ? [200, 100, 200] : 200))
   if (
     isAlertEnabled('notification') &&
     isAlertSupported('notification') &&
-    (tried || document.visibilityState === 'hidden')
+    (isTest || document.visibilityState === 'hidden')
   )
-    attempt(() => new Notification(moment === 'zero' ? 'Time’s up' : 'One minute left', { ...anew, body: about }))
+    tryQuietly(
+      () =>
+        new Notification(moment === 'zero' ? 'Time’s up' : 'One minute left', { ...notificationOptions, body: about }),
+    )
 }
 
 let audio: AudioContext | null = null
 
 /** Plays the chime: once at one minute left, twice when time's up. */
-function sound(moment: AlertPoint): void {
+function playChime(moment: AlertPoint): void {
   audio ??= new AudioContext()
   const { currentTime } = audio
-  overSilentMode()
+  overrideSilentMode()
   void audio.resume()
-  for (const at of moment === 'zero' ? [0, 0.35] : [0]) ring(audio, currentTime + at)
+  for (const at of moment === 'zero' ? [0, 0.35] : [0]) playDing(audio, currentTime + at)
 }
 
-let ringing: ReturnType<typeof setTimeout> | undefined
+let audioSessionTimer: ReturnType<typeof setTimeout> | undefined
 
 /**
  * Lets the chime play on an iPhone in silent mode, which mutes Web Audio unless the page declares media playback.
  * Playback mode pauses other audio, so it is switched off again after the chime.
  */
-function overSilentMode(): void {
+function overrideSilentMode(): void {
   const { audioSession } = navigator as { audioSession?: { type: string } }
   if (!audioSession) return
   audioSession.type = 'playback'
-  clearTimeout(ringing)
-  ringing = setTimeout(() => {
+  clearTimeout(audioSessionTimer)
+  audioSessionTimer = setTimeout(() => {
     audioSession.type = 'auto'
   }, 2_000)
 }
 
-function ring(context: AudioContext, at: number): void {
+function playDing(context: AudioContext, at: number): void {
   for (const [pitch, loudness] of [
     [1244.5, 0.25],
     [2793.8, 0.08],
@@ -159,7 +162,7 @@ function ring(context: AudioContext, at: number): void {
  */
 export function unlockAudio(): void {
   if (!isAlertEnabled('sound') || !isAlertSupported('sound')) return
-  attempt(() => {
+  tryQuietly(() => {
     audio ??= new AudioContext()
     void audio.resume()
   })

@@ -90,8 +90,8 @@ export type Snapshot = { view: BoardView; me: Me | null; present: number }
  * @param now - returns the server's time, for optimistic updates
  * @param fixedTable - the table that a wall shows, regardless of who is signed in on it
  */
-export function createBoardStore(first: Snapshot, opened: Viewer, now: () => number, fixedTable?: number) {
-  let viewer = opened
+export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: () => number, fixedTable?: number) {
+  let viewer = initialViewer
   const listeners = new Set<() => void>()
   let server: ClientState = { view: first.view, me: first.me }
 
@@ -106,15 +106,15 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     return { table, view: queue && !fixedTable ? withTableQueue(view, queue) : view }
   }
 
-  const opening = forPage({ view: withOwnNames(first.view, first.me), me: first.me })
+  const initialPage = forPage({ view: withOwnNames(first.view, first.me), me: first.me })
   let state: BoardState = {
-    ...opening,
+    ...initialPage,
     runsTable: null,
-    me: first.me ?? standIn(first.view, viewer),
+    me: first.me ?? placeholderMe(first.view, viewer),
     joined: first.me !== null,
     viewer,
     signedOut: false,
-    index: indexBoard(opening.view),
+    index: indexBoard(initialPage.view),
     pending: [],
     stuck: false,
     refusals: {},
@@ -134,20 +134,20 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
   /** For each place, the refused command and the refusal code last predicted for it (null if it would be accepted). */
   const refused = new Map<string, { command: BoardCommand; verdict: string | null }>()
 
-  let held = 0
+  let batchDepth = 0
   let stale = false
-  let untold = false
+  let hasPendingNotification = false
 
   function set(change: Partial<BoardState>): void {
     state = { ...state, ...change }
-    untold = held > 0
-    if (!untold) for (const told of listeners) told()
+    hasPendingNotification = batchDepth > 0
+    if (!hasPendingNotification) for (const listener of listeners) listener()
   }
 
   /** Recomputes the state by applying pending commands to the server's view. Inside a batch, this is deferred. */
-  function draw(change: Partial<BoardState> = {}): void {
+  function recompute(change: Partial<BoardState> = {}): void {
     const pending = change.pending ?? state.pending
-    stale = held > 0
+    stale = batchDepth > 0
     if (stale) {
       set(change)
       return
@@ -155,82 +155,82 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     const commands = pending.map(({ command }) => command)
     const shown = applyPending(
       withOwnNames(server.view, server.me),
-      server.me ?? standIn(server.view, viewer),
+      server.me ?? placeholderMe(server.view, viewer),
       commands,
       now(),
     )
     const { view, table } = forPage(shown)
     const index = indexBoard(view, state)
-    const refusals = standing(shown, change.refusals ?? state.refusals)
+    const refusals = withoutObsoleteRefusals(shown, change.refusals ?? state.refusals)
     const missed = stillTrue(state.missed)
     set({ ...change, refusals, missed, view, table, me: shown.me, joined: server.me !== null, index })
   }
 
   function stillTrue(missed: readonly MissedLine[]): readonly MissedLine[] {
-    const holding = missed.filter(({ holds }) => holds(server.view, server.me))
+    const holding = missed.filter(({ holds: stillApplies }) => stillApplies(server.view, server.me))
     return holding.length === missed.length ? missed : holding
   }
 
-  function verdictOn(command: BoardCommand, { view, me }: ClientState): string | null {
+  function predictRefusalCode(command: BoardCommand, { view, me }: ClientState): string | null {
     const verdict = check(view, me, command, now())
     return verdict.ok ? null : verdict.failure.code
   }
 
   /** Removes the refusals that no longer apply, because the board would now answer their command differently. */
-  function standing(shown: ClientState, refusals: BoardState['refusals']): BoardState['refusals'] {
+  function withoutObsoleteRefusals(shown: ClientState, refusals: BoardState['refusals']): BoardState['refusals'] {
     const over = Object.entries(refusals).filter(([place, { code }]) => {
       const about = refused.get(place)
       if (!about) return false
-      const verdict = verdictOn(about.command, shown)
+      const verdict = predictRefusalCode(about.command, shown)
       // The change that caused the refusal may reach this page a moment later, so an unchanged prediction also counts.
-      const holds = verdict === code || verdict === about.verdict
+      const stillApplies = verdict === code || verdict === about.verdict
       about.verdict = verdict
-      return !holds
+      return !stillApplies
     })
     if (over.length === 0) return refusals
     const gone = new Set(over.map(([place]) => place))
     return Object.fromEntries(Object.entries(refusals).filter(([place]) => !gone.has(place)))
   }
 
-  function take(view: BoardView): void {
+  function applyView(view: BoardView): void {
     const text = boardAnnouncement(atOwnTable(server.view), atOwnTable(view))
     server = { ...server, view }
-    draw(text === null ? {} : { news: said(text) })
+    recompute(text === null ? {} : { news: announcement(text) })
   }
 
-  const said = (text: string, kind: AnnouncementKind = 'board') => ({ kind, text, count: state.news.count + 1 })
+  const announcement = (text: string, kind: AnnouncementKind = 'board') => ({ kind, text, count: state.news.count + 1 })
 
   return {
     get: (): BoardState => state,
     /** Applies several changes in one render. */
     batch(work: () => void): void {
-      held += 1
+      batchDepth += 1
       work()
-      held -= 1
-      if (held > 0) return
-      if (stale) draw()
-      else if (untold) set({})
+      batchDepth -= 1
+      if (batchDepth > 0) return
+      if (stale) recompute()
+      else if (hasPendingNotification) set({})
     },
     /** The server's latest view, without pending commands. */
     server: (): ClientState => server,
     /** The server's latest view, narrowed to the viewer's table. */
     atTable: (): BoardView => atOwnTable(server.view),
-    subscribe(told: () => void): () => void {
-      listeners.add(told)
-      return () => listeners.delete(told)
+    subscribe(listener: () => void): () => void {
+      listeners.add(listener)
+      return () => listeners.delete(listener)
     },
-    applySnapshot: (view: BoardView): void => take(view),
+    applySnapshot: (view: BoardView): void => applyView(view),
     /** Applies a patch. Returns false if it starts at another version, in which case a snapshot is needed. */
     takePatch(patch: ViewPatch): boolean {
       const view = applyPatch(server.view, patch)
       if (view === 'gap') return false
-      if (view !== server.view) take(view)
+      if (view !== server.view) applyView(view)
       return true
     },
     takeMe(me: Me | null): void {
       const text = roleAnnouncement(server.me, me)
       server = { ...server, me }
-      draw(text === null ? {} : { news: said(text, 'own') })
+      recompute(text === null ? {} : { news: announcement(text, 'own') })
     },
     /** Ends the session: drops everything that only a member or moderator may have. */
     signOut(): void {
@@ -238,14 +238,14 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
       deleteAllDrafts()
       viewer = { member: null, moderator: false, going: false }
       server = { ...server, me: null }
-      draw({ viewer, signedOut: true, news: said('You’re signed out.', 'own') })
+      recompute({ viewer, signedOut: true, news: announcement('You’re signed out.', 'own') })
     },
-    setPending: (pending: readonly PendingCommand[], stuck: boolean): void => draw({ pending, stuck }),
+    setPending: (pending: readonly PendingCommand[], stuck: boolean): void => recompute({ pending, stuck }),
     setConnectionState(link: ConnectionState): void {
       if (link !== state.connectionState) set({ connectionState: link })
     },
-    setPresence({ present, away, longAway = false, meeting: told }: Frames['presence']): void {
-      const meeting = told && JSON.stringify(told) !== JSON.stringify(state.meeting) ? told : state.meeting
+    setPresence({ present, away, longAway = false, meeting: listener }: Frames['presence']): void {
+      const meeting = listener && JSON.stringify(listener) !== JSON.stringify(state.meeting) ? listener : state.meeting
       const known = present === state.present && away === state.away && longAway === state.longAway
       if (known && meeting === state.meeting) return
       const alone = away && !state.away && state.view.stage === 'running'
@@ -254,7 +254,7 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
         away,
         longAway,
         meeting,
-        ...(alone && { news: said('The moderator has stepped away.') }),
+        ...(alone && { news: announcement('The moderator has stepped away.') }),
       })
     },
     setRunsTable: (runsTable: number | null): void => set({ runsTable }),
@@ -263,15 +263,15 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     setMissed(lines: readonly MissedLine[]): void {
       const missed = stillTrue(lines)
       const texts = missed.map(({ text }) => text).join(' ')
-      set({ missed, ...(texts && { news: said(`While you were away: ${texts}`) }) })
+      set({ missed, ...(texts && { news: announcement(`While you were away: ${texts}`) }) })
     },
     /** Announces to screen readers. */
-    announce: (text: string, kind: AnnouncementKind = 'own'): void => set({ news: said(text, kind) }),
+    announce: (text: string, kind: AnnouncementKind = 'own'): void => set({ news: announcement(text, kind) }),
     /** Shows and announces a refusal. If `command` is given, the refusal is cleared once it no longer applies. */
     refuse(place: string, refusal: Refusal, command?: BoardCommand): void {
-      if (command) refused.set(place, { command, verdict: verdictOn(command, state) })
+      if (command) refused.set(place, { command, verdict: predictRefusalCode(command, state) })
       else refused.delete(place)
-      set({ refusals: { ...state.refusals, [place]: refusal }, news: said(refusal.message, 'own') })
+      set({ refusals: { ...state.refusals, [place]: refusal }, news: announcement(refusal.message, 'own') })
     },
 
     clearRefusal(place: string): void {
@@ -287,13 +287,13 @@ export function createBoardStore(first: Snapshot, opened: Viewer, now: () => num
     askToJoin: (joinFor: BoardCommand['type']): void => set({ joinAsked: state.joinAsked + 1, joinFor }),
     /** Shows and announces the confirmation for a new topic. Null hides the confirmation. */
     setAdded(added: Id | null): void {
-      set(added === null ? { added } : { added, news: said('Your topic is on the board.', 'own') })
+      set(added === null ? { added } : { added, news: announcement('Your topic is on the board.', 'own') })
     },
   }
 }
 
 /** A placeholder `Me` for a member who has not joined yet. Null for a visitor, or if the board would refuse them. */
-function standIn(view: BoardView, viewer: Viewer): Me | null {
+function placeholderMe(view: BoardView, viewer: Viewer): Me | null {
   const { member, moderator } = viewer
   if (!member || checkAdmission(view, false, viewer) !== null) return null
   const votesLeft = view.settings.votesEach
