@@ -8,9 +8,9 @@ import { Button } from '#components/ui/button.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
 
 /** Whether a command sent from this place on the page is still unsaved. `matches` narrows which commands count. */
-export function useBusy(place: string, counts: (command: BoardCommand) => boolean = () => true): boolean {
+export function useBusy(place: string, matches: (command: BoardCommand) => boolean = () => true): boolean {
   return useBoard((state) =>
-    state.pending.some((item) => item.place === place && item.state !== 'saved' && counts(item.command)),
+    state.pending.some((item) => item.place === place && item.state !== 'saved' && matches(item.command)),
   )
 }
 
@@ -20,9 +20,9 @@ export function isSecondClick({ detail }: { detail: number }): boolean {
 }
 
 /** Whether a command was created from this draft, which means that it has all of the draft's values. */
-function isOf(command: BoardCommand, order: CommandDraft): boolean {
+function matchesDraft(command: BoardCommand, draft: CommandDraft): boolean {
   const given = new Map<string, unknown>(Object.entries(command))
-  return Object.entries(order).every(([key, value]) => given.get(key) === value)
+  return Object.entries(draft).every(([key, value]) => given.get(key) === value)
 }
 
 /**
@@ -31,10 +31,10 @@ function isOf(command: BoardCommand, order: CommandDraft): boolean {
  * after each click.
  */
 export function CommandButton({
-  order,
+  order: draft,
   place,
   once = false,
-  repeatable: again = false,
+  repeatable = false,
   children,
   ...rest
 }: { order: CommandDraft; place: string; once?: boolean; repeatable?: boolean } & Omit<
@@ -44,14 +44,17 @@ export function CommandButton({
   const { run } = useBoardLive()
   // A toggle button switches to its opposite command at once, but must stay busy until the pressed one is saved.
   const [pressed, press] = useState<CommandDraft | null>(null)
-  const busy = useBusy(place, (command) => isOf(command, order) || (pressed !== null && isOf(command, pressed)))
+  const busy = useBusy(
+    place,
+    (command) => matchesDraft(command, draft) || (pressed !== null && matchesDraft(command, pressed)),
+  )
   return (
     <Button
       aria-busy={busy}
       onClick={(event) => {
-        if (rest['aria-disabled'] || (!again && isSecondClick(event)) || (once && busy)) return
-        press(order)
-        void run(order, place)
+        if (rest['aria-disabled'] || (!repeatable && isSecondClick(event)) || (once && busy)) return
+        press(draft)
+        void run(draft, place)
       }}
       {...rest}
     >

@@ -10,7 +10,7 @@ import { type DialogKind, LiveRegionHostContext, OpenDialogContext } from './dia
 export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
   const { store, run, wouldAccept: takes } = useBoardLive()
   const [shown, show] = useState<{ dialog: DialogKind; Dialog: typeof BoardDialog } | null>(null)
-  const [voice, setVoice] = useState<Element | null>(null)
+  const [liveRegionHost, setLiveRegionHost] = useState<Element | null>(null)
   const opener = useRef<Element | null>(null)
   const open = useCallback(
     (dialog: DialogKind) => {
@@ -43,13 +43,13 @@ export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
   }
   return (
     <OpenDialogContext value={open}>
-      <LiveRegionHostContext value={voice}>{children}</LiveRegionHostContext>
+      <LiveRegionHostContext value={liveRegionHost}>{children}</LiveRegionHostContext>
       {shown ? (
         <shown.Dialog
           key={JSON.stringify(shown.dialog)}
           dialog={shown.dialog}
           onClose={close}
-          liveRegionRef={setVoice}
+          liveRegionRef={setLiveRegionHost}
         />
       ) : null}
     </OpenDialogContext>

@@ -5,12 +5,12 @@ import { useAfterHydration } from '#components/board/live/use-opened.ts'
 import { LinkedText } from './linked-text.tsx'
 
 /** Matches Markdown syntax. For text without any, the parser is not loaded. */
-const marks = /[*_`~#>|[\]\\]|^[ \t]*(?:[-+]|\d+[.)])[ \t]/m
+const markdownSyntax = /[*_`~#>|[\]\\]|^[ \t]*(?:[-+]|\d+[.)])[ \t]/m
 
 type Props = { details: string; plain: ReactNode }
 /** The fallback module if the parser cannot be loaded. It shows the plain text. */
-const asTyped = { default: ({ plain }: Props): ReactNode => plain }
-const Marked = lazy(() => import('./details-markdown.tsx').catch(() => asTyped))
+const plainTextFallback = { default: ({ plain }: Props): ReactNode => plain }
+const LazyMarkdown = lazy(() => import('./details-markdown.tsx').catch(() => plainTextFallback))
 
 /** A topic's details. Markdown is rendered after hydration by a lazily loaded parser, unless they are `folded`. */
 export function DetailsText({ details, folded = false }: { details: string; folded?: boolean }): ReactNode {
@@ -20,15 +20,15 @@ export function DetailsText({ details, folded = false }: { details: string; fold
       <LinkedText text={details} />
     </p>
   )
-  return folded || !marks.test(details) ? plain : <OnceOpened details={details} plain={plain} />
+  return folded || !markdownSyntax.test(details) ? plain : <DeferredMarkdown details={details} plain={plain} />
 }
 
-function OnceOpened({ details, plain }: Props): ReactNode {
+function DeferredMarkdown({ details, plain }: Props): ReactNode {
   const opened = useAfterHydration()
   if (!opened) return plain
   return (
     <Suspense fallback={plain}>
-      <Marked details={details} plain={plain} />
+      <LazyMarkdown details={details} plain={plain} />
     </Suspense>
   )
 }

@@ -17,7 +17,7 @@ export function MoreMenu({ name, children }: { name: string; children: ReactNode
 
   useEffect(() => {
     if (!open) return
-    const leave = ({ target }: Event): void => {
+    const closeIfOutside = ({ target }: Event): void => {
       if (!(target instanceof Node && menu.current?.contains(target))) setOpen(false)
     }
     const cancel = ({ key }: KeyboardEvent): void => {
@@ -27,8 +27,8 @@ export function MoreMenu({ name, children }: { name: string; children: ReactNode
     }
     const listening = new AbortController()
     const { signal } = listening
-    document.addEventListener('pointerdown', leave, { signal })
-    document.addEventListener('focusin', leave, { signal })
+    document.addEventListener('pointerdown', closeIfOutside, { signal })
+    document.addEventListener('focusin', closeIfOutside, { signal })
     document.addEventListener('keydown', cancel, { signal })
     return () => listening.abort()
   }, [open])
@@ -38,7 +38,7 @@ export function MoreMenu({ name, children }: { name: string; children: ReactNode
     setOpen(!open)
   }
   // Closes the menu before the action runs, so that a dialog opened by the action returns the focus to the button.
-  const closeOnAct = ({ target }: MouseEvent<HTMLElement>): void => {
+  const closeOnAction = ({ target }: MouseEvent<HTMLElement>): void => {
     if (!(target instanceof Element && target.closest('button, a'))) return
     setOpen(false)
     button.current?.focus()
@@ -54,7 +54,7 @@ export function MoreMenu({ name, children }: { name: string; children: ReactNode
           hidden={!open}
           // Safari doesn't focus a pressed button. Without this, the focus would leave the menu and close it.
           tabIndex={-1}
-          onClickCapture={closeOnAct}
+          onClickCapture={closeOnAction}
         >
           {children}
         </div>

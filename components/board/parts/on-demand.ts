@@ -24,12 +24,12 @@ export function createLazyModuleHook<Code extends object>(
 
   async function load(): Promise<void> {
     code ??= await download()
-    for (const told of listeners) told()
+    for (const listener of listeners) listener()
   }
 
-  function subscribe(told: () => void): () => void {
-    listeners.add(told)
-    return () => listeners.delete(told)
+  function subscribe(listener: () => void): () => void {
+    listeners.add(listener)
+    return () => listeners.delete(listener)
   }
 
   // biome-ignore lint/correctness/noComponentHookFactories: each hook is made once, at module level

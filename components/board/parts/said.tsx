@@ -27,18 +27,18 @@ export function LiveRegion(): ReactNode {
   const [spoken, speak] = useState({ text: '', count: 0 })
   const [moved, move] = useState({ place, count: 0 })
   if (moved.place !== place) move({ place, count: spoken.count })
-  useLinkNews()
+  useConnectionAnnouncements()
   useEffect(() => {
-    let heard = store.get().news.count
-    const crier = createAnnouncer((text) => speak(({ count }) => ({ text, count: count + 1 })))
-    const forget = store.subscribe(() => {
+    let lastCount = store.get().news.count
+    const announcer = createAnnouncer((text) => speak(({ count }) => ({ text, count: count + 1 })))
+    const unsubscribe = store.subscribe(() => {
       const { kind, text, count } = store.get().news
-      if (count !== heard) crier.announce(kind, text)
-      heard = count
+      if (count !== lastCount) announcer.announce(kind, text)
+      lastCount = count
     })
     return () => {
-      forget()
-      crier.stop()
+      unsubscribe()
+      announcer.stop()
     }
   }, [store])
   const region = (
@@ -52,9 +52,9 @@ export function LiveRegion(): ReactNode {
 }
 
 /** Connection losses shorter than this are not announced. */
-const awayMs = 4_000
+const offlineNoticeDelayMs = 4_000
 
-function useLinkNews(): void {
+function useConnectionAnnouncements(): void {
   const { store } = useBoardLive()
   const link = useBoard((state) => state.connectionState)
   const [lost, setLost] = useState(false)
@@ -67,7 +67,7 @@ function useLinkNews(): void {
     const timer = setTimeout(() => {
       setLost(true)
       store.announce('You’re offline. We’ll send your changes once you’re back.', 'link')
-    }, awayMs)
+    }, offlineNoticeDelayMs)
     return () => clearTimeout(timer)
   }, [link, lost, store])
 }

@@ -16,18 +16,18 @@ export const checkedDraftValue = 'on'
 export function useDraft(
   key: string | null,
   field: RefObject<HTMLInputElement | HTMLTextAreaElement | null>,
-  onKept?: (text: string) => void,
+  onRestored?: (text: string) => void,
 ): (text: string) => void {
   const name = useDraftKey(key)
   useEffect(() => {
-    const kept = name === null ? null : readTabDraft(name)
+    const stored = name === null ? null : readTabDraft(name)
     const input = field.current
-    if (!kept || !input) return
+    if (!stored || !input) return
     if (input.type === 'checkbox') return void Object.assign(input, { checked: true })
     if (input.value !== '') return
-    input.value = kept
-    onKept?.(kept)
-  }, [name, field, onKept])
+    input.value = stored
+    onRestored?.(stored)
+  }, [name, field, onRestored])
   return (text) => {
     if (name !== null) storeTabDraft(name, text)
   }

@@ -10,23 +10,23 @@ export function useNoteFieldScrollAnchor(board: RefObject<HTMLElement | null>): 
   useEffect(() => {
     const element = board.current
     if (!element) return
-    let held: { form: Element; top: number } | null = null
+    let anchor: { form: Element; top: number } | null = null
     const topOf = (form: Element): number => form.getBoundingClientRect().top + scrollY
-    const hold = ({ target }: FocusEvent): void => {
+    const setAnchor = ({ target }: FocusEvent): void => {
       const form = target instanceof Element ? target.closest('.line-form') : null
-      held = form && { form, top: topOf(form) }
+      anchor = form && { form, top: topOf(form) }
     }
     const resized = new ResizeObserver(() => {
-      if (!held?.form.contains(document.activeElement)) return
-      const top = topOf(held.form)
-      if (top !== held.top) scrollBy({ top: top - held.top, behavior: 'instant' })
-      held.top = top
+      if (!anchor?.form.contains(document.activeElement)) return
+      const top = topOf(anchor.form)
+      if (top !== anchor.top) scrollBy({ top: top - anchor.top, behavior: 'instant' })
+      anchor.top = top
     })
     resized.observe(element)
-    element.addEventListener('focusin', hold)
+    element.addEventListener('focusin', setAnchor)
     return () => {
       resized.disconnect()
-      element.removeEventListener('focusin', hold)
+      element.removeEventListener('focusin', setAnchor)
     }
   }, [board])
 }

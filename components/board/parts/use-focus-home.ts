@@ -18,7 +18,7 @@ export function useFocusRecovery(board: RefObject<HTMLElement | null>, fallback:
         homes.push(at.getAttribute('data-home') ?? '')
       last = { element: event.target, homes: [...homes, fallback] }
     }
-    const goHome = (): void => {
+    const restoreFocus = (): void => {
       if (!last || last.element.isConnected || document.activeElement !== document.body) return
       for (const id of last.homes) {
         const home = document.getElementById(id)
@@ -30,10 +30,10 @@ export function useFocusRecovery(board: RefObject<HTMLElement | null>, fallback:
     }
     const element = board.current
     element?.addEventListener('focusin', remember)
-    const forget = store.subscribe(() => requestAnimationFrame(goHome))
+    const unsubscribe = store.subscribe(() => requestAnimationFrame(restoreFocus))
     return () => {
       element?.removeEventListener('focusin', remember)
-      forget()
+      unsubscribe()
     }
   }, [board, store, fallback])
 }
