@@ -6,7 +6,7 @@ import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 
-const lengths = [1, 2, 3, 5]
+const presetMinutes = [1, 2, 3, 5]
 
 /** Parses "1:30" or "4" (minutes) into seconds. Null if invalid. */
 export function parseTimerLength(text: string): number | null {
@@ -24,7 +24,7 @@ export function PhaseTimerMenu(): ReactNode {
   const [open, setOpen] = useState(false)
   const opener = useRef<HTMLButtonElement>(null)
   const panel = useId()
-  const fold = (): void => {
+  const collapse = (): void => {
     setOpen(false)
     opener.current?.focus()
   }
@@ -47,21 +47,21 @@ export function PhaseTimerMenu(): ReactNode {
       ) : null}
       {open ? (
         <div id={panel} className="clock-fold">
-          <Lengths onSet={fold} />
+          <TimerLengthPicker onSet={collapse} />
         </div>
       ) : null}
     </>
   )
 }
 
-function Lengths({ onSet }: { onSet: () => void }): ReactNode {
+function TimerLengthPicker({ onSet }: { onSet: () => void }): ReactNode {
   const { run, store } = useBoardLive()
   const [error, setError] = useState<string | null>(null)
   const start = (seconds: number): void => {
     onSet()
     void run({ type: 'start-clock', seconds }, 'phase')
   }
-  const own = (event: FormEvent<HTMLFormElement>): void => {
+  const submitCustomLength = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const form = event.currentTarget
     const seconds = parseTimerLength(String(new FormData(form).get('length')))
@@ -77,12 +77,12 @@ function Lengths({ onSet }: { onSet: () => void }): ReactNode {
   }
   return (
     <div className="clock-lengths">
-      {lengths.map((minutes) => (
+      {presetMinutes.map((minutes) => (
         <Button key={minutes} size="small" variant="secondary" onClick={() => start(minutes * 60)}>
           {minutes} min
         </Button>
       ))}
-      <form noValidate onSubmit={own} className="clock-own">
+      <form noValidate onSubmit={submitCustomLength} className="clock-own">
         <TextInput
           scope="clock"
           name="length"

@@ -29,7 +29,7 @@ export function PhaseCup(): ReactNode {
         <VotingProgressCup className="small-cup done-cup" people={people} done={done} />
       )}
       <p className="choosing-words">
-        {clock ? <ClockWords clock={clock} voting={voting} /> : null}
+        {clock ? <PhaseTimerLabel clock={clock} voting={voting} /> : null}
         {voting ? (
           <span className="fact text-muted">
             {done} of {people} done voting{onPaper > 0 ? ` · ${onPaper}\u00a0on\u00a0paper` : ''}
@@ -41,7 +41,7 @@ export function PhaseCup(): ReactNode {
   )
 }
 
-const running = ({ endsAt }: PhaseClock) => ({ id: '', number: 1, lengthMs: 0, endsAt, leftMs: null })
+const asTimebox = ({ endsAt }: PhaseClock) => ({ id: '', number: 1, lengthMs: 0, endsAt, leftMs: null })
 
 /** The cup without a timer: a dot per person, filled once they're done voting. */
 export function VotingProgressCup({
@@ -77,8 +77,8 @@ export function PhaseTimerCup({
   done: number
   className: string
 }): ReactNode {
-  const seconds = useSecondsLeft(running(clock))
-  useClockNews(clock, seconds)
+  const seconds = useSecondsLeft(asTimebox(clock))
+  usePhaseTimerAnnouncements(clock, seconds)
   return (
     <TimerCup
       className={className}
@@ -92,14 +92,14 @@ export function PhaseTimerCup({
   )
 }
 
-function ClockWords({ clock, voting }: { clock: PhaseClock; voting: boolean }): ReactNode {
-  const over = useSecondsLeft(running(clock)) === 0
+function PhaseTimerLabel({ clock, voting }: { clock: PhaseClock; voting: boolean }): ReactNode {
+  const over = useSecondsLeft(asTimebox(clock)) === 0
   const what = voting ? 'to vote' : 'to propose topics'
   return <span className="font-semibold">{over ? 'Time’s up.' : `Time ${what}`}</span>
 }
 
 /** Tells screen readers when a minute is left, and when time is up. */
-function useClockNews({ lengthMs }: PhaseClock, seconds: number): void {
+function usePhaseTimerAnnouncements({ lengthMs }: PhaseClock, seconds: number): void {
   const { store } = useBoardLive()
   const last = useRef(seconds)
   useEffect(() => {

@@ -33,7 +33,7 @@ export function MainButtons({ current }: { current: Current }): ReactNode {
       {['clock', 'next'].map((place) => (
         <RefusalMessage key={place} place={place} />
       ))}
-      {over ? <Decision current={current} /> : null}
+      {over ? <DecisionButtons current={current} /> : null}
       <div className="bar-row bar-thirds">
         <NextSpeaker topicId={current.topicId} />
         <CommandButton
@@ -54,10 +54,10 @@ export function MainButtons({ current }: { current: Current }): ReactNode {
 }
 
 /** Buttons to add time or stop the countdown, without waiting for the thumb vote or against its result. */
-function Decision({ current }: { current: Current }): ReactNode {
+function DecisionButtons({ current }: { current: Current }): ReactNode {
   const more = useBoard((state) => nextExtensionSeconds(state.view))
   const actsAt = useBoard(({ view }) => (view.round?.id === current.roundId ? view.round?.actsAt : null) ?? null)
-  const acts = useSecondsTo(actsAt) > 0
+  const isCountingDown = useSecondsTo(actsAt) > 0
   const timeboxId = current.timebox.id
   return (
     <div className="bar-row bar-thirds decision">
@@ -70,7 +70,7 @@ function Decision({ current }: { current: Current }): ReactNode {
       >
         Add {lengthText(more)}
       </CommandButton>
-      {acts ? (
+      {isCountingDown ? (
         <CommandButton variant="secondary" data-key="hold" place="clock" order={{ type: 'hold-outcome', timeboxId }}>
           Stop countdown
         </CommandButton>
@@ -85,7 +85,7 @@ function NextSpeaker({ topicId }: { topicId: Id }): ReactNode {
   const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? ''))
   const word = speaker && !next ? 'End turn' : 'Next speaker'
   const who = next ?? speaker
-  useWhoIsAway()
+  usePresenceRefresh()
   return (
     <CommandButton
       variant="secondary"
@@ -102,7 +102,7 @@ function NextSpeaker({ topicId }: { topicId: Id }): ReactNode {
 }
 
 /** Reloads who is connected when hands or people change, so that the moderator doesn't call on someone who has left. */
-function useWhoIsAway(): void {
+function usePresenceRefresh(): void {
   const { refreshPresence: lookAround } = useBoardLive()
   const present = useBoard((state) => state.present)
   const hands = useBoard(({ view }) => view.counts.hands)
@@ -123,7 +123,7 @@ export function MoreButtons({ current }: { current: Current }): ReactNode {
   return (
     <div className="stage-more needs-script">
       <div className="stage-more-row">
-        {minutes.map(({ seconds, sign, asks }) => (
+        {minuteButtons.map(({ seconds, sign, asks }) => (
           <CommandButton
             key={sign}
             {...timed}
@@ -159,7 +159,7 @@ export function MoreButtons({ current }: { current: Current }): ReactNode {
   )
 }
 
-const minutes = [
+const minuteButtons = [
   { seconds: -60, sign: '−1 min', asks: 'take off one minute' },
   { seconds: 60, sign: '+1 min', asks: 'add one minute' },
 ]

@@ -21,7 +21,7 @@ export function DiscussionActionBar({ current }: { current: Current }): ReactNod
   if (!joined && !runs) return null
   return (
     <div className="hand-bar needs-script">
-      <Turn />
+      <SpeakingTurn />
       {joined ? <ThumbBar /> : null}
       {controls ? <controls.MainButtons current={current} /> : null}
       {runs ? null : (
@@ -35,20 +35,20 @@ export function DiscussionActionBar({ current }: { current: Current }): ReactNod
 }
 
 /** Shows the viewer's position in the speaking queue, or that it is their turn. */
-function Turn(): ReactNode {
+function SpeakingTurn(): ReactNode {
   const hand = useBoard((state) => state.index.people.get(ownParticipantId(state) ?? '')?.hand ?? 0)
   const speaks = useBoard((state) => state.view.speakerId !== null && state.view.speakerId === ownParticipantId(state))
-  useTurnNews(hand, speaks)
-  if (hand > 0) return <p className="turn">{placeText(hand)}</p>
+  useTurnAnnouncements(hand, speaks)
+  if (hand > 0) return <p className="turn">{queuePositionText(hand)}</p>
   return speaks ? <p className="turn yours">Your turn to speak</p> : null
 }
 
-function placeText(hand: number): string {
+function queuePositionText(hand: number): string {
   return hand === 1 ? 'You’re next' : `${counted(hand - 1, 'person', 'people')} ahead of you`
 }
 
 /** Tells screen readers when the viewer's position in the speaking queue changes. Silent on page load. */
-function useTurnNews(hand: number, speaks: boolean): void {
+function useTurnAnnouncements(hand: number, speaks: boolean): void {
   const { store } = useBoardLive()
   const last = useRef({ hand, speaks })
   useEffect(() => {
@@ -56,6 +56,6 @@ function useTurnNews(hand: number, speaks: boolean): void {
     last.current = { hand, speaks }
     if (speaks && !before.speaks) store.announce('It’s your turn to speak.')
     else if (hand === 1 && before.hand !== 1) store.announce('Your hand is up. You’re next.')
-    else if (hand > 1 && before.hand === 0) store.announce(`Your hand is up. ${placeText(hand)}.`)
+    else if (hand > 1 && before.hand === 0) store.announce(`Your hand is up. ${queuePositionText(hand)}.`)
   }, [hand, speaks, store])
 }

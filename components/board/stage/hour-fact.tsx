@@ -8,7 +8,7 @@ import { formatTime } from '#lib/date-format'
 import { useCurrentMinute } from './use-countdown.ts'
 import { type MeetingEnd, useEventEnd } from './use-finish-line.ts'
 
-const nearMs = 12 * 60 * 60 * 1000
+const showStartWithinMs = 12 * 60 * 60 * 1000
 
 /** The phase and the event's start or end time, such as "Voting · Ends 7:00 PM". */
 export function PhaseAndTime({ event }: Parameters<typeof EventTimeStatus>[0]): ReactNode {
@@ -34,7 +34,7 @@ export function EventTimeStatus({ event }: { event: MeetingEnd & { startsAt: str
   if (until === null || stage === 'closed') return null
   const starts = Date.parse(event.startsAt)
   const time = (instant: number) => formatTime(new Date(instant), event.timeZone, hourCycle)
-  if (stage === 'before') return starts > now && starts - now < nearMs ? `Starts ${time(starts)}` : null
+  if (stage === 'before') return starts > now && starts - now < showStartWithinMs ? `Starts ${time(starts)}` : null
   const left = Math.ceil((until - now) / 60_000)
   if (left <= 0) return `Ended ${time(until)}`
   return (

@@ -59,7 +59,7 @@ export function NoteButton(): ReactNode {
       className="note-button"
       // Keep the focus in the field, so that the phone's keyboard stays open.
       onMouseDown={(event) => event.preventDefault()}
-      onClick={writeOrSend}
+      onClick={focusOrSendNote}
     >
       <span>Add a note</span>
       <span>Send note</span>
@@ -67,7 +67,7 @@ export function NoteButton(): ReactNode {
   )
 }
 
-function writeOrSend(): void {
+function focusOrSendNote(): void {
   const section = document.getElementById(sectionId)
   const field = section?.querySelector<HTMLElement>('[data-key="line"]')
   if (field !== document.activeElement) section?.scrollIntoView({ behavior: 'instant' })

@@ -11,7 +11,7 @@ import { Icon } from '#components/ui/icon.tsx'
 export function SoundButton(): ReactNode {
   const on = useAlertEnabled('sound')
   if (on === null) return null
-  const turn = async (): Promise<void> => {
+  const toggle = async (): Promise<void> => {
     if ((await setAlertEnabled('sound', !on)) && !on) playAlerts('minute', '')
   }
   return (
@@ -20,7 +20,7 @@ export function SoundButton(): ReactNode {
       variant="quiet"
       className="sound-button"
       aria-label={on ? 'Turn off sound' : undefined}
-      onClick={() => void turn()}
+      onClick={() => void toggle()}
     >
       <Icon of={on ? Volume2 : VolumeX} />
       {on ? null : 'Turn on sound'}

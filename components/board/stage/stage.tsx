@@ -32,12 +32,12 @@ export function Stage(): ReactNode {
   const topic = useBoard((state) => state.index.topics.get(state.view.current?.topicId ?? ''))
   return (
     <section aria-labelledby="stage" data-home="stage" className="card card-act stage">
-      {current && topic ? <OnStage key={current.topicId} current={current} topic={topic} /> : <NextUp />}
+      {current && topic ? <CurrentTopic key={current.topicId} current={current} topic={topic} /> : <NextTopic />}
     </section>
   )
 }
 
-function OnStage({ current, topic }: { current: Current; topic: TopicView }): ReactNode {
+function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }): ReactNode {
   const { timebox } = current
   const author = useBoard((state) => bylineOf(state, topic.id))
   const intro = useBoard((state) => introducerTextOf(state, topic.id))
@@ -72,7 +72,7 @@ function OnStage({ current, topic }: { current: Current; topic: TopicView }): Re
                 {timebox.number > 1 ? <SpentSoFar current={current} spentMs={topic.spentMs} /> : null}
               </p>
               <SoundButton />
-              <ScreenButton />
+              <KeepScreenOnButton />
               {round ? <LastThumbVoteResult round={round} /> : null}
             </div>
           )}
@@ -110,7 +110,7 @@ function timeboxText({ number, lengthMs }: Timebox): string {
 }
 
 /** Between two topics: shows the next one, for the moderator to start. */
-function NextUp(): ReactNode {
+function NextTopic(): ReactNode {
   const next = useBoard((state) => state.view.topics.find((topic) => topic.status === 'open' && !topic.hidden))
   const intro = useBoard((state) => capitalizeFirst(introducerTextOf(state, next?.id ?? '')))
   const runs = useBoard(mayRunDiscussion)
@@ -162,7 +162,7 @@ function NextUp(): ReactNode {
 }
 
 /** The "Keep screen on" toggle for phones, so that their users don't miss a thumb vote. */
-function ScreenButton(): ReactNode {
+function KeepScreenOnButton(): ReactNode {
   const on = useAlertEnabled('screen')
   if (on === null) return null
   return (

@@ -26,7 +26,7 @@ export function ActingModeratorNotice(): ReactNode {
     <div className="board-notice stand-in">
       <p>
         {away ? `${begun ? 'The moderator has stepped away' : 'No moderator is here right now'}. ` : ''}
-        {away && !deputyId && !may ? whoMay(anybody) : ''}
+        {away && !deputyId && !may ? whoMayTakeOverText(anybody) : ''}
         {mine
           ? 'You’re the acting moderator until the moderator is back.'
           : deputyId
@@ -43,7 +43,7 @@ export function ActingModeratorNotice(): ReactNode {
   )
 }
 
-function whoMay(anybody: boolean): string {
+function whoMayTakeOverText(anybody: boolean): string {
   return anybody
     ? 'Join the board to take over.'
     : 'Anyone signed in with a seat can take over. After 3 minutes, anyone here can.'

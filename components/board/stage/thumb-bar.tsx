@@ -12,16 +12,16 @@ export function ThumbBar(): ReactNode {
   const current = useBoard(({ view }) => view.current)
   const round = useBoard(({ view }) => (view.round?.id === view.current?.roundId ? view.round : null))
   const own = useBoard((state) => state.me?.thumb ?? null)
-  const came = useBoard(({ view }) => (round && !round.open ? resultText(round, view) : null))
+  const result = useBoard(({ view }) => (round && !round.open ? resultText(round, view) : null))
   const question = useBoard(({ view }) => thumbVotePrompt(view))
-  const over = useSecondsLeft(current?.timebox ?? waiting) === 0
+  const over = useSecondsLeft(current?.timebox ?? noTimebox) === 0
   const closesIn = useSecondsTo(round?.open ? round.endsAt : null)
   if (!current || !round || !over) return null
   const timeboxId = current.timebox.id
   return (
     <div className="thumb-bar">
       <p id="thumb-bar-title">
-        <strong>{came ?? 'Another sip?'}</strong>
+        <strong>{result ?? 'Another sip?'}</strong>
         {round.open ? <span className="fact">{question}</span> : null}
         {closesIn > 0 ? <span className="fact thumb-seconds">{`${closesIn} sec`}</span> : null}
       </p>
@@ -46,4 +46,4 @@ export function ThumbBar(): ReactNode {
   )
 }
 
-const waiting = { endsAt: null, leftMs: 1 }
+const noTimebox = { endsAt: null, leftMs: 1 }

@@ -25,13 +25,13 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
   const runs = useBoard(mayRunDiscussion)
   const question = useBoard((state) => thumbVotePrompt(state.view))
   const rule = useBoard((state) => thumbRuleText(state.view))
-  const came = useBoard(({ view }) => (round && !round.open ? resultText(round, view) : null))
+  const result = useBoard(({ view }) => (round && !round.open ? resultText(round, view) : null))
   const open = round?.open === true
   const counts = open ? null : (round?.tally ?? null)
   return (
     <div className="thumbs">
       <h3 id="thumbs-title" className="thumbs-title">
-        {came ?? 'Another sip?'}
+        {result ?? 'Another sip?'}
       </h3>
       <p className="fact text-muted">{open || !round ? `${question} ${rule}` : turnoutText(round)}</p>
       <fieldset
@@ -57,7 +57,7 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
           </button>
         ))}
       </fieldset>
-      <p className="fact text-muted">{round ? <RoundState round={round} runs={runs} /> : 'One moment…'}</p>
+      <p className="fact text-muted">{round ? <ThumbVoteStatus round={round} runs={runs} /> : 'One moment…'}</p>
       {open && round.tally ? <TallyRow tally={round.tally} /> : null}
       <RefusalMessage place="thumbs" />
     </div>
@@ -65,7 +65,7 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
 }
 
 /** Shows how long the vote stays open or, once it is closed, when its result takes effect. */
-function RoundState({ round, runs }: { round: RoundView; runs: boolean }): ReactNode {
+function ThumbVoteStatus({ round, runs }: { round: RoundView; runs: boolean }): ReactNode {
   const closesIn = useSecondsTo(round.open ? round.endsAt : null)
   const actsIn = useSecondsTo(round.actsAt)
   const who = useBoard(({ view }) => deciderName(view))

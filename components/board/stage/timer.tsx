@@ -19,7 +19,7 @@ export function BoardTimer({ current }: { current: Current }): ReactNode {
   const round = useBoard(({ view }) => (view.round?.id === current.roundId ? view.round : null))
   const paused = timebox.endsAt === null
   const over = seconds === 0 && !paused
-  useLastMinute(seconds, timebox, !paused)
+  useLastMinuteAnnouncement(seconds, timebox, !paused)
   const shown = paused ? (timebox.leftMs ?? 0) : seconds * 1000
   const ring =
     over && round
@@ -51,7 +51,7 @@ export function presenceText(present: number, people: number): string {
 }
 
 /** Tells screen readers that a minute is left. "Time's up" is announced with the thumb vote instead. */
-function useLastMinute(seconds: number, { lengthMs }: Timebox, runs: boolean): void {
+function useLastMinuteAnnouncement(seconds: number, { lengthMs }: Timebox, runs: boolean): void {
   const { store } = useBoardLive()
   const last = useRef(seconds)
   useEffect(() => {

@@ -9,7 +9,7 @@ import { UndoButton } from './undo-button.tsx'
 import { useSecondsTo } from './use-countdown.ts'
 
 /** How long Undo is shown beside the timer. The moderator log offers it for longer. */
-const freshMs = 30_000
+const undoVisibleMs = 30_000
 
 /** Shows the latest moderator action with an Undo button, to the person who runs the discussion. */
 export function UndoLastAction(): ReactNode {
@@ -18,7 +18,7 @@ export function UndoLastAction(): ReactNode {
     view.acts.find(({ id, table }) => id === view.undoable && (table || me?.moderator)),
   )
   const text = useBoard(({ index, me }) => (act ? logEntryText(act, index, me?.id) : ''))
-  const fresh = useSecondsTo(act && runs ? act.at + freshMs : null) > 0
+  const fresh = useSecondsTo(act && runs ? act.at + undoVisibleMs : null) > 0
   if (!runs) return null
   return (
     <>

@@ -17,23 +17,23 @@ export function useSecondsLeft({ endsAt, leftMs }: Pick<Timebox, 'endsAt' | 'lef
   const { clock, pageTime } = useBoardLive()
   const left = (now: number) => Math.max(0, Math.ceil((endsAt === null ? (leftMs ?? 0) : endsAt - now) / 1000))
   const subscribe = useCallback(
-    (told: () => void) => {
+    (listener: () => void) => {
       if (endsAt === null) return () => undefined
       let timer: ReturnType<typeof setTimeout> | undefined
-      const plan = (): void => {
+      const schedule = (): void => {
         clearTimeout(timer)
         const ms = endsAt - clock.now()
         if (ms > 0) timer = setTimeout(tick, (ms % 1000) + marginMs)
       }
       const tick = (): void => {
-        told()
-        plan()
+        listener()
+        schedule()
       }
-      const forget = clock.subscribe(tick)
-      plan()
+      const unsubscribe = clock.subscribe(tick)
+      schedule()
       return () => {
         clearTimeout(timer)
-        forget()
+        unsubscribe()
       }
     },
     [clock, endsAt],
@@ -49,12 +49,12 @@ export function useSecondsLeft({ endsAt, leftMs }: Pick<Timebox, 'endsAt' | 'lef
 export function useCurrentMinute(): number {
   const { clock, pageTime } = useBoardLive()
   const subscribe = useCallback(
-    (told: () => void) => {
-      const timer = setInterval(told, 5_000)
-      const forget = clock.subscribe(told)
+    (listener: () => void) => {
+      const timer = setInterval(listener, 5_000)
+      const unsubscribe = clock.subscribe(listener)
       return () => {
         clearInterval(timer)
-        forget()
+        unsubscribe()
       }
     },
     [clock],

@@ -12,13 +12,13 @@ export function useFinishLine(until: Instant | null): FinishLine | null {
   const { store, clock, pageTime } = useBoardLive()
   const last = useRef<FinishLine | null>(null)
   const subscribe = useCallback(
-    (told: () => void) => {
+    (listener: () => void) => {
       if (until === null) return () => undefined
-      const timer = setInterval(told, tickMs)
-      const forget = [store.subscribe(told), clock.subscribe(told)]
+      const timer = setInterval(listener, tickMs)
+      const unsubscribers = [store.subscribe(listener), clock.subscribe(listener)]
       return () => {
         clearInterval(timer)
-        for (const end of forget) end()
+        for (const end of unsubscribers) end()
       }
     },
     [store, clock, until],
