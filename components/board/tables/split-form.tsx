@@ -11,7 +11,7 @@ import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
 
 /** The suggested maximum of people per table, so that everyone gets to speak. */
-const goodSize = 8
+const suggestedTableSize = 8
 const numbersTo = (last: number) => Array.from({ length: last }, (_, at) => at + 1)
 
 /** Sets the number of tables and shows a QR code for each. `address` is null on a practice board. */
@@ -19,7 +19,7 @@ export function SplitTablesForm({ slug, address }: { slug: string; address: stri
   const tables = useBoard(({ view }) => view.tables?.length ?? 1)
   const people = useBoard(({ view }) => view.counts.people)
   const [count, choose] = useState(
-    tables > 1 ? tables : Math.min(MAX_TABLES, Math.max(2, Math.ceil(people / goodSize))),
+    tables > 1 ? tables : Math.min(MAX_TABLES, Math.max(2, Math.ceil(people / suggestedTableSize))),
   )
   return (
     <>

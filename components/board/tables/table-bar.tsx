@@ -23,7 +23,7 @@ export function TableBar(): ReactNode {
   const waiting = useBoard(({ view }) => view.tables?.filter(needsDecision).length ?? 0)
   const [open, unfold] = useState(false)
   const scanned = useScannedTable()
-  useKeptRunning()
+  useRestoreRunTable()
   if (scanned) return <p className="guide-advice">You’ll be at table {scanned} once you’ve joined.</p>
   if (table === null && !moderator)
     return (
@@ -45,7 +45,7 @@ export function TableBar(): ReactNode {
           {waiting === 1 ? '1 table needs' : `${waiting} tables need`} a decision
         </span>
       ) : null}
-      {discussing && !moderator ? <RunButton /> : null}
+      {discussing && !moderator ? <RunTableButton /> : null}
       <TableList folded={!open} onChosen={() => unfold(false)} />
       <RefusalMessage place="table" />
     </section>
@@ -53,11 +53,11 @@ export function TableBar(): ReactNode {
 }
 
 /** The "Run this table" toggle. It only reveals the timer controls, since anyone at a table may use them. */
-function RunButton(): ReactNode {
+function RunTableButton(): ReactNode {
   const { store } = useBoardLive()
   const table = useBoard((state) => state.table)
   const runs = useBoard((state) => state.runsTable === state.table)
-  const name = useRunningName()
+  const name = useRunTableStorageKey()
   function toggle(): void {
     store.setRunsTable(runs ? null : table)
     storeTabDraft(name, runs ? '' : String(table))
@@ -69,16 +69,16 @@ function RunButton(): ReactNode {
   )
 }
 
-function useRunningName(): string {
+function useRunTableStorageKey(): string {
   const { boardId } = useBoardLive()
   const meId = useBoard(({ me }) => me?.id ?? '')
   return draftKey(meId, `runs ${boardId}`)
 }
 
 /** Restores the "Run this table" choice after a reload, because phones discard hidden pages. */
-function useKeptRunning(): void {
+function useRestoreRunTable(): void {
   const { store } = useBoardLive()
-  const name = useRunningName()
+  const name = useRunTableStorageKey()
   useEffect(() => {
     const table = Number(readTabDraft(name))
     if (table) store.setRunsTable(table)
