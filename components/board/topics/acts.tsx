@@ -10,7 +10,7 @@ import type { TopicView } from '#lib/board/view/view'
 /** The buttons beside a topic's title: Vote, and also Start while no topic is being discussed. */
 export function TopicButtons({ topic }: { topic: TopicView }): ReactNode {
   const { id: topicId, title, status } = topic
-  const takesNone = topic.hidden === true || status === 'parked'
+  const isUnavailable = topic.hidden === true || status === 'parked'
   const closed = useBoard((state) => state.view.stage === 'closed')
   const mayStart = useBoard(
     (state) => state.view.phase === 'discussing' && !state.view.current && mayRunDiscussion(state),
@@ -18,7 +18,7 @@ export function TopicButtons({ topic }: { topic: TopicView }): ReactNode {
   if (closed || (status !== 'open' && status !== 'parked')) return null
   return (
     <div className="topic-side needs-script">
-      {mayStart && !takesNone ? (
+      {mayStart && !isUnavailable ? (
         <CommandButton
           size="small"
           variant="secondary"
@@ -30,7 +30,7 @@ export function TopicButtons({ topic }: { topic: TopicView }): ReactNode {
           Start
         </CommandButton>
       ) : null}
-      <VoteButton hidden={takesNone} topicId={topicId} title={title} />
+      <VoteButton hidden={isUnavailable} topicId={topicId} title={title} />
     </div>
   )
 }

@@ -49,7 +49,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
   const moderation = useModeratorControls()
   if (!topic) return null
   const { title, status, carried, merged, voters, hidden } = topic
-  const facts = factsOf(topic, { author, intro }, phase)
+  const facts = metadataTextOf(topic, { author, intro }, phase)
   const content = (
     <>
       <div className="topic-head">
@@ -96,13 +96,13 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
 })
 
 /** The metadata line of a card, such as table, time spent and author. Non-breaking spaces keep short items together. */
-function factsOf(topic: TopicView, { author, intro }: { author: string; intro: string }, phase: Phase): string {
+function metadataTextOf(topic: TopicView, { author, intro }: { author: string; intro: string }, phase: Phase): string {
   const { status, spentMs, continued, interest, paperVotes, guestVotes, dropped, pending } = topic
   const table = topic.table ?? topic.elsewhere
   const facts = [
     table && `table ${table}`,
     status === 'discussed' && clockText(spentMs),
-    status === 'discussed' && continued > 0 && `extended ${times(continued)}`,
+    status === 'discussed' && continued > 0 && `extended ${timesText(continued)}`,
     author,
     intro,
     dropped && 'dropped',
@@ -111,15 +111,17 @@ function factsOf(topic: TopicView, { author, intro }: { author: string; intro: s
     guestVotes && `${counted(guestVotes, 'vote')} by ${guestVotes === 1 ? 'a guest' : 'guests'}`,
     pending && 'saving',
   ]
-  const shown = facts.map((fact) => fact && (fact === author || fact === intro ? fact : unbroken(fact))).filter(Boolean)
+  const shown = facts
+    .map((fact) => fact && (fact === author || fact === intro ? fact : withNonBreakingSpaces(fact)))
+    .filter(Boolean)
   return capitalizeFirst(shown.join(' · '))
 }
 
 const titleClass = ({ hidden }: TopicView) => (hidden ? 'topic-title hidden-words' : 'topic-title')
 
-const unbroken = (fact: string) => fact.replaceAll(' ', '\u00a0')
+const withNonBreakingSpaces = (fact: string) => fact.replaceAll(' ', '\u00a0')
 
-function times(count: number): string {
+function timesText(count: number): string {
   return count === 1 ? 'once' : count === 2 ? 'twice' : counted(count, 'time')
 }
 

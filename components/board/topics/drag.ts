@@ -12,9 +12,9 @@ export type Drop = { card: Element; side: 'before' | 'after' }
 type Pointer = { clientX: number; clientY: number }
 
 /** A pointer movement shorter than this, in px, counts as a click and starts no drag. */
-const slack = 4
+const dragThresholdPx = 4
 /** Scrolls by `step` px for each move within `near` px of the screen's edge. */
-const edge = { near: 96, step: 14 }
+const autoScroll = { near: 96, step: 14 }
 
 /** Starts to drag the card that contains `handle`. Other cards stay in place; the one under the pointer is marked. */
 export function beginDrag(handle: Element, start: Pointer): Drag | null {
@@ -32,9 +32,9 @@ export function beginDrag(handle: Element, start: Pointer): Drag | null {
   }
 
   /** The card under the pointer. Reads the list each time, because it may change during a drag. */
-  function under(x: number, y: number): typeof over {
+  function dropTargetAt(x: number, y: number): typeof over {
     const cards = [...(list?.querySelectorAll<HTMLElement>(':scope > .topic') ?? [])]
-    const at = cards.findIndex((other) => other !== card && holds(other.getBoundingClientRect(), x, y))
+    const at = cards.findIndex((other) => other !== card && containsPoint(other.getBoundingClientRect(), x, y))
     const found = cards[at]
     return found ? { card: found, side: at < cards.indexOf(card as HTMLElement) ? 'before' : 'after' } : null
   }
@@ -42,13 +42,13 @@ export function beginDrag(handle: Element, start: Pointer): Drag | null {
   return {
     moveTo({ clientX, clientY }) {
       const [x, y] = [clientX - start.clientX, clientY - start.clientY]
-      if (!dragging && Math.hypot(x, y) < slack) return
+      if (!dragging && Math.hypot(x, y) < dragThresholdPx) return
       dragging = true
-      if (clientY < edge.near) scrollBy(0, -edge.step)
-      if (clientY > innerHeight - edge.near) scrollBy(0, edge.step)
+      if (clientY < autoScroll.near) scrollBy(0, -autoScroll.step)
+      if (clientY > innerHeight - autoScroll.near) scrollBy(0, autoScroll.step)
       card.dataset.dragged = 'true'
       card.style.translate = `${x}px ${y + scrollY - startScroll}px`
-      mark(under(clientX, clientY))
+      mark(dropTargetAt(clientX, clientY))
     },
     end() {
       const drop = over
@@ -61,6 +61,6 @@ export function beginDrag(handle: Element, start: Pointer): Drag | null {
   }
 }
 
-function holds({ left, right, top, bottom }: DOMRect, x: number, y: number): boolean {
+function containsPoint({ left, right, top, bottom }: DOMRect, x: number, y: number): boolean {
   return x >= left && x <= right && y >= top && y <= bottom
 }

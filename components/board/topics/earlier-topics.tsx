@@ -14,7 +14,7 @@ import { useEarlierTopics } from './earlier.tsx'
 import { TopicHistoryText } from './origin.tsx'
 
 /** How many topics are shown before "Show more". The viewer's own come first, then those with the most votes. */
-const few = 4
+const initialCount = 4
 
 /** Topics that earlier events did not get to. One click puts one on this board. */
 export function EarlierTopics(): ReactNode {
@@ -32,7 +32,7 @@ export function EarlierTopics(): ReactNode {
   const left = waiting
     .filter((topic) => !here.includes(sourceKey(topic)))
     .toSorted((a, b) => Number(b.mine ?? false) - Number(a.mine ?? false))
-  const shown = all ? left : left.slice(0, few)
+  const shown = all ? left : left.slice(0, initialCount)
   if (!proposing || left.length === 0) return <RefusalMessage place="earlier" />
   return (
     <div className="earlier needs-script">
@@ -50,7 +50,7 @@ export function EarlierTopics(): ReactNode {
         <p className="text-muted">Topics we never got to. Bring yours back, or bring up someone else’s.</p>
         <ul className="earlier-list">
           {shown.map((topic) => (
-            <Waiting key={sourceKey(topic)} topic={topic} />
+            <EarlierTopicItem key={sourceKey(topic)} topic={topic} />
           ))}
         </ul>
         {shown.length < left.length ? (
@@ -63,13 +63,13 @@ export function EarlierTopics(): ReactNode {
   )
 }
 
-function Waiting({ topic }: { topic: EarlierTopic }): ReactNode {
+function EarlierTopicItem({ topic }: { topic: EarlierTopic }): ReactNode {
   const { boardId: fromBoardId, topicId: fromTopicId, title, details, mine } = topic
   const { run } = useBoardLive()
   const { reload } = useEarlierTopics()
   const [asked, ask] = useState(false)
   const busy = useBusy('earlier') && asked
-  const bring = async (): Promise<void> => {
+  const carryIn = async (): Promise<void> => {
     ask(true)
     const { ok } = await run({ type: 'carry-in', fromBoardId, fromTopicId }, 'earlier')
     ask(false)
@@ -92,7 +92,7 @@ function Waiting({ topic }: { topic: EarlierTopic }): ReactNode {
         aria-busy={busy}
         aria-label={mine ? `Bring back ${title}` : `Bring up ${title}`}
         onClick={(event) => {
-          if (!isSecondClick(event)) void bring()
+          if (!isSecondClick(event)) void carryIn()
         }}
       >
         {mine ? 'Bring it back' : 'Bring it up'}

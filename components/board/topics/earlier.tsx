@@ -7,18 +7,18 @@ import { authorsAreHidden } from '#lib/board/model/state'
 import { sourceKey } from '#lib/board/rules/carry'
 import type { Earlier, EarlierTopic, Origin } from '#lib/board/view/carry'
 
-type Known = {
+type EarlierTopicsValue = {
   waiting: readonly EarlierTopic[]
   origins: ReadonlyMap<string, Origin>
   /** Fetches the list again. */
   reload: () => void
 }
 
-const none: Earlier = { waiting: [], carried: [] }
-const EarlierContext = createContext<Known>({ waiting: [], origins: new Map(), reload: () => undefined })
+const noEarlierTopics: Earlier = { waiting: [], carried: [] }
+const EarlierContext = createContext<EarlierTopicsValue>({ waiting: [], origins: new Map(), reload: () => undefined })
 
 /** Returns the topics of earlier boards. They are not in the live view: they come with the page and are refetched. */
-export function useEarlierTopics(): Known {
+export function useEarlierTopics(): EarlierTopicsValue {
   return use(EarlierContext)
 }
 
@@ -30,7 +30,7 @@ const jitterMs = 2_000
  * names may be shown (the viewer joins, or authors are no longer hidden), and on `reload`.
  */
 export function EarlierTopicsProvider({
-  first = none,
+  first = noEarlierTopics,
   children,
 }: {
   first?: Earlier | undefined

@@ -40,29 +40,29 @@ export function TopicForm({
   const place = topicId ? `edit ${topicId}` : `propose ${scope}`
   const busy = useBusy(place)
   // The store clears a refusal once it no longer applies, and the form's error then disappears too.
-  const stands = useBoard((state) => state.refusals[place] !== undefined)
-  const shown = refusal && (refusal.code === untitled || stands) ? refusal : null
+  const refusalStillApplies = useBoard((state) => state.refusals[place] !== undefined)
+  const shown = refusal && (refusal.code === missingTitleCode || refusalStillApplies) ? refusal : null
   const [titleField, detailsField] = [useRef<HTMLInputElement>(null), useRef<HTMLTextAreaElement>(null)]
-  const keepTitle = useDraft(topicId ? null : `topic ${boardId} title`, titleField, type)
-  const keepDetails = useDraft(topicId ? null : `topic ${boardId} details`, detailsField)
+  const saveTitle = useDraft(topicId ? null : `topic ${boardId} title`, titleField, type)
+  const saveDetails = useDraft(topicId ? null : `topic ${boardId} details`, detailsField)
   const unnamed = useBoard(({ view }) => view.settings.chathamHouse)
   const anonymousBox = useRef<HTMLInputElement>(null)
-  const keepBox = useDraft(topicId ? null : `topic ${boardId} anonymous`, anonymousBox)
-  const keepAnonymous = (anonymous: boolean): void => keepBox(anonymous ? checkedDraftValue : '')
+  const saveCheckbox = useDraft(topicId ? null : `topic ${boardId} anonymous`, anonymousBox)
+  const saveAnonymous = (anonymous: boolean): void => saveCheckbox(anonymous ? checkedDraftValue : '')
 
-  function keepDraft({ title, details, anonymous }: Typed): void {
-    keepTitle(title)
-    keepDetails(details)
-    keepAnonymous(anonymous)
+  function saveFormDraft({ title, details, anonymous }: TopicFormValues): void {
+    saveTitle(title)
+    saveDetails(details)
+    saveAnonymous(anonymous)
   }
 
   async function send(event: FormEvent<HTMLFormElement>): Promise<void> {
     event.preventDefault()
     const form = event.currentTarget
-    const { title, details, anonymous } = typedIn(form)
+    const { title, details, anonymous } = readTopicForm(form)
     if (!title) {
       const message = 'Enter a topic first.'
-      setRefusal({ code: untitled, message, fields: { title: [message] } })
+      setRefusal({ code: missingTitleCode, message, fields: { title: [message] } })
       store.announce(message)
       focusOn(form, 'title')
       return
@@ -71,17 +71,17 @@ export function TopicForm({
   }
 
   /** Sends the topic and clears the form optimistically. If the topic is refused, its text is put back. */
-  async function run(form: HTMLFormElement, { title, details, anonymous }: Typed): Promise<void> {
+  async function run(form: HTMLFormElement, { title, details, anonymous }: TopicFormValues): Promise<void> {
     setRefusal(null)
-    const order = topicId
+    const command = topicId
       ? { type: 'edit-topic' as const, topicId, title, details }
       : { type: 'propose' as const, title, details, ...(anonymous && { anonymous: true as const }) }
-    const sent = live.run(order, place)
+    const sent = live.run(command, place)
     if (!topicId) {
       offer('')
       form.reset()
       type('')
-      keepDraft(nothing)
+      saveFormDraft(emptyValues)
     }
     const outcome = await sent
     if (outcome.ok) {
@@ -92,11 +92,11 @@ export function TopicForm({
     if (!element.current) store.moveRefusalToBoard(place)
     focusOn(form, outcome.refusal.fields?.details && !outcome.refusal.fields.title ? 'details' : 'title')
     // Restore the text, unless something new has been typed already.
-    giveBack(form, 'title', title)
+    restoreIfEmpty(form, 'title', title)
     type(String(new FormData(form).get('title')))
-    giveBack(form, 'details', details)
+    restoreIfEmpty(form, 'details', details)
     if (anonymousBox.current && anonymous) anonymousBox.current.checked = true
-    keepDraft({
+    saveFormDraft({
       title: titleField.current?.value ?? title,
       details: detailsField.current?.value ?? details,
       anonymous: anonymousBox.current?.checked ?? anonymous,
@@ -104,17 +104,17 @@ export function TopicForm({
   }
 
   /** Proposes a popular topic, with the details that were typed. */
-  function bringUp(title: string): void {
+  function proposePopular(title: string): void {
     if (!element.current) return
-    void run(element.current, { ...typedIn(element.current), title })
+    void run(element.current, { ...readTopicForm(element.current), title })
   }
 
   /** Discards the draft after a vote for a similar topic. */
-  function dropIt(): void {
+  function discardDraft(): void {
     offer('')
     element.current?.reset()
     if (titleField.current) titleField.current.value = ''
-    keepDraft(nothing)
+    saveFormDraft(emptyValues)
     titleField.current?.focus()
     setRefusal(null)
     type('')
@@ -141,7 +141,7 @@ export function TopicForm({
           autoComplete="off"
           onInput={({ currentTarget: { value } }) => {
             type(value)
-            keepTitle(value)
+            saveTitle(value)
           }}
           defaultValue={topic?.title ?? offered}
           errors={shown ? (shown.fields?.title ?? (shown.fields ? [] : [shown.message])) : []}
@@ -159,7 +159,7 @@ export function TopicForm({
         maxLength={2000}
         className="topic-details-input"
         defaultValue={topic?.details}
-        onInput={(event) => keepDetails(event.currentTarget.value)}
+        onInput={(event) => saveDetails(event.currentTarget.value)}
         errors={shown?.fields?.details}
       />
       {topicId || unnamed ? null : (
@@ -167,7 +167,7 @@ export function TopicForm({
           ref={anonymousBox}
           scope={scope}
           name="anonymous"
-          onChange={(event) => keepAnonymous(event.currentTarget.checked)}
+          onChange={(event) => saveAnonymous(event.currentTarget.checked)}
           label="Post anonymously"
           hint="No one on the board sees your name, not even moderators."
         />
@@ -178,7 +178,7 @@ export function TopicForm({
           <Button
             variant="secondary"
             onClick={() => {
-              keepDraft(nothing)
+              saveFormDraft(emptyValues)
               onCancel()
             }}
           >
@@ -186,20 +186,20 @@ export function TopicForm({
           </Button>
         ) : null}
       </div>
-      <SimilarTopics id={`${scope}-similar`} found={found} onVoted={dropIt} onLeave={onDone} />
-      {topicId || typed.trim() !== '' ? null : <FrequentTopics onPropose={bringUp} />}
+      <SimilarTopics id={`${scope}-similar`} found={found} onVoted={discardDraft} onLeave={onDone} />
+      {topicId || typed.trim() !== '' ? null : <FrequentTopics onPropose={proposePopular} />}
     </form>
   )
 }
 
 /** The error code for a missing title. The form checks this itself, without asking the server. */
-const untitled = 'untitled'
+const missingTitleCode = 'untitled'
 
-type Typed = { title: string; details: string; anonymous: boolean }
+type TopicFormValues = { title: string; details: string; anonymous: boolean }
 
-const nothing: Typed = { title: '', details: '', anonymous: false }
+const emptyValues: TopicFormValues = { title: '', details: '', anonymous: false }
 
-function typedIn(form: HTMLFormElement): Typed {
+function readTopicForm(form: HTMLFormElement): TopicFormValues {
   const data = new FormData(form)
   const text = (name: string) => String(data.get(name) ?? '').trim()
   return { title: text('title'), details: text('details'), anonymous: data.get('anonymous') !== null }
@@ -212,7 +212,7 @@ function focusOn(form: HTMLFormElement, name: string): void {
   if (here && field instanceof HTMLElement) field.focus()
 }
 
-function giveBack(form: HTMLFormElement, name: string, text: string): void {
+function restoreIfEmpty(form: HTMLFormElement, name: string, text: string): void {
   const field = form.elements.namedItem(name)
   if ((field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement) && field.value === '')
     field.value = text

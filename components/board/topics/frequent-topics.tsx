@@ -6,7 +6,7 @@ import { isSecondClick } from '#components/board/parts/act-button.tsx'
 import { isSameTopic } from '#lib/search/rules'
 import { useFrequentTopics } from './suggestions.tsx'
 
-const most = 5
+const maxSuggestions = 5
 
 /** Popular topics of this community that are not on the board. One click proposes one. */
 export function FrequentTopics({ onPropose }: { onPropose: (title: string) => void }): ReactNode {
@@ -15,7 +15,7 @@ export function FrequentTopics({ onPropose }: { onPropose: (title: string) => vo
   const titles = useBoard(({ view }) => view.topics.map(({ title }) => title).join('\n'))
   const left = useMemo(() => {
     const taken = titles.split('\n')
-    return frequent.filter((title) => !taken.some((other) => isSameTopic(other, title))).slice(0, most)
+    return frequent.filter((title) => !taken.some((other) => isSameTopic(other, title))).slice(0, maxSuggestions)
   }, [frequent, titles])
   if (left.length === 0) return null
   return (

@@ -41,14 +41,14 @@ export function LineForm({
     setKind(kind)
     assign(({ round }) => ({ ownerId, due, round: round + 1 }))
   }, [])
-  const keepDraft = useLineDraft(line ? null : `line ${topicId}`, fill)
+  const saveLineDraft = useLineDraft(line ? null : `line ${topicId}`, fill)
   const errorId = useId()
   const editing = line !== undefined
   const place = line ? `line ${line.id}` : `lines ${topicId}`
   const busy = useBusy(place) && editing
   // The store clears a refusal once it no longer applies, and the form's error then disappears too.
-  const stands = useBoard((state) => state.refusals[place] !== undefined)
-  const error = refusal && (stands || !refusal.byBoard) ? refusal.message : null
+  const refusalStillApplies = useBoard((state) => state.refusals[place] !== undefined)
+  const error = refusal && (refusalStillApplies || !refusal.byBoard) ? refusal.message : null
 
   useEffect(() => {
     if (editing) input.current?.focus()
@@ -56,11 +56,11 @@ export function LineForm({
 
   async function send(event: FormEvent<HTMLFormElement>): Promise<void> {
     event.preventDefault()
-    const { text: typed, kind, ...assignment } = typedIn(event.currentTarget)
-    const said = lineToSend(kind, typed)
-    const { text } = said
+    const { text: typed, kind, ...assignment } = readLineForm(event.currentTarget)
+    const content = lineToSend(kind, typed)
+    const { text } = content
     if (!text) return
-    if (said.kind === 'link' && findUrls(text).length === 0) {
+    if (content.kind === 'link' && findUrls(text).length === 0) {
       setError({ message: missingUrlMessage, byBoard: false })
       store.announce(missingUrlMessage)
       input.current?.focus()
@@ -70,14 +70,14 @@ export function LineForm({
     const field = input.current
     if (!line) {
       if (field) field.value = ''
-      keepDraft({ kind, text: '' })
+      saveLineDraft({ kind, text: '' })
       setKind('note')
       assign(({ round }) => ({ ownerId: undefined, due: undefined, round: round + 1 }))
     }
-    const order = line
-      ? { type: 'edit-line' as const, lineId: line.id, ...said, ...assignment }
-      : { type: 'add-line' as const, topicId, ...said, ...assignment }
-    const outcome = await run(order, place)
+    const command = line
+      ? { type: 'edit-line' as const, lineId: line.id, ...content, ...assignment }
+      : { type: 'add-line' as const, topicId, ...content, ...assignment }
+    const outcome = await run(command, place)
     if (outcome.ok) {
       onDone?.()
       return
@@ -87,14 +87,14 @@ export function LineForm({
     if (field?.value !== '') return
     const refused = { kind, text, ...assignment }
     fill(refused)
-    keepDraft(refused)
+    saveLineDraft(refused)
   }
 
   return (
     <form
       className="line-form needs-script"
       noValidate
-      onInput={(event) => keepDraft(typedIn(event.currentTarget))}
+      onInput={(event) => saveLineDraft(readLineForm(event.currentTarget))}
       onSubmit={(event) => void send(event)}
     >
       <input
@@ -148,7 +148,7 @@ export function LineForm({
   )
 }
 
-function typedIn(form: HTMLFormElement): LineDraft {
+function readLineForm(form: HTMLFormElement): LineDraft {
   const data = new FormData(form)
   return { kind: data.get('kind') as LineKind, text: String(data.get('text')), ...readAssignment(data) }
 }

@@ -17,7 +17,7 @@ import { AssignmentLabel } from './line-assign.tsx'
 import { LineForm } from './line-form.tsx'
 import { RemoveLineButton } from './remove-line.tsx'
 
-const none: readonly LineView[] = []
+const noLines: readonly LineView[] = []
 
 /** The notes of a topic, and the form to add one. `bare` leaves out the form. */
 export function TopicLines({
@@ -31,7 +31,7 @@ export function TopicLines({
   bare?: boolean
   latestFirst?: boolean
 }): ReactNode {
-  const lines = useBoard((state) => state.index.linesOf.get(topicId) ?? none)
+  const lines = useBoard((state) => state.index.linesOf.get(topicId) ?? noLines)
   const mayWrite = useBoard(
     ({ me, view }) => me !== null && !me.removed && view.stage !== 'closed' && !view.notesWithheld,
   )
@@ -82,7 +82,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
             </span>
           ) : null}
         </p>
-        {line.hidden ? null : <ToTheLibrary line={line} mine={mine} />}
+        {line.hidden ? null : <LibrarySuggestion line={line} mine={mine} />}
         {line.hidden ? <HiddenContentNote id={line.id} /> : null}
         <RefusalMessage place={place} />
       </div>
@@ -112,7 +112,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
 })
 
 /** For a note with a link: tells its author that it is suggested for the library, and lets organizers add it. */
-function ToTheLibrary({ line, mine }: { line: LineView; mine: boolean }): ReactNode {
+function LibrarySuggestion({ line, mine }: { line: LineView; mine: boolean }): ReactNode {
   const organizer = useBoard((state) => state.viewer.organizer === true)
   const [address] = addressesOf(line)
   if (!address) return null

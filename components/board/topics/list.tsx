@@ -20,9 +20,9 @@ import { useSlide } from './use-slide.ts'
  * How many topics the server renders, enough to fill a large window. The rest are rendered after hydration or, without
  * JavaScript, reached through a link.
  */
-const firstSight = 18
+const initialTopicCount = 18
 /** Lists with at least this many topics use `content-visibility`, so that the browser skips off-screen cards. */
-const many = 60
+const longListLength = 60
 
 /** The topics of one status under a heading, in the board's order. */
 export function TopicList({
@@ -56,7 +56,7 @@ export function TopicList({
   useSlide(list, ids)
   const opened = useAfterHydration()
   const whole = use(AllTopicsContext) || opened
-  const atOnce = whole ? ids.length : Math.min(ids.length, firstSight)
+  const atOnce = whole ? ids.length : Math.min(ids.length, initialTopicCount)
   const headingId = `list-${status}`
   return (
     <section aria-labelledby={headingId} data-home={headingId} className="topic-column">
@@ -69,12 +69,12 @@ export function TopicList({
           {placed ? manualOrderSuffix : ''}
         </span>
       </div>
-      {status === 'open' && ids.length > 0 ? <NoVoting /> : null}
-      {status === 'open' ? <WhoReads /> : null}
-      {status === 'open' ? <WhatIntroIs /> : null}
+      {status === 'open' && ids.length > 0 ? <VotingClosedHint /> : null}
+      {status === 'open' ? <HiddenTopicsHint /> : null}
+      {status === 'open' ? <IntroduceHint /> : null}
       {chips}
       {ids.length === 0 ? <EmptyState className="py-6">{empty}</EmptyState> : null}
-      <ul ref={list} className={cx('topics', grid && 'topics-grid', atOnce >= many && 'topics-many')}>
+      <ul ref={list} className={cx('topics', grid && 'topics-grid', atOnce >= longListLength && 'topics-many')}>
         {ids.slice(0, atOnce).map((id, at) => (
           <Fragment key={id}>
             {line?.below === at ? line.item : null}
@@ -84,7 +84,7 @@ export function TopicList({
       </ul>
       {atOnce < ids.length ? (
         <>
-          <PaintedUpTo id={`below-${status}`} />
+          <BlockPaintUntilParsed id={`below-${status}`} />
           <noscript id={`below-${status}`}>
             <p className="fact mt-4">
               <a href={`${allTopicsQuery}#${headingId}`} className="text-link">
@@ -104,7 +104,7 @@ const isListed = ({ secret, elsewhere }: TopicView, { phase }: BoardView) =>
   !secret && !(elsewhere && phase === 'discussing')
 
 /** While topics are hidden until voting starts, says how many other topics there are and who can see them. */
-function WhoReads(): ReactNode {
+function HiddenTopicsHint(): ReactNode {
   const on = useBoard(({ view }) => isSecret(view))
   const moderator = useBoard(({ me }) => me?.moderator === true)
   const others = useBoard(({ view }) => view.topics.filter(({ secret }) => secret).length)
@@ -120,7 +120,7 @@ function WhoReads(): ReactNode {
 }
 
 /** Explains the "Introduce" button, which appears on topics without a known author. */
-function WhatIntroIs(): ReactNode {
+function IntroduceHint(): ReactNode {
   const offered = useBoard(
     (state) => state.view.stage !== 'closed' && state.view.topics.some((topic) => needsIntro(state, topic)),
   )
@@ -133,12 +133,12 @@ function WhatIntroIs(): ReactNode {
 }
 
 /** Tells people who arrive during the discussion why there are no vote buttons. */
-function NoVoting(): ReactNode {
+function VotingClosedHint(): ReactNode {
   const over = useBoard(({ view }) => view.phase === 'discussing' && !view.voting && !view.cancelled)
   return over ? <p className="column-word text-muted">Voting is closed while we discuss.</p> : null
 }
 
 /** Delays the first paint until everything before this element is parsed (HTML's `rel="expect"`), so that the list does not grow visibly. */
-function PaintedUpTo({ id }: { id: string }): ReactNode {
+function BlockPaintUntilParsed({ id }: { id: string }): ReactNode {
   return <link rel="expect" href={`#${id}`} blocking="render" />
 }

@@ -11,7 +11,7 @@ import type { Id } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
 
 /** A list with more topics than this gets a search field. */
-const mostAtOnce = 7
+const maxTopicsWithoutSearch = 7
 
 /** The dialog that merges a topic into another one. */
 export function MergeTopics({ topicId, close }: { topicId: Id; close: () => void }): ReactNode {
@@ -64,7 +64,7 @@ export function MergeTopics({ topicId, close }: { topicId: Id; close: () => void
         “{bidiIsolate(topic.title)}” moves into the topic you choose, with its votes and notes.{' '}
         {stacking ? '' : 'People who voted for both get one vote back. '}You can unmerge them later.
       </p>
-      {others.length > mostAtOnce ? (
+      {others.length > maxTopicsWithoutSearch ? (
         <Field scope="merge" name="search" label="Search topics">
           {(control) => (
             <input

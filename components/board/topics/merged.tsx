@@ -22,7 +22,7 @@ export function MergedTopics({
   whole?: boolean
 }): ReactNode {
   const moderator = useBoard(({ me, view }) => !whole && me?.moderator === true && view.stage !== 'closed')
-  const words = useBoard(wordsOf, sameText)
+  const words = useBoard(returnedVoteTextsOf, sameText)
   return (
     <ul className="merged" aria-label="Merged into this topic">
       {merged.map(({ id, title, details }) => {
@@ -70,16 +70,19 @@ function MergedDetails({ details, whole }: { details: string; whole: boolean }):
 }
 
 /** The messages about votes that the viewer got back, by the id of the merged topic. */
-function wordsOf(state: BoardState): Readonly<Record<Id, string>> {
+function returnedVoteTextsOf(state: BoardState): Readonly<Record<Id, string>> {
   return Object.fromEntries((state.me?.released ?? []).map((item) => [item.topicId, returnedVotesText(state, item)]))
 }
 
 const sameText = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
 
-type Released = Me['released'][number]
+type ReturnedVotes = Me['released'][number]
 
 /** Explains why a merge returned votes: the viewer had voted for both topics, or the resulting topic is their own. */
-export function returnedVotesText({ view, me }: Pick<BoardState, 'view' | 'me'>, { intoId, votes }: Released): string {
+export function returnedVotesText(
+  { view, me }: Pick<BoardState, 'view' | 'me'>,
+  { intoId, votes }: ReturnedVotes,
+): string {
   const into = view.topics.find(({ id }) => id === intoId)
   const own = !view.settings.selfVotes && into?.anonymous !== true && me?.topics.includes(intoId) === true
   const why = own ? 'You can’t vote for your own topic here' : 'You voted for both'

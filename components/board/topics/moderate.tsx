@@ -27,13 +27,13 @@ export function TopicMenu({ topic }: { topic: TopicView }): ReactNode {
     <>
       {topic.status === 'open' ? <MoveHandle topicId={topic.id} title={topic.title} /> : null}
       <MoreMenu name={topic.title}>
-        <MenuActs topic={topic} />
+        <TopicMenuItems topic={topic} />
       </MoreMenu>
     </>
   )
 }
 
-function MenuActs({ topic }: { topic: TopicView }): ReactNode {
+function TopicMenuItems({ topic }: { topic: TopicView }): ReactNode {
   const { id, title, status } = topic
   const waits = status === 'open' || status === 'parked'
   const withdraws = useBoard(({ me }) => waits && me?.topics.includes(id) === true)
@@ -42,7 +42,7 @@ function MenuActs({ topic }: { topic: TopicView }): ReactNode {
   return (
     <>
       {closed ? null : <OwnTopicButtons topic={topic} />}
-      {status === 'open' && !closed ? <TopicOrder topic={topic} /> : null}
+      {status === 'open' && !closed ? <OpenTopicMenuItems topic={topic} /> : null}
       <HideButton what="topic" targetId={id} hidden={topic.hidden === true} name={title} place={place} />
       {withdraws || closed ? null : <RemoveTopicButton topic={topic} mine={false} />}
     </>
@@ -69,7 +69,7 @@ export function LineMenu({ line: { id, text, hidden }, children }: { line: LineV
 }
 
 /** A moderator's menu items for an open topic: move it, park it or merge it. */
-function TopicOrder({ topic: { id: topicId, title } }: { topic: TopicView }): ReactNode {
+function OpenTopicMenuItems({ topic: { id: topicId, title } }: { topic: TopicView }): ReactNode {
   const move = useMoveTopic(topicId, title)
   const several = useBoard(({ view }) => view.topics.filter(({ status }) => status === 'open').length > 1)
   const openDialog = useDialog()

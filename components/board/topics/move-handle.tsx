@@ -33,7 +33,7 @@ export function MoveHandle({ topicId, title }: { topicId: Id; title: string }): 
     event.preventDefault()
     move(to)
   }
-  const take = (event: PointerEvent<HTMLButtonElement>): void => {
+  const startDrag = (event: PointerEvent<HTMLButtonElement>): void => {
     if (event.button !== 0) return
     event.currentTarget.setPointerCapture(event.pointerId)
     drag.current = beginDrag(event.currentTarget, event.nativeEvent)
@@ -44,7 +44,7 @@ export function MoveHandle({ topicId, title }: { topicId: Id; title: string }): 
     const beside = place?.card.querySelector<HTMLElement>('.move-handle')?.dataset.topic
     if (place && beside) move({ beside, side: place.side })
   }
-  const letGo = (): void => {
+  const cancelDrag = (): void => {
     drag.current?.end()
     drag.current = null
   }
@@ -57,10 +57,10 @@ export function MoveHandle({ topicId, title }: { topicId: Id; title: string }): 
       aria-label={`Move ${title}: arrow keys, or drag`}
       onClick={({ currentTarget }) => currentTarget.focus()}
       onKeyDown={press}
-      onPointerDown={take}
+      onPointerDown={startDrag}
       onPointerMove={(event) => drag.current?.moveTo(event.nativeEvent)}
       onPointerUp={drop}
-      onPointerCancel={letGo}
+      onPointerCancel={cancelDrag}
     >
       <svg viewBox="0 0 10 16" width="10" height="16" aria-hidden="true" fill="currentColor">
         {[2, 8, 14].flatMap((y) => [2, 8].map((x) => <circle key={`${x} ${y}`} cx={x} cy={y} r="1.6" />))}

@@ -7,10 +7,10 @@ import { SendButton } from '#components/board/parts/send-button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 
-const watchNothing = () => () => undefined
+const noSubscription = () => () => undefined
 
 type Field = 'name' | 'code'
-const aboutTheCode = new Set(['code-needed', 'wrong-code'])
+const joinCodeRefusals = new Set(['code-needed', 'wrong-code'])
 
 /** The form to join: asks guests for their name, and newcomers for the code if the board needs one. */
 export function NewcomerForm({
@@ -33,7 +33,7 @@ export function NewcomerForm({
   const [error, setError] = useState<{ field: Field; message: string } | null>(null)
 
   const blocked = useSyncExternalStore(
-    watchNothing,
+    noSubscription,
     () => !navigator.cookieEnabled,
     () => false,
   )
@@ -42,12 +42,12 @@ export function NewcomerForm({
 
   useEffect(() => {
     // Invitations have the code in the fragment, which browsers do not send to servers.
-    const brought = /^#([\w-]{8,20})$/.exec(location.hash)?.[1]
+    const codeFromUrl = /^#([\w-]{8,20})$/.exec(location.hash)?.[1]
     const code = form.current?.querySelector<HTMLInputElement>('[name=code]')
-    if (asksCode && brought && code && !code.value) code.value = brought
+    if (asksCode && codeFromUrl && code && !code.value) code.value = codeFromUrl
   }, [asksCode])
 
-  function refuse(field: Field, message: string): void {
+  function showError(field: Field, message: string): void {
     setError({ field, message })
     store.announce(message)
     input(field)?.focus()
@@ -57,14 +57,14 @@ export function NewcomerForm({
     event.preventDefault()
     const name = input('name')?.value.trim() ?? ''
     const code = input('code')?.value.trim() ?? ''
-    if (asksName && !name) return refuse('name', 'Enter your name.')
-    if (asksCode && !code) return refuse('code', 'Enter the board code. The moderator has it.')
+    if (asksName && !name) return showError('name', 'Enter your name.')
+    if (asksCode && !code) return showError('code', 'Enter the board code. The moderator has it.')
     setBusy(true)
     const outcome = await join(name, code)
     setBusy(false)
     if (!outcome.ok) {
       const { code: reason, message } = outcome.refusal
-      return refuse(asksCode && (aboutTheCode.has(reason) || !asksName) ? 'code' : 'name', message)
+      return showError(asksCode && (joinCodeRefusals.has(reason) || !asksName) ? 'code' : 'name', message)
     }
     setError(null)
     store.announce(name ? `You joined as ${bidiIsolate(name)}.` : 'You joined.')

@@ -6,17 +6,19 @@ import { sameItems } from '#components/board/live/index.ts'
 import type { Id } from '#lib/board/model/state'
 
 /** The filter is offered only for lists with more topics than this. */
-const few = 6
-const none: readonly Id[] = []
+const maxUnfilteredTopics = 6
+const noIds: readonly Id[] = []
 
 /**
  * Filters a long list to the viewer's votes or topics during voting. Returns the ids to show and the filter chips. The
  * filtered list is frozen when a chip is chosen, so that taking back a vote doesn't shift the other buttons.
  */
 export function useMyTopicsFilter(ids: readonly Id[], offered: boolean): [readonly Id[], ReactNode] {
-  const on = useBoard(({ view, me }) => offered && ids.length > few && view.voting && me !== null && !me.removed)
-  const votes = useBoard(({ me }) => (on && me ? me.votes : none), sameItems)
-  const topics = useBoard(({ me }) => (on && me ? me.topics : none), sameItems)
+  const on = useBoard(
+    ({ view, me }) => offered && ids.length > maxUnfilteredTopics && view.voting && me !== null && !me.removed,
+  )
+  const votes = useBoard(({ me }) => (on && me ? me.votes : noIds), sameItems)
+  const topics = useBoard(({ me }) => (on && me ? me.topics : noIds), sameItems)
   const [choice, choose] = useState<{ name: string; ids: readonly Id[]; proposed: number } | null>(null)
   if (!on) return [ids, null]
   // Drop the filter when the viewer proposes a topic, so that the new topic is visible.
@@ -44,6 +46,6 @@ export function useMyTopicsFilter(ids: readonly Id[], offered: boolean): [readon
       })}
     </fieldset>
   )
-  const shown = among(chosen?.ids ?? none)
+  const shown = among(chosen?.ids ?? noIds)
   return [shown.length > 0 ? shown : ids, chips]
 }

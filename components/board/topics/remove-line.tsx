@@ -10,8 +10,8 @@ import { Button } from '#components/ui/button.tsx'
 import type { LineView } from '#lib/board/view/view'
 
 /** A second click within `confirmWindowMs` confirms, unless it is within `doubleClickMs` and so a double click. */
-const armedMs = 5_000
-const doubleMs = 400
+const confirmWindowMs = 5_000
+const doubleClickMs = 400
 
 /**
  * The button that removes a note. The user confirms with a second click for their own, or in a dialog for another's.
@@ -23,11 +23,11 @@ export function RemoveLineButton({ line, mine, author }: { line: LineView; mine:
   const armedAt = useRef(0)
   const place = `line ${line.id}`
   const busy = useBusy(place)
-  const order = { type: 'remove-line' as const, lineId: line.id }
+  const command = { type: 'remove-line' as const, lineId: line.id }
 
   useEffect(() => {
     if (!armed) return
-    const timer = setTimeout(() => arm(false), armedMs)
+    const timer = setTimeout(() => arm(false), confirmWindowMs)
     return () => clearTimeout(timer)
   }, [armed])
 
@@ -38,7 +38,7 @@ export function RemoveLineButton({ line, mine, author }: { line: LineView; mine:
         kind: 'confirm',
         title: 'Remove this note?',
         text,
-        choices: [{ yes: 'Remove note', order }],
+        choices: [{ yes: 'Remove note', order: command }],
         place,
       })
       return
@@ -47,9 +47,9 @@ export function RemoveLineButton({ line, mine, author }: { line: LineView; mine:
     if (!armed) {
       armedAt.current = now
       arm(true)
-    } else if (now - armedAt.current > doubleMs) {
+    } else if (now - armedAt.current > doubleClickMs) {
       arm(false)
-      void run(order, place)
+      void run(command, place)
     }
   }
 

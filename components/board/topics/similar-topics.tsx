@@ -9,8 +9,8 @@ import { Button } from '#components/ui/button.tsx'
 import { formatMonth } from '#lib/date-format'
 import type { SimilarTopics as Found } from '#lib/notes/schema-similar'
 
-type Here = Found['here'][number]
-type Ways = { onVoted: () => void; onLeave: (() => void) | undefined }
+type SimilarOnBoard = Found['here'][number]
+type Callbacks = { onVoted: () => void; onLeave: (() => void) | undefined }
 
 /**
  * Lists topics similar to the one being typed: those on this board, which the user can vote for instead, and those in
@@ -19,7 +19,7 @@ type Ways = { onVoted: () => void; onLeave: (() => void) | undefined }
 export function SimilarTopics({
   id,
   found: { here, earlier },
-  ...ways
+  ...callbacks
 }: {
   id: string
   found: Found
@@ -36,7 +36,7 @@ export function SimilarTopics({
           <p className="similar-title">Already on this board</p>
           <ul className="similar-list">
             {here.map((topic) => (
-              <OnBoard key={topic.topicId} topic={topic} {...ways} />
+              <SimilarTopicItem key={topic.topicId} topic={topic} {...callbacks} />
             ))}
           </ul>
         </div>
@@ -45,7 +45,7 @@ export function SimilarTopics({
         <ul className="similar-list">
           {earlier.map(({ kind, title, when, href }) => (
             <li key={`${href} ${title}`}>
-              <span className="fact text-muted">{kind === 'library' ? 'In the library' : talkedIn(when)}</span>
+              <span className="fact text-muted">{kind === 'library' ? 'In the library' : discussedInText(when)}</span>
               {/* Opens in a new tab, so that the user's draft stays open. */}
               <a dir="auto" href={href} target="_blank" rel="noopener" className="wrap-anywhere">
                 {title}
@@ -71,11 +71,15 @@ export function SimilarTopicsJumpButton({ id, found: { here, earlier } }: { id: 
 }
 
 /** A label such as "We talked about this in April 2026". */
-function talkedIn(day: string | null): string {
+function discussedInText(day: string | null): string {
   return `We talked about this${day === null ? '' : ` in ${formatMonth(new Date(day), 'UTC')}`}`
 }
 
-function OnBoard({ topic: { topicId, title }, onVoted, onLeave }: { topic: Here } & Ways): ReactNode {
+function SimilarTopicItem({
+  topic: { topicId, title },
+  onVoted,
+  onLeave,
+}: { topic: SimilarOnBoard } & Callbacks): ReactNode {
   const live = useBoardLive()
   const known = useBoard((state) => state.index.topics.get(topicId)?.title)
   const mayVote = useBoard((state) => mayVoteFor(state, topicId))

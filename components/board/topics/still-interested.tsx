@@ -63,13 +63,13 @@ export function CarryOverQuestions({
           ) : null}
           <div className="flex flex-wrap gap-3">
             {tells ? null : (
-              <Answer token={token} action="bring" boardId={boardId} topicId={topicId} id={ids[at]}>
+              <AnswerForm token={token} action="bring" boardId={boardId} topicId={topicId} id={ids[at]}>
                 Bring it back<span className="sr-only">: {title}</span>
-              </Answer>
+              </AnswerForm>
             )}
-            <Answer token={token} action="let-go" boardId={boardId} topicId={topicId}>
+            <AnswerForm token={token} action="let-go" boardId={boardId} topicId={topicId}>
               Drop it<span className="sr-only">: {title}</span>
-            </Answer>
+            </AnswerForm>
           </div>
         </div>
       ))}
@@ -93,7 +93,7 @@ export function CarryOverQuestions({
   )
 }
 
-function Answer({
+function AnswerForm({
   token,
   children,
   action,

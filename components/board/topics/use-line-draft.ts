@@ -12,22 +12,22 @@ export type LineDraft = { kind: LineKind; text: string } & Pick<LineView, 'owner
  * Stores an unsent note in this tab, as `useDraft` does for a field. With a null key, nothing is stored.
  * @param onRestored - called with the stored draft; must be stable
  */
-export function useLineDraft(key: string | null, onKept: (draft: LineDraft) => void): (draft: LineDraft) => void {
+export function useLineDraft(key: string | null, onRestored: (draft: LineDraft) => void): (draft: LineDraft) => void {
   const name = useDraftKey(key)
   useEffect(() => {
-    const kept = name === null ? null : readTabDraft(name)
-    if (kept) onKept(parseLineDraft(kept))
-  }, [name, onKept])
+    const stored = name === null ? null : readTabDraft(name)
+    if (stored) onRestored(parseLineDraft(stored))
+  }, [name, onRestored])
   return (draft) => {
     if (name !== null) storeTabDraft(name, draft.text === '' ? '' : JSON.stringify(draft))
   }
 }
 
 /** Parses a stored draft. Also accepts plain text, which earlier releases stored. */
-export function parseLineDraft(kept: string): LineDraft {
+export function parseLineDraft(stored: string): LineDraft {
   try {
-    const draft = JSON.parse(kept)
+    const draft = JSON.parse(stored)
     if (Object.hasOwn(lineNames, draft.kind) && typeof draft.text === 'string') return draft
   } catch {}
-  return { kind: 'note', text: kept }
+  return { kind: 'note', text: stored }
 }

@@ -8,42 +8,42 @@ import { wordsToFind } from '#lib/search/rules'
 import { counted } from '#lib/wording'
 
 /** Delay between the last keystroke and the lookup. */
-const pauseMs = 350
+const debounceMs = 350
 
-const nothing: SimilarTopics = { here: [], earlier: [] }
+const noResults: SimilarTopics = { here: [], earlier: [] }
 
 /** Looks up topics similar to the typed text, debounced. Fails silently, because suggestions are optional. */
 export function useSimilarTopics(typed: string): SimilarTopics {
   const { boardId, practice, store } = useBoardLive()
-  const [found, setFound] = useState(nothing)
+  const [found, setFound] = useState(noResults)
   const words = wordsToFind(typed)
-  const told = useRef('')
+  const lastAnnounced = useRef('')
   useEffect(() => {
     if (words === null || practice) {
-      setFound(nothing)
+      setFound(noResults)
       return
     }
-    const asked = new AbortController()
+    const request = new AbortController()
     const timer = setTimeout(() => {
-      lookUp(boardId, words, asked.signal).then(setFound, () => {
-        if (!asked.signal.aborted) setFound(nothing)
+      fetchSimilarTopics(boardId, words, request.signal).then(setFound, () => {
+        if (!request.signal.aborted) setFound(noResults)
       })
-    }, pauseMs)
+    }, debounceMs)
     return () => {
       clearTimeout(timer)
-      asked.abort()
+      request.abort()
     }
   }, [boardId, practice, words])
   useEffect(() => {
     const all = [...found.here.map(({ topicId }) => topicId), ...found.earlier.map(({ href, title }) => href + title)]
-    const known = told.current
-    told.current = all.join(' ')
-    if (all.length > 0 && told.current !== known) store.announce(`${counted(all.length, 'similar topic')}.`)
+    const known = lastAnnounced.current
+    lastAnnounced.current = all.join(' ')
+    if (all.length > 0 && lastAnnounced.current !== known) store.announce(`${counted(all.length, 'similar topic')}.`)
   }, [found, store])
-  return words === null ? nothing : found
+  return words === null ? noResults : found
 }
 
-async function lookUp(boardId: string, words: string, signal: AbortSignal): Promise<SimilarTopics> {
+async function fetchSimilarTopics(boardId: string, words: string, signal: AbortSignal): Promise<SimilarTopics> {
   const answer = await fetch(paths.api.boardSimilar(boardId, words), { signal })
   if (!answer.ok) throw new Error(`The lookup answered ${answer.status}.`)
   return answer.json()

@@ -10,7 +10,7 @@ import type { Id } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
 
 /** Up to this many votes are drawn as dots. More don't fit on a card, so only the number is shown. */
-const mostPips = 12
+const maxDots = 12
 
 /** A topic's votes as dots and a number, with the viewer's own highlighted. While votes are hidden, only their own. */
 export function TopicVotes({ topicId }: { topicId: Id }): ReactNode {
@@ -23,12 +23,12 @@ export function TopicVotes({ topicId }: { topicId: Id }): ReactNode {
   if (votes === 0 && idle) return null
   const yours = own === 0 ? '' : own === 1 ? ', 1 is yours' : `, ${own} are yours`
   const label = `${counted(votes, 'vote')}${yours}`
-  const pips = votes > 0 && votes <= mostPips
-  const count = own > 0 && !pips ? 'vote-count own' : 'vote-count'
+  const dots = votes > 0 && votes <= maxDots
+  const count = own > 0 && !dots ? 'vote-count own' : 'vote-count'
   return (
     <span className="topic-votes">
-      {pips ? <Dots filled={votes} own={own} label={label} /> : null}
-      <span {...(pips ? { 'aria-hidden': true } : { role: 'img', 'aria-label': label })} className={count}>
+      {dots ? <Dots filled={votes} own={own} label={label} /> : null}
+      <span {...(dots ? { 'aria-hidden': true } : { role: 'img', 'aria-label': label })} className={count}>
         {votes}
       </span>
     </span>
@@ -36,14 +36,14 @@ export function TopicVotes({ topicId }: { topicId: Id }): ReactNode {
 }
 
 /** How many voters' names are shown before the rest are collapsed. */
-const mostNames = 4
+const maxVoterNames = 4
 
 /** Lists who voted for a topic. Used only if the board shows votes with names. */
 export function TopicVoters({ voters }: { voters: readonly Id[] }): ReactNode {
   const names = useBoard(({ index }) => voters.map((id) => index.people.get(id)?.name ?? 'someone who left'), sameItems)
   if (names.length === 0) return null
-  const first = names.slice(0, mostNames).map(bidiIsolate).join(', ')
-  const rest = names.length - mostNames
+  const first = names.slice(0, maxVoterNames).map(bidiIsolate).join(', ')
+  const rest = names.length - maxVoterNames
   if (rest <= 0) return <p className="fact text-muted wrap-anywhere">Votes from {first}</p>
   return (
     <details className="fold">

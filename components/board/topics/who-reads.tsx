@@ -6,7 +6,7 @@ import type { Settings } from '#lib/board/model/state'
 
 /** The hint below a note's field that says who will be able to read the note. */
 export function NoteVisibilityHint({ id }: { id: string }): ReactNode {
-  const words = useBoard(({ view }) => readersOf(view.settings, view.locked))
+  const words = useBoard(({ view }) => noteVisibilityText(view.settings, view.locked))
   return (
     <p id={id} className="col-span-full text-fine text-muted">
       {words}
@@ -14,7 +14,7 @@ export function NoteVisibilityHint({ id }: { id: string }): ReactNode {
   )
 }
 
-function readersOf({ notesHidden, chathamHouse, admission }: Settings, locked: boolean): string {
+function noteVisibilityText({ notesHidden, chathamHouse, admission }: Settings, locked: boolean): string {
   const open = admission === 'guests' && !locked ? ' Anyone can join with just a name.' : ''
   const readers = notesHidden
     ? `Only people who take part can read notes, until an organizer publishes them.${open}`
