@@ -18,10 +18,10 @@ export function PaperVotes({ close }: { close: () => void }): ReactNode {
     event.preventDefault()
     const form = event.currentTarget
     setError(null)
-    for (const order of paperCommandsFromForm(store.get().view, new FormData(form))) {
-      const outcome = await run(order, 'paper')
+    for (const command of paperCommandsFromForm(store.get().view, new FormData(form))) {
+      const outcome = await run(command, 'paper')
       if (outcome.ok) continue
-      const name = 'topicId' in order ? order.topicId : 'voters'
+      const name = 'topicId' in command ? command.topicId : 'voters'
       setError({ name, message: outcome.refusal.message })
       form.querySelector<HTMLElement>(`[name="${name}"]`)?.focus()
       return

@@ -17,7 +17,7 @@ export function ownVoteCount({ me }: BoardState, topicId: Id): number {
 }
 
 /** The reason why the viewer can't vote for a topic, in the server's wording. Empty if they can. */
-function hintOf({ view, me }: BoardState, topicId: Id): string {
+function cannotVoteReason({ view, me }: BoardState, topicId: Id): string {
   if (!view.settings.selfVotes && me?.topics.includes(topicId)) return REFUSALS['own-topic'][1]
   return me?.votesLeft === 0 ? REFUSALS['no-votes-left'][1] : ''
 }
@@ -37,13 +37,13 @@ export function VoteButton(props: Props): ReactNode {
   const stacking = useBoard((state) => state.view.settings.stacking)
   const own = useBoard((state) => ownVoteCount(state, props.topicId))
   if (!voting) return null
-  return stacking ? <Stack {...props} own={own} /> : <Toggle {...props} own={own} />
+  return stacking ? <StackingVoteButtons {...props} own={own} /> : <ToggleVoteButton {...props} own={own} />
 }
 
-function Toggle({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
+function ToggleVoteButton({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
   const { vote, takeBack } = useVoting(topicId)
   const busy = useBusy(`topic ${topicId}`, isVote)
-  const hint = useBoard((state) => hintOf(state, topicId))
+  const hint = useBoard((state) => cannotVoteReason(state, topicId))
   const hintId = useId()
   if (hidden && own === 0) return null
   const refused = own === 0 && hint !== ''
@@ -68,16 +68,16 @@ function Toggle({ topicId, title, hidden, own }: Props & { own: number }): React
         {own > 0 ? 'Take back' : 'Vote'}
         <BusyDots on={busy} />
       </Button>
-      {refused ? <Hint id={hintId} text={hint} /> : null}
+      {refused ? <ScreenReaderHint id={hintId} text={hint} /> : null}
     </>
   )
 }
 
 /** The buttons for when votes can be stacked: the first always adds a vote, and the second takes one back. */
-function Stack({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
+function StackingVoteButtons({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
   const { vote, takeBack } = useVoting(topicId)
   const busy = useBusy(`topic ${topicId}`, isVote)
-  const hint = useBoard((state) => hintOf(state, topicId))
+  const hint = useBoard((state) => cannotVoteReason(state, topicId))
   const hintId = useId()
   const first = useRef<HTMLButtonElement>(null)
   if (hidden && own === 0) return null
@@ -120,12 +120,12 @@ function Stack({ topicId, title, hidden, own }: Props & { own: number }): ReactN
           {own === 1 ? 'Take back' : 'Take one back'}
         </Button>
       ) : null}
-      {refused ? <Hint id={hintId} text={hint} /> : null}
+      {refused ? <ScreenReaderHint id={hintId} text={hint} /> : null}
     </>
   )
 }
 
-function Hint({ id, text }: { id: string; text: string }): ReactNode {
+function ScreenReaderHint({ id, text }: { id: string; text: string }): ReactNode {
   return (
     <span id={id} className="sr-only">
       {text}
