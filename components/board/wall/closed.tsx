@@ -11,17 +11,17 @@ import { FittedPages } from './pages.tsx'
 import { PrivateNotesHint, useViewWithNotes } from './takeaways.tsx'
 
 /** A card on the closed wall: the takeaways of one topic, or one closing-round takeaway (without title and table). */
-type Card = { id: string; title?: string; table?: number | undefined; lines: { id: string; text: string }[] }
+type TakeawayCard = { id: string; title?: string; table?: number | undefined; lines: { id: string; text: string }[] }
 
 /** The takeaway cards in display order: cards with a table by table number, then the closing round, then the rest. */
-function cardsOf(view: BoardView): Card[] {
+function takeawayCardsOf(view: BoardView): TakeawayCard[] {
   const { closing, topics } = takeawaysOf(view)
   const tableOf = new Map(view.topics.map(({ id, table }) => [id, table]))
-  const cards: Card[] = [
+  const cards: TakeawayCard[] = [
     ...closing.map((line) => ({ id: line.id, lines: [line] })),
     ...topics.map(({ topicId: id, title, lines }) => ({ id, title, lines, table: tableOf.get(id) })),
   ]
-  const place = ({ table }: Card) => table ?? Number.MAX_SAFE_INTEGER
+  const place = ({ table }: TakeawayCard) => table ?? Number.MAX_SAFE_INTEGER
   return cards.toSorted((a, b) => place(a) - place(b))
 }
 
@@ -30,7 +30,7 @@ type Props = { event: { startsAt: string; endsAt: string; next?: { when: string 
 /** The wall of a closed board: the takeaways (or the topics if there are none), the next date and a QR code. */
 export function ClosedWall({ event, address }: Props): ReactNode {
   const notes = useViewWithNotes()
-  const cards = notes ? cardsOf(notes) : []
+  const cards = notes ? takeawayCardsOf(notes) : []
   const now = useCurrentMinute()
   const wasHeld = useBoard(
     ({ view }) => now >= Date.parse(event.startsAt) || view.topics.some(({ status }) => status === 'discussed'),

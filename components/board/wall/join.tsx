@@ -6,12 +6,12 @@ import { withoutScheme } from '#components/board/live/words.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
 
 /** A host or path with more characters than this may wrap. */
-const longestWhole = 22
+const maxUnbrokenLength = 22
 
 /** Splits a URL into parts that must not wrap: host (with port) and path, or the segments of a long host or path. */
 export function splitUrlForWrapping(address: string): string[] {
   const [, host = '', path = ''] = /^([^/]*)(\/.*)?$/.exec(withoutScheme(address)) ?? []
-  return [host, path].flatMap((part) => (part.length > longestWhole ? part.split(/(?=[./-])/) : part || []))
+  return [host, path].flatMap((part) => (part.length > maxUnbrokenLength ? part.split(/(?=[./-])/) : part || []))
 }
 
 /** The board's URL and its QR code, which preselects `table`. Once the board is closed, they lead to the notes. */

@@ -25,19 +25,19 @@ export function FittedPages({
   const [page, setPage] = useState(0)
   if (page >= pages) setPage(0)
   useLayoutEffect(() => (flow.current ? keepFitted(flow.current, setPages) : undefined), [])
-  const turns = pages > 1
+  const rotates = pages > 1
   useEffect(() => {
-    if (!turns) return
+    if (!rotates) return
     const timer = setInterval(() => setPage((last) => last + 1), pageMs)
     return () => clearInterval(timer)
-  }, [turns])
+  }, [rotates])
   return (
     <div className={cx('wall-pages', className)} style={{ '--page': page } as CSSProperties}>
       {heading ? (
         <div className="wall-pages-head">
           {heading}
           <p aria-hidden="true" className="wall-page-number">
-            {turns ? `Page ${page + 1} of ${pages}` : null}
+            {rotates ? `Page ${page + 1} of ${pages}` : null}
           </p>
         </div>
       ) : null}

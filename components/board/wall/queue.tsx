@@ -11,8 +11,8 @@ import { counted } from '#lib/wording'
 import { FittedPages } from './pages.tsx'
 
 /** How many topics are listed beside the timer, at a size that is readable from the back of the room. */
-const besideCup = 4
-const aboveTakeaways = 2
+const maxTopics = 4
+const maxTopicsWithTakeaways = 2
 
 /** The next topics that there is time for. In a split room the tables share one queue, which has no time cutoff. */
 export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean }): ReactNode {
@@ -21,7 +21,7 @@ export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean 
   const waiting = useBoard(({ view }) => waitingTopicsOf(view), sameItems)
   const until = useEventEnd(event)
   const fits = useFinishLine(split ? null : until)?.fits.length ?? waiting.length
-  const shown = short ? aboveTakeaways : besideCup
+  const shown = short ? maxTopicsWithTakeaways : maxTopics
   const from = nextIsOnStage ? 1 : 0
   const topics = waiting.slice(from, Math.max(from, fits))
   if (waiting.length <= from) return null

@@ -19,11 +19,11 @@ import { DiscussionWall } from './discussion.tsx'
 export type WallEvent = MeetingEnd & { title: string; startsAt: string; next?: { when: string } | null }
 
 /** The fallback module if the code for the table tiles cannot be loaded. */
-const noTiles = {
+const tilesFallback = {
   default: (_: { address: string }): ReactNode => <p className="wall-word">Reload this page to see the tables.</p>,
 }
 // There is no Suspense boundary around this, so that the server renders the tiles inline.
-const Tiles = lazy(() => import('./tiles.tsx').catch(() => noTiles))
+const Tiles = lazy(() => import('./tiles.tsx').catch(() => tilesFallback))
 
 type Props = { event: WallEvent; address: string; table?: number | undefined }
 

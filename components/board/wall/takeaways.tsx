@@ -7,10 +7,10 @@ import type { BoardView, LineView } from '#lib/board/view/view'
 import { FittedPages } from './pages.tsx'
 
 /** How many takeaways fit between the next topics and the QR code. */
-const most = 2
+const maxTakeaways = 2
 
 /** How long to wait for further changes before the notes are fetched again. */
-const gatherMs = 300
+const debounceMs = 300
 
 /**
  * Returns the view from which the wall reads notes. The wall's public stream omits private notes, so those are fetched
@@ -28,7 +28,7 @@ export function useViewWithNotes(): BoardView | null {
       const board = await fetchBoard(boardId).catch(() => null)
       if (isLatest) setOwn(board)
     }
-    const timer = setTimeout(read, gatherMs)
+    const timer = setTimeout(read, debounceMs)
     return () => {
       isLatest = false
       clearTimeout(timer)
@@ -43,7 +43,7 @@ export function latestTakeaways({ lines, topics }: BoardView, table: number | un
   const isHere = (topicId: string) => !table || topics.some((topic) => topic.id === topicId && topic.table === table)
   return lines
     .filter(({ kind, hidden, topicId }) => (kind === 'takeaway' || kind === 'decision') && !hidden && isHere(topicId))
-    .slice(-most)
+    .slice(-maxTakeaways)
     .toReversed()
 }
 

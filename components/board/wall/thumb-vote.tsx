@@ -43,7 +43,7 @@ export function ThumbVote({ round, title }: { round: RoundView; title: string })
           </li>
         ))}
       </ul>
-      {round.open ? <Countdown round={round} /> : <Counted round={round} />}
+      {round.open ? <Countdown round={round} /> : <ClosedVoteFooter round={round} />}
     </section>
   )
 }
@@ -71,7 +71,7 @@ function Countdown({ round }: { round: RoundView }): ReactNode {
   )
 }
 
-function Counted({ round }: { round: RoundView }): ReactNode {
+function ClosedVoteFooter({ round }: { round: RoundView }): ReactNode {
   const actsIn = useSecondsTo(round.actsAt)
   return (
     <div className="wall-vote-foot">

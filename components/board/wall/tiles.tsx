@@ -17,13 +17,13 @@ import { HowToJoin } from './join.tsx'
 import { FittedPages } from './pages.tsx'
 
 /** Up to this many tiles are shown in one row, which leaves room for a timer cup in each. */
-const oneRow = 3
+const maxTilesInOneRow = 3
 
 /** The wall during the discussion in a split room: one tile per table, and the QR code for joining. */
 export default function TableTiles({ address }: { address: string }): ReactNode {
   const tables = useBoard(({ view }) => view.tables) ?? []
   const waiting = useBoard(({ view }) => waitingTopicsOf(view).length)
-  const roomy = tables.length <= oneRow
+  const roomy = tables.length <= maxTilesInOneRow
   const style = { '--across': roomy ? tables.length : Math.ceil(Math.sqrt(tables.length)) } as CSSProperties
   return (
     <div className="wall-body wall-split">
