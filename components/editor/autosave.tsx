@@ -10,11 +10,11 @@ import { useEditorAction } from './editor-actions.tsx'
 
 /** Autosaves the `markdown` field of the enclosing form to the server while the user types, and shows the status. */
 export function Autosave({ text }: { text: TextRef }): ReactNode {
-  const place = useRef<HTMLDivElement>(null)
+  const statusRef = useRef<HTMLDivElement>(null)
   const [state, setState] = useState<AutosaveState>({ is: 'untouched' })
   const send = useEditorAction('autosave', text)
   const save = useEffectEvent(async () => {
-    const form = place.current?.closest('form')
+    const form = statusRef.current?.closest('form')
     if (!form) return ok(null)
     const { markdown = '', revision = '', formId = '', resumedId = '' } = formValues(new FormData(form))
     const sent = await send({ markdown, revision, formId, resumedId })
@@ -23,7 +23,7 @@ export function Autosave({ text }: { text: TextRef }): ReactNode {
   })
 
   useEffect(() => {
-    const form = place.current?.closest('form')
+    const form = statusRef.current?.closest('form')
     if (!form) return
     // A warning stays until a save has worked.
     const saver = createAutosaver(save, (next) =>
@@ -56,19 +56,19 @@ export function Autosave({ text }: { text: TextRef }): ReactNode {
   }, [])
 
   return (
-    <div ref={place} className="min-h-5 noscript:hidden">
+    <div ref={statusRef} className="min-h-5 noscript:hidden">
       {state.is === 'failed' ? (
         <p role="alert" className="field-error">
           Autosave isn’t working. {state.message}
         </p>
       ) : (
-        <p className="field-hint">{words[state.is]}</p>
+        <p className="field-hint">{statusTexts[state.is]}</p>
       )}
     </div>
   )
 }
 
-const words = {
+const statusTexts = {
   untouched: '',
   typing: 'Autosaving…',
   kept: 'Autosaved. Only you can see these changes until you save.',

@@ -47,7 +47,7 @@ const theme = EditorView.theme({
   '.cm-completionDetail': { fontSize: '0.8125rem', fontStyle: 'normal' },
 })
 
-function completing(findLinks: (typed: string) => Promise<LinkCompletion[]>): CompletionSource {
+function linkCompletionSource(findLinks: (typed: string) => Promise<LinkCompletion[]>): CompletionSource {
   return async (context) => {
     const typed = context.matchBefore(/\[\[[^[\]|]{0,140}/)
     if (!typed) return null
@@ -106,7 +106,7 @@ export function openEditor(
       markdownLanguage,
       pasteURLAsLink,
       syntaxHighlighting(highlighting),
-      autocompletion({ override: [completing(host.findLinks)], icons: false, activateOnTypingDelay: 250 }),
+      autocompletion({ override: [linkCompletionSource(host.findLinks)], icons: false, activateOnTypingDelay: 250 }),
       keymap.of([...markdownKeymap, ...defaultKeymap, ...historyKeymap]),
       field.placeholder ? placeholder(field.placeholder) : [],
       theme,

@@ -25,7 +25,7 @@ type Props = Omit<FieldProps, 'label'> & {
   names?: readonly string[] | undefined
 }
 
-const tool = 'touch text-fine font-semibold text-rim hover:underline'
+const toolButtonClass = 'touch text-fine font-semibold text-rim hover:underline'
 
 /** A field for Markdown, with a preview, pictures and `[[links]]`. It is a plain textarea until CodeMirror has loaded. */
 export function MarkdownEditor({ text, defaultValue, placeholder, long = false, names, ...props }: Props): ReactNode {
@@ -80,7 +80,11 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
     })
   }
 
-  const take = (event: ClipboardEvent | DragEvent, { files }: DataTransfer, point?: { x: number; y: number }) => {
+  const handleFiles = (
+    event: ClipboardEvent | DragEvent,
+    { files }: DataTransfer,
+    point?: { x: number; y: number },
+  ) => {
     if (files.length === 0) return
     event.preventDefault()
     event.stopPropagation()
@@ -96,15 +100,15 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
       className="relative grid min-w-0 gap-1.5 [&_.field-label]:pe-44"
       // Focus the editor when its label is clicked. Browsers do that only for native form controls.
       onClickCapture={({ target }) => target instanceof Element && target.closest('label') && editor?.focus()}
-      onPasteCapture={(event) => isWords(event.clipboardData) || take(event, event.clipboardData)}
-      onDropCapture={(event) => take(event, event.dataTransfer, { x: event.clientX, y: event.clientY })}
+      onPasteCapture={(event) => isTextPaste(event.clipboardData) || handleFiles(event, event.clipboardData)}
+      onDropCapture={(event) => handleFiles(event, event.dataTransfer, { x: event.clientX, y: event.clientY })}
       onDragOver={(event) => event.dataTransfer.types.includes('Files') && event.preventDefault()}
     >
       <div className="absolute end-0 top-0.5 flex gap-5 noscript:hidden">
-        <button type="button" className={tool} onClick={() => chooser.current?.click()}>
+        <button type="button" className={toolButtonClass} onClick={() => chooser.current?.click()}>
           Add picture
         </button>
-        <button type="button" className={tool} onClick={togglePreview}>
+        <button type="button" className={toolButtonClass} onClick={togglePreview}>
           {preview ? 'Keep writing' : 'Preview'}
         </button>
       </div>
@@ -167,5 +171,5 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
 }
 
 /** Whether the clipboard holds text. Word processors and spreadsheets also put an image of the copied text there. */
-const isWords = (copied: DataTransfer) =>
+const isTextPaste = (copied: DataTransfer) =>
   copied.types.includes('text/html') && copied.getData('text/plain').trim() !== ''

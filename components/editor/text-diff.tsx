@@ -2,11 +2,11 @@ import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import type { DiffBlock } from '#lib/site/versions/view'
 
-const looks = {
-  same: { Tag: 'span', sign: '', said: '', className: 'text-muted' },
-  removed: { Tag: 'del', sign: '−', said: 'Removed: ', className: 'bg-no-soft' },
-  added: { Tag: 'ins', sign: '+', said: 'Added: ', className: 'bg-yes-soft' },
-  gap: { Tag: 'span', sign: '⋮', said: '', className: 'text-muted' },
+const blockStyles = {
+  same: { Tag: 'span', sign: '', spokenPrefix: '', className: 'text-muted' },
+  removed: { Tag: 'del', sign: '−', spokenPrefix: 'Removed: ', className: 'bg-no-soft' },
+  added: { Tag: 'ins', sign: '+', spokenPrefix: 'Added: ', className: 'bg-yes-soft' },
+  gap: { Tag: 'span', sign: '⋮', spokenPrefix: '', className: 'text-muted' },
 } as const
 
 /** The differences between two texts. */
@@ -14,7 +14,7 @@ export function TextDiff({ changes }: { changes: readonly DiffBlock[] }): ReactN
   return (
     <div className="overflow-hidden rounded-field border border-line bg-surface font-mono text-[0.875rem] leading-normal">
       {changes.map(({ kind, pieces }, at) => {
-        const { Tag, sign, said, className } = looks[kind]
+        const { Tag, sign, spokenPrefix, className } = blockStyles[kind]
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: the list is replaced as a whole
           <p key={at} className={cx('grid grid-cols-[1.25rem_minmax(0,1fr)] px-3 py-1', className)}>
@@ -22,7 +22,7 @@ export function TextDiff({ changes }: { changes: readonly DiffBlock[] }): ReactN
               {sign}
             </span>
             <Tag dir="auto" className="whitespace-pre-wrap no-underline wrap-anywhere">
-              <span className="sr-only select-none">{said}</span>
+              <span className="sr-only select-none">{spokenPrefix}</span>
               {pieces.map(({ text, marked }, index) =>
                 marked ? (
                   // biome-ignore lint/suspicious/noArrayIndexKey: the list is replaced as a whole

@@ -12,7 +12,7 @@ import { TextDiff } from './text-diff.tsx'
 import type { TextFormState } from './text-state.ts'
 import { VersionLabel } from './versions.tsx'
 
-const mergeWords = {
+const mergeOutcomeTexts = {
   merged: 'We added their changes to your text below.',
   overlapping: 'We added their changes to your text below. Where you both wrote at the same place, it now has both.',
   separate: 'This is how their text differs from yours. If you save yours, theirs stays under Versions.',
@@ -62,7 +62,7 @@ export function TextNotices({
         <FormErrors failure={failure} scope={scope} />
         {merge?.changes.length ? (
           <Section title="Their changes">
-            <p>{mergeWords[merge.outcome]}</p>
+            <p>{mergeOutcomeTexts[merge.outcome]}</p>
             <TextDiff changes={merge.changes} />
           </Section>
         ) : null}

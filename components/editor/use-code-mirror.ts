@@ -37,9 +37,9 @@ export function useCodeMirror(findLinks: (typed: string) => Promise<LinkCompleti
   }
 
   useEffect(() => {
-    const kept = field.current
-    if (!editor || !kept) return
-    const stop = watchField(kept, () => kept.value === editor.text() || editor.setText(kept.value))
+    const textarea = field.current
+    if (!editor || !textarea) return
+    const stop = watchField(textarea, () => textarea.value === editor.text() || editor.setText(textarea.value))
     return () => {
       stop()
       editor.destroy()

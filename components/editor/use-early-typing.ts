@@ -1,11 +1,11 @@
 import { useLayoutEffect, useState, useSyncExternalStore } from 'react'
 
-const watchNothing = () => () => undefined
+const noSubscription = () => () => undefined
 
 /** Preserves text typed into a textarea before hydration, which would otherwise restore the server's text. */
 export function useTextTypedBeforeHydration(id: string): void {
   const isHydrating = useSyncExternalStore(
-    watchNothing,
+    noSubscription,
     () => false,
     () => typeof document !== 'undefined',
   )

@@ -27,14 +27,14 @@ export function useUpload(text: TextRef, field: RefObject<HTMLTextAreaElement | 
   useEffect(() => {
     const form = field.current?.form
     if (!isBusy || !form) return
-    const wait = (event: SubmitEvent) => {
+    const blockSubmit = (event: SubmitEvent) => {
       event.preventDefault()
       event.stopImmediatePropagation()
       showToast('A picture is still uploading. Try again in a moment.')
     }
     // Listen in the capture phase, so that autosave and the tab's draft don't mistake the blocked submit for a save.
-    form.addEventListener('submit', wait, true)
-    return () => form.removeEventListener('submit', wait, true)
+    form.addEventListener('submit', blockSubmit, true)
+    return () => form.removeEventListener('submit', blockSubmit, true)
   }, [isBusy, field])
 
   const upload: Upload['upload'] = async (files, add) => {
