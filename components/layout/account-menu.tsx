@@ -22,7 +22,7 @@ export function AccountMenu({ name, links }: { name: string; links: readonly Men
   const wasOpen = useRef(false)
   const [ready, setReady] = useState(false)
   const [open, setOpen] = useState(false)
-  const near = (): void => {
+  const preloadMenu = (): void => {
     if (!ready)
       fetchMenu().then(
         () => setReady(true),
@@ -44,8 +44,8 @@ export function AccountMenu({ name, links }: { name: string; links: readonly Men
         className="nav-link"
         aria-haspopup={ready ? 'menu' : undefined}
         aria-expanded={ready ? open : undefined}
-        onPointerEnter={near}
-        onFocus={near}
+        onPointerEnter={preloadMenu}
+        onFocus={preloadMenu}
         onPointerDown={() => {
           wasOpen.current = open
         }}

@@ -44,12 +44,12 @@ const sections = [
 export type OrganizePageKey = (typeof sections)[number]['pages'][number]['room']
 export type EventPageKey = 'overview' | 'guests' | 'door' | 'moderators' | 'messages' | 'notes' | 'edit'
 
-type DeskPage = { room: string; label: string; href: string }
+type OrganizePage = { room: string; label: string; href: string }
 
 /** The navigation of Organize. Subpages, such as one person's page, pass their parent page as `active`. */
 export function OrganizeNav({ active }: { active: OrganizePageKey }): ReactNode {
   const { name, pages } = sections.find((one) => one.pages.some(({ room }) => room === active)) ?? sections[0]
-  return <Nav open={name}>{pages.length > 1 ? <Pages label={name} pages={pages} active={active} /> : null}</Nav>
+  return <Nav open={name}>{pages.length > 1 ? <PageLinks label={name} pages={pages} active={active} /> : null}</Nav>
 }
 
 /** The Organize navigation on an event's pages. Moderators see only the event's pages that they may open. */
@@ -65,7 +65,7 @@ export function EventNav({ id, active, edits }: { id: string; active: EventPageK
   ]
   return (
     <Nav open={edits ? 'Events' : null}>
-      <Pages label="This event" pages={pages} active={active} />
+      <PageLinks label="This event" pages={pages} active={active} />
     </Nav>
   )
 }
@@ -91,7 +91,15 @@ function Nav({ open, children }: { open: string | null; children: ReactNode }): 
   )
 }
 
-function Pages({ label, pages, active }: { label: string; pages: readonly DeskPage[]; active: string }): ReactNode {
+function PageLinks({
+  label,
+  pages,
+  active,
+}: {
+  label: string
+  pages: readonly OrganizePage[]
+  active: string
+}): ReactNode {
   return (
     <ul aria-label={label}>
       {pages.map(({ room, label: words, href }) => (

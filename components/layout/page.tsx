@@ -17,13 +17,13 @@ export function Page({
   className?: string
   children: ReactNode
 }): ReactNode {
-  const look = cx(
+  const classes = cx(
     'frame flex-1 pb-20 has-[>.desk-side]:pt-1.5 min-[75rem]:has-[>.desk-side]:pt-6',
     tight ? 'pt-2 sm:pt-6' : 'pt-10 sm:pt-14',
     width !== 'wide' && `frame-${width}`,
   )
   return (
-    <main id={contentId} tabIndex={-1} className={cx(look, 'outline-none', className)}>
+    <main id={contentId} tabIndex={-1} className={cx(classes, 'outline-none', className)}>
       {children}
     </main>
   )

@@ -1,5 +1,5 @@
 /** A translated text node: its original text, and the element with the translation. */
-type Translated = { said: string; by: Element }
+type Translated = { original: string; translation: Element }
 
 const isText = (node: Node): node is Text => node.nodeType === Node.TEXT_NODE
 const isTranslation = (node: Node | null): node is Element => node?.nodeName === 'FONT' && node.isConnected
@@ -14,54 +14,54 @@ export function protectTextNodesFromTranslation(page: Node): () => void {
   const translated = new Map<Text, Translated>()
   const originals = new WeakMap<Element, Text>()
 
-  function put(text: Text, by: Element): void {
+  function reinsertText(text: Text, by: Element): void {
     // Some translations keep the text node inside their own element.
     if (by.contains(text)) text.replaceWith(text.cloneNode())
-    translated.set(text, { said: text.data, by })
+    translated.set(text, { original: text.data, translation: by })
     originals.set(by, text)
     text.data = ''
     by.before(text)
   }
 
-  function drop(text: Text): void {
-    translated.get(text)?.by.remove()
+  function removeTranslation(text: Text): void {
+    translated.get(text)?.translation.remove()
     translated.delete(text)
   }
 
-  function textLeft(text: Text, { addedNodes, previousSibling, nextSibling }: MutationRecord): void {
+  function onTextRemoved(text: Text, { addedNodes, previousSibling, nextSibling }: MutationRecord): void {
     const known = translated.get(text)
-    if (known && !text.isConnected) drop(text)
+    if (known && !text.isConnected) removeTranslation(text)
     else if (known) {
-      if (known.by.isConnected && text.nextSibling !== known.by) text.after(known.by)
+      if (known.translation.isConnected && text.nextSibling !== known.translation) text.after(known.translation)
     } else {
       const by = [...addedNodes, previousSibling, nextSibling].find(
         (node): node is Element => isTranslation(node) && !originals.has(node),
       )
-      if (by && (!text.isConnected || by.contains(text))) put(text, by)
+      if (by && (!text.isConnected || by.contains(text))) reinsertText(text, by)
     }
   }
 
   /** Handles the removal of a translation element, when the user switches to the original or to another language. */
-  function translationLeft(by: Element, { addedNodes }: MutationRecord): void {
+  function onTranslationRemoved(by: Element, { addedNodes }: MutationRecord): void {
     const text = originals.get(by)
     const known = text && translated.get(text)
-    if (!text || known?.by !== by || by.isConnected) return
+    if (!text || known?.translation !== by || by.isConnected) return
     const next = [...addedNodes].find(isTranslation)
     if (next) {
-      translated.set(text, { ...known, by: next })
+      translated.set(text, { ...known, translation: next })
       originals.set(next, text)
       return
     }
     translated.delete(text)
-    text.data = known.said
+    text.data = known.original
   }
 
   const observer = new MutationObserver((records) => {
     for (const record of records) {
-      if (record.type === 'characterData') drop(record.target as Text)
+      if (record.type === 'characterData') removeTranslation(record.target as Text)
       for (const node of record.removedNodes) {
-        if (isText(node)) textLeft(node, record)
-        else if (node.nodeName === 'FONT') translationLeft(node as Element, record)
+        if (isText(node)) onTextRemoved(node, record)
+        else if (node.nodeName === 'FONT') onTranslationRemoved(node as Element, record)
       }
     }
     for (const [text] of translated) if (!text.isConnected) translated.delete(text)

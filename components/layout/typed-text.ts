@@ -13,15 +13,15 @@ import { showToast } from '#components/ui/toasts.ts'
 // `UnsavedDraft` store their own copy and are skipped.
 
 export type TypedField = { name: string; label: string; value: string }
-type Typed = { path: string; at: number; fields: TypedField[] }
+type SubmittedForm = { path: string; at: number; fields: TypedField[] }
 
-const key = 'quorum draft of a broken form'
-const keptMs = 3_600_000
-const everyMs = 100
-const untilMs = 5_000
-const secret = /^(?:password|hidden|file|submit|button|image|reset)$/
+const storageKey = 'quorum draft of a broken form'
+const maxAgeMs = 3_600_000
+const pollIntervalMs = 100
+const pollTimeoutMs = 5_000
+const skippedInputTypes = /^(?:password|hidden|file|submit|button|image|reset)$/
 
-let last: (Typed & { isKept: boolean }) | null = null
+let lastSubmitted: (SubmittedForm & { isKept: boolean }) | null = null
 
 /** Remembers the values of each submitted form, and restores those of one that failed. Call it once per page. */
 export function startFormRecovery(): void {
@@ -31,21 +31,22 @@ export function startFormRecovery(): void {
     ({ target }) => {
       if (!(target instanceof HTMLFormElement)) return
       const isKept = target.querySelector('[data-keeps-draft]') !== null
-      last = { path: location.pathname, at: Date.now(), fields: fieldsOf(target), isKept }
+      lastSubmitted = { path: location.pathname, at: Date.now(), fields: fieldsOf(target), isKept }
     },
     true,
   )
-  const kept = readKept()
-  if (kept?.path === location.pathname) fillIn(kept.fields)
+  const stored = readStoredForm()
+  if (stored?.path === location.pathname) fillIn(stored.fields)
 }
 
 /** Call after an error. Stores the last submitted form's values, and returns the fields that are not empty. */
 export function storeFailedForm(): TypedField[] {
   // The form was not saved, so the next successful save must not delete its draft.
   markDraftSubmitted(null)
-  if (last?.path !== location.pathname || !last.fields.some(({ value }) => value.trim() !== '')) return []
-  if (!last.isKept) storeTabDraft(key, JSON.stringify(last))
-  return last.fields.filter(({ value }) => value.trim() !== '')
+  if (lastSubmitted?.path !== location.pathname || !lastSubmitted.fields.some(({ value }) => value.trim() !== ''))
+    return []
+  if (!lastSubmitted.isKept) storeTabDraft(storageKey, JSON.stringify(lastSubmitted))
+  return lastSubmitted.fields.filter(({ value }) => value.trim() !== '')
 }
 
 function controlsOf(form: HTMLFormElement): FormControl[] {
@@ -55,7 +56,7 @@ function controlsOf(form: HTMLFormElement): FormControl[] {
         element instanceof HTMLTextAreaElement ||
         element instanceof HTMLSelectElement) &&
       element.name !== '' &&
-      !secret.test(element.type) &&
+      !skippedInputTypes.test(element.type) &&
       element.autocomplete !== 'one-time-code',
   )
 }
@@ -77,7 +78,7 @@ function fillIn(fields: readonly TypedField[]): void {
     const form = [...document.forms].find((one) =>
       fields.every(({ name }) => controlsOf(one).some((control) => control.name === name)),
     )
-    const late = Date.now() - began > untilMs
+    const late = Date.now() - began > pollTimeoutMs
     if (!late && (!form || !Object.keys(form).some((name) => name.startsWith('__react')))) return
     clearInterval(timer)
     if (!form) return
@@ -85,12 +86,12 @@ function fillIn(fields: readonly TypedField[]): void {
       const control = controlsOf(form).find((one) => one.name === name)
       if (control) setControlValue(control, value)
     }
-    storeTabDraft(key, '')
+    storeTabDraft(storageKey, '')
     showToast('Your text is back. Please send it again.')
-  }, everyMs)
+  }, pollIntervalMs)
 }
 
-function readKept(): Typed | null {
-  const kept = JSON.parse(readTabDraft(key) ?? 'null') as Typed | null
-  return kept && Date.now() - kept.at < keptMs ? kept : null
+function readStoredForm(): SubmittedForm | null {
+  const stored = JSON.parse(readTabDraft(storageKey) ?? 'null') as SubmittedForm | null
+  return stored && Date.now() - stored.at < maxAgeMs ? stored : null
 }
