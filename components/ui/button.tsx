@@ -35,15 +35,15 @@ export function ButtonLink({
   children,
   ...rest
 }: ButtonStyle & LinkProps): ReactNode {
-  const look = cx(buttonClass({ variant, size, wide }), className)
+  const classes = cx(buttonClass({ variant, size, wide }), className)
   if (plain)
     return (
-      <a href={href} className={look} {...rest}>
+      <a href={href} className={classes} {...rest}>
         {children}
       </a>
     )
   return (
-    <Link href={href} prefetch={false} className={look} {...rest}>
+    <Link href={href} prefetch={false} className={classes} {...rest}>
       {children}
       <LinkProgress />
     </Link>

@@ -16,8 +16,8 @@ export function Card({
   size?: 'small' | 'medium' | 'roomy'
   tone?: 'plain' | 'act' | 'now' | 'remember' | 'faded'
 }): ReactNode {
-  const look = cx('card', size !== 'medium' && `card-${size}`, tone !== 'plain' && `card-${tone}`, className)
+  const classes = cx('card', size !== 'medium' && `card-${size}`, tone !== 'plain' && `card-${tone}`, className)
   // All allowed tags take the props of a div.
   const Element = Tag as 'div'
-  return <Element className={look} {...rest} />
+  return <Element className={classes} {...rest} />
 }

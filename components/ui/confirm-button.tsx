@@ -17,7 +17,7 @@ export function ConfirmButton({
   yes,
   no = 'Cancel',
   children,
-  ...look
+  ...buttonStyle
 }: ButtonStyle & { question: string; text: string; yes: string; no?: string; children: ReactNode }): ReactNode {
   const id = useId()
   const dialog = useRef<HTMLDialogElement>(null)
@@ -36,7 +36,7 @@ export function ConfirmButton({
   }
   return (
     <>
-      <Button {...look} popoverTarget={id} aria-haspopup="dialog" aria-busy={busy} onClick={ask}>
+      <Button {...buttonStyle} popoverTarget={id} aria-haspopup="dialog" aria-busy={busy} onClick={ask}>
         {children}
         <BusyDots on={busy} />
       </Button>

@@ -1,42 +1,42 @@
-const start = 'quorum draft '
+const draftKeyPrefix = 'quorum draft '
 
 /** The session storage key of a draft. It includes the user, so that the next user of this device doesn't see it. */
 export function draftKey(who: string, key: string): string {
-  return `${start}${who} ${key}`
+  return `${draftKeyPrefix}${who} ${key}`
 }
 
 export function readTabDraft(name: string): string | null {
-  return attempt(() => sessionStorage.getItem(name))
+  return tryStorage(() => sessionStorage.getItem(name))
 }
 
 export function storeTabDraft(name: string, text: string): void {
-  attempt(() => (text === '' ? sessionStorage.removeItem(name) : sessionStorage.setItem(name, text)))
+  tryStorage(() => (text === '' ? sessionStorage.removeItem(name) : sessionStorage.setItem(name, text)))
 }
 
 /** Deletes all drafts of this tab. Called on sign-out. */
 export function deleteAllDrafts(): void {
-  attempt(() => {
-    for (const name of Object.keys(sessionStorage)) if (name.startsWith(start)) sessionStorage.removeItem(name)
+  tryStorage(() => {
+    for (const name of Object.keys(sessionStorage)) if (name.startsWith(draftKeyPrefix)) sessionStorage.removeItem(name)
   })
 }
 
 // This storage entry holds the key of the draft whose form was last submitted.
-const sent = `${start}sent`
+const submittedDraftKey = `${draftKeyPrefix}sent`
 
 /** Records which draft's form was submitted. Pass null if the submission was refused. */
 export function markDraftSubmitted(name: string | null): void {
-  storeTabDraft(sent, name ?? '')
+  storeTabDraft(submittedDraftKey, name ?? '')
 }
 
 /** Deletes the draft of the submitted form. Call once the form has been saved. */
 export function deleteSubmittedDraft(): void {
-  const name = readTabDraft(sent)
+  const name = readTabDraft(submittedDraftKey)
   if (name !== null) storeTabDraft(name, '')
   markDraftSubmitted(null)
 }
 
 /** Runs a storage call and returns null if it throws. Storage can be full or blocked, which only loses the draft. */
-function attempt<T>(work: () => T): T | null {
+function tryStorage<T>(work: () => T): T | null {
   try {
     return work()
   } catch {

@@ -4,7 +4,7 @@ import { paleColorStyle } from './paper.ts'
 
 type Size = 'small' | 'medium' | 'large'
 
-const look = (size: Size) => cx('face', size !== 'medium' && `face-${size}`)
+const avatarClass = (size: Size) => cx('face', size !== 'medium' && `face-${size}`)
 
 /** The first letters of a name's first and last word, ignoring parentheses. Without letters, its first character. */
 export function initialsOf(name: string): string {
@@ -21,7 +21,12 @@ export function initialsOf(name: string): string {
  */
 export function Avatar({ name, size = 'medium' }: { name: string; size?: Size }): ReactNode {
   return (
-    <span aria-hidden="true" className={look(size)} style={paleColorStyle(name)} data-initials={initialsOf(name)} />
+    <span
+      aria-hidden="true"
+      className={avatarClass(size)}
+      style={paleColorStyle(name)}
+      data-initials={initialsOf(name)}
+    />
   )
 }
 
@@ -46,7 +51,7 @@ export function Avatars({
         <Avatar key={at} name={name} size={size} />
       ))}
       {total > shown.length ? (
-        <span className={cx(look(size), 'face-more')} data-initials={`+${total - shown.length}`} />
+        <span className={cx(avatarClass(size), 'face-more')} data-initials={`+${total - shown.length}`} />
       ) : null}
     </span>
   )

@@ -36,7 +36,7 @@ function controlProps({ name, hint, errors, scope }: FieldProps): ControlProps {
   }
 }
 
-function Hints({ id, hint, errors }: { id: string } & Pick<FieldProps, 'hint' | 'errors'>): ReactNode {
+function HintAndErrors({ id, hint, errors }: { id: string } & Pick<FieldProps, 'hint' | 'errors'>): ReactNode {
   return (
     <>
       {hint ? (
@@ -67,19 +67,19 @@ export function Field({
         {field.optional ? <span className="field-optional"> optional</span> : null}
       </label>
       {children(control)}
-      <Hints id={control.id} hint={field.hint} errors={field.errors} />
+      <HintAndErrors id={control.id} hint={field.hint} errors={field.errors} />
     </div>
   )
 }
 
 /** Separates the props of the field from those of the control. */
-function split<P extends FieldProps>({ name, label, hint, errors, optional, scope, ...rest }: P) {
+function splitFieldProps<P extends FieldProps>({ name, label, hint, errors, optional, scope, ...rest }: P) {
   return { field: { name, label, hint, errors, scope, ...(optional && { optional }) }, rest }
 }
 
 /** A text field with its label. Uncontrolled: use `defaultValue`. */
 export function TextInput(props: FieldProps & Omit<ComponentProps<'input'>, keyof FieldProps | 'id'>): ReactNode {
-  const { field, rest } = split(props)
+  const { field, rest } = splitFieldProps(props)
   return (
     <Field {...field}>
       {(control) => <input dir="auto" {...rest} {...control} className={cx('input', rest.className)} />}
@@ -89,7 +89,7 @@ export function TextInput(props: FieldProps & Omit<ComponentProps<'input'>, keyo
 
 /** A multi-line text field with its label. Grows with its text, in browsers that support it. */
 export function TextArea(props: FieldProps & Omit<ComponentProps<'textarea'>, keyof FieldProps | 'id'>): ReactNode {
-  const { field, rest } = split(props)
+  const { field, rest } = splitFieldProps(props)
   return (
     <Field {...field}>
       {(control) => <textarea dir="auto" {...rest} {...control} className={cx('input', rest.className)} />}
@@ -99,7 +99,7 @@ export function TextArea(props: FieldProps & Omit<ComponentProps<'textarea'>, ke
 
 /** A native select with its label. The children are its options. */
 export function Select(props: FieldProps & Omit<ComponentProps<'select'>, keyof FieldProps | 'id'>): ReactNode {
-  const { field, rest } = split(props)
+  const { field, rest } = splitFieldProps(props)
   return (
     <Field {...field}>
       {(control) => (
@@ -116,14 +116,14 @@ export function Select(props: FieldProps & Omit<ComponentProps<'select'>, keyof 
 export function Checkbox(
   props: FieldProps & Omit<ComponentProps<'input'>, keyof FieldProps | 'id' | 'type'>,
 ): ReactNode {
-  const { field, rest } = split(props)
+  const { field, rest } = splitFieldProps(props)
   const control = controlProps(field)
   return (
     <div className="checkbox">
       <input type="checkbox" {...rest} {...control} />
       <div>
         <label htmlFor={control.id}>{field.label}</label>
-        <Hints id={control.id} hint={field.hint} errors={field.errors} />
+        <HintAndErrors id={control.id} hint={field.hint} errors={field.errors} />
       </div>
     </div>
   )

@@ -5,7 +5,7 @@ import type { HourCycle } from '#lib/date-format'
 
 const HourCycleContext = createContext<HourCycle>('h12')
 
-const neverChanges = () => () => undefined
+const noSubscription = () => () => undefined
 
 function readersHourCycle(): HourCycle {
   const { hour12 } = new Intl.DateTimeFormat(undefined, { hour: 'numeric' }).resolvedOptions()
@@ -14,7 +14,7 @@ function readersHourCycle(): HourCycle {
 
 /** Provides the 12- or 24-hour format: the site's setting on the server, then the reader's own in the browser. */
 export function HourCycleProvider({ site, children }: { site: HourCycle; children: ReactNode }): ReactNode {
-  const hourCycle = useSyncExternalStore(neverChanges, readersHourCycle, () => site)
+  const hourCycle = useSyncExternalStore(noSubscription, readersHourCycle, () => site)
   return <HourCycleContext value={hourCycle}>{children}</HourCycleContext>
 }
 

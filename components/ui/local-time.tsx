@@ -5,12 +5,12 @@ import { timeForReader } from '#lib/date-format'
 import { useHourCycle } from './hour-cycle.tsx'
 import { sameTimeText } from './local-time-text.ts'
 
-const neverChanges = () => () => undefined
+const noSubscription = () => () => undefined
 
 /** The time zone of the reader's device; null on the server, which does not know it. */
 export function useDeviceZone(): string | null {
   return useSyncExternalStore(
-    neverChanges,
+    noSubscription,
     () => Intl.DateTimeFormat().resolvedOptions().timeZone,
     () => null,
   )

@@ -8,9 +8,9 @@ import { mailtoLink } from './mail-halves.ts'
  * JavaScript, and as a link with it.
  */
 export function MailAddress({ user, host }: { user: string; host: string }): ReactNode {
-  const [alive, setAlive] = useState(false)
-  useEffect(() => setAlive(true), [])
-  if (!alive)
+  const [hydrated, setHydrated] = useState(false)
+  useEffect(() => setHydrated(true), [])
+  if (!hydrated)
     return (
       <span className="wrap-anywhere">
         {user} (at) {host}

@@ -41,7 +41,7 @@ function ScrollingTable(props: ComponentProps<'table'>): ReactNode {
 
 const headings = ['h1', 'h2', 'h3', 'h4', 'h5', 'h6'] as const
 
-function shifted(by: number): Components {
+function shiftedHeadings(by: number): Components {
   const components: Components = {}
   headings.forEach((name, at) => {
     components[name] = headings[Math.max(1, Math.min(at + by, 5))] ?? 'h6'
@@ -79,7 +79,13 @@ export function Markdown({
     jsxs,
     // Use the `align` attribute, because our CSP blocks style attributes.
     tableCellAlignToStyle: false,
-    components: { ...shifted(shift), a: MarkdownLink, pre: ScrollingCode, table: ScrollingTable, ...components },
+    components: {
+      ...shiftedHeadings(shift),
+      a: MarkdownLink,
+      pre: ScrollingCode,
+      table: ScrollingTable,
+      ...components,
+    },
   })
   return <div className={cx('prose-quorum', className)}>{content}</div>
 }

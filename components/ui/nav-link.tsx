@@ -11,7 +11,7 @@ export function LinkProgress(): ReactNode {
 }
 
 /** The `aria-current` of a link: "page" on the linked page itself, "true" on its subpages. `/` has no subpages. */
-function place(path: string, href: string): 'page' | 'true' | undefined {
+function ariaCurrentOf(path: string, href: string): 'page' | 'true' | undefined {
   if (path === href) return 'page'
   return href !== '/' && path.startsWith(`${href}/`) ? 'true' : undefined
 }
@@ -33,7 +33,7 @@ export function NavLink({
   children: ReactNode
 }): ReactNode {
   const path = usePathname() ?? ''
-  const here = current === undefined || path === href ? place(path, href) : current || undefined
+  const here = current === undefined || path === href ? ariaCurrentOf(path, href) : current || undefined
   const classes = className ? `nav-link ${className}` : 'nav-link'
   return (
     <Link href={href} prefetch={false} aria-current={here} onClick={closeMenu} className={classes}>

@@ -34,29 +34,40 @@ export type LinkPreviewContent = {
 type Image = { bytes: Uint8Array; type: string; width: number; height: number }
 
 /**
- * The images of a preview. `table` is the generated cover, an SVG that fills the background. An uploaded `cover` is
+ * The images of a preview. `generatedCover` is the generated cover, an SVG that fills the background. An uploaded `cover` is
  * shown on the accent color instead.
  */
 type Images = { logo?: Image | null; cover?: Image | null; table?: string }
 
 // Each font subset is its own family, because the image library reads only one file per family.
-const face = (name: string): string => ['latin', 'latin-ext', 'vietnamese'].map((part) => `${name} ${part}`).join(', ')
+const fontFamilyOf = (name: string): string =>
+  ['latin', 'latin-ext', 'vietnamese'].map((part) => `${name} ${part}`).join(', ')
 
 const column: CSSProperties = { display: 'flex', flexDirection: 'column' }
 const row: CSSProperties = { display: 'flex', alignItems: 'center' }
 const shadow = '7px 9px 0 rgba(0, 0, 0, 0.2)'
 
 /** The link preview image for other sites, 1200 × 630 pixels, rendered by next/og: a text card beside the cover. */
-export function LinkPreviewImage(facts: LinkPreviewContent, { logo, cover, table }: Images = {}): ReactElement {
+export function LinkPreviewImage(
+  facts: LinkPreviewContent,
+  { logo, cover, table: generatedCover }: Images = {},
+): ReactElement {
   const { accent = colors.rim } = facts
   return (
     <div
-      style={{ ...row, width: '100%', height: '100%', background: accent, color: colors.ink, fontFamily: face('Text') }}
+      style={{
+        ...row,
+        width: '100%',
+        height: '100%',
+        background: accent,
+        color: colors.ink,
+        fontFamily: fontFamilyOf('Text'),
+      }}
     >
-      {table && !cover ? (
+      {generatedCover && !cover ? (
         // biome-ignore lint/performance/noImgElement: this is drawn into a picture
         <img
-          src={dataUrl('image/svg+xml', table)}
+          src={dataUrl('image/svg+xml', generatedCover)}
           alt=""
           width={1200}
           height={630}
@@ -74,18 +85,18 @@ export function LinkPreviewImage(facts: LinkPreviewContent, { logo, cover, table
           boxShadow: shadow,
         }}
       >
-        <Words {...facts} logo={logo ?? null} />
+        <PreviewCardText {...facts} logo={logo ?? null} />
       </div>
       {cover ? (
         <div style={{ ...row, justifyContent: 'center', width: 624 }}>
-          <Whole image={cover} width={552} height={558} style={{ borderRadius: 20, boxShadow: shadow }} />
+          <ContainedImage image={cover} width={552} height={558} style={{ borderRadius: 20, boxShadow: shadow }} />
         </div>
       ) : null}
     </div>
   )
 }
 
-function Words({ logo, ...facts }: LinkPreviewContent & { logo: Image | null }): ReactNode {
+function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image | null }): ReactNode {
   const {
     kicker,
     title,
@@ -111,9 +122,9 @@ function Words({ logo, ...facts }: LinkPreviewContent & { logo: Image | null }):
     <div style={{ ...column, flexGrow: 1, justifyContent: 'space-between', padding: '34px 38px' }}>
       <div style={{ ...row, gap: 16 }}>
         {logo ? (
-          <Whole image={logo} width={name.length > 40 ? 130 : 190} height={66} style={{ borderRadius: 8 }} />
+          <ContainedImage image={logo} width={name.length > 40 ? 130 : 190} height={66} style={{ borderRadius: 8 }} />
         ) : (
-          <Mark rim={rim} />
+          <QuorumLogo rim={rim} />
         )}
         <Clamped
           lines={4}
@@ -166,7 +177,7 @@ function Words({ logo, ...facts }: LinkPreviewContent & { logo: Image | null }):
   )
 }
 
-const papers = ['#ffe9a0', '#d2f0de', '#dbe5ff']
+const stickyNoteColors = ['#ffe9a0', '#d2f0de', '#dbe5ff']
 
 /** Lists topics as strips in the colors of sticky notes. */
 function Topics({ titles }: { titles: readonly string[] }): ReactNode {
@@ -174,8 +185,8 @@ function Topics({ titles }: { titles: readonly string[] }): ReactNode {
     <div style={{ ...column, gap: 8 }}>
       {titles.map((title, at) => (
         <div
-          key={papers[at]}
-          style={{ ...column, padding: '7px 14px', borderRadius: '4px 4px 16px 4px', background: papers[at] }}
+          key={stickyNoteColors[at]}
+          style={{ ...column, padding: '7px 14px', borderRadius: '4px 4px 16px 4px', background: stickyNoteColors[at] }}
         >
           <Clamped lines={2} style={{ fontSize: 22, lineHeight: 1.15 }}>
             {title}
@@ -213,7 +224,7 @@ const dataUrl = (type: string, content: Uint8Array | string) =>
   `data:${type};base64,${Buffer.from(content).toString('base64')}`
 
 /** Scales an image to fit the given size without cropping. */
-function Whole({
+function ContainedImage({
   image,
   width,
   height,
@@ -238,7 +249,7 @@ function Whole({
 }
 
 const headingStyle: CSSProperties = {
-  fontFamily: face('Heading'),
+  fontFamily: fontFamilyOf('Heading'),
   fontWeight: 700,
   letterSpacing: '-0.035em',
   lineHeight: 1.04,
@@ -249,7 +260,7 @@ function Clamped({ lines, style, children }: { lines: number; style: CSSProperti
 }
 
 /** Quorum's logo, for a community without one. */
-function Mark({ rim }: { rim: string }): ReactNode {
+function QuorumLogo({ rim }: { rim: string }): ReactNode {
   return (
     <svg width="56" height="56" viewBox="0 0 40 40" aria-hidden="true">
       <circle cx="20" cy="20" r="10.6" fill={colors.coffee} />
@@ -261,10 +272,10 @@ function Mark({ rim }: { rim: string }): ReactNode {
 }
 
 // The characters that the preview image fonts contain. tests/unit/components/picture.test.ts checks each of them.
-const drawn =
+const supportedCharacters =
   '\\x20-\\x7E\\xA1-\\xAC\\xAE-\\xFF\\u0100-\\u017E\\u01A0\\u01A1\\u01AF\\u01B0\\u0218-\\u021B\\u1E80-\\u1E85\\u1E9E\\u1EA0-\\u1EF9' +
   '\\u2013\\u2014\\u2018-\\u201A\\u201C-\\u201E\\u2022\\u2026\\u2039\\u203A\\u20AC\\u2122'
-const strange = new RegExp(`[^${drawn}]`, 'gu')
+const unsupportedCharacter = new RegExp(`[^${supportedCharacters}]`, 'gu')
 const letters = /[\p{L}\p{M}\p{N}]/u
 
 /**
@@ -274,9 +285,9 @@ const letters = /[\p{L}\p{M}\p{N}]/u
 export function toDrawableText(text: string): string | null {
   const composed = text.normalize('NFC').replace(/\s/g, ' ')
   // Variation selectors and the keycap are marks in Unicode, but belong to emoji.
-  const signs = (composed.match(strange) ?? []).filter((sign) => !/[\uFE0E\uFE0F\u20E3]/u.test(sign))
+  const signs = (composed.match(unsupportedCharacter) ?? []).filter((sign) => !/[\uFE0E\uFE0F\u20E3]/u.test(sign))
   if (signs.some((sign) => letters.test(sign))) return null
-  return composed.replace(strange, '').replace(/ +/g, ' ').trim() || null
+  return composed.replace(unsupportedCharacter, '').replace(/ +/g, ' ').trim() || null
 }
 
 /** The font size at which a title, including its longest word, fits the card. With `brief` it must fit two lines. */

@@ -17,13 +17,13 @@ export function FlashMessage({ title, className }: { title: string; className?: 
     if (!asToast) return
     showToast(title)
     deleteSubmittedDraft()
-    forget()
+    removeResultFromUrl()
   }, [asToast, title])
   return asToast ? null : <Notice tone="success" title={title} {...(className && { className })} />
 }
 
 /** Removes the result from the URL, so that a reload does not show it again. */
-function forget(): void {
+function removeResultFromUrl(): void {
   const url = new URL(window.location.href)
   if (!url.searchParams.has('done')) return
   url.searchParams.delete('done')

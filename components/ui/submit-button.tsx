@@ -20,9 +20,9 @@ export function SubmitButton({
   const { pending, data } = useFormStatus()
   const acting = pending && (!rest.name || data?.get(rest.name) === String(rest.value ?? ''))
   const busy = acting || leaving
-  const look = buttonClass({ variant, size, wide })
+  const classes = buttonClass({ variant, size, wide })
   return (
-    <button type="submit" ref={button} aria-busy={busy} className={cx(look, className)} {...rest}>
+    <button type="submit" ref={button} aria-busy={busy} className={cx(classes, className)} {...rest}>
       {children}
       <BusyDots on={busy} />
     </button>

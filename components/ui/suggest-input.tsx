@@ -5,7 +5,7 @@ import { type ReactNode, useState } from 'react'
 import { Field, type FieldProps } from './field.tsx'
 import { useHydrated } from './use-hydrated.ts'
 
-const plain = (text: string): string =>
+const normalizeForSearch = (text: string): string =>
   text
     .normalize('NFD')
     .replaceAll(/\p{M}/gu, '')
@@ -17,12 +17,15 @@ const plain = (text: string): string =>
  */
 export type Suggestion = { value: string; words: string; aliases?: string[] }
 
-const aliasFor = ({ aliases = [] }: Suggestion, typed: string) =>
-  aliases.find((alias) => plain(` ${alias}`).includes(` ${plain(typed).trim()}`))
+const matchingAlias = ({ aliases = [] }: Suggestion, typed: string) =>
+  aliases.find((alias) => normalizeForSearch(` ${alias}`).includes(` ${normalizeForSearch(typed).trim()}`))
 
 /** Whether an option matches the typed text: "new york" finds America/New_York. */
 export function matchesSuggestion(option: Suggestion, typed: string): boolean {
-  return plain(`${option.value} ${option.words}`).includes(plain(typed).trim()) || aliasFor(option, typed) !== undefined
+  return (
+    normalizeForSearch(`${option.value} ${option.words}`).includes(normalizeForSearch(typed).trim()) ||
+    matchingAlias(option, typed) !== undefined
+  )
 }
 
 /** A text field with suggestions. Without JavaScript, it uses the browser's datalist. */
@@ -74,7 +77,7 @@ export function SuggestInput({
                           {option.value.replaceAll('_', ' ')}
                           {option.words ? (
                             <span className="block text-fine text-muted">
-                              {(typed && aliasFor(option, typed)) || option.words}
+                              {(typed && matchingAlias(option, typed)) || option.words}
                             </span>
                           ) : null}
                         </span>

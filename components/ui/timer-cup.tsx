@@ -5,7 +5,7 @@ import { maxDots } from './pips.tsx'
 import { DotRing } from './ring.tsx'
 
 /** Larger changes of the level, in thousandths, are animated. One second is less, even on a one-minute timer. */
-const jump = 50
+const jumpThreshold = 50
 
 /**
  * The timer: coffee that drains clockwise, with `label` ("3:06") in the middle and a dot for each person. `fraction` (0 to
@@ -32,7 +32,7 @@ export function TimerCup({
   className?: string
 }): ReactNode {
   const left = Math.round(Math.min(1, Math.max(0, fraction)) * 1000)
-  const pours = useJump(left)
+  const pours = useHasLevelJumped(left)
   const under = total > maxDots ? `${filled} of ${total}` : note
   return (
     <svg viewBox="0 0 200 200" role="img" aria-label={text} className={className}>
@@ -40,15 +40,15 @@ export function TimerCup({
       <circle cx="100" cy="100" r="60" fill="none" strokeWidth="27" className="stroke-rim-soft" />
       {over ? <circle cx="100" cy="100" r="72" fill="none" strokeWidth="3" className="stroke-now" /> : null}
       <g fill="none" transform="rotate(-90 100 100)">
-        <Coffee left={left} pours={pours} r={60} width={27} className="stroke-coffee" />
-        <Coffee left={left} pours={pours} r={72.4} width={2.2} className="stroke-crema" />
+        <CoffeeArc left={left} pours={pours} r={60} width={27} className="stroke-coffee" />
+        <CoffeeArc left={left} pours={pours} r={72.4} width={2.2} className="stroke-crema" />
       </g>
       <text
         x="100"
         y={under ? 96 : 101}
         textAnchor="middle"
         dominantBaseline="central"
-        fontSize={size(label)}
+        fontSize={labelFontSize(label)}
         className="timer-label"
       >
         {label}
@@ -66,18 +66,18 @@ export function TimerCup({
  * Whether the coffee level just jumped, as after an added minute, and should be animated. The small steps of each
  * second are not, because that would keep a phone rendering for the whole event.
  */
-function useJump(left: number): boolean {
+function useHasLevelJumped(left: number): boolean {
   const [levels, setLevels] = useState({ now: left, before: left })
   if (levels.now !== left) setLevels({ now: left, before: levels.now })
-  return Math.abs(levels.now - levels.before) > jump
+  return Math.abs(levels.now - levels.before) > jumpThreshold
 }
 
 /** A smaller font for "12:00" and longer, to fit inside the cup. */
-function size(label: string): number {
+function labelFontSize(label: string): number {
   return label.length > 5 ? 20 : label.length > 4 ? 26 : 32
 }
 
-function Coffee({
+function CoffeeArc({
   left,
   pours,
   r,

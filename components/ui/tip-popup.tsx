@@ -13,11 +13,11 @@ export default function TooltipPopup({
 }): ReactNode {
   useEffect(() => {
     if (!anchor) return
-    const leave = (event: KeyboardEvent): void => {
+    const closeOnEscape = (event: KeyboardEvent): void => {
       if (event.key === 'Escape') onClose()
     }
-    document.addEventListener('keydown', leave)
-    return () => document.removeEventListener('keydown', leave)
+    document.addEventListener('keydown', closeOnEscape)
+    return () => document.removeEventListener('keydown', closeOnEscape)
   }, [anchor, onClose])
   return (
     <Tooltip.Root open={anchor !== null}>

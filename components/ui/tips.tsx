@@ -5,7 +5,7 @@ import { lazy, type ReactNode, Suspense, type SyntheticEvent, useState } from 'r
 // Loaded when the first tooltip is needed.
 const TipPopup = lazy(() => import('./tip-popup.tsx'))
 
-const tipped = (target: EventTarget): HTMLElement | null =>
+const closestWithTooltip = (target: EventTarget): HTMLElement | null =>
   target instanceof Element ? target.closest<HTMLElement>('[data-tip]') : null
 
 /** Shows the `data-tip` of a hovered or focused element as a tooltip, for buttons that have only an icon. */
@@ -13,7 +13,7 @@ export function TooltipArea({ children }: { children: ReactNode }): ReactNode {
   const [anchor, setAnchor] = useState<HTMLElement | null>(null)
   const [wanted, setWanted] = useState(false)
   const show = ({ target }: SyntheticEvent): void => {
-    const element = tipped(target)
+    const element = closestWithTooltip(target)
     setAnchor(element)
     if (element) setWanted(true)
   }

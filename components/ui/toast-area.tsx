@@ -7,31 +7,31 @@ import { Icon } from './icon.tsx'
 import type { ToastMessage } from './toasts.ts'
 
 /** Renders toasts. Loaded on demand. */
-export default function ToastArea({ message: said }: { message: ToastMessage }): ReactNode {
+export default function ToastArea({ message }: { message: ToastMessage }): ReactNode {
   return (
     <Toast.Provider limit={2} timeout={6_000}>
-      <Feed message={said} />
+      <ToastAdder message={message} />
       <Toast.Portal>
         <Toast.Viewport className="toasts">
-          <Shown />
+          <VisibleToasts />
         </Toast.Viewport>
       </Toast.Portal>
     </Toast.Provider>
   )
 }
 
-function Feed({ message: said }: { message: ToastMessage }): ReactNode {
+function ToastAdder({ message }: { message: ToastMessage }): ReactNode {
   const { add } = Toast.useToastManager()
   const shown = useRef(0)
   useEffect(() => {
-    if (shown.current === said.id) return
-    shown.current = said.id
-    add({ title: said.text })
-  }, [said, add])
+    if (shown.current === message.id) return
+    shown.current = message.id
+    add({ title: message.text })
+  }, [message, add])
   return null
 }
 
-function Shown(): ReactNode {
+function VisibleToasts(): ReactNode {
   const { toasts } = Toast.useToastManager()
   return toasts.map((toast) => (
     <Toast.Root key={toast.id} toast={toast} className="toast" swipeDirection={['down', 'right']}>

@@ -9,10 +9,10 @@ const nothing = () => null
 
 /** Shows toasts. Use it once per page. */
 export function Toaster(): ReactNode {
-  const said = useSyncExternalStore(subscribeToToasts, latestToast, nothing)
-  return said ? (
+  const message = useSyncExternalStore(subscribeToToasts, latestToast, nothing)
+  return message ? (
     <Suspense>
-      <ToastArea message={said} />
+      <ToastArea message={message} />
     </Suspense>
   ) : null
 }

@@ -17,14 +17,14 @@ import { Notice } from './notice.tsx'
 type Values = Record<string, string>
 
 /** The hidden fields that identify the saved version on which the changes are based. */
-const basis = ['revision', 'seen', 'opened']
+const baseVersionFields = ['revision', 'seen', 'opened']
 
 /** A form's editable controls and its base version fields, each with the key under which its value is stored. */
 function controlsOf(form: HTMLFormElement): [string, FormControl][] {
   return [...form.elements].flatMap((element): [string, FormControl][] => {
     if (!('value' in element) || !/^(?:input|textarea|select)$/i.test(element.tagName)) return []
     const control = element as FormControl
-    if (basis.includes(control.name)) return [[control.name, control]]
+    if (baseVersionFields.includes(control.name)) return [[control.name, control]]
     const fixed = /^(?:hidden|file|password|submit)$/.test(control.type) || ('readOnly' in control && control.readOnly)
     // An editor's hidden textarea has passed its id to the editor, so it has the key in `data-draft`.
     const key = control.dataset.draft ?? control.id
@@ -39,7 +39,7 @@ function valuesOf(form: HTMLFormElement, read = currentValue): Values {
 }
 
 /** The value that the server rendered. It differs from the current value if the user typed before hydration. */
-function sentValue(control: FormControl): string {
+function serverValue(control: FormControl): string {
   if (isCheckable(control)) return String(control.defaultChecked)
   return 'defaultValue' in control && control.type !== 'hidden' ? control.defaultValue : control.value
 }
@@ -49,8 +49,10 @@ function sentValue(control: FormControl): string {
  * they show what someone else saves in the meantime.
  */
 function changesOf(values: Values, sent: Values): Values | null {
-  const changes = Object.entries(values).filter(([name, value]) => basis.includes(name) || value !== sent[name])
-  return changes.every(([name]) => basis.includes(name)) ? null : Object.fromEntries(changes)
+  const changes = Object.entries(values).filter(
+    ([name, value]) => baseVersionFields.includes(name) || value !== sent[name],
+  )
+  return changes.every(([name]) => baseVersionFields.includes(name)) ? null : Object.fromEntries(changes)
 }
 
 /**
@@ -67,10 +69,10 @@ type Autosave = {
  * Reads the changes stored in this tab. Autosaved text is left out, so that a save or Discard in any tab removes the
  * only copy, the server's. The exception is the Back button, which shows the same page from before the autosave.
  */
-function readKept(key: string, pageId: string | undefined): Values {
-  const { autosavedOn, autosavedField = '', ...kept } = JSON.parse(readTabDraft(key) ?? '{}') as Values
-  if (autosavedOn !== pageId) delete kept[autosavedField]
-  return kept
+function readStoredChanges(key: string, pageId: string | undefined): Values {
+  const { autosavedOn, autosavedField = '', ...stored } = JSON.parse(readTabDraft(key) ?? '{}') as Values
+  if (autosavedOn !== pageId) delete stored[autosavedField]
+  return stored
 }
 
 /**
@@ -104,47 +106,47 @@ export function UnsavedDraft({
   const place = useRef<HTMLDivElement>(null)
   const [restored, setRestored] = useState(false)
   // The base version of the restored changes. It is in a ref, because React resets hidden fields on each render.
-  const keptBasis = useRef<Values>({})
+  const restoredBaseVersion = useRef<Values>({})
   const key = draftKey(who, `form ${name}`)
   const pageId = useEffectEvent(() => autosave?.pageId)
 
   useEffect(() => {
     const form = place.current?.closest('form')
     if (!form) return
-    const before = valuesOf(form, sentValue)
+    const before = valuesOf(form, serverValue)
     completeDiscard(key)
-    const kept = changesOf(readKept(key, pageId()), before)
-    if (kept) {
+    const stored = changesOf(readStoredChanges(key, pageId()), before)
+    if (stored) {
       for (const [id, control] of controlsOf(form)) {
-        const value = kept[id]
+        const value = stored[id]
         if (value === undefined) continue
-        if (basis.includes(id)) keptBasis.current[id] = value
-        else if (currentValue(control) === sentValue(control)) setControlValue(control, value)
+        if (baseVersionFields.includes(id)) restoredBaseVersion.current[id] = value
+        else if (currentValue(control) === serverValue(control)) setControlValue(control, value)
       }
       setRestored(true)
     }
     let onServer: string | null = null
-    const keep = (event?: Event): void => {
+    const storeChanges = (event?: Event): void => {
       if (event instanceof CustomEvent) onServer = event.detail
-      const now = changesOf({ ...valuesOf(form), ...keptBasis.current }, before)
+      const now = changesOf({ ...valuesOf(form), ...restoredBaseVersion.current }, before)
       const [field] = controlsOf(form).find(([, { name, value }]) => name === 'markdown' && value === onServer) ?? []
       const mark = field && { autosavedField: field, autosavedOn: pageId() }
       storeTabDraft(key, now ? JSON.stringify({ ...now, ...mark }) : '')
     }
-    keep()
-    const addBasis = ({ formData }: FormDataEvent): void => {
-      for (const [name, value] of Object.entries(keptBasis.current)) formData.set(name, value)
+    storeChanges()
+    const addBaseVersion = ({ formData }: FormDataEvent): void => {
+      for (const [name, value] of Object.entries(restoredBaseVersion.current)) formData.set(name, value)
     }
     const send = (): void => {
       markDraftSubmitted(key)
       // Clear the base version after this submission has read the form. The response brings the next one.
       setTimeout(() => {
-        keptBasis.current = {}
+        restoredBaseVersion.current = {}
       })
     }
     const stop = new AbortController()
-    form.addEventListener('formdata', addBasis, stop)
-    for (const type of ['input', 'change', autosavedEvent]) form.addEventListener(type, keep, stop)
+    form.addEventListener('formdata', addBaseVersion, stop)
+    for (const type of ['input', 'change', autosavedEvent]) form.addEventListener(type, storeChanges, stop)
     form.addEventListener('submit', send, stop)
     return () => stop.abort()
   }, [key])
@@ -154,7 +156,7 @@ export function UnsavedDraft({
 
   const discard = (): void => {
     place.current?.closest('form')?.reset()
-    keptBasis.current = {}
+    restoredBaseVersion.current = {}
     storeTabDraft(key, '')
     setRestored(false)
   }

@@ -1,11 +1,11 @@
 import { useSyncExternalStore } from 'react'
 
-const watchNothing = () => () => undefined
+const noSubscription = () => () => undefined
 
 /** False on the server and during hydration. True from the start in a component that appears later. */
 export function useHydrated(): boolean {
   return useSyncExternalStore(
-    watchNothing,
+    noSubscription,
     () => true,
     () => false,
   )
