@@ -16,15 +16,15 @@ import { printStep, runCommand } from './steps.ts'
 
 // npm run backup [-- FOLDER]: saves the whole database as one file, in FOLDER or the default backup folder.
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   requireExistingSite(await checkEnvironment())
-  const env = await connectDatabase(stops)
-  await stops.open(() => insistOnPeople(env))
+  const env = await connectDatabase(lifecycle)
+  await lifecycle.open(() => requirePeople(env))
   const folder = process.argv[2] ? resolve(home, process.argv[2]) : backupFolder(env.mode)
-  const { file, rows, bytes } = await stops.open(() => saveBackup(folder, env.directUrl))
+  const { file, rows, bytes } = await lifecycle.open(() => saveBackup(folder, env.directUrl))
   printStep(`${rows} rows are backed up (${Math.ceil(bytes / 1024)} KB): ${file}`)
   // Recording the backup can fail on a full disk or an unmigrated database. The backup itself is still good.
-  await stops.open(() =>
+  await lifecycle.open(() =>
     recordBackup(env.directUrl, 'command', new Date()).catch((error: Error) =>
       printStep(`the backup is complete, but the site could not record it: ${error.message}`),
     ),
@@ -32,7 +32,7 @@ await runCommand(async (stops) => {
 })
 
 /** Refuses a database without people, which is probably the wrong one: every site has at least an organizer. */
-async function insistOnPeople(env: Env): Promise<void> {
+async function requirePeople(env: Env): Promise<void> {
   const client = newClient(env.directUrl, 'quorum-backup')
   await client.connect()
   try {

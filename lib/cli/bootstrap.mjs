@@ -49,7 +49,7 @@ process.env.QUORUM_STARTED_AT = String(Date.now())
 process.env.QUORUM_PROGRAMS ||= join(root, '.data', 'programs')
 
 const [command = 'help', ...given] = process.argv.slice(2)
-const { args, env } = settleOrGiveUp()
+const { args, env } = resolveSettingsOrExit()
 if (command in TEST_MINUTES) printProgress(`these tests take about ${TEST_MINUTES[command]} minutes on two cores`)
 const installing = ensureNode()
 // Installs PostgreSQL in parallel with `npm ci`, which uses one core. A failure is reported when the database opens.
@@ -57,10 +57,10 @@ if (needsPostgres() && !existsSync(join(root, 'node_modules'))) ensureProgram('p
 await ensureDependencies(root, canInstallWithThisNode() ? process.execPath : await installing)
 const node = await installing
 linkNode(root, node)
-handOver(node)
+runScript(node)
 
 /** Returns the command's arguments and environment. Exits with the help if requested, or with all invalid settings. */
-function settleOrGiveUp() {
+function resolveSettingsOrExit() {
   try {
     const help = helpFor(command, given, { call: 'npm run', commands: COMMANDS })
     if (help) {
@@ -83,7 +83,7 @@ function needsPostgres() {
  * Runs the command's script with the given Node binary, and exits when the script does.
  * @type {(node: string) => void}
  */
-function handOver(node) {
+function runScript(node) {
   const path = join(root, 'node_modules', '.bin') + delimiter + (process.env.PATH ?? '')
   const inLib = join(root, 'lib', 'cli', `${command}.ts`)
   const script = existsSync(inLib) ? inLib : join(root, 'tests', 'commands', `${command}.ts`)

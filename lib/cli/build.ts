@@ -3,7 +3,7 @@ import { printStep, runCommand } from './steps.ts'
 
 // npm run build: builds for production, so that the next `npm start` does not have to. Needs no settings or database.
 
-await runCommand(async (stops) => {
-  await stops.open(ensurePrismaClient)
-  printStep(`the production build is in ${await stops.open(ensureBuild)}`)
+await runCommand(async (lifecycle) => {
+  await lifecycle.open(ensurePrismaClient)
+  printStep(`the production build is in ${await lifecycle.open(ensureBuild)}`)
 })

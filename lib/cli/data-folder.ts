@@ -44,18 +44,18 @@ export function isNewFolder(folder: string): boolean {
 export function identityOf(folder: string): { instance: string; secret: string } {
   mkdirSync(folder, { recursive: true })
   return {
-    instance: keep(join(folder, 'id'), () => randomBytes(4).toString('hex'), 0o644),
-    secret: keep(join(folder, 'secret'), () => randomBytes(32).toString('base64url'), 0o600),
+    instance: readOrCreate(join(folder, 'id'), () => randomBytes(4).toString('hex'), 0o644),
+    secret: readOrCreate(join(folder, 'secret'), () => randomBytes(32).toString('base64url'), 0o600),
   }
 }
 
 /**
  * Returns the file's text. The first caller creates it atomically. An empty file, left by a system crash, is created again.
  */
-function keep(file: string, make: () => string, mode: number): string {
+function readOrCreate(file: string, make: () => string, mode: number): string {
   try {
-    const kept = readFileSync(file, 'utf8')
-    if (kept !== '') return kept
+    const stored = readFileSync(file, 'utf8')
+    if (stored !== '') return stored
     rmSync(file)
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error

@@ -9,20 +9,20 @@ import { printStep, runCommand } from './steps.ts'
 
 // npm run db:diff -- name: writes a migration for the changes in prisma/schema and prisma/sql, and regenerates the Prisma client.
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   const [name = ''] = process.argv.slice(2)
   if (!/^[a-z0-9_]{1,60}$/.test(name)) {
     throw new Refusal('Give the migration a name of small letters, digits and _: npm run db:diff -- add_venue')
   }
-  const folder = await stops.open(
+  const folder = await lifecycle.open(
     () => mkdtemp(join(tmpdir(), 'quorum-diff-')),
     (made) => rm(made, { recursive: true, force: true }),
   )
-  const scratch = await stops.open(
+  const scratch = await lifecycle.open(
     () => startEmbedded(folder, { durable: false }),
     (database) => database.stop(),
   )
-  const sql = await stops.open(() => diffSchema(scratch.url))
+  const sql = await lifecycle.open(() => diffSchema(scratch.url))
   if (sql === null) return printStep('no changes: prisma/migrations already match prisma/schema and prisma/sql')
   printStep(`prisma/migrations/${await writeMigration(name, sql, new Date())}/migration.sql is ready for your review`)
   await ensurePrismaClient()

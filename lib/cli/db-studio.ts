@@ -4,10 +4,10 @@ import { runCommand } from './steps.ts'
 
 // npm run db:studio: opens the site's database in Prisma Studio. Options such as `-- --port 5555` go to Studio.
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   requireExistingSite(await checkEnvironment())
-  const { directUrl } = await connectDatabase(stops)
+  const { directUrl } = await connectDatabase(lifecycle)
   const args = ['studio', ...process.argv.slice(2)]
-  const { code } = await stops.open(() => runTool('prisma', args, { show: true, env: { DATABASE_URL: directUrl } }))
+  const { code } = await lifecycle.open(() => runTool('prisma', args, { show: true, env: { DATABASE_URL: directUrl } }))
   process.exitCode = code
 })

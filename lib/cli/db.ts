@@ -11,12 +11,12 @@ const tables = `
   SELECT table_name AS "table", string_agg(column_name, ', ' ORDER BY ordinal_position) AS "columns"
   FROM information_schema.columns WHERE table_schema = current_schema() GROUP BY table_name ORDER BY table_name`
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   const text = process.argv.slice(2).join(' ').trim() || tables
   requireExistingSite(await checkEnvironment())
-  const { directUrl } = await connectDatabase(stops)
+  const { directUrl } = await connectDatabase(lifecycle)
   const client = newClient(directUrl, 'quorum db')
-  await stops.open(
+  await lifecycle.open(
     () => client.connect(),
     () => client.end(),
   )

@@ -7,11 +7,11 @@ import { runCommand } from './steps.ts'
 
 // npm run dev: runs the site without a build and with hot reload.
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   await checkPort(await checkEnvironment())
-  await stops.open(ensurePrismaClient)
-  await stops.open(trimFonts)
-  const env = await openDatabase(stops)
-  await stops.open(() => ensureInitialData(env))
-  await serve(stops, env, 'dev')
+  await lifecycle.open(ensurePrismaClient)
+  await lifecycle.open(trimFonts)
+  const env = await openDatabase(lifecycle)
+  await lifecycle.open(() => ensureInitialData(env))
+  await serve(lifecycle, env, 'dev')
 })

@@ -8,25 +8,25 @@ import { printStep, runCommand } from './steps.ts'
 
 // npm run export -- FOLDER: writes the whole community as files. See docs/export.md.
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   const [name, ...more] = parseArgs({ allowPositionals: true }).positionals
   if (!name || more.length > 0)
     throw new Refusal(`Name one folder, new or empty: ${commandLine('export', '../our-community')}`)
   // npm runs scripts in the repository's root. INIT_CWD is the folder in which the user typed the command.
   const folder = resolve((home === root && process.env.INIT_CWD) || home, name)
   requireExistingSite(await checkEnvironment())
-  await stops.open(ensurePrismaClient)
-  await openDatabase(stops)
+  await lifecycle.open(ensurePrismaClient)
+  await openDatabase(lifecycle)
   const { exportToFolder } = await import('#lib/export/community/commands')
   const stopped = new AbortController()
   // On SIGINT or SIGTERM, abort the export and wait until it has removed its partial files.
-  const { saving } = await stops.open(
+  const { saving } = await lifecycle.open(
     async () => ({ saving: exportToFolder(folder, stopped.signal) }),
     ({ saving }) => Promise.allSettled([saving, stopped.abort()]),
     30_000,
   )
   await Promise.allSettled([saving])
-  const saved = await stops.open(() => saving)
+  const saved = await lifecycle.open(() => saving)
   if (!saved.ok) throw new Refusal(saved.failure.message)
   printStep(`${saved.value.toLocaleString('en-US')} files are exported. Open ${join(folder, 'public', 'index.html')}`)
   printStep(`${join(folder, 'private')} has email addresses and drafts. Don’t publish it.`)

@@ -28,13 +28,13 @@ export function formatReport(report: Report, options: ImportOptions, usesSite: b
   const lines = [
     ...(isPeople ? peopleLines(report) : itemLines(report, options)),
     ...(usesSite ? outcomes.map((outcome) => `${outcomeLabels[outcome]}: ${report.counts[outcome]}`) : []),
-    options.dryRun ? 'This was a dry run. Nothing was changed.' : whatWasDone(report, options, isPeople),
+    options.dryRun ? 'This was a dry run. Nothing was changed.' : summaryLine(report, options, isPeople),
   ]
   // Removes control characters, so that an imported file cannot send escape sequences to the terminal.
   return lines.map((line) => line.replace(/\p{Cc}/gu, ' ')).join('\n')
 }
 
-function whatWasDone({ counts, added }: Report, { consent }: ImportOptions, isPeople: boolean): string {
+function summaryLine({ counts, added }: Report, { consent }: ImportOptions, isPeople: boolean): string {
   if (isPeople && consent === 'ask') return `The site emails your request to ${peopleCount(counts.new)} while it runs.`
   return `Imported ${isPeople ? peopleCount(counts.new) : addedInWords(added) || 'nothing new'}. No email was sent.`
 }

@@ -25,12 +25,12 @@ const flags = {
   ...{ agreed: flag, ask: text, source: text, columns: text, means: texts },
 }
 const readArguments = () => parseArgs({ options: flags, allowPositionals: true })
-const nothing = { people: 0, events: 0, notes: 0, resources: 0, entries: 0, topics: 0 }
+const zeroCounts = { people: 0, events: 0, notes: 0, resources: 0, entries: 0, topics: 0 }
 
 /** The file and line that made the import fail, if the failure has one. */
 let refusedAt: Problem | undefined
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   const { values, positionals } = readArguments()
   const [path] = positionals
   if (!path || positionals.length > 1)
@@ -38,11 +38,11 @@ await runCommand(async (stops) => {
   try {
     const options = optionsOf(values)
     // npm runs scripts in the repository's root. INIT_CWD is the folder in which the user typed the command.
-    const source = accepted(await openPath(resolve((home === root && process.env.INIT_CWD) || home, path)))
+    const source = valueOrThrow(await openPath(resolve((home === root && process.env.INIT_CWD) || home, path)))
     const usesSite =
       !options.dryRun || options.consent !== undefined || values.event !== undefined || values.compare === true
-    const report = accepted(
-      await (usesSite ? runOnSite(stops, source, options, values.event) : readOnly(source, options)),
+    const report = valueOrThrow(
+      await (usesSite ? runOnSite(lifecycle, source, options, values.event) : runWithoutSite(source, options)),
     )
     const questions = report.questions.map(({ name, message, ...origin }) => ({
       ...origin,
@@ -64,7 +64,7 @@ await runCommand(async (stops) => {
     if (values.json && error instanceof Refusal)
       await print(
         JSON.stringify({
-          found: nothing,
+          found: zeroCounts,
           problems: [refusedAt ?? { file: basename(path), line: null, message: error.message }],
         }),
       )
@@ -84,7 +84,7 @@ function optionsOf(values: ReturnType<typeof readArguments>['values']): ImportOp
     ...{ dryRun: values['dry-run'], timeZone: values['time-zone'], replaceTexts: values['replace-texts'] },
     replaceLinks: values['replace-links'],
     columns: Object.fromEntries(pairs.map(([kind, column]) => [kind, Number(column)])),
-    meanings: values.means?.map(decisionOf),
+    meanings: values.means?.map(parseMeansOption),
     as: values.as?.map((pair) => ({
       path: pair.slice(0, Math.max(0, pair.lastIndexOf('='))),
       kind: pair.split('=').at(-1),
@@ -94,13 +94,13 @@ function optionsOf(values: ReturnType<typeof readArguments>['values']): ImportOp
   return options.data
 }
 
-function decisionOf(flag: string): object {
+function parseMeansOption(flag: string): object {
   const [, column, value, means] = /^(\d+)(?::(.*))?=([^=]*)$/s.exec(flag) ?? []
   if (!column) throw new Refusal(`We can’t read --means ${flag}. ${meansAdvice}`)
   return { column: Number(column), value, means }
 }
 
-async function readOnly(source: Source, options: ImportOptions): Promise<Result<Report>> {
+async function runWithoutSite(source: Source, options: ImportOptions): Promise<Result<Report>> {
   const plan = await readPlan(source, options, { now: new Date(), timeZone: 'UTC' }, progressPrinter())
   return plan.ok ? ok(reportOf(plan.value)) : plan
 }
@@ -110,15 +110,15 @@ async function readOnly(source: Source, options: ImportOptions): Promise<Result<
  * build.
  */
 async function runOnSite(
-  stops: Lifecycle,
+  lifecycle: Lifecycle,
   source: Source,
   options: ImportOptions,
   event?: string,
 ): Promise<Result<Report>> {
   const { checkEnvironment, requireExistingSite: insistOnSite, openDatabase } = await import('#lib/cli/serve/site')
   insistOnSite(await checkEnvironment())
-  await stops.open((await import('#lib/cli/serve/build')).ensurePrismaClient)
-  await openDatabase(stops)
+  await lifecycle.open((await import('#lib/cli/serve/build')).ensurePrismaClient)
+  await openDatabase(lifecycle)
   const { findEventBySlug } = await import('#lib/events/store')
   const eventId = event === undefined || isId(event) ? event : (await findEventBySlug(event))?.id
   if (event !== undefined && !eventId)
@@ -137,7 +137,7 @@ function progressPrinter(): (progress: Progress) => void {
   }
 }
 
-function accepted<T>(result: Result<T>): T {
+function valueOrThrow<T>(result: Result<T>): T {
   if (result.ok) return result.value
   const { code, message, fields = {}, problem }: LocatedFailure = result.failure
   refusedAt = problem

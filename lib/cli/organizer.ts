@@ -8,14 +8,14 @@ import { printStep, runCommand } from './steps.ts'
 // npm run organizer -- address: makes this person an organizer and prints a sign-in link. For sites without an organizer, or
 // whose mails do not arrive.
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   const address = emailAddress.safeParse(process.argv[2])
   if (!address.success) throw new Refusal(`Name the address: ${commandLine('organizer', 'you@example.org')}`)
   requireExistingSite(await checkEnvironment())
-  await stops.open(ensurePrismaClient)
-  await openDatabase(stops)
+  await lifecycle.open(ensurePrismaClient)
+  await openDatabase(lifecycle)
   const { makeOrganizer } = await import('#lib/people/commands-make-organizer')
-  const made = await stops.open(() => makeOrganizer(address.data))
+  const made = await lifecycle.open(() => makeOrganizer(address.data))
   if (!made.ok) throw new Refusal(made.failure.message)
   printStep(`${made.value.email} is an organizer. This link signs in, once, within ten minutes:`)
   console.log(`\n${made.value.link}\n`)

@@ -12,51 +12,56 @@ import { printStep, runCommand } from './steps.ts'
 // build, and the npm packages that both load. Those are included because npm ignores the lockfile of a package that it
 // installs.
 
-const stage = join(root, packageFolder)
+const outputFolder = join(root, packageFolder)
 
 /**
  * Packages that are left out: compilers, Next's unused image optimizer, and native binaries, which npm installs itself.
  */
-const notPacked =
+const excludedPackages =
   /node_modules\/(?:@next\/(?:swc|safe-image-optimization)|@img\/sharp|caniuse-lite|prisma|typescript)\b/
 /**
  * Files in npm packages that a running site never reads. Nested packages are also skipped here, and copied separately.
  */
-const notRun = [
+const excludedPackageFiles = [
   /\.(?:map|[cm]?ts|s?css|woff2|dev\.js|development\.js)$|(?:readme|changelog|history)\.md$|\.(?:npm|git)ignore$|.\/node_modules$/i,
   /\/query_compiler_(?:small_bg|.*(?:cockroachdb|mysql|sqlite|sqlserver))\./,
   /node_modules\/next\/dist\/(?:docs|esm|bundle-analyzer|compiled\/(?:babel.*|webpack|terser|[\w-]+-experimental))$/,
 ]
-const notServed =
+const excludedBuildFiles =
   /\.map$|\.nft\.json$|^\/(?:cache|diagnostics|types|trace[\w-]*|quorum-users|quorum-compiled|node_modules)$/
 
-await runCommand(async (stops) => {
-  await stops.open(ensurePrismaClient)
-  const build = await stops.open(ensureBuild)
+await runCommand(async (lifecycle) => {
+  await lifecycle.open(ensurePrismaClient)
+  const build = await lifecycle.open(ensureBuild)
   const files: Files = new Map()
   for (const path of globSync('{lib,prisma}/**/*.{ts,mjs,sql,prisma,toml}', { cwd: root })) addSource(files, path)
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string }
   const imports = { '#lib/*': './lib/*.js', '#prisma/*': './prisma/*.js' }
   const manifest = { name: 'quorum-site', version, private: true, type: 'module', imports }
   files.set('package.json', Buffer.from(JSON.stringify(manifest)))
-  const links = linksOf(build)
+  const links = symlinksOf(build)
   const note: PackageMetadata = { build, links }
   files.set(metadataFile, Buffer.from(JSON.stringify(note)))
   const outside = ['package.json', metadataFile, ...withImports(files, ['lib/cli/bin.mjs', 'lib/cli/run-packed.js'])]
-  const packages = packagesFor([...importedNames(files), ...Object.values(links).map(nameIn)])
+  const packages = packagesFor([...importedPackages(files), ...Object.values(links).map(packageNameOf)])
   addFolder(files, join(root, 'public'), 'public', () => true)
-  addFolder(files, join(root, build), build, (path) => !notServed.test(path))
+  addFolder(files, join(root, build), build, (path) => !excludedBuildFiles.test(path))
   for (const path of packages)
-    addFolder(files, join(root, path), path, (file) => !notRun.some((pattern) => pattern.test(path + file)))
-  rmSync(stage, { recursive: true, force: true })
+    addFolder(
+      files,
+      join(root, path),
+      path,
+      (file) => !excludedPackageFiles.some((pattern) => pattern.test(path + file)),
+    )
+  rmSync(outputFolder, { recursive: true, force: true })
   for (const path of outside) write(path, files.get(path) as Buffer)
   write(archiveFile, archiveOf(files))
   printStep(`the package is written, with its build and ${packages.size} npm packages`)
 })
 
 function write(path: string, content: Buffer | string): void {
-  mkdirSync(dirname(join(stage, path)), { recursive: true })
-  writeFileSync(join(stage, path), content)
+  mkdirSync(dirname(join(outputFolder, path)), { recursive: true })
+  writeFileSync(join(outputFolder, path), content)
 }
 
 /** Adds a source file. TypeScript is converted to JavaScript. */
@@ -69,14 +74,14 @@ function addSource(files: Files, path: string): void {
 }
 
 /** The symlinks that Next creates inside a build, to packages that it does not bundle. */
-function linksOf(build: string): Record<string, string> {
+function symlinksOf(build: string): Record<string, string> {
   const paths = globSync('node_modules/{*,@*/*}', { cwd: join(root, build) }).map((path) => `${build}/${path}`)
   const links = paths.filter((path) => lstatSync(join(root, path)).isSymbolicLink())
   return Object.fromEntries(links.map((path) => [path, readlinkSync(join(root, path))]))
 }
 
 /** The name of the package in a path, such as `@prisma/client`. */
-function nameIn(path: string): string {
+function packageNameOf(path: string): string {
   return /^(?:@[^/]+\/)?[^/]+/.exec(path.replace(/^.*node_modules\//, ''))?.[0] ?? basename(path)
 }
 
@@ -97,13 +102,13 @@ function withImports(files: Files, paths: string[]): Set<string> {
 }
 
 /** The packages that our code imports, and the fonts, which it reads as files. */
-function importedNames(files: Files): string[] {
+function importedPackages(files: Files): string[] {
   const scripts = [...files].filter(([path]) => /^lib\/.*\.m?js$/.test(path))
   const names = scripts.flatMap(([, text]) => importsOf(text)).filter((name) => /^[@\w]/.test(name))
-  return [...names.map(nameIn), ...globSync('@fontsource/*', { cwd: join(root, 'node_modules') })]
+  return [...names.map(packageNameOf), ...globSync('@fontsource/*', { cwd: join(root, 'node_modules') })]
 }
 
-type Locked = {
+type LockfileEntry = {
   dependencies?: Record<string, string>
   optionalDependencies?: Record<string, string>
   peerDependencies?: Record<string, string>
@@ -113,22 +118,22 @@ type Locked = {
 /** The folders of these packages and of all that they depend on. */
 function packagesFor(names: string[]): Set<string> {
   const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')) as {
-    packages: Record<string, Locked>
+    packages: Record<string, LockfileEntry>
   }
   const found = new Set<string>()
   const add = (name: string, from: string): void => {
-    const path = nearest(name, from)
-    if (!path || found.has(path) || notPacked.test(path) || !existsSync(join(root, path))) return
+    const path = resolvePackage(name, from)
+    if (!path || found.has(path) || excludedPackages.test(path) || !existsSync(join(root, path))) return
     found.add(path)
     const { dependencies, optionalDependencies, peerDependencies, peerDependenciesMeta } = packages[path] ?? {}
     const peers = Object.keys(peerDependencies ?? {}).filter((peer) => !peerDependenciesMeta?.[peer]?.optional)
     for (const next of [...Object.keys({ ...dependencies, ...optionalDependencies }), ...peers]) add(next, path)
   }
   /** Resolves a package as Node does: in the node_modules of the importing package, then in those above it. */
-  const nearest = (name: string, from: string): string | null => {
+  const resolvePackage = (name: string, from: string): string | null => {
     const path = `${from && `${from}/`}node_modules/${name}`
     if (packages[path]) return path
-    return from === '' ? null : nearest(name, from.slice(0, Math.max(0, from.lastIndexOf('/node_modules/'))))
+    return from === '' ? null : resolvePackage(name, from.slice(0, Math.max(0, from.lastIndexOf('/node_modules/'))))
   }
   for (const name of names) add(name, '')
   return found

@@ -8,13 +8,15 @@ import { printStep, runCommand } from './steps.ts'
 
 // npm run restore -- file: restores a backup into an empty database, and migrates it to this version.
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   const [file, more] = process.argv.slice(2)
   if (!file || more !== undefined)
     throw new Refusal(`Name the backup: ${commandLine('restore', 'path/to/the.backup.gz')}`)
   await checkEnvironment()
-  const env = await connectDatabase(stops)
-  const { madeAt, rows, migrated, tokens } = await stops.open(() => restoreBackup(env.directUrl, resolve(home, file)))
+  const env = await connectDatabase(lifecycle)
+  const { madeAt, rows, migrated, tokens } = await lifecycle.open(() =>
+    restoreBackup(env.directUrl, resolve(home, file)),
+  )
   printStep(`${rows} rows are restored, as of ${madeAt}`)
   if (migrated.length > 0) printStep(`applied ${counted(migrated.length, 'migration')}`)
   if (tokens.length > 0) {

@@ -10,15 +10,15 @@ import { home, root } from './data-folder.ts'
 // package while the site runs, and a site loads some files lazily. For an upgrade, the running site's supervisor starts
 // this file of the new package, so its path and arguments must stay the same in all versions.
 
-const note = readPackageMetadata()
-if (!note) throw new Error('This file runs only in an installed package.')
+const metadata = readPackageMetadata()
+if (!metadata) throw new Error('This file runs only in an installed package.')
 const [command] = process.argv.splice(2, 1)
-const copy = await ensureCopy(note)
+const copy = await ensureCopy(metadata)
 await import(pathToFileURL(join(copy, 'lib', 'cli', `${command}.js`)).href)
 
 /** Unpacks the site unless this version was unpacked before. Returns its folder. */
-async function ensureCopy(note: PackageMetadata): Promise<string> {
-  const { build } = note
+async function ensureCopy(metadata: PackageMetadata): Promise<string> {
+  const { build } = metadata
   const versions = join(home, '.data', 'versions')
   const version = join(versions, basename(build))
   const copy = join(version, 'package')
@@ -26,7 +26,7 @@ async function ensureCopy(note: PackageMetadata): Promise<string> {
   await withLock(`${versions}.lock`, async () => {
     if (isBuilt(version, build)) return
     rmSync(version, { recursive: true, force: true })
-    unpackSite(root, note, copy)
+    unpackSite(root, metadata, copy)
     // After an upgrade, the next version serves the assets of still open pages from `static`, as it does for a build.
     symlinkSync(join('package', build, 'static'), join(version, 'static'), 'junction')
     stampBuild(version, build)

@@ -7,7 +7,7 @@ import { printStep, runCommand } from './steps.ts'
 
 // npm run seed: loads the sample community. npm run seed -- --empty "Name": creates an empty community.
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   const name = readName()
   const { mode } = await checkEnvironment()
   if (mode === 'production' && name === undefined) {
@@ -15,10 +15,10 @@ await runCommand(async (stops) => {
       `The sample community stays out of production. Start from a name: ${commandLine('seed', '--empty "Name"')}`,
     )
   }
-  await stops.open(ensurePrismaClient)
-  await openDatabase(stops)
+  await lifecycle.open(ensurePrismaClient)
+  await openDatabase(lifecycle)
   const { seedEmpty, seedSample } = await import('#lib/sample/seed')
-  await stops.open(() => (name === undefined ? seedSample() : seedEmpty(name)))
+  await lifecycle.open(() => (name === undefined ? seedSample() : seedEmpty(name)))
   printStep(name === undefined ? 'sample community is loaded' : `${name} is ready, without events or people`)
 })
 

@@ -16,7 +16,7 @@ import { runCommand } from './steps.ts'
 // port is running, upgrades it: builds and migrates, then that site's supervisor runs this command again for the new
 // version.
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   const given = await checkEnvironment()
   const site = findRunningSite(given.port)
   const after = site && pidOf(site.signature) === Number(process.env.QUORUM_SUCCEEDS) ? site : null
@@ -31,13 +31,13 @@ await runCommand(async (stops) => {
   if (given.databaseUrl) await checkMigratable(given.directUrl)
   // Downloads PostgreSQL during the build. A failure is reported when the database opens.
   else binariesFor(dataFolder(given.mode)).catch(() => {})
-  await stops.open(ensurePrismaClient)
-  const build = await stops.open(ensureBuild)
-  if (upgrades) return upgrade(stops, given, site, build)
+  await lifecycle.open(ensurePrismaClient)
+  const build = await lifecycle.open(ensureBuild)
+  if (upgrades) return upgrade(lifecycle, given, site, build)
   enableBuildCompileCache(versionFolder(build))
   const isNew = isNewFolder(dataFolder(given.mode))
-  const opened = await openDatabase(stops)
-  const env = await stops.open(() => adoptSharedInstanceId(opened, isNew))
-  await stops.open(() => ensureInitialData(env))
-  await serve(stops, env, { build, after })
+  const opened = await openDatabase(lifecycle)
+  const env = await lifecycle.open(() => adoptSharedInstanceId(opened, isNew))
+  await lifecycle.open(() => ensureInitialData(env))
+  await serve(lifecycle, env, { build, after })
 })

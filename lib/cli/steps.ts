@@ -22,16 +22,16 @@ export function printStep(text: string): void {
  * Runs a command in the repository's folder, closes its resources and exits: with process.exitCode, or with 1 and a message.
  * `DEBUG=1` shows the stack trace.
  */
-export async function runCommand(work: (stops: Lifecycle) => Promise<void>): Promise<void> {
+export async function runCommand(work: (lifecycle: Lifecycle) => Promise<void>): Promise<void> {
   process.chdir(root)
-  const stops = watchSignals()
+  const lifecycle = watchSignals()
   try {
-    await work(stops)
-    await stops.closeAll()
+    await work(lifecycle)
+    await lifecycle.closeAll()
     process.exit(process.exitCode ?? 0)
   } catch (error) {
-    console.error(`\n${await explainWithDisk(error)}`)
-    await stops.closeAll()
+    console.error(`\n${await errorMessageWithDiskHint(error)}`)
+    await lifecycle.closeAll()
     process.exit(1)
   }
 }
@@ -40,15 +40,15 @@ export async function runCommand(work: (stops: Lifecycle) => Promise<void>): Pro
  * The error's message, with a hint if a disk is full. A failed write rarely names its file, and PostgreSQL can't log
  * it.
  */
-async function explainWithDisk(error: unknown): Promise<string> {
+async function errorMessageWithDiskHint(error: unknown): Promise<string> {
   const disks = await Promise.all([dataFolder(modeOf(process.env)), home].map(measureDisk))
   const full = disks.find((disk) => disk && disk.free < FULL_BYTES)
-  if (!full) return explain(error)
+  if (!full) return errorMessageOf(error)
   const advice = `The disk with ${full.folder} is full. Make room there, and try again.`
-  return isDiskFull(error) && !process.env.DEBUG ? advice : `${explain(error)}\n${advice}`
+  return isDiskFull(error) && !process.env.DEBUG ? advice : `${errorMessageOf(error)}\n${advice}`
 }
 
-function explain(error: unknown): string {
+function errorMessageOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error)
   if (process.env.DEBUG) return error.stack ?? error.message
   const ours =

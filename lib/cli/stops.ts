@@ -27,7 +27,7 @@ export function watchSignals(): Lifecycle {
   const closers: (() => Promise<unknown>)[] = []
   let opening: Promise<unknown> = Promise.resolve()
   let stoppedAt = 0
-  let regular = false
+  let isStopExpected = false
 
   const closeAll = async () => {
     for (let close = closers.pop(); close; close = closers.pop()) await close()
@@ -42,7 +42,7 @@ export function watchSignals(): Lifecycle {
     killChildProcesses()
     await opening
     await closeAll()
-    process.exit(regular ? 0 : code)
+    process.exit(isStopExpected ? 0 : code)
   }
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => void stop(signal))
 
@@ -50,7 +50,7 @@ export function watchSignals(): Lifecycle {
     open: async (start, close, withinMs = CLOSE_MS) => {
       if (stoppedAt > 0) return never()
       const opened = start().then((value) => {
-        if (close) closers.push(() => Promise.race([close(value).catch(complain), wait(withinMs)]))
+        if (close) closers.push(() => Promise.race([close(value).catch(printError), wait(withinMs)]))
         return value
       })
       opening = opened.catch(() => undefined)
@@ -61,7 +61,7 @@ export function watchSignals(): Lifecycle {
       }
     },
     untilStopped: () => {
-      regular = true
+      isStopExpected = true
       return never()
     },
     closeAll,
@@ -72,6 +72,6 @@ function never(): Promise<never> {
   return new Promise(() => undefined)
 }
 
-function complain(error: unknown): void {
+function printError(error: unknown): void {
   console.error(error instanceof Error ? error.message : error)
 }

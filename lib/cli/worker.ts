@@ -5,12 +5,12 @@ import { printStep, runCommand } from './steps.ts'
 
 // npm run worker: runs the job queue's worker as a separate process. The server then needs WORKER=apart.
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   await checkEnvironment()
-  await stops.open(ensurePrismaClient)
-  await openDatabase(stops)
-  await startHealthChecks(stops, { hasWorker: true })
-  await stops.open(openWorker, (worker) => worker.stop(), 7_000)
+  await lifecycle.open(ensurePrismaClient)
+  await openDatabase(lifecycle)
+  await startHealthChecks(lifecycle, { hasWorker: true })
+  await lifecycle.open(openWorker, (worker) => worker.stop(), 7_000)
   printStep('worker runs')
-  await stops.untilStopped()
+  await lifecycle.untilStopped()
 })
