@@ -7,7 +7,7 @@ import process from 'node:process'
 import { npm } from './npm.mjs'
 
 /** The name of the lockfile's temporary copy. npm up to 11 prefers it to package-lock.json; npm 12 ignores it. */
-const COPY = 'npm-shrinkwrap.json'
+const LOCKFILE_COPY = 'npm-shrinkwrap.json'
 /** @type {NodeJS.Signals[]} */
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP']
 
@@ -17,7 +17,7 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP']
  * @type {(node: string, root: string, flags: string[]) => ReturnType<typeof npm>}
  */
 export async function ciWithResolvedUrls(node, root, flags) {
-  const run = await withCopy(root, await registryOf(node, root), () => npm(node, root, ['ci', ...flags]))
+  const run = await withLockfileCopy(root, await registryOf(node, root), () => npm(node, root, ['ci', ...flags]))
   return /code (?:E4\d\d|EINTEGRITY)/.test(run.output) ? npm(node, root, ['ci', ...flags]) : run
 }
 
@@ -28,16 +28,16 @@ async function registryOf(node, root) {
 }
 
 /** @type {<T>(root: string, registry: string | undefined, work: () => Promise<T>) => Promise<T>} */
-async function withCopy(root, registry, work) {
+async function withLockfileCopy(root, registry, work) {
   if (!registry) return work()
-  const file = join(root, COPY)
+  const file = join(root, LOCKFILE_COPY)
   const remove = () => rmSync(file, { force: true })
   /** @type {(signal: NodeJS.Signals) => void} */
   const stop = (signal) => {
     remove()
     process.kill(process.pid, signal)
   }
-  writeFileSync(file, addressed(readFileSync(join(root, 'package-lock.json'), 'utf8'), registry))
+  writeFileSync(file, addResolvedUrls(readFileSync(join(root, 'package-lock.json'), 'utf8'), registry))
   for (const signal of SIGNALS) process.once(signal, stop)
   try {
     return await work()
@@ -48,7 +48,7 @@ async function withCopy(root, registry, work) {
 }
 
 /** @type {(lockfile: string, registry: string) => string} */
-function addressed(lockfile, registry) {
+function addResolvedUrls(lockfile, registry) {
   const lock = JSON.parse(lockfile)
   for (const [path, entry] of Object.entries(lock.packages)) {
     if (!entry.integrity || entry.resolved) continue

@@ -37,7 +37,7 @@ export function decodeFile(bytes) {
 export function warningsOf(text, settings) {
   return readEntries(text).flatMap((entry) => {
     const warning =
-      settings.includes(entry.name) && entry.value !== null ? aboutValue(entry) : aboutName(entry, settings)
+      settings.includes(entry.name) && entry.value !== null ? valueWarning(entry) : nameWarning(entry, settings)
     return warning ? [`line ${entry.line}: ${warning}`] : []
   })
 }
@@ -51,7 +51,7 @@ export function commentWarning(name) {
 }
 
 /** @type {(entry: Assignment) => string | null} */
-function aboutValue({ name, value, commented }) {
+function valueWarning({ name, value, commented }) {
   if (newline.test(value)) return `${name} continues on the next line. Is a closing quote missing?`
   if (commented) return commentWarning(name)
   if (/^[“”„‘’`]/.test(value)) return `the quotes are part of ${name}. Use straight quotes (") or none.`
@@ -63,7 +63,7 @@ function aboutValue({ name, value, commented }) {
  * Warns about a name that looks like one of our settings but is ignored. Other programs' variables get no warning.
  * @type {(entry: Entry, settings: readonly string[]) => string | null}
  */
-function aboutName({ name, value }, settings) {
+function nameWarning({ name, value }, settings) {
   const words = name.toUpperCase().split(/\W+/)
   const meant = words.find((word) => settings.includes(word))
   if (meant && words[0] === 'EXPORT') return `${meant} is ignored, as in systemd. Remove "export".`
@@ -109,7 +109,7 @@ function readEntries(text) {
 function readValue(characters, from) {
   let value = ''
   // The length of the value without trailing spaces, which are dropped unless quoted or escaped.
-  let kept = 0
+  let trimmedLength = 0
   let plain = false
   let commented = false
   let at = from
@@ -119,21 +119,21 @@ function readValue(characters, from) {
     if (!plain && (character === "'" || character === '"')) {
       const quoted = readQuoted(characters, at + 1, character)
       value += quoted.text
-      kept = value.length
+      trimmedLength = value.length
       at = quoted.end
     } else if (character === '\\') {
       at += 1
       plain = true
       if (at < characters.length && characters[at] !== '\n') value += characters[at]
-      kept = value.length
+      trimmedLength = value.length
     } else if (plain || !space.test(character)) {
       if (character === '#' && (space.test(characters.charAt(at - 1)) || (!plain && at > from))) commented = true
       plain = true
       value += character
-      if (!space.test(character)) kept = value.length
+      if (!space.test(character)) trimmedLength = value.length
     }
   }
-  return { value: value.slice(0, kept), commented, end: at }
+  return { value: value.slice(0, trimmedLength), commented, end: at }
 }
 
 /** @type {(characters: string, from: number, quote: string) => { text: string, end: number }} */

@@ -15,14 +15,14 @@ import { npm } from './npm.mjs'
  * @type {(root: string, node: string) => Promise<void>}
  */
 export async function ensureDependencies(root, node) {
-  if (inPlace(root)) return
+  if (isInstalled(root)) return
   mkdirSync(join(root, '.data'), { recursive: true })
   await withInstallLock(join(root, '.data', 'install.lock'), async () => {
-    if (inPlace(root)) return
+    if (isInstalled(root)) return
     printProgress('installing dependencies with npm ci (half a minute or so)')
     // No install scripts: some reject an old Node, others download files. We need none of them.
     const flags = ['--ignore-scripts', '--include=dev', '--include=optional']
-    const putBack = keepEarlierDatabase(root)
+    const putBack = preserveLegacyPostgres(root)
     let run = await ciWithResolvedUrls(node, root, flags)
     if (run.code !== 0 && /EUSAGE|in sync/.test(run.output)) {
       printProgress('npm ci finds fault with the lockfile, trying npm install')
@@ -43,7 +43,7 @@ export async function ensureDependencies(root, node) {
  * files from it. Returns a function that puts it back. The next installation deletes it.
  * @type {(root: string) => () => void}
  */
-function keepEarlierDatabase(root) {
+function preserveLegacyPostgres(root) {
   const folder = join(root, 'node_modules', '@embedded-postgres')
   const record = join(root, 'node_modules', '.package-lock.json')
   const aside = join(root, '.data', 'earlier-postgres')
@@ -71,10 +71,10 @@ function fingerprint(root) {
 }
 
 /** @type {(root: string) => boolean} */
-function inPlace(root) {
+function isInstalled(root) {
   if (!existsSync(join(root, 'node_modules'))) return false
   if (existsSync(stampFile(root)) && readFileSync(stampFile(root), 'utf8') === fingerprint(root)) return true
-  if (!holdsAll(root)) return false
+  if (!hasAllPackages(root)) return false
   writeFileSync(stampFile(root), fingerprint(root))
   return true
 }
@@ -84,7 +84,7 @@ function inPlace(root) {
  * manual `npm install`, or after a change to package.json that affects no package.
  * @type {(root: string) => boolean}
  */
-function holdsAll(root) {
+function hasAllPackages(root) {
   const record = join(root, 'node_modules', '.package-lock.json')
   if (!existsSync(record)) return false
   const installed = JSON.parse(readFileSync(record, 'utf8')).packages

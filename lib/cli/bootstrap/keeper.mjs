@@ -16,7 +16,7 @@ const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP']
  * full.
  * @type {(signal: NodeJS.Signals, pid: number | undefined) => string}
  */
-function killedBy(signal, pid) {
+function killedMessage(signal, pid) {
   const cause = ['SIGKILL', 'SIGABRT'].includes(signal)
     ? ' The likely cause is lack of memory: look for "Out of memory" in this log and in `journalctl -k`.'
     : ''
@@ -33,45 +33,45 @@ export function supervise(node, args, options) {
   const children = []
   let successors = 0
   const data = join(options.env.QUORUM_HOME ?? options.cwd, '.data')
-  const note = join(data, `keeper-${process.pid}.json`)
-  const tell = () => {
+  const statusFile = join(data, `keeper-${process.pid}.json`)
+  const writeStatus = () => {
     if (successors === 0) return
     mkdirSync(data, { recursive: true })
-    writeFileSync(`${note}.new`, JSON.stringify({ successors, children: children.map(({ pid }) => pid) }))
-    renameSync(`${note}.new`, note)
+    writeFileSync(`${statusFile}.new`, JSON.stringify({ successors, children: children.map(({ pid }) => pid) }))
+    renameSync(`${statusFile}.new`, statusFile)
   }
-  process.on('exit', () => rmSync(note, { force: true }))
+  process.on('exit', () => rmSync(statusFile, { force: true }))
   /** @type {(env: Record<string, string>) => void} */
   const start = (env) => {
     // Next's types claim that every environment has NODE_ENV.
     const childEnv = /** @type {NodeJS.ProcessEnv} */ ({ ...options.env, ...env })
     const child = spawn(node, args, { ...options, env: childEnv })
     children.push(child)
-    tell()
+    writeStatus()
     child.on('error', (error) => exitWithError(`Node could not be started (${node}): ${error.message}`))
     child.on('exit', (code, signal) => {
-      if (signal && !stopSignals.includes(signal)) process.stderr.write(`${killedBy(signal, child.pid)}\n`)
+      if (signal && !stopSignals.includes(signal)) process.stderr.write(`${killedMessage(signal, child.pid)}\n`)
       children.splice(children.indexOf(child), 1)
-      tell()
+      writeStatus()
       if (children.length === 0) process.exit(code ?? 128 + ((signal && constants.signals[signal]) ?? 1))
     })
   }
   start({ QUORUM_KEEPER: String(process.pid) })
 
   /** @type {(signal: NodeJS.Signals) => void} */
-  const pass = (signal) => {
+  const forward = (signal) => {
     for (const child of children) child.kill(signal)
   }
   // A signal may reach only this process (`kill`, npm) or the whole group (Ctrl-C). So each is forwarded, and the child
   // ignores duplicates within a short time.
   // On Windows, Ctrl-C always reaches the child too, and a forwarded signal would kill it before it stops the database.
   const windows = process.platform === 'win32'
-  for (const signal of stopSignals) process.on(signal, () => windows || pass(signal))
+  for (const signal of stopSignals) process.on(signal, () => windows || forward(signal))
   // npm signals only the shell that started this process, which exits without forwarding. So a new parent means stop.
   const parent = process.ppid
   // One signal only: a second one would end the child before it has stopped the database.
   /** @type {() => unknown} */
-  const watch = () => (process.ppid === parent ? setTimeout(watch, 250).unref() : pass('SIGTERM'))
+  const watch = () => (process.ppid === parent ? setTimeout(watch, 250).unref() : forward('SIGTERM'))
   if (process.env.npm_lifecycle_event) watch()
 
   if (windows) return

@@ -5,7 +5,7 @@
  * @type {(word: string, known: readonly string[]) => string | null}
  */
 export function closestMatch(word, known) {
-  const ranked = known.map((name) => ({ name, edits: distance(word, name) })).sort((a, b) => a.edits - b.edits)
+  const ranked = known.map((name) => ({ name, edits: editDistance(word, name) })).sort((a, b) => a.edits - b.edits)
   return ranked.find(({ edits }) => edits <= Math.max(2, Math.floor(word.length / 3)))?.name ?? null
 }
 
@@ -13,7 +13,7 @@ export function closestMatch(word, known) {
  * The edit distance (Levenshtein).
  * @type {(one: string, other: string) => number}
  */
-function distance(one, other) {
+function editDistance(one, other) {
   let row = [...Array(other.length + 1).keys()]
   for (let at = 1; at <= one.length; at += 1) {
     const next = [at]

@@ -6,29 +6,29 @@ import { ensureProgram, minimumNodeVersion } from '../../programs/install.mjs'
 import { exitWithError, printProgress } from '../../programs/say.mjs'
 
 /** The oldest Node that runs TypeScript. It is accepted if the required version cannot be installed. */
-const oldest = '22.18'
+const oldestFallback = '22.18'
 
 /** @type {(version: string) => boolean} */
-const isSince = (version) => process.versions.node.localeCompare(version, 'en', { numeric: true }) >= 0
+const isNodeAtLeast = (version) => process.versions.node.localeCompare(version, 'en', { numeric: true }) >= 0
 
 /** Some releases of Node 22 to 25 decode Windows-1252 as Latin-1. */
 const readsWindows1252 = () => new TextDecoder('windows-1252').decode(Uint8Array.of(0x80)) === '€'
 
 /** Whether the running Node is new enough for the site, and decodes Windows-1252 correctly. */
 export function isSupportedNode() {
-  return isSince(minimumNodeVersion) && readsWindows1252()
+  return isNodeAtLeast(minimumNodeVersion) && readsWindows1252()
 }
 
 /** Returns the path of a suitable Node, and installs one if needed. Exits with a message if that fails. */
 export async function ensureNode() {
   // Release 0.1.0 installed Node as an npm package. npm prefers that Node to the machine's, but `npm ci` will delete
   // it.
-  const stays = !/[\\/]node_modules[\\/]node-/.test(process.execPath)
-  if (isSupportedNode() && stays) return process.execPath
+  const survivesInstall = !/[\\/]node_modules[\\/]node-/.test(process.execPath)
+  if (isSupportedNode() && survivesInstall) return process.execPath
   try {
     return await ensureProgram('nodejs')
   } catch (error) {
-    if (stays && isSince(oldest)) {
+    if (survivesInstall && isNodeAtLeast(oldestFallback)) {
       printProgress(`using this machine's Node ${process.versions.node}`)
       if (!readsWindows1252())
         printProgress('with this Node, imports of Windows-1252 files lose characters such as ’ and €')

@@ -20,9 +20,9 @@ import { commentWarning, decodeFile, readEnvironmentText, warningsOf } from './e
 export class SettingsError extends Error {}
 
 /** Commands that work on an existing site. They search for the site if no setting identifies it. */
-const aboutSite = ['worker', 'seed', 'organizer', 'import', 'export', 'backup', 'restore']
+const siteCommands = ['worker', 'seed', 'organizer', 'import', 'export', 'backup', 'restore']
 /** Settings that identify a site; the others only affect the current process. */
-const namesSite = ['SITE_URL', 'DATABASE_URL', 'QUORUM_DATA']
+const identifyingSettings = ['SITE_URL', 'DATABASE_URL', 'QUORUM_DATA']
 
 /**
  * Returns the arguments without `--env-file`, and the environment with the site's settings.
@@ -31,42 +31,42 @@ const namesSite = ['SITE_URL', 'DATABASE_URL', 'QUORUM_DATA']
  */
 export function resolveSettings(command, args, env, place) {
   const { warn = console.warn } = place
-  const { file, rest } = takeFile(args)
+  const { file, rest } = extractEnvFileOption(args)
   // Without these options, a dry run only reads its files.
   const usesSite = rest.some((arg) => /^--(?:agreed|ask|event|compare)\b/.test(arg))
   if (command === 'import' && rest.includes('--dry-run') && !usesSite) return { args: rest, env }
   const site = file
-    ? readGiven(resolve(file), warn)
-    : aboutSite.includes(command)
-      ? findSite(callOf(command, place), env, place)
+    ? readEnvFileOption(resolve(file), warn)
+    : siteCommands.includes(command)
+      ? findSite(commandLineOf(command, place), env, place)
       : {}
-  const settled = { ...site, ...withoutBlanks(env) }
-  if (['start', 'dev', 'db', 'db-studio', ...aboutSite].includes(command)) {
-    if (!file) pointOutDotEnv(command, settled, place, warn)
+  const resolved = { ...site, ...withoutBlanks(env) }
+  if (['start', 'dev', 'db', 'db-studio', ...siteCommands].includes(command)) {
+    if (!file) warnAboutDotEnv(command, resolved, place, warn)
     // systemd and Docker treat a trailing comment in their environment file as part of the value.
     for (const name of environmentNames)
       if (/#\s|\s#[a-z]/i.test(env[name] ?? '')) warn(`Warning: ${commentWarning(name)}`)
-    const problems = settingProblemsOf(settled)
+    const problems = settingProblemsOf(resolved)
     if (problems.length > 0)
       throw new SettingsError(
         `Some settings are missing or invalid:\n${problems.map((problem) => `  - ${problem}`).join('\n')}`,
       )
   }
-  if (aboutSite.includes(command)) insistOnOwner(callOf(command, place), settled, place.home)
-  return { args: rest, env: settled }
+  if (siteCommands.includes(command)) requireSiteOwner(commandLineOf(command, place), resolved, place.home)
+  return { args: rest, env: resolved }
 }
 
 /**
  * The command as the user types it, such as `npm run backup`. Messages may append `--`, which npx accepts too.
  * @type {(command: string, place: Place) => string}
  */
-const callOf = (command, { call = 'npm run' }) => `${call} ${command}`
+const commandLineOf = (command, { call = 'npm run' }) => `${call} ${command}`
 
 /**
  * Refuses to run as root if the site has an account of its own, which could not read files created by root.
  * @type {(call: string, env: Env, home: string) => void}
  */
-function insistOnOwner(call, { QUORUM_DATA: data }, home) {
+function requireSiteOwner(call, { QUORUM_DATA: data }, home) {
   const made = data ? statSync(join(resolve(home, data), 'id'), { throwIfNoEntry: false }) : undefined
   if (process.getuid?.() !== 0 || !made || made.uid === 0) return
   const account = accountOf(made.uid)
@@ -80,7 +80,7 @@ const withoutBlanks = (env) =>
   Object.fromEntries(Object.entries(env).filter(([name, value]) => value !== '' || !environmentNames.includes(name)))
 
 /** @type {(args: string[]) => { file: string | null, rest: string[] }} */
-function takeFile(args) {
+function extractEnvFileOption(args) {
   const at = args.findIndex((arg) => arg === '--env-file' || arg.startsWith('--env-file='))
   const option = args[at]
   if (!option) return { file: null, rest: args }
@@ -95,19 +95,19 @@ function takeFile(args) {
  * @type {(file: string) => Env}
  */
 function readSettings(file) {
-  return only(readEnvironmentText(readText(file)))
+  return pickSettings(readEnvironmentText(readText(file)))
 }
 
 /**
  * Reads the file of `--env-file`. Refuses one without a single usable line, which would start a site in local mode.
  * @type {(file: string, warn: Warn) => Env}
  */
-function readGiven(file, warn) {
+function readEnvFileOption(file, warn) {
   const text = readText(file)
   if (text.includes('\0') || text.startsWith('{\\rtf')) throw new SettingsError(`Save ${file} as plain text in UTF-8.`)
   const warnings = warningsOf(text, environmentNames)
   for (const warning of warnings) warn(`Warning: ${file}, ${warning}`)
-  const settings = only(readEnvironmentText(text))
+  const settings = pickSettings(readEnvironmentText(text))
   if (warnings.length > 0 && Object.keys(settings).length === 0)
     throw new SettingsError(`No settings could be read from ${file}. Write one NAME=value on each line.`)
   return settings
@@ -118,12 +118,12 @@ function readGiven(file, warn) {
  * starts.
  * @type {(command: string, settled: Env, place: Place, warn: Warn) => void}
  */
-function pointOutDotEnv(command, settled, { home, call }, warn) {
+function warnAboutDotEnv(command, resolved, { home, call }, warn) {
   const start = call
     ? `${call} ${command}`
     : `npm ${command === 'start' ? command : `run ${command.replace('-', ':')}`} --`
   for (const name of ['.env', '.env.local'])
-    if (existsSync(join(home, name)) && !isInUse(join(home, name), settled))
+    if (existsSync(join(home, name)) && !isInUse(join(home, name), resolved))
       warn(`The file ${name} is not read automatically. To use it: ${start} --env-file=${name}`)
 }
 
@@ -131,10 +131,10 @@ function pointOutDotEnv(command, settled, { home, call }, warn) {
  * Whether the file's settings arrived some other way, such as from systemd or the running site.
  * @type {(file: string, settled: Env) => boolean}
  */
-function isInUse(file, settled) {
+function isInUse(file, resolved) {
   try {
     const settings = Object.entries(readSettings(file))
-    return settings.length > 0 && settings.every(([name, value]) => settled[name] === value)
+    return settings.length > 0 && settings.every(([name, value]) => resolved[name] === value)
   } catch {
     return false
   }
@@ -157,17 +157,17 @@ function readText(file) {
 }
 
 /** @type {(values: Env) => Env} */
-const only = (values) =>
+const pickSettings = (values) =>
   Object.fromEntries(Object.entries(values).filter(([name, value]) => environmentNames.includes(name) && value !== ''))
 
 /** @type {(call: string, env: Env, place: Place) => Env} */
 function findSite(call, env, { home, units = '/etc/systemd/system' }) {
   if (env.SITE_URL || env.DATABASE_URL) return {}
-  const sites = readNotes(home).filter(
+  const sites = readSiteRecords(home).filter(
     ({ data, port }) =>
       (!env.QUORUM_DATA || resolve(home, env.QUORUM_DATA) === data) && (!env.PORT || Number(env.PORT) === port),
   )
-  const running = sites.filter(({ signature }) => livesAs(signature))
+  const running = sites.filter(({ signature }) => isProcessAlive(signature))
   if (new Set(running.map(({ data }) => data)).size > 1)
     throw new SettingsError(
       `More than one site runs from this folder. Name the one you mean:\n${running
@@ -177,8 +177,8 @@ function findSite(call, env, { home, units = '/etc/systemd/system' }) {
   const [site = sites[0]] = running
   const own = running[0] ? environmentOf(running[0].signature) : null
   if (own) return own
-  if (site && !site.settings.some((name) => namesSite.includes(name))) return {}
-  const unit = env.QUORUM_DATA ? null : readUnit(home, units)
+  if (site && !site.settings.some((name) => identifyingSettings.includes(name))) return {}
+  const unit = env.QUORUM_DATA ? null : readSystemdUnit(home, units)
   if (unit) return unit
   if (!site || env.QUORUM_DATA) return {}
   throw new SettingsError(
@@ -191,7 +191,7 @@ function findSite(call, env, { home, units = '/etc/systemd/system' }) {
  * The sites that were started from this folder, latest first, as recorded by lib/cli/serve/running.ts.
  * @type {(home: string) => { data: string, port: number, signature: string, settings: string[] }[]}
  */
-function readNotes(home) {
+function readSiteRecords(home) {
   const folder = join(home, '.data', 'sites')
   if (!existsSync(folder)) return []
   return readdirSync(folder)
@@ -206,7 +206,7 @@ function readNotes(home) {
  * (lib/db/embedded/processes.ts).
  * @type {(signature: string) => boolean}
  */
-function livesAs(signature) {
+function isProcessAlive(signature) {
   const [pid, startedAt] = signature.split('-')
   try {
     process.kill(Number(pid), 0)
@@ -229,7 +229,7 @@ function environmentOf(signature) {
   try {
     const text = readFileSync(`/proc/${signature.split('-')[0]}/environ`, 'utf8')
     const pairs = text.split('\0').map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)])
-    return only(Object.fromEntries(pairs))
+    return pickSettings(Object.fromEntries(pairs))
   } catch {
     return null
   }
@@ -239,7 +239,7 @@ function environmentOf(signature) {
  * The settings in the systemd unit that starts this folder's site; null if there is none.
  * @type {(home: string, folder: string) => Env | null}
  */
-function readUnit(home, folder) {
+function readSystemdUnit(home, folder) {
   const names = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.service')) : []
   for (const name of names) {
     const text = readFileSync(join(folder, name), 'utf8')
@@ -249,7 +249,7 @@ function readUnit(home, folder) {
     if (!starts || !all('WorkingDirectory').some((path) => resolve(path) === resolve(home))) continue
     const own = all('Environment').map((line) => readEnvironmentText(line.replace(/^"(.*)"$/, '$1')))
     const files = all('EnvironmentFile').filter((file) => !file.startsWith('-') || existsSync(file.slice(1)))
-    return only(Object.assign({}, ...own, ...files.map((file) => readSettings(file.replace(/^-/, '')))))
+    return pickSettings(Object.assign({}, ...own, ...files.map((file) => readSettings(file.replace(/^-/, '')))))
   }
   return null
 }
