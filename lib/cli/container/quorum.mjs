@@ -21,7 +21,7 @@ try {
 }
 
 async function run() {
-  leaveRoot()
+  dropRootPrivileges()
   const { args, env } = resolveSettings(command, given, process.env, { home, call })
   Object.assign(process.env, env, { QUORUM_HOME: home, QUORUM_CONTAINER: 'true' })
   process.argv.splice(2, Number.POSITIVE_INFINITY, ...args)
@@ -31,7 +31,7 @@ async function run() {
 /**
  * Switches from root to the data folder's owner. Some platforms open consoles as root, whose files the site can't read.
  */
-function leaveRoot() {
+function dropRootPrivileges() {
   const owner = statSync(process.env.QUORUM_DATA ?? '', { throwIfNoEntry: false })
   if (process.getuid?.() !== 0 || !owner) return
   process.setgroups?.([])
