@@ -89,13 +89,13 @@ const time = (hourCycle: HourCycle) => ({ hour: 'numeric', minute: '2-digit', ho
 
 // Normalizes the spaces in a time, which differ between engines, so that server and browser agree. "6:00 PM" never
 // wraps.
-function evenSpaces(text: string): string {
+function normalizeSpaces(text: string): string {
   return text.replace(/\s+/g, ' ').replace(/ (?=[AP]M)/g, '\u00a0')
 }
 
 /** "6:00 PM" or "18:00" in the zone. The space is a no-break space. */
 export function formatTime(at: Date, timeZone: string, hourCycle: HourCycle): string {
-  return evenSpaces(formatter(timeZone, time(hourCycle)).format(at))
+  return normalizeSpaces(formatter(timeZone, time(hourCycle)).format(at))
 }
 
 /** "18:00" in the zone, as `<input type="time">` and the API take it. */
@@ -119,7 +119,7 @@ export function formatRange(
 ): string {
   const [first, last] = [formatDate(startsAt, timeZone), formatDate(endsAt, timeZone)]
   if (first === last)
-    return `${first}, ${evenSpaces(formatter(timeZone, time(hourCycle)).formatRange(startsAt, endsAt))}`
+    return `${first}, ${normalizeSpaces(formatter(timeZone, time(hourCycle)).formatRange(startsAt, endsAt))}`
   return `${first}, ${formatTime(startsAt, timeZone, hourCycle)} – ${last}, ${formatTime(endsAt, timeZone, hourCycle)}`
 }
 
@@ -160,17 +160,17 @@ export function timeForReader(
 }
 
 // A fixed date, since a zone's generic name depends on whether it had summer time in that year.
-const thisCentury = new Date('2026-01-01T00:00:00Z')
+const referenceDate = new Date('2026-01-01T00:00:00Z')
 
 /** "Pacific Time". Zones without a generic name, such as UTC, get their standard name. */
 export function zoneName(timeZone: string): string {
-  const generic = namedZone(timeZone, 'longGeneric')
-  return generic.startsWith('GMT') ? namedZone(timeZone, 'long') : generic
+  const generic = formatZoneName(timeZone, 'longGeneric')
+  return generic.startsWith('GMT') ? formatZoneName(timeZone, 'long') : generic
 }
 
 /** "PT", to follow a time. Zones without a common abbreviation are named by their city: "(Kolkata)". */
 export function shortZoneName(timeZone: string): string {
-  const generic = namedZone(timeZone, 'shortGeneric')
+  const generic = formatZoneName(timeZone, 'shortGeneric')
   if (generic === 'GMT+0') return 'UTC'
   return /^[A-Z]+$/.test(generic) || timeZone.startsWith('Etc/') ? generic : `(${cityOf(timeZone)})`
 }
@@ -186,7 +186,7 @@ export function cityOf(timeZone: string): string {
   return currentZoneName(timeZone).split('/').at(-1)?.replaceAll('_', ' ') ?? timeZone
 }
 
-function namedZone(timeZone: string, timeZoneName: 'longGeneric' | 'shortGeneric' | 'long'): string {
-  const part = formatter(timeZone, { timeZoneName }).formatToParts(thisCentury)
+function formatZoneName(timeZone: string, timeZoneName: 'longGeneric' | 'shortGeneric' | 'long'): string {
+  const part = formatter(timeZone, { timeZoneName }).formatToParts(referenceDate)
   return part.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone
 }

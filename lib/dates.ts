@@ -80,74 +80,76 @@ export function withOffset(instant: string, timeZone: string): string {
 /** A time zone in a form's list: its name, and other search terms, such as cities and old names. */
 export type ZoneOption = { value: string; words: string; aliases?: string[] }
 
-const withoutMarks = (text: string) => text.normalize('NFD').replace(/\p{M}/gu, '')
-const plain = (text: string) =>
-  withoutMarks(text)
+const withoutAccents = (text: string) => text.normalize('NFD').replace(/\p{M}/gu, '')
+const normalizeName = (text: string) =>
+  withoutAccents(text)
     .toLowerCase()
     .replace(/[_\s]+/g, ' ')
     .trim()
-const cityPart = (name: string) => plain(name.split('/').at(-1) ?? name)
+const cityPart = (name: string) => normalizeName(name.split('/').at(-1) ?? name)
 
 const groupOf = new Map(rawTimeZones.flatMap((group) => group.group.map((name) => [name, group] as const)))
 
 /** The zones with this abbreviation or common name: "EST", "EDT", "ET", "Eastern Time". */
-function called(typed: string): typeof rawTimeZones {
+function zonesNamed(typed: string): typeof rawTimeZones {
   return rawTimeZones.filter(({ abbreviation, dstAbbreviation, alternativeName }) => {
     const allYear = abbreviation.replace(/ST$/, 'T')
-    return [abbreviation, dstAbbreviation, allYear, alternativeName].some((name) => name && plain(name) === typed)
+    return [abbreviation, dstAbbreviation, allYear, alternativeName].some(
+      (name) => name && normalizeName(name) === typed,
+    )
   })
 }
 
-let offered: ZoneOption[] | undefined
+let cachedOptions: ZoneOption[] | undefined
 
 /** The zones that a form offers, each under its current name, and UTC. */
 export function zoneOptions(): ZoneOption[] {
-  if (offered) return offered
+  if (cachedOptions) return cachedOptions
   // One call for all zones: creating a formatter for each would take seconds.
   const supported = new Set(Intl.supportedValuesOf('timeZone').map(currentZoneName))
   const zones = timeZonesNames.filter((name) => name.includes('/') && supported.has(name))
-  offered = [...new Set(['UTC', ...zonePlaces.keys(), ...zones])].map((value) => {
+  cachedOptions = [...new Set(['UTC', ...zonePlaces.keys(), ...zones])].map((value) => {
     const aliases = zonePlaces.get(value)
-    return { value, words: value === 'UTC' ? '' : wordsFor(value), ...(aliases && { aliases }) }
+    return { value, words: value === 'UTC' ? '' : searchTermsOf(value), ...(aliases && { aliases }) }
   })
-  return offered
+  return cachedOptions
 }
 
-function wordsFor(zone: string): string {
+function searchTermsOf(zone: string): string {
   const group = groupOf.get(zone)
   if (!group) return ''
   const { name, alternativeName, countryName, abbreviation, dstAbbreviation, mainCities } = group
   const old = group.group
     .filter((other) => currentZoneName(other) === zone && other !== zone)
     .map((other) => other.split('/').at(-1)?.replaceAll('_', ' '))
-  const cities = name === zone ? mainCities.filter((city) => plain(city) !== cityPart(zone)) : []
+  const cities = name === zone ? mainCities.filter((city) => normalizeName(city) !== cityPart(zone)) : []
   return [...cities, ...old, countryName, alternativeName, abbreviation, dstAbbreviation].filter(Boolean).join(', ')
 }
 
 /** Finds the zone for a typed text: its current name, or cities to choose from if the text is ambiguous. */
 export function readZone(typed: string): { zone: string } | { cities: string[] } {
   if (typed.includes('/') && timeZonesNames.includes(typed)) return { zone: typed }
-  const wanted = plain(typed)
+  const wanted = normalizeName(typed)
   if (['utc', 'etc/utc', 'uct', 'zulu', 'universal'].includes(wanted)) return { zone: 'UTC' }
-  for (const [zone, places] of zonePlaces) if (places.some((place) => plain(place) === wanted)) return { zone }
+  for (const [zone, places] of zonePlaces) if (places.some((place) => normalizeName(place) === wanted)) return { zone }
   // Abbreviations are tried before zone names: the zone "EST" has no daylight saving time, so in July it differs from
   // New York.
-  const [meant, ...others] = called(wanted)
-  if (meant) return others.length === 0 ? { zone: meant.name } : { cities: best([meant, ...others]) }
-  const named = [...timeZonesNames, ...groupOf.keys()].find((name) => plain(name) === wanted)
-  if (named) return { zone: named.includes('/') ? known(named) : (groupOf.get(named)?.name ?? named) }
-  const here = [...timeZonesNames, ...groupOf.keys()].filter((name) => cityPart(name) === wanted).map(known)
+  const [meant, ...others] = zonesNamed(wanted)
+  if (meant) return others.length === 0 ? { zone: meant.name } : { cities: suggestedCities([meant, ...others]) }
+  const named = [...timeZonesNames, ...groupOf.keys()].find((name) => normalizeName(name) === wanted)
+  if (named) return { zone: named.includes('/') ? canonicalZoneName(named) : (groupOf.get(named)?.name ?? named) }
+  const here = [...timeZonesNames, ...groupOf.keys()].filter((name) => cityPart(name) === wanted).map(canonicalZoneName)
   const near = rawTimeZones.filter(({ mainCities, countryName }) =>
-    [...mainCities, countryName].some((at) => plain(at) === wanted),
+    [...mainCities, countryName].some((at) => normalizeName(at) === wanted),
   )
   const found = [...new Set(here.length > 0 ? here : near.map(({ name }) => name))]
-  if (found.length > 1) return { cities: best(near) }
+  if (found.length > 1) return { cities: suggestedCities(near) }
   if (found[0]) return { zone: found[0] }
   return isTimeZone(typed.trim()) ? { zone: typed.trim() } : { cities: [] }
 }
 
 /** The current name for an old name or an alias. */
-function known(name: string): string {
+function canonicalZoneName(name: string): string {
   const today = currentZoneName(name)
   return timeZonesNames.includes(today) ? today : (groupOf.get(name)?.name ?? today)
 }
@@ -156,7 +158,7 @@ function known(name: string): string {
  * Up to three cities to suggest. Zones with short aliases, such as "PST8PDT" or "Japan", come first: most people mean
  * those.
  */
-function best(groups: typeof rawTimeZones): string[] {
+function suggestedCities(groups: typeof rawTimeZones): string[] {
   const weight = ({ group }: (typeof groups)[number]) =>
     group.length + 10 * group.filter((name) => !name.includes('/')).length
   const sorted = groups.toSorted((one, other) => weight(other) - weight(one))

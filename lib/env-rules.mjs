@@ -5,7 +5,7 @@ import { isIP } from 'node:net'
 /** @typedef {(text: string) => string | null} Rule */
 
 /** Settings that production requires, with a description. */
-const needed = {
+const requiredInProduction = {
   NEXTAUTH_SECRET: 'the key that signs links and sessions; `openssl rand -base64 32` makes one',
   MAIL_URL: 'where mail is handed over, such as smtps://user:password@mail.example.org',
   MAIL_FROM: 'who mail comes from, such as Coffee Chat <hello@example.org>',
@@ -25,7 +25,7 @@ const providers = {
 const logLevels = ['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent']
 
 /** A single ASCII email address, in its common form. */
-const address = /^(?!\.)(?!.*\.\.)[\w'+.-]*[\w+-]@(?:[a-z0-9][a-z0-9-]*\.)+[a-z]{2,}$/i
+const emailPattern = /^(?!\.)(?!.*\.\.)[\w'+.-]*[\w+-]@(?:[a-z0-9][a-z0-9-]*\.)+[a-z]{2,}$/i
 
 /**
  * A check for each setting. It returns the problem, or null.
@@ -33,7 +33,7 @@ const address = /^(?!\.)(?!.*\.\.)[\w'+.-]*[\w+-]@(?:[a-z0-9][a-z0-9-]*\.)+[a-z]
  */
 const rules = {
   SITE_URL: (text) => {
-    const url = /^https?:\/\//i.test(text) ? parsed(text) : null
+    const url = /^https?:\/\//i.test(text) ? parseUrl(text) : null
     if (!url) return 'must be an address such as https://meet.example.org'
     return url.pathname === '/' ? null : 'must be an origin, without a path'
   },
@@ -44,14 +44,14 @@ const rules = {
     if (!Number.isInteger(port)) return 'must be a whole number'
     return port >= 1 && port <= 65_535 ? null : 'must be 1 to 65535'
   },
-  DATABASE_URL: judgeDatabase,
-  DIRECT_URL: judgeDatabase,
+  DATABASE_URL: checkDatabaseSetting,
+  DIRECT_URL: checkDatabaseSetting,
   NEXTAUTH_SECRET: (key) => {
     if (key.length < 32) return 'must have at least 32 characters; `openssl rand -base64 32` makes one'
-    return isSample(key) ? 'must be a key of its own, no sample; `openssl rand -base64 32` makes one' : null
+    return isGuessableKey(key) ? 'must be a key of its own, no sample; `openssl rand -base64 32` makes one' : null
   },
-  MAIL_URL: judgeMailServer,
-  MAIL_BROADCAST_URL: judgeMailServer,
+  MAIL_URL: checkMailServer,
+  MAIL_BROADCAST_URL: checkMailServer,
   MAIL_FROM: (text) =>
     /^(?:[^\r\n<>]*<[^\s<>@]+@[^\s<>@]+>|[^\s<>@]+@[^\s<>@,;]+)$/.test(text.trim())
       ? null
@@ -61,22 +61,22 @@ const rules = {
     /^(?:\d{1,4}|\d{0,4}\.\d+)$/.test(text) && (Number(text) === 0 || Number(text) >= 0.1)
       ? null
       : 'must be a number of emails a second, such as 10 or 0.5 (at least 0.1), or 0 for no limit',
-  MAIL_INBOUND_SECRET: judgeToken,
-  METRICS_TOKEN: judgeToken,
-  ORGANIZER_EMAIL: (text) => (address.test(text) ? null : 'must be one address, such as team@example.org'),
+  MAIL_INBOUND_SECRET: checkTokenSetting,
+  METRICS_TOKEN: checkTokenSetting,
+  ORGANIZER_EMAIL: (text) => (emailPattern.test(text) ? null : 'must be one address, such as team@example.org'),
   TRUST_PROXY: (text) =>
     text.split(',').every(isNetwork) ? null : 'must list addresses or networks, such as 127.0.0.1, 10.0.0.0/8',
   WEBHOOK_HOSTS: (text) =>
     text.split(',').every(readHost)
       ? null
       : 'must list hosts, each with or without a port, such as chat:8065, 10.0.0.7, [::1]',
-  GITHUB_CLIENT_ID: judgeCredential,
-  GITHUB_CLIENT_SECRET: judgeCredential,
-  GOOGLE_CLIENT_ID: judgeCredential,
-  GOOGLE_CLIENT_SECRET: judgeCredential,
-  OIDC_ISSUER: judgeIssuer,
-  OIDC_CLIENT_ID: judgeCredential,
-  OIDC_CLIENT_SECRET: judgeCredential,
+  GITHUB_CLIENT_ID: checkCredential,
+  GITHUB_CLIENT_SECRET: checkCredential,
+  GOOGLE_CLIENT_ID: checkCredential,
+  GOOGLE_CLIENT_SECRET: checkCredential,
+  OIDC_ISSUER: checkIssuer,
+  OIDC_CLIENT_ID: checkCredential,
+  OIDC_CLIENT_SECRET: checkCredential,
   OIDC_NAME: (text) => (/^(?=.*\S)[^\p{C}]{1,40}$/u.test(text) ? null : 'must be a name of up to 40 characters'),
   WORKER: (text) => (['inside', 'apart'].includes(text) ? null : 'must be inside or apart'),
   BACKUPS: (text) => (['daily', 'off'].includes(text) ? null : 'must be daily or off'),
@@ -98,7 +98,7 @@ export function settingProblemsOf(source) {
     const problem = source[name] ? rules[name]?.(source[name]) : null
     return problem ? [`${name} ${problem}.`] : []
   })
-  const missing = source.SITE_URL ? Object.entries(needed).filter(([name]) => !source[name]) : []
+  const missing = source.SITE_URL ? Object.entries(requiredInProduction).filter(([name]) => !source[name]) : []
   // With only DIRECT_URL, parts of the site would use that database, and the rest the embedded one.
   if (source.DIRECT_URL && !source.DATABASE_URL)
     missing.push(['DATABASE_URL', 'DIRECT_URL only names the same database past a pooler'])
@@ -119,25 +119,25 @@ export function settingProblemsOf(source) {
  */
 export function readHost(text) {
   const [whole, port] = /^(?:[\w.-]+|\[[\da-f:.]+\])(?::(\d+))?$/i.exec(text.trim()) ?? []
-  const url = whole ? parsed(`http://${whole}`) : null
+  const url = whole ? parseUrl(`http://${whole}`) : null
   return url && url.hostname + (port ? `:${Number(port)}` : '')
 }
 
 /** @type {Rule} */
-function judgeMailServer(text) {
+function checkMailServer(text) {
   if (!/^smtps?:\/\/./i.test(text)) return 'must be an SMTP address, such as smtps://user:password@mail.example.org'
-  return judgeAccess(text) ?? (new URL(text).hostname === '' ? 'must name the mail server' : null)
+  return checkAccess(text) ?? (new URL(text).hostname === '' ? 'must name the mail server' : null)
 }
 
 /** @type {Rule} */
-function judgeToken(text) {
+function checkTokenSetting(text) {
   return /^[\w.~+/=-]{16,200}$/.test(text)
     ? null
     : 'must have at least 16 letters and digits; `openssl rand -hex 24` makes one'
 }
 
 /** @type {Rule} */
-function judgeCredential(text) {
+function checkCredential(text) {
   return /^[\x21-\x7e](?:[\x20-\x7e]*[\x21-\x7e])?$/.test(text)
     ? null
     : 'must be copied exactly, without spaces around it'
@@ -147,19 +147,19 @@ function judgeCredential(text) {
  * Checks the URL of an OpenID Connect issuer. It must use HTTPS, unless it is on this machine.
  * @type {Rule}
  */
-function judgeIssuer(text) {
+function checkIssuer(text) {
   const usage = 'must be an address such as https://login.example.org'
-  const url = parsed(text)
+  const url = parseUrl(text)
   if (!url || url.search || url.hash || url.username) return usage
   const here = ['127.0.0.1', '[::1]', 'localhost'].includes(url.hostname)
   return url.protocol === 'https:' || (url.protocol === 'http:' && here) ? null : usage
 }
 
 /** @type {Rule} */
-function judgeDatabase(text) {
+function checkDatabaseSetting(text) {
   const usage = 'must start with postgresql:// and name a host and a database'
   if (!/^postgres(?:ql)?:\/\/./.test(text)) return usage
-  const problem = judgeAccess(text)
+  const problem = checkAccess(text)
   if (problem) return problem
   const { hostname, searchParams, pathname } = new URL(text)
   // For a Unix socket the URL has ?host= instead of a host name.
@@ -171,9 +171,9 @@ function judgeDatabase(text) {
  * either the URL cannot be parsed, or the "@" is in a later part.
  * @type {Rule}
  */
-function judgeAccess(text) {
+function checkAccess(text) {
   const encode = 'cannot be read: percent-encode the password (such as %2F for / and %23 for #)'
-  const url = parsed(text)
+  const url = parseUrl(text)
   if (!url) return text.includes('@') ? encode : 'cannot be read: check its host and port'
   const { username, password, pathname, search, hash } = url
   if (username === '' && /@/.test(pathname + search + hash)) return encode
@@ -189,7 +189,7 @@ function judgeAccess(text) {
  * Parses a URL; null if it is invalid. Node 18 may lack URL.canParse.
  * @type {(text: string) => URL | null}
  */
-function parsed(text) {
+function parseUrl(text) {
   try {
     return new URL(text)
   } catch {
@@ -208,7 +208,7 @@ function isNetwork(text) {
 
 // Sample keys from documentation are public, and repetitive ones are easy to guess.
 /** @type {(key: string) => boolean} */
-function isSample(key) {
+function isGuessableKey(key) {
   return (
     /change.?(?:me|this)|your.?(?:secret|key)|placeholder|replace|example|sample/i.test(key) ||
     /^(.{1,16}?)\1{2,}.{0,15}$/s.test(key)

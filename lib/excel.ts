@@ -6,7 +6,7 @@ import writeExcelFile from 'write-excel-file/node'
 /**
  * Removes characters that XML forbids, and escapes text such as `_x000D_`, which Excel would read as a character code.
  */
-function asText(text: string): string {
+function escapeCellText(text: string): string {
   const valid = text.replace(/[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu, '')
   return valid.replace(/_(?=x[0-9A-Fa-f]{4}_)/g, '_x005F_')
 }
@@ -14,7 +14,7 @@ function asText(text: string): string {
 function cell(value: unknown) {
   if (typeof value === 'number') return { type: Number, value }
   const text = value === null || value === undefined ? '' : String(value)
-  return text === '' ? null : { type: String, value: asText(text) }
+  return text === '' ? null : { type: String, value: escapeCellText(text) }
 }
 
 /** A workbook for Excel with one sheet. Text stays text, also if it looks like a formula. */

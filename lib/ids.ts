@@ -21,9 +21,9 @@ export const codeAlphabet = '23456789ABCDEFGHJKMNPQRSTVWXYZ'
  */
 export function newShortCode(): string {
   // 8 * 30 = 240: higher bytes would make some characters more likely than others.
-  const fair: number[] = []
-  while (fair.length < 6) fair.push(...crypto.getRandomValues(new Uint8Array(12)).filter((byte) => byte < 240))
-  return fair
+  const unbiased: number[] = []
+  while (unbiased.length < 6) unbiased.push(...crypto.getRandomValues(new Uint8Array(12)).filter((byte) => byte < 240))
+  return unbiased
     .slice(0, 6)
     .map((byte) => codeAlphabet[byte % codeAlphabet.length])
     .join('')

@@ -8,14 +8,14 @@ const wordSpaceScripts = [
 ]
   .map((script) => `\\p{Script=${script}}`)
   .join('')
-const keptWordSpace = `(?<=[${wordSpaceScripts}])\\u200B|\\u200B(?=[${wordSpaceScripts}])`
+const allowedWordSpace = `(?<=[${wordSpaceScripts}])\\u200B|\\u200B(?=[${wordSpaceScripts}])`
 // The emoji of a regional flag: a black flag, the region's code as tag characters (gbsct for Scotland), and an end tag.
 const regionFlag = '\\u{1F3F4}[\\u{E0030}-\\u{E0039}\\u{E0061}-\\u{E007A}]{3,6}\\u{E007F}'
 const mongolianSeparator = '(?<=\\p{Script=Mongolian})\\u180E'
-const judgedApart =
+const checkedSeparately =
   '\\u200C\\u200D\\u200E\\u200F\\u061C\\u180B-\\u180D\\u180F\\uFE00-\\uFE02\\uFE0E\\uFE0F\\u{E0100}-\\u{E01EF}'
 const invisible = new RegExp(
-  `(${regionFlag}|${keptWordSpace}|${mongolianSeparator})|(?![${judgedApart}])\\p{Default_Ignorable_Code_Point}|[\\u2028-\\u202E\\u2800\\uFFF9-\\uFFFB\\u{1D159}]`,
+  `(${regionFlag}|${allowedWordSpace}|${mongolianSeparator})|(?![${checkedSeparately}])\\p{Default_Ignorable_Code_Point}|[\\u2028-\\u202E\\u2800\\uFFF9-\\uFFFB\\u{1D159}]`,
   'gu',
 )
 const straySelector =
@@ -23,10 +23,10 @@ const straySelector =
 const strayJoiner =
   /(?<!(?![\u0300-\u036F\u1AB0-\u1AFF\u1DC0-\u1DFF\u20D0-\u20FF\uFE00-\uFE02\uFE0E\uFE20-\uFE2F\u{E0100}-\u{E01EF}])\p{M}|\p{Emoji_Modifier}|[\p{Extended_Pictographic}\p{Script=Arabic}\p{Script=Devanagari}\p{Script=Bengali}\p{Script=Gurmukhi}\p{Script=Gujarati}\p{Script=Tamil}\p{Script=Telugu}\p{Script=Kannada}\p{Script=Malayalam}\p{Script=Sinhala}\p{Script=Khmer}\p{Script=Myanmar}])(?:\u200C|\u200D)/gu
 const control = /\p{Cc}/u
-const controlButLines = /[^\P{Cc}\n\t]/u
+const controlExceptWhitespace = /[^\P{Cc}\n\t]/u
 const visible = /[\p{L}\p{N}\p{P}\p{S}]/u
 const rightToLeft = /[\u0590-\u08FF\uFB1D-\uFDFF\uFE70-\uFEFC\u{10800}-\u{10FFF}\u{1E800}-\u{1EFFF}]/u
-const directed = /[\u202A\u202B\u202D\u202E\u2066-\u2068]([^\u202A-\u202E\u2066-\u2069]*)[\u202C\u2069]/gu
+const directionControlPair = /[\u202A\u202B\u202D\u202E\u2066-\u2068]([^\u202A-\u202E\u2066-\u2069]*)[\u202C\u2069]/gu
 
 const has = (pattern: RegExp, text: string): boolean => text.search(pattern) >= 0
 
@@ -48,7 +48,7 @@ function withoutTypingMarks(text: string): string {
     .replace(/\u00AD|\u034F|[\u2060-\u2064]/g, '')
     .replaceAll('\u001F', '')
     .replaceAll('\u001E', '-')
-    .replace(directed, '$1')
+    .replace(directionControlPair, '$1')
     .replace(/\u200B+/g, '\u200B')
     .replace(/(?<=\s|^)\u200B|\u200B(?=\s|$)/g, '')
   return has(rightToLeft, plain)
@@ -57,7 +57,7 @@ function withoutTypingMarks(text: string): string {
 }
 
 /** An error message that locates the forbidden character by the words before it and, in a longer text, by its line. */
-function unkeepable(what: string, refused: RegExp): (issue: { input?: unknown }) => string {
+function invalidCharacterError(what: string, refused: RegExp): (issue: { input?: unknown }) => string {
   return ({ input }) => {
     const text = typeof input === 'string' ? input : ''
     const halves = /[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?<![\uD800-\uDBFF])[\uDC00-\uDFFF]/
@@ -75,7 +75,7 @@ function unkeepable(what: string, refused: RegExp): (issue: { input?: unknown })
   }
 }
 
-const isKeepable = (text: string, refused: RegExp): boolean => text.isWellFormed() && !has(refused, text)
+const isStorable = (text: string, refused: RegExp): boolean => text.isWellFormed() && !has(refused, text)
 
 /** Whether a text contains a visible character. */
 export function hasVisibleText(text: string): boolean {
@@ -120,7 +120,7 @@ export function label(what: string, max: number): z.ZodString {
     .normalize('NFC')
     .max(max, `${what} can have up to ${max} characters.`)
     .refine(hasVisibleText, `${what} is missing.`)
-    .refine((text) => isKeepable(text, control), { error: unkeepable(what, control) })
+    .refine((text) => isStorable(text, control), { error: invalidCharacterError(what, control) })
     .refine(
       (text) => withoutInvisible(text) === text,
       `${what} has an invisible character. Type it instead of pasting it.`,
@@ -132,7 +132,7 @@ export function label(what: string, max: number): z.ZodString {
  * of word processors and PDFs.
  */
 export function prose(what: string, max: number, lines: 'one' | 'many' = 'many'): z.ZodString {
-  const refused = lines === 'one' ? control : controlButLines
+  const refused = lines === 'one' ? control : controlExceptWhitespace
   return z
     .string(`${what} is missing.`)
     .overwrite((text) => {
@@ -142,7 +142,7 @@ export function prose(what: string, max: number, lines: 'one' | 'many' = 'many')
     .trim()
     .normalize('NFC')
     .max(max, `${what} can have up to ${max} characters.`)
-    .refine((text) => isKeepable(text, refused), { error: unkeepable(what, refused) })
+    .refine((text) => isStorable(text, refused), { error: invalidCharacterError(what, refused) })
 }
 
 // A domain as people type it: letters of any script, and the full stops of Chinese and Japanese keyboards.
@@ -179,7 +179,7 @@ export const webAddress = z
   .trim()
   .max(longestUrl, 'That web address is too long.')
   .refine((text) => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text), 'Start with https:// or http://.')
-  .refine((text) => isKeepable(text, control), { error: unkeepable('The web address', control) })
+  .refine((text) => isStorable(text, control), { error: invalidCharacterError('The web address', control) })
   // Phone keyboards write "Https://".
   .overwrite((text) => text.replace(/^https?:/i, (scheme) => scheme.toLowerCase()))
 
