@@ -8,7 +8,7 @@ import { buffer } from 'node:stream/consumers'
 import { connect } from 'node:tls'
 
 /** The timeout for a silent connection. Firewalls often drop packets without an answer. */
-const SILENCE_MS = 20_000
+const IDLE_TIMEOUT_MS = 20_000
 const MAX_REDIRECTS = 5
 
 /**
@@ -38,7 +38,7 @@ export async function download(address) {
     for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
       proxy = proxyFor(url)
       const socket = proxy && (await tunnel(proxy, url))
-      const options = { timeout: SILENCE_MS, ...(socket && { createConnection: () => socket }) }
+      const options = { timeout: IDLE_TIMEOUT_MS, ...(socket && { createConnection: () => socket }) }
       const [response] = await send(https.request(url, options), 'response')
       if (response.statusCode === 200) return await buffer(response)
       response.destroy()
@@ -79,7 +79,7 @@ async function tunnel(proxy, { hostname, port }) {
   const path = `${hostname}:${port || 443}`
   const login = Buffer.from(decodeURIComponent(`${proxy.username}:${proxy.password}`)).toString('base64')
   const headers = { host: path, ...(proxy.username && { 'proxy-authorization': `Basic ${login}` }) }
-  const options = { method: 'CONNECT', path, headers, servername: serverName(proxy.hostname), timeout: SILENCE_MS }
+  const options = { method: 'CONNECT', path, headers, servername: serverName(proxy.hostname), timeout: IDLE_TIMEOUT_MS }
   const [response, socket] = await send(client.request(proxy.origin, options), 'connect')
   if (response.statusCode === 200) return connect({ socket, host: hostname, servername: serverName(hostname) })
   socket.destroy()
@@ -94,7 +94,7 @@ const serverName = (hostname) => (isIP(hostname) ? '' : hostname)
 
 /** @type {(request: http.ClientRequest, event: string) => ReturnType<typeof once>} */
 function send(request, event) {
-  request.setTimeout(SILENCE_MS, () => request.destroy(new Error('no answer')))
+  request.setTimeout(IDLE_TIMEOUT_MS, () => request.destroy(new Error('no answer')))
   // Ignores errors after the headers, because the response stream reports them too.
   request.on('error', () => {})
   return once(request.end(), event)

@@ -45,14 +45,14 @@ export const nodeMajor = Number.parseInt(minimumNodeVersion, 10)
 export const postgresMajor = Number.parseInt(programs.postgresql.since, 10)
 
 /** The folder for all programs. The bootstrap passes it on to other processes. */
-const folder = () => resolve(process.env.QUORUM_PROGRAMS || join('.data', 'programs'))
+const programsFolder = () => resolve(process.env.QUORUM_PROGRAMS || join('.data', 'programs'))
 
 /**
  * The folder in which a program is installed, or will be.
  * @type {(name: Program) => string}
  */
-function placeOf(name) {
-  return join(folder(), `${name}-${programs[name].since}`)
+function installFolderOf(name) {
+  return join(programsFolder(), `${name}-${programs[name].since}`)
 }
 
 /**
@@ -61,17 +61,17 @@ function placeOf(name) {
  * @type {(name: Program) => string | null}
  */
 export function findProgram(name) {
-  const place = placeOf(name)
-  if (!existsSync(noteIn(place))) return null
-  const madeIn = readFileSync(noteIn(place), 'utf8')
-  return madeIn === '' || madeIn === realpathSync(place) ? join(place, programs[name].file) : null
+  const place = installFolderOf(name)
+  if (!existsSync(markerFileIn(place))) return null
+  const installedAt = readFileSync(markerFileIn(place), 'utf8')
+  return installedAt === '' || installedAt === realpathSync(place) ? join(place, programs[name].file) : null
 }
 
 /**
  * The marker file of a finished installation. It holds the folder's path, or nothing in older installations.
  * @type {(place: string) => string}
  */
-const noteIn = (place) => join(place, 'installed')
+const markerFileIn = (place) => join(place, 'installed')
 
 /** @type {Map<string, Promise<string>>} */
 const installing = new Map()
@@ -83,7 +83,7 @@ const installing = new Map()
 export async function ensureProgram(name) {
   const found = findProgram(name)
   if (found) return found
-  const place = placeOf(name)
+  const place = installFolderOf(name)
   const installation = installing.get(place) ?? install(name)
   installing.set(place, installation)
   return installation
@@ -91,24 +91,24 @@ export async function ensureProgram(name) {
 
 /** @type {(name: Program) => Promise<string>} */
 async function install(name) {
-  const place = placeOf(name)
+  const place = installFolderOf(name)
   const { title, since, before, file } = programs[name]
-  mkdirSync(folder(), { recursive: true })
-  await withInstallLock(join(folder(), 'install.lock'), async () => {
+  mkdirSync(programsFolder(), { recursive: true })
+  await withInstallLock(join(programsFolder(), 'install.lock'), async () => {
     if (findProgram(name)) return
     printProgress(`installing ${title} from conda-forge`)
     // Removes what an interrupted installation may have left.
     rmSync(place, { recursive: true, force: true })
-    const installer = await findInstaller(folder()).catch((error) => fail(title, error.message))
+    const installer = await findInstaller(programsFolder()).catch((error) => fail(title, error.message))
     // The package cache is in the programs folder, because this account may not be able to write anywhere else.
-    const cache = join(folder(), 'cache')
+    const cache = join(programsFolder(), 'cache')
     const args = ['create', '--yes', '--quiet', '--prefix', place, '--channel', 'conda-forge', '--override-channels']
     const env = { ...process.env, ...proxySettings(), MAMBA_ROOT_PREFIX: process.env.MAMBA_ROOT_PREFIX || cache }
     const { code, output } = await run(installer, [...args, `${name}>=${since},<${before}`], env)
     rmSync(cache, { recursive: true, force: true })
     if (code !== 0) fail(title, output.trim().split('\n').slice(-5).join('\n'))
     if (spawnSync(join(place, file), ['--version']).status !== 0) fail(title, `${join(place, file)} does not run here.`)
-    writeFileSync(noteIn(place), realpathSync(place))
+    writeFileSync(markerFileIn(place), realpathSync(place))
   })
   return join(place, file)
 }

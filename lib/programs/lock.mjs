@@ -4,7 +4,7 @@ import process from 'node:process'
 import { setTimeout as wait } from 'node:timers/promises'
 import { printProgress } from './say.mjs'
 
-const BEAT_MS = 1_000
+const HEARTBEAT_MS = 1_000
 const STALE_MS = 15_000
 
 /**
@@ -13,20 +13,20 @@ const STALE_MS = 15_000
  */
 export async function withInstallLock(file, work) {
   let waiting = false
-  while (!take(file)) {
+  while (!tryLock(file)) {
     if (!waiting && isHeldByOthers(file)) {
       printProgress('waiting for another command to finish installing')
       waiting = true
     }
     await wait(200)
   }
-  const beat = setInterval(() => utimesSync(file, new Date(), new Date()), BEAT_MS)
+  const heartbeat = setInterval(() => utimesSync(file, new Date(), new Date()), HEARTBEAT_MS)
   const release = () => rmSync(file, { force: true })
   process.once('exit', release)
   try {
     await work()
   } finally {
-    clearInterval(beat)
+    clearInterval(heartbeat)
     process.off('exit', release)
     release()
   }
@@ -45,7 +45,7 @@ function isHeldByOthers(file) {
 }
 
 /** @type {(file: string) => boolean} */
-function take(file) {
+function tryLock(file) {
   try {
     writeFileSync(file, String(process.pid), { flag: 'wx' })
     return true
@@ -63,7 +63,7 @@ function take(file) {
 function removeStale(file) {
   try {
     const holder = readFileSync(file, 'utf8')
-    if (alive(Number(holder)) && Date.now() - statSync(file).mtimeMs < STALE_MS) return
+    if (isAlive(Number(holder)) && Date.now() - statSync(file).mtimeMs < STALE_MS) return
     const aside = `${file}.${process.pid}`
     renameSync(file, aside)
     if (readFileSync(aside, 'utf8') !== holder) linkSync(aside, file)
@@ -74,7 +74,7 @@ function removeStale(file) {
 }
 
 /** @type {(pid: number) => boolean} */
-function alive(pid) {
+function isAlive(pid) {
   if (!pid) return true // The holder has not written its id yet, so the file's age decides.
   try {
     process.kill(pid, 0)
