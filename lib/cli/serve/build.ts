@@ -27,11 +27,11 @@ const CONFIGS = [
 /** Generates the Prisma client if the schema or Prisma has changed. */
 export async function ensurePrismaClient(): Promise<void> {
   if (readPackageMetadata()) return
-  await locked('generate', async () => {
+  await withBuildLock('generate', async () => {
     const hash = hashOfFiles(root, ['prisma/schema', 'prisma.config.ts', 'package-lock.json'])
     const stamp = join(root, GENERATED, '.stamp')
-    if (holds(stamp, hash)) return
-    await insist(['prisma', 'generate'], 'The Prisma client could not be made.')
+    if (stampMatches(stamp, hash)) return
+    await runToolOrThrow(['prisma', 'generate'], 'The Prisma client could not be made.')
     writeFileSync(stamp, hash)
   })
 }
@@ -49,9 +49,9 @@ export async function ensureBuild(): Promise<string> {
   const packed = readPackageMetadata()
   if (packed) return packed.build
   const build = currentBuild()
-  await locked('build', async () => {
+  await withBuildLock('build', async () => {
     const hash = currentHash()
-    copyBuilt(build, hash)
+    copyExistingBuild(build, hash)
     if (isBuilt(join(root, build), hash)) return
     printStep('building for production (half a minute or so)')
     rmSync(join(root, build), { recursive: true, force: true })
@@ -60,7 +60,7 @@ export async function ensureBuild(): Promise<string> {
     mkdirSync(join(root, '.next'), { recursive: true })
     writeFileSync(join(root, TSCONFIG), JSON.stringify({ extends: '../tsconfig.json' }))
     try {
-      await insist(['next', 'build'], 'The production build failed.', {
+      await runToolOrThrow(['next', 'build'], 'The production build failed.', {
         QUORUM_BUILD: build,
         NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: actionSalt,
       })
@@ -76,7 +76,7 @@ export async function ensureBuild(): Promise<string> {
 }
 
 /** Copies the build from another clone with the same sources, if `QUORUM_BUILDS` is that clone's folder of builds. */
-function copyBuilt(build: string, hash: string): void {
+function copyExistingBuild(build: string, hash: string): void {
   const other = process.env.QUORUM_BUILDS && join(process.env.QUORUM_BUILDS, basename(build))
   if (other && isBuilt(other, hash) && !existsSync(join(root, build)))
     cpSync(other, join(root, build), { recursive: true, verbatimSymlinks: true, filter: isBuildOutput })
@@ -93,22 +93,22 @@ function currentHash(): string {
   return hashOfFiles(root, [...SOURCES, ...CONFIGS], [GENERATED])
 }
 
-function holds(stamp: string, hash: string): boolean {
+function stampMatches(stamp: string, hash: string): boolean {
   return existsSync(stamp) && readFileSync(stamp, 'utf8') === hash
 }
 
 /** Prevents parallel builds in one clone. Takes over the lock of a killed process. */
-async function locked(name: string, work: () => Promise<void>): Promise<void> {
+async function withBuildLock(name: string, work: () => Promise<void>): Promise<void> {
   mkdirSync(join(root, '.data'), { recursive: true })
   await withLock(join(root, '.data', `${name}.lock`), work, 10 * 60_000)
 }
 
-async function insist(
+async function runToolOrThrow(
   [tool, ...args]: [Tool, ...string[]],
-  complaint: string,
+  failureMessage: string,
   more: Record<string, string> = {},
 ): Promise<void> {
   const env = { ...more, NODE_ENV: 'production' as const }
   const { code, output } = await runTool(tool, args, { env })
-  if (code !== 0) throw new Refusal(`${output.trim()}\n\n${complaint}`)
+  if (code !== 0) throw new Refusal(`${output.trim()}\n\n${failureMessage}`)
 }

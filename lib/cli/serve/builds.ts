@@ -45,7 +45,7 @@ export function enableBuildCompileCache(folder: string): void {
 export async function deleteOldBuilds(builds: string, current: string): Promise<void> {
   const others = readdirSync(builds)
     .map((name) => join(builds, name))
-    .filter((folder) => folder !== current && !isServed(folder))
+    .filter((folder) => folder !== current && !isInUse(folder))
     .sort((left, right) => usedAt(right) - usedAt(left))
   for (const folder of others.slice(1)) {
     await rm(join(folder, STAMP), { force: true })
@@ -53,7 +53,7 @@ export async function deleteOldBuilds(builds: string, current: string): Promise<
   }
 }
 
-function isServed(folder: string): boolean {
+function isInUse(folder: string): boolean {
   const users = join(folder, USERS)
   return existsSync(users) && readdirSync(users).some(isSignatureAlive)
 }

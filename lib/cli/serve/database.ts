@@ -1,7 +1,7 @@
 import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
 import { log } from '#lib/log'
 
-const LOOK_MS = 1_000
+const CHECK_INTERVAL_MS = 1_000
 
 /** The data folder's database, available as long as this process runs. */
 export type SupervisedDatabase = Pick<EmbeddedDatabase, 'url' | 'port' | 'version' | 'reused' | 'stop'>
@@ -12,8 +12,8 @@ export type SupervisedDatabase = Pick<EmbeddedDatabase, 'url' | 'port' | 'versio
  */
 export async function superviseDatabase(folder: string): Promise<SupervisedDatabase> {
   let current = await startEmbedded(folder)
-  let reviving: Promise<void> | null = null
-  const revive = async () => {
+  let restarting: Promise<void> | null = null
+  const restart = async () => {
     try {
       const dead = current
       current = await startEmbedded(folder)
@@ -24,17 +24,17 @@ export async function superviseDatabase(folder: string): Promise<SupervisedDatab
     } catch (error) {
       log().error({ err: error }, 'the database crashed and could not be restarted')
     } finally {
-      reviving = null
+      restarting = null
     }
   }
-  const look = setInterval(() => {
-    if (!isAlive(current.pid)) reviving ??= revive()
-  }, LOOK_MS)
-  look.unref()
+  const timer = setInterval(() => {
+    if (!isAlive(current.pid)) restarting ??= restart()
+  }, CHECK_INTERVAL_MS)
+  timer.unref()
   const { url, port, version, reused } = current
   const stop = async () => {
-    clearInterval(look)
-    await reviving
+    clearInterval(timer)
+    await restarting
     await current.stop()
   }
   return { url, port, version, reused, stop }

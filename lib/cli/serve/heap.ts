@@ -3,11 +3,11 @@ import { countOpenStreams } from '#lib/realtime/streams'
 import { nodeMajor } from '../../programs/install.mjs'
 
 /** How much the heap may grow between two full garbage collections, in percent. */
-const growth = 30
+const growthPercent = 30
 /**
  * With this many open board streams, latency matters more than memory: a full collection triples the p99 of 500 voters.
  */
-const crowd = 50
+const largeMeetingStreams = 50
 
 /** Whether the operator has given Node a limit for its heap. */
 function hasHeapLimit(): boolean {
@@ -25,7 +25,7 @@ export function keepHeapSmall(): void {
   let percent = 0
   setInterval(() => {
     // The value 0 restores V8's default.
-    const wanted = countOpenStreams() < crowd ? growth : 0
+    const wanted = countOpenStreams() < largeMeetingStreams ? growthPercent : 0
     if (wanted !== percent) setFlagsFromString(`--heap-growing-percent=${wanted}`)
     percent = wanted
   }, 250).unref()

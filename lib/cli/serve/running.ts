@@ -31,7 +31,7 @@ export function registerRunningSite(port: number, build: string): () => void {
   mkdirSync(dataFolder(modeOf(process.env)), { recursive: true })
   writeFileSync(`${file}.${process.pid}`, JSON.stringify(site))
   renameSync(`${file}.${process.pid}`, file)
-  if (keeper) noteHere(site.signature, port)
+  if (keeper) recordSiteForCommands(site.signature, port)
   return () => {
     if (findRunningSite(port)?.signature === site.signature) rmSync(file, { force: true })
   }
@@ -41,7 +41,7 @@ export function registerRunningSite(port: number, build: string): () => void {
  * Records the site for later commands that lack its settings (bootstrap/settings.mjs). Stores setting names, never
  * values.
  */
-function noteHere(signature: string, port: number): void {
+function recordSiteForCommands(signature: string, port: number): void {
   const settings = environmentNames.filter((name) => process.env[name])
   const folder = join(home, '.data', 'sites')
   mkdirSync(folder, { recursive: true })
@@ -50,8 +50,8 @@ function noteHere(signature: string, port: number): void {
 }
 
 /** The process id in a signature. */
-export function pidOf(written: string): number {
-  return Number.parseInt(written, 10)
+export function pidOf(signatureText: string): number {
+  return Number.parseInt(signatureText, 10)
 }
 
 function fileOf(port: number): string {

@@ -25,7 +25,7 @@ export type Serving = Served | 'dev'
 type Served = { build: string; after: RunningSite | null }
 
 /** Starts server and worker in this process, prints the site's URL, and runs until stopped. */
-export async function serve(stops: Lifecycle, env: Env, serving: Serving): Promise<never> {
+export async function serve(lifecycle: Lifecycle, env: Env, serving: Serving): Promise<never> {
   const dev = serving === 'dev'
   // We handle signals ourselves: Next's handler would exit while jobs and streams are active.
   Object.assign(process.env, {
@@ -34,7 +34,7 @@ export async function serve(stops: Lifecycle, env: Env, serving: Serving): Promi
     NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: actionKey(env.secret),
     NEXTAUTH_URL: env.siteUrl,
     NODE_ENV: dev ? 'development' : 'production',
-    ...(!dev && { QUORUM_BUILD: serving.build, __NEXT_PRIVATE_STANDALONE_CONFIG: configOf(serving) }),
+    ...(!dev && { QUORUM_BUILD: serving.build, __NEXT_PRIVATE_STANDALONE_CONFIG: nextConfigOf(serving) }),
   })
   const { startServer } = await import('#lib/http/server/server')
   measureProcess()
@@ -53,14 +53,14 @@ export async function serve(stops: Lifecycle, env: Env, serving: Serving): Promi
       // Retries waiting emails again, because until now the old version's worker could take them, with its old
       // settings.
       if (after) await (await import('#lib/mail/send')).retryWaitingMails()
-      return { worker, server, forget: dev || inContainer ? undefined : settle(env, serving.build) }
+      return { worker, server, forget: dev || inContainer ? undefined : finishStartup(env, serving.build) }
     } catch (error) {
       await worker?.stop()
       throw error
     }
   }
-  await startHealthChecks(stops, { hasWorker: env.worker === 'inside' })
-  await stops.open(
+  await startHealthChecks(lifecycle, { hasWorker: env.worker === 'inside' })
+  await lifecycle.open(
     open,
     ({ server, worker, forget }) => Promise.all([server.close(), worker?.stop()]).finally(forget),
     CLOSE_MS,
@@ -69,7 +69,7 @@ export async function serve(stops: Lifecycle, env: Env, serving: Serving): Promi
   if (!dev) keepHeapSmall()
   printStep(dev ? 'the development server is running' : 'the site is running')
   console.log(inContainer ? containerBanner(env) : startupBanner(env))
-  return stops.untilStopped()
+  return lifecycle.untilStopped()
 }
 
 /**
@@ -77,7 +77,7 @@ export async function serve(stops: Lifecycle, env: Env, serving: Serving): Promi
  * not load next.config.ts, which takes a compiler. Only the successor of a running site loads all pages before it serves:
  * that takes a second or two, in which the running site still answers. Otherwise each page is loaded when it is first opened.
  */
-function configOf({ build, after }: Served): string {
+function nextConfigOf({ build, after }: Served): string {
   const { config } = JSON.parse(readFileSync(join(root, build, 'required-server-files.json'), 'utf8'))
   const experimental = { ...config.experimental, preloadEntriesOnStart: after !== null }
   return JSON.stringify({ ...config, experimental, outputFileTracingRoot: root, turbopack: { root } })
@@ -86,7 +86,7 @@ function configOf({ build, after }: Served): string {
 /**
  * Called once the site responds. Marks the build as used, deletes old ones, and registers the site for the next `npm start`.
  */
-function settle(env: Env, build: string): () => void {
+function finishStartup(env: Env, build: string): () => void {
   const folder = versionFolder(build)
   markBuildInUse(folder)
   // Node writes the compile cache only at exit, so a killed process would lose it.
@@ -105,8 +105,8 @@ export function versionFolder(build: string): string {
 }
 
 /** Starts the health checks and, in a process with a worker, the daily backup. */
-export async function startHealthChecks(stops: Lifecycle, options: { hasWorker: boolean }): Promise<void> {
-  await stops.open(
+export async function startHealthChecks(lifecycle: Lifecycle, options: { hasWorker: boolean }): Promise<void> {
+  await lifecycle.open(
     async () => (await import('#lib/health/watch')).startHealthMonitor(options),
     (started) => started.stop(),
   )

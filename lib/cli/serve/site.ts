@@ -17,7 +17,7 @@ import { superviseDatabase } from './database.ts'
  * @throws Refusal with all problems, or DatabaseError
  */
 export async function checkEnvironment(): Promise<Env> {
-  const env = judge(null)
+  const env = check(null)
   if (env.databaseUrl) await assertDatabaseUsable(env.databaseUrl, 'DATABASE_URL')
   if (env.directUrl !== env.databaseUrl) await assertDatabaseUsable(env.directUrl, 'DIRECT_URL')
   return env
@@ -57,28 +57,28 @@ export async function checkPort(env: Env): Promise<void> {
  * Starts or joins the data folder's database, or uses the external one, and sets the environment for all modules. Does not
  * migrate.
  */
-export async function connectDatabase(stops: Lifecycle): Promise<Env> {
+export async function connectDatabase(lifecycle: Lifecycle): Promise<Env> {
   const folder = dataFolder(modeOf(process.env))
   const identity = identityOf(folder)
   const embedded = process.env.DATABASE_URL
     ? null
-    : await stops.open(
+    : await lifecycle.open(
         () => superviseDatabase(folder),
         (database) => database.stop(),
       )
   if (embedded && !embedded.reused) printStep(`started PostgreSQL ${embedded.version}, with its data in ${folder}`)
   const data = { folder, lasts: isDataPersistent, embedded: embedded !== null }
-  const env = judge({ ...identity, databaseUrl: embedded?.url ?? null, data })
+  const env = check({ ...identity, databaseUrl: embedded?.url ?? null, data })
   setEnv(env)
   return env
 }
 
 /** Connects and migrates the database, with a backup before any change. */
-export async function openDatabase(stops: Lifecycle): Promise<Env> {
-  const env = await connectDatabase(stops)
-  const applied = await stops.open(() => migrate(env.directUrl, ([next = '']) => backUp(env, next)))
+export async function openDatabase(lifecycle: Lifecycle): Promise<Env> {
+  const env = await connectDatabase(lifecycle)
+  const applied = await lifecycle.open(() => migrate(env.directUrl, ([next = '']) => backUp(env, next)))
   if (applied.length > 0) printStep(`applied ${counted(applied.length, 'migration')}`)
-  await stops.open(
+  await lifecycle.open(
     () => import('#lib/db/client'),
     (client) => client.disconnect(),
   )
@@ -90,7 +90,7 @@ async function backUp(env: Env, before: string): Promise<void> {
   printStep(`backup before migrations: ${file}`)
 }
 
-function judge(defaults: EnvDefaults | null): Env {
+function check(defaults: EnvDefaults | null): Env {
   const read = readEnv(process.env, defaults)
   if (read.ok) return read.env
   const list = read.problems.map((problem) => `  - ${problem}`).join('\n')

@@ -13,55 +13,60 @@ import { openDatabase } from './site.ts'
 
 const POLL_MS = 50
 /** How long the new version may take to start. */
-const PATIENCE_MS = 90_000
+const START_TIMEOUT_MS = 90_000
 
 /**
  * Upgrades a running site to a finished build: migrates the database, then has the supervisor start the new version.
  * The old version serves until the new one responds, and continues if anything fails.
  */
-export async function upgrade(stops: Lifecycle, env: Env, site: RunningSite, build: string): Promise<void> {
+export async function upgrade(lifecycle: Lifecycle, env: Env, site: RunningSite, build: string): Promise<void> {
   if (site.build === build) {
     printStep('the site is already running, and nothing has changed since')
     console.log(siteLinks(env))
     return
   }
-  await openDatabase(stops)
+  await openDatabase(lifecycle)
   printStep('the running site is handing over')
-  const keeper = pidOf(site.keeper ?? '')
-  const { successors } = keptBy(keeper)
-  process.kill(keeper, 'SIGUSR2')
-  await stops.open(() => untilSucceeded(env.port, site, () => keptBy(keeper), successors))
+  const supervisorPid = pidOf(site.keeper ?? '')
+  const { successors } = readSupervisorStatus(supervisorPid)
+  process.kill(supervisorPid, 'SIGUSR2')
+  await lifecycle.open(() => waitForNewVersion(env.port, site, () => readSupervisorStatus(supervisorPid), successors))
   printStep('the new version is running')
   console.log(siteLinks(env))
 }
 
 /** The status file that the supervisor writes (lib/cli/bootstrap/keeper.mjs), from the first upgrade on. */
-type Kept = { successors: number; children: number[] }
+type SupervisorStatus = { successors: number; children: number[] }
 
-function keptBy(keeper: number): Kept {
+function readSupervisorStatus(supervisorPid: number): SupervisorStatus {
   try {
-    return JSON.parse(readFileSync(join(home, '.data', `keeper-${keeper}.json`), 'utf8')) as Kept
+    return JSON.parse(readFileSync(join(home, '.data', `keeper-${supervisorPid}.json`), 'utf8')) as SupervisorStatus
   } catch {
     return { successors: 0, children: [] }
   }
 }
 
-async function untilSucceeded(port: number, before: RunningSite, look: () => Kept, earlier: number): Promise<void> {
-  const end = Date.now() + PATIENCE_MS
-  let came = false
+async function waitForNewVersion(
+  port: number,
+  before: RunningSite,
+  readStatus: () => SupervisorStatus,
+  earlier: number,
+): Promise<void> {
+  const end = Date.now() + START_TIMEOUT_MS
+  let hasStarted = false
   for (;;) {
-    const { successors, children } = look()
+    const { successors, children } = readStatus()
     const site = findRunningSite(port)
     if (site && site.signature !== before.signature) return
-    const lives = children.some((pid) => pid !== pidOf(before.signature))
-    came ||= lives || successors > earlier
-    if ((came && !lives) || Date.now() > end) break
+    const isNewAlive = children.some((pid) => pid !== pidOf(before.signature))
+    hasStarted ||= isNewAlive || successors > earlier
+    if ((hasStarted && !isNewAlive) || Date.now() > end) break
     await wait(POLL_MS)
   }
-  const stays = isSignatureAlive(before.signature)
+  const isOldAlive = isSignatureAlive(before.signature)
   throw new Refusal(
     `The new version did not start. The output of the running site has its error. ` +
-      (stays ? 'The old version is still running.' : 'The old version has stopped, too. Start it again.'),
+      (isOldAlive ? 'The old version is still running.' : 'The old version has stopped, too. Start it again.'),
   )
 }
 
