@@ -41,14 +41,14 @@ export function misplacedFileProblem(path: string): string | null {
 
 /** What is wrong with an import; null if the layout allows it. `read` returns the text of a file. */
 export function checkImport(from: Source, to: Import, read: (path: string) => string): string | null {
-  const reason = reasonAgainst(from, to, read)
+  const reason = violationOf(from, to, read)
   return reason && `${from.path} -> ${to.target}: ${reason}`
 }
 
 /** Whether a file in lib/ also runs in browsers. */
 export const isPure = (path: string) => browserKernel.test(path) || placeOf(path)?.room === 'pure'
 
-function reasonAgainst(from: Source, to: Import, read: (path: string) => string): string | null {
+function violationOf(from: Source, to: Import, read: (path: string) => string): string | null {
   const { path } = from
   const { target } = to
   const forBrowser = path.startsWith('components/') || isPure(path) || isClient(from)
@@ -105,10 +105,10 @@ function fromLib(path: string, to: Import, read: (path: string) => string): stri
   if (!other || kernelLike.test(target)) return null
   if (!from) return 'the kernel must not import a domain'
   if (domains.indexOf(other.domain) > domains.indexOf(from.domain)) return 'belongs to a later domain'
-  if (other.domain === from.domain && isUpward(from.domain, path, target))
+  if (other.domain === from.domain && importsLaterFolder(from.domain, path, target))
     return 'belongs to a later folder of the domain'
   if (other.domain === from.domain)
-    return from.room === 'store' && !isStoreFood(other.room) ? 'a store may import only pure files and stores' : null
+    return from.room === 'store' && !mayStoreImport(other.room) ? 'a store may import only pure files and stores' : null
   if (to.typeOnly || other.room === 'pure') return null
   if (from.room === 'store') return 'a store must not import from other domains'
   if (other.room === 'queries') return null
@@ -118,13 +118,13 @@ function fromLib(path: string, to: Import, read: (path: string) => string): stri
 }
 
 /** Whether a file in a domain's folder imports from a later folder, or from the files for app/. */
-function isUpward(domain: Domain, path: string, target: string): boolean {
+function importsLaterFolder(domain: Domain, path: string, target: string): boolean {
   const order = Object.keys(layerFolders[domain] ?? {})
   const [from, to] = [path, target].map((file) => order.indexOf(file.split('/')[2] ?? '')) as [number, number]
   return from >= 0 && !sharedByLayers.test(target) && (to < 0 || to > from)
 }
 
-const isStoreFood = (room: FileKind | null) => room === 'pure' || room === 'store'
+const mayStoreImport = (room: FileKind | null) => room === 'pure' || room === 'store'
 
 /** Whether a function takes the caller's transaction. Constants and types of other domains are allowed too. */
 function takesTx(name: string, text: string): boolean {

@@ -7,7 +7,7 @@ import { exemptFiles } from '#tests/support/architecture-layout'
 // Each check returns one line per violation.
 
 /** Strips comments, so that a word in one is not a violation. */
-const bare = (text: string) => text.replace(/\/\*[\s\S]*?\*\/|(?<=^|\s)\/\/.*$/gm, '')
+const withoutComments = (text: string) => text.replace(/\/\*[\s\S]*?\*\/|(?<=^|\s)\/\/.*$/gm, '')
 
 /** Handlers under app/api must be made by `handle` or `handleForm`. */
 export function unwrappedHandlers({ path, text }: Source): string[] {
@@ -22,7 +22,7 @@ export function unwrappedHandlers({ path, text }: Source): string[] {
 export function impurities({ path, text }: Source): string[] {
   if (placeOf(path)?.room !== 'pure') return []
   const found =
-    bare(text).match(
+    withoutComments(text).match(
       /Date\.now\b|new Date\(\)|Math\.random|process\.|performance\.|\bcrypto\b|\bfetch\(|globalThis/g,
     ) ?? []
   return found.map((what) => `${path}: ${what}`)
@@ -31,7 +31,7 @@ export function impurities({ path, text }: Source): string[] {
 /** Only server files in lib/ may query the database. */
 export function strayQueries({ path, text }: Source): string[] {
   if (!/^(?:app|components)\//.test(path) && !isPure(path)) return []
-  const found = bare(text).match(
+  const found = withoutComments(text).match(
     /\b(?:tx|db\(\)|boardDb\(\))\.(?:\$(?:query|execute)Raw\w*|\w+\.(?:find|create|update|upsert|delete|count|aggregate|groupBy)\w*)/g,
   )
   return (found ?? []).map((what) => `${path}: ${what} outside of a server file in lib/`)
@@ -76,7 +76,7 @@ export function testsWithoutHelpers({ path, text }: Source): string[] {
 /** Only `overAt` says whether an event is over. On a board, `endsAt` is mostly that of a timer. */
 export function comparedEnds({ path, text }: Source): string[] {
   if (!/^(?:app|components|lib)\/(?!board\/)/.test(path) || exemptFiles.plannedEnd.includes(path)) return []
-  const found = bare(text).match(
+  const found = withoutComments(text).match(
     /\bendsAt"?\)? (?:[<>]=?|BETWEEN) | [<>]=? (?:new Date\(|Date\.parse\()?[\w.]*"?\bendsAt|\bendsAt: \{ [gl]te?:/g,
   )
   return (found ?? []).map((what) => `${path}: ${what.trim()}`)
@@ -85,7 +85,7 @@ export function comparedEnds({ path, text }: Source): string[] {
 /** The names of an event's guests come from `joinPerson`, which knows what the viewer may see. */
 export function guestNames({ path, text }: Source): string[] {
   if (!path.startsWith('lib/') || exemptFiles.guestNames.includes(path)) return []
-  const joins = bare(text)
+  const joins = withoutComments(text)
     .split(/\n(?=\S)/)
     .filter((part) => /"Rsvp"/.test(part) && /JOIN "Person"/.test(part) && /"name"/.test(part))
   return joins.map((part) => `${path}: ${part.split('\n')[0]}`)

@@ -20,11 +20,11 @@ export async function aRunningMeeting() {
   await send({ type: 'set-phase', phase: 'discussing' })
   await send({ type: 'start-topic', topicId: rooms })
   await send({ type: 'add-line', topicId: rooms, kind: 'action', text: 'Book the room', ownerId: zoraId })
-  const desk = async () => accepted(await getNotesForEditor(organizer, eventId))
+  const organizerActor = async () => accepted(await getNotesForEditor(organizer, eventId))
   const notes = () => db().notes.findUniqueOrThrow({ where: { eventId } })
   const lastAct = () => db().boardAct.findFirstOrThrow({ where: { undone: false }, orderBy: { position: 'desc' } })
   return {
-    ...{ ...meeting, zora, zoraId, rooms, fraud, send, desk, notes },
+    ...{ ...meeting, zora, zoraId, rooms, fraud, send, desk: organizerActor, notes },
     close: () => send({ type: 'set-phase', phase: 'closed' }),
     undo: async () => send({ type: 'undo', actId: (await lastAct()).id }),
     draft: async () => (await notes()).markdown,

@@ -9,11 +9,11 @@ const tokenIn = (link: string) => decodeURIComponent(new URL(link).pathname.spli
 
 /** The ids of any person and any series, read from the organizers' pages with a separate session. */
 async function organized(site: string): Promise<{ personId: string; seriesId: string }> {
-  const desk = await requests.newContext({ baseURL: site, extraHTTPHeaders: { origin: site } })
-  await signInByApi(desk, 'organizer')
-  const people = await (await desk.get('/organize/people')).text()
-  const events = await (await desk.get('/organize/events')).text()
-  await desk.dispose()
+  const organizer = await requests.newContext({ baseURL: site, extraHTTPHeaders: { origin: site } })
+  await signInByApi(organizer, 'organizer')
+  const people = await (await organizer.get('/organize/people')).text()
+  const events = await (await organizer.get('/organize/events')).text()
+  await organizer.dispose()
   return {
     personId: /people\/([0-9a-f-]{36})/.exec(people)?.[1] ?? '',
     seriesId: /series\/([0-9a-f-]{36})/.exec(events)?.[1] ?? '',
