@@ -14,12 +14,12 @@ import { clearSiteSettings } from '#tests/commands/testing/tally'
 
 const known = { ...parts, ...crowdPieces }
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   const { names, isQuick } = readCommandLine()
   clearSiteSettings()
   const facts = await machineFacts()
-  await stops.open(ensurePrismaClient)
-  if (names.some((name) => name !== 'starts')) await stops.open(ensureBuild)
+  await lifecycle.open(ensurePrismaClient)
+  if (names.some((name) => name !== 'starts')) await lifecycle.open(ensureBuild)
   const rows: Row[] = []
   const notes: string[] = []
   for (const name of names) {
@@ -27,16 +27,16 @@ await runCommand(async (stops) => {
     if (!measure) continue
     printStep(`${name}: measuring`)
     try {
-      const found = await measure({ stops, size: isQuick ? quick : full, say: printStep })
+      const found = await measure({ stops: lifecycle, size: isQuick ? quick : full, say: printStep })
       rows.push(...found.rows)
       notes.push(...found.notes)
     } catch (error) {
       // After Ctrl-C a part fails because its site was closed. `open` never resolves after a stop, so this waits for the
       // exit.
-      await stops.open(async () => undefined)
+      await lifecycle.open(async () => undefined)
       throw error
     }
-    await stops.closeAll()
+    await lifecycle.closeAll()
   }
   const remark = isQuick ? '\n\n--quick: these figures mean nothing.' : ''
   console.log(`\n${facts}${remark}\n\n${renderTable(rows)}\n\n${notes.map((note) => `- ${note}`).join('\n')}`)

@@ -13,21 +13,21 @@ const needsBuild = (file: string) => /(?:^|tests[\\/])(?:own-sites|site|journey|
 const groups = { browser: files.filter(isBrowser), other: files.filter((file) => !isBrowser(file)) }
 const nameOf = (group: string[]) => (group.length === 1 ? (group[0] ?? '') : `${group.length} files`)
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   clearSiteSettings()
-  await stops.open(ensurePrismaClient)
+  await lifecycle.open(ensurePrismaClient)
   const tally = newTally()
   if (files.length === 0) {
-    const [typed] = await stops.open(() => Promise.all([tally.run('types', types), tally.run('lint', lint)]))
+    const [typed] = await lifecycle.open(() => Promise.all([tally.run('types', types), tally.run('lint', lint)]))
     // Unit tests run only if the types are right, because their failures would bury the type errors.
-    if (typed.failed === 0) await stops.open(() => tally.run('unit and architecture', () => vitest('unit')))
+    if (typed.failed === 0) await lifecycle.open(() => tally.run('unit and architecture', () => vitest('unit')))
     else printStep('unit and architecture: not run, fix the types first')
   }
   const { browser, other } = groups
-  if (other.some(needsBuild)) await stops.open(ensureBuild)
-  if (other.length > 0) await stops.open(() => tally.run(nameOf(other), () => vitest(undefined, { files: other })))
+  if (other.some(needsBuild)) await lifecycle.open(ensureBuild)
+  if (other.length > 0) await lifecycle.open(() => tally.run(nameOf(other), () => vitest(undefined, { files: other })))
   if (browser.length > 0)
-    await stops.open(() =>
+    await lifecycle.open(() =>
       tally.run(nameOf(browser), async () => {
         await ensureBuild()
         return playwright(await ensureChromium(), { files: browser })

@@ -15,29 +15,29 @@ type Options = { first: number; boards: number; seasons: number; seconds: number
 /** The number of seasons in a run without a seed. Each takes only seconds. */
 const usualSeasons = 50
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   const options = readCommandLine()
   clearSiteSettings()
   // The tests are imported after this, because they load the Prisma client.
-  await stops.open(ensurePrismaClient)
-  if (!(await runBoards(stops, options)) || !(await playSeasons(stops, options))) process.exitCode = 1
+  await lifecycle.open(ensurePrismaClient)
+  if (!(await runBoards(lifecycle, options)) || !(await playSeasons(lifecycle, options))) process.exitCode = 1
 })
 
 /** Returns whether all invariants held. */
-async function runBoards(stops: Lifecycle, { first, boards, seconds, keep }: Options): Promise<boolean> {
+async function runBoards(lifecycle: Lifecycle, { first, boards, seconds, keep }: Options): Promise<boolean> {
   if (boards === 0) return true
   const { FAULT_SECONDS, runFaults } = await import('#tests/faults/faults')
-  await stops.open(ensureBuild)
+  await lifecycle.open(ensureBuild)
   for (let seed = first; seed < first + boards; seed++) {
     printStep(`seed ${seed}`)
-    const run = { seed, seconds: seconds ?? FAULT_SECONDS, keep, stops }
+    const run = { seed, seconds: seconds ?? FAULT_SECONDS, keep, stops: lifecycle }
     const { breaches, summary } = await runFaults(run).catch(async (error: unknown) => {
       // After Ctrl-C a run fails because its site was closed. `open` never resolves after a stop, so this waits for the
       // exit.
-      await stops.open(async () => undefined)
+      await lifecycle.open(async () => undefined)
       throw error
     })
-    await stops.closeAll()
+    await lifecycle.closeAll()
     printStep(
       `seed ${seed}: ${breaches.length === 0 ? `all holds; ${summary}` : `${breaches.length} breaches; ${summary}`}`,
     )
@@ -48,13 +48,13 @@ async function runBoards(stops: Lifecycle, { first, boards, seconds, keep }: Opt
 }
 
 /** Returns whether all invariants held. */
-async function playSeasons(stops: Lifecycle, { first, seasons, keep }: Options): Promise<boolean> {
+async function playSeasons(lifecycle: Lifecycle, { first, seasons, keep }: Options): Promise<boolean> {
   if (seasons === 0) return true
   const { openSeasonDatabase } = await import('#tests/season/database')
   const { playSeason } = await import('#tests/season/season')
-  await openSeasonDatabase(stops, keep)
+  await openSeasonDatabase(lifecycle, keep)
   for (let seed = first; seed < first + seasons; seed++) {
-    const { history, breach } = await stops.open(() => playSeason(seed))
+    const { history, breach } = await lifecycle.open(() => playSeason(seed))
     if (breach || seasons === 1) console.log(history.join('\n'))
     console.log(`season ${seed}: ${breach ?? 'all holds'}`)
     if (!breach) continue

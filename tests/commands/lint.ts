@@ -3,8 +3,8 @@ import { lint } from '#tests/commands/testing/suites'
 
 // npm run lint: runs Biome's linter and checks the formatting.
 
-await runCommand(async (stops) => {
-  const { failed } = await stops.open(lint)
+await runCommand(async (lifecycle) => {
+  const { failed } = await lifecycle.open(lint)
   if (failed > 0) process.exitCode = 1
   else printStep('no lint or formatting errors')
 })

@@ -11,16 +11,16 @@ import { takePictures } from '#tests/pictures/take'
 // npm run pictures -- all: takes screenshots of every page into tests/.results/pictures; further words select those whose name
 // contains one of them.
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   clearSiteSettings()
   const chromium = await ensureChromium()
-  await stops.open(ensurePrismaClient)
-  await stops.open(ensureBuild)
-  const site = await openSite({ stops, size: full, say: printStep })
+  await lifecycle.open(ensurePrismaClient)
+  await lifecycle.open(ensureBuild)
+  const site = await openSite({ stops: lifecycle, size: full, say: printStep })
   if (process.argv[2] === 'all')
     printStep(
       `${await takeAllPictures(site, chromium, process.argv.slice(3), printStep)} pictures are in tests/.results/pictures`,
     )
   else for (const path of await takePictures(site, chromium)) printStep(path)
-  await stops.closeAll()
+  await lifecycle.closeAll()
 })

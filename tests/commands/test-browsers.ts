@@ -6,12 +6,12 @@ import { clearSiteSettings, newTally, printSummary } from '#tests/commands/testi
 
 // npm run test:browsers: plays a guest's path in WebKit and Firefox, on the production build.
 
-await runCommand(async (stops) => {
+await runCommand(async (lifecycle) => {
   clearSiteSettings()
-  await stops.open(ensureOtherBrowsers)
-  await stops.open(ensurePrismaClient)
-  await stops.open(ensureBuild)
+  await lifecycle.open(ensureOtherBrowsers)
+  await lifecycle.open(ensurePrismaClient)
+  await lifecycle.open(ensureBuild)
   const tally = newTally()
-  await stops.open(() => tally.run('WebKit and Firefox', () => vitest('browsers')))
+  await lifecycle.open(() => tally.run('WebKit and Firefox', () => vitest('browsers')))
   process.exitCode = printSummary(tally) ? 0 : 1
 })

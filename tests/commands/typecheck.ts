@@ -4,9 +4,9 @@ import { types } from '#tests/commands/testing/suites'
 
 // npm run typecheck: generates the types of Prisma and Next, then runs the compiler.
 
-await runCommand(async (stops) => {
-  await stops.open(ensurePrismaClient)
-  const { failed } = await stops.open(types)
+await runCommand(async (lifecycle) => {
+  await lifecycle.open(ensurePrismaClient)
+  const { failed } = await lifecycle.open(types)
   if (failed > 0) process.exitCode = 1
   else printStep('no type errors')
 })
