@@ -5,7 +5,7 @@ import { printStep } from '#lib/cli/steps'
 import { aptInstallCommands } from '#tests/commands/testing/debian'
 import { findChromium } from '#tests/support/chromium'
 
-const PATIENCE_MS = 4 * 60_000
+const TIMEOUT_MS = 4 * 60_000
 
 /**
  * The path of a Chromium for the browser tests. Installs it if possible: with Playwright or, as root, from Debian's
@@ -17,7 +17,7 @@ export async function ensureChromium(): Promise<string> {
   const found = findChromium()
   if (found) return found
   if (process.env.CHROMIUM_PATH) throw new Refusal(`CHROMIUM_PATH is ${process.env.CHROMIUM_PATH}, which does not run.`)
-  for (const install of [byPlaywright, byDebian]) {
+  for (const install of [installWithPlaywright, installWithApt]) {
     await install()
     const installed = findChromium()
     if (installed) {
@@ -34,21 +34,21 @@ export async function ensureChromium(): Promise<string> {
 /**
  * Downloads the browser first, because its host may be unreachable; then installs the libraries that it needs, if allowed.
  */
-async function byPlaywright(): Promise<void> {
+async function installWithPlaywright(): Promise<void> {
   printStep('no Chromium here, trying playwright install')
   const env = { PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: '10000' }
-  const { code } = await runTool('playwright', ['install', 'chromium'], { env, timeoutMs: PATIENCE_MS })
+  const { code } = await runTool('playwright', ['install', 'chromium'], { env, timeoutMs: TIMEOUT_MS })
   if (code !== 0 || findChromium() || !(await mayInstall())) return
-  await runTool('playwright', ['install-deps', 'chromium'], { timeoutMs: PATIENCE_MS })
+  await runTool('playwright', ['install-deps', 'chromium'], { timeoutMs: TIMEOUT_MS })
 }
 
 /** Installs Chromium with apt, preferably the headless shell, which Debian 12 has and Ubuntu lacks. */
-async function byDebian(): Promise<void> {
+async function installWithApt(): Promise<void> {
   if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version')) return
   const env = { DEBIAN_FRONTEND: 'noninteractive' }
   for (const name of ['chromium-headless-shell', 'chromium']) {
     printStep(`trying apt-get install ${name}`)
-    for (const [program, args] of aptInstallCommands(name)) await run(program, args, { env, timeoutMs: PATIENCE_MS })
+    for (const [program, args] of aptInstallCommands(name)) await run(program, args, { env, timeoutMs: TIMEOUT_MS })
     if (findChromium()) return
   }
 }
@@ -61,7 +61,7 @@ async function ensureFallbackFonts(): Promise<void> {
   if (process.getuid?.() !== 0 || !existsSync('/etc/debian_version')) return
   if (existsSync('/usr/share/fonts/truetype/liberation')) return
   printStep('trying apt-get install fonts-liberation')
-  const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: PATIENCE_MS }
+  const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: TIMEOUT_MS }
   for (const [program, args] of aptInstallCommands('fonts-liberation')) await run(program, args, options)
 }
 

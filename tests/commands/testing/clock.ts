@@ -5,7 +5,7 @@ import { printStep } from '#lib/cli/steps'
 import { mayInstall } from '#tests/commands/testing/browser'
 import { aptInstallCommands } from '#tests/commands/testing/debian'
 
-const PATIENCE_MS = 4 * 60_000
+const TIMEOUT_MS = 4 * 60_000
 
 /**
  * The path of libfaketime, which changes the date for programs. Installed from Debian's packages if possible; null if
@@ -14,7 +14,7 @@ const PATIENCE_MS = 4 * 60_000
 export async function findLibfaketime(): Promise<string | null> {
   if (!found() && existsSync('/etc/debian_version') && (await mayInstall())) {
     printStep('trying apt-get install faketime')
-    const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: PATIENCE_MS }
+    const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: TIMEOUT_MS }
     for (const [program, args] of aptInstallCommands('faketime'))
       await (process.getuid?.() === 0 ? run(program, args, options) : run('sudo', ['-n', program, ...args], options))
   }

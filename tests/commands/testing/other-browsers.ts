@@ -6,7 +6,7 @@ import { missingPackages } from '#tests/browsers/programs'
 import { aptInstallCommands } from '#tests/commands/testing/debian'
 import { ensureProgram } from '../../../lib/programs/install.mjs'
 
-const PATIENCE_MS = 10 * 60_000
+const TIMEOUT_MS = 10 * 60_000
 
 /**
  * Makes sure that WebKit, Firefox and their drivers are there. Installs geckodriver from conda-forge and, as root, the
@@ -19,7 +19,7 @@ export async function ensureOtherBrowsers(): Promise<void> {
     printStep(`trying apt-get install ${wanted.join(' ')}`)
     const env = { DEBIAN_FRONTEND: 'noninteractive' }
     for (const [program, args] of aptInstallCommands(...wanted))
-      await run(program, args, { env, timeoutMs: PATIENCE_MS })
+      await run(program, args, { env, timeoutMs: TIMEOUT_MS })
   }
   const missing = missingPackages()
   if (missing.length > 0)

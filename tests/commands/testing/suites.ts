@@ -11,26 +11,26 @@ export type Count = { passed: number; failed: number; skipped: number; tests?: R
 export type Project = 'unit' | 'integration' | 'samples' | 'site' | 'own-sites' | 'journey' | 'browsers'
 
 /** Additional environment variables for a suite. */
-type More = { env?: Record<string, string> }
+type SuiteOptions = { env?: Record<string, string> }
 
 const results = (name: string) => join('tests', '.results', `${name}.json`)
 
 /** Checks all types, including Next's route types. Ignores earlier build info, which can contain outdated errors. */
 export async function types(): Promise<Count> {
   const made = await runTool('next', ['typegen'])
-  if (made.code !== 0) return oneCheck(made)
-  return oneCheck(await runTool('tsc', ['--noEmit', '--incremental', 'false', '--checkers', '2']))
+  if (made.code !== 0) return countAsOneTest(made)
+  return countAsOneTest(await runTool('tsc', ['--noEmit', '--incremental', 'false', '--checkers', '2']))
 }
 
 /** Runs Biome's linter and formatter check. */
 export async function lint(): Promise<Count> {
-  return oneCheck(await runTool('biome', ['check', '.']))
+  return countAsOneTest(await runTool('biome', ['check', '.']))
 }
 
 /** Runs a Vitest project, or these test files of any project. `later` prints the output only at the end. */
 export async function vitest(
   project: Project | undefined,
-  { files = [], later = false, env = {} }: More & { files?: string[]; later?: boolean } = {},
+  { files = [], later = false, env = {} }: SuiteOptions & { files?: string[]; later?: boolean } = {},
 ): Promise<Count> {
   const file = freshFile(project ?? 'files')
   // When suites run in parallel, a line for each file would bury the totals.
@@ -38,19 +38,19 @@ export async function vitest(
   const args = ['run', ...(project ? ['--project', project] : []), ...files, ...reporters]
   const { code, output } = await runTool('vitest', args, { show: !later, env })
   if (later) console.log(output)
-  return atLeastOne(code, () => countVitest(readFileSync(file, 'utf8')))
+  return countOrFail(code, () => countVitest(readFileSync(file, 'utf8')))
 }
 
 /** Runs Playwright with this Chromium against the production build: all tests, or only these files on a separate site. */
 export async function playwright(
   chromium: string,
-  { files = [], env = {} }: More & { files?: string[] } = {},
+  { files = [], env = {} }: SuiteOptions & { files?: string[] } = {},
 ): Promise<Count> {
   const file = freshFile('e2e')
   // The dependencies between projects matter only for a full run.
   const args = files.length > 0 ? ['test', ...files, '--no-deps'] : ['test']
   const { code } = await runTool('playwright', args, { show: true, env: { ...env, QUORUM_E2E_CHROMIUM: chromium } })
-  return atLeastOne(code, () => countPlaywright(readFileSync(file, 'utf8')))
+  return countOrFail(code, () => countPlaywright(readFileSync(file, 'utf8')))
 }
 
 /** Deletes the data of test sites. */
@@ -88,13 +88,13 @@ function freshFile(name: string): string {
   return file
 }
 
-function oneCheck({ code, output }: { code: number; output: string }): Count {
+function countAsOneTest({ code, output }: { code: number; output: string }): Count {
   if (code !== 0) console.log(output.trim())
   return { passed: code === 0 ? 1 : 0, failed: code === 0 ? 0 : 1, skipped: 0 }
 }
 
 /** A suite that exits with an error or without running a test has failed, whatever its report says. */
-function atLeastOne(code: number, read: () => Count): Count {
+function countOrFail(code: number, read: () => Count): Count {
   let count: Count = { passed: 0, failed: 0, skipped: 0 }
   try {
     count = read()

@@ -14,7 +14,7 @@ type Suites = { tally: Tally; project(name: Project): () => Promise<Count>; brow
  * tests, their sites and databases run on that date.
  */
 export function runTier(tier: 'main' | 'slow', run: (suites: Suites) => Promise<void>): Promise<void> {
-  return runCommand(async (stops) => {
+  return runCommand(async (lifecycle) => {
     const env = await fakeTimeEnvFromArgs(process.argv.slice(2))
     clearSiteSettings()
     deleteTestSiteData()
@@ -30,7 +30,7 @@ export function runTier(tier: 'main' | 'slow', run: (suites: Suites) => Promise<
       await ensureBuild()
       return playwright(await chromium, { env: { ...env, QUORUM_E2E_TIER: tier } })
     }
-    await stops.open(() => run({ tally, project, browser }))
+    await lifecycle.open(() => run({ tally, project, browser }))
     deleteTestSiteData()
     console.log(`\nThe slowest tests:\n${slowest(tally.results()).join('\n')}`)
     process.exitCode = printSummary(tally) ? 0 : 1
