@@ -16,17 +16,17 @@ import * as store from './store.ts'
 export async function announceEvent(
   actor: Actor,
   id: string,
-  wish: AnnouncementAction = { action: 'send' },
+  input: AnnouncementAction = { action: 'send' },
 ): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('manage events')
-  const note = renderMarkdown(wish.note ?? '')
+  const note = renderMarkdown(input.note ?? '')
   if (!note.ok) return wrongField('note', note.failure.message)
   return transaction(async (tx) => {
     const seats = await lockSeats(tx, id)
     if (!seats) return noSuchEvent()
     const { event, now } = seats
-    const { action, note: inviteNote = event.inviteNote, inviteDays = event.inviteDays } = wish
-    const words = { inviteNote, inviteTopics: wish.topics ?? event.inviteTopics }
+    const { action, note: inviteNote = event.inviteNote, inviteDays = event.inviteDays } = input
+    const invitation = { inviteNote, inviteTopics: input.topics ?? event.inviteTopics }
     const sent = await store.lockAnnouncement(tx, id)
     if (sent && action === 'send') return ok(null)
     const possible = checkAnnouncement(event, now)
@@ -34,7 +34,7 @@ export async function announceEvent(
     if (action === 'save' || action === 'try') {
       const timed = inviteDays && inviteDays !== event.inviteDays ? checkInviteDays(event, inviteDays, now) : ok(null)
       if (!timed.ok) return timed
-      await store.saveInvitation(tx, id, { ...words, inviteDays })
+      await store.saveInvitation(tx, id, { ...invitation, inviteDays })
       if (action === 'try')
         await enqueueMail(tx, { kind: 'event-announced', to: actor.email, payload: { eventId: id } })
       await recordAuditEntry(tx, actor, { act: 'invitation-saved', subject: 'event', subjectId: id })
@@ -44,7 +44,7 @@ export async function announceEvent(
       return sent
         ? ok(null)
         : fail('conflict', 'no-recipients', 'There’s no one to email yet. You can come back later.')
-    await store.saveInvitation(tx, id, words)
+    await store.saveInvitation(tx, id, invitation)
     await recordAuditEntry(tx, actor, { act: 'event-announced', subject: 'event', subjectId: id })
     return ok(null)
   })
@@ -76,11 +76,11 @@ export async function startAllDueAnnouncements(): Promise<void> {
  * interrupted job resumes without duplicates.
  */
 export async function queueAnnouncementMails(eventId: string): Promise<void> {
-  while (await writeBatch(eventId));
+  while (await queueMailBatch(eventId));
 }
 
 /** Queues the next batch of emails. Returns whether there may be more. */
-async function writeBatch(eventId: string): Promise<boolean> {
+async function queueMailBatch(eventId: string): Promise<boolean> {
   return transaction(async (tx) => {
     const announcement = await store.lockAnnouncement(tx, eventId)
     if (!announcement || announcement.finishedAt) return false

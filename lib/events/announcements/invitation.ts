@@ -38,8 +38,8 @@ type Invited = { eventId: string; subscriptionId: string; email: string; name: s
  * Resolves an invitation token to its event and subscriber; null if it is invalid. Expiry is ignored, because the event
  * may have moved, and it refuses RSVPs anyway once it is over.
  */
-async function openInvitation(text: string): Promise<Invited | null> {
-  const [eventId = '', ...rest] = text.split('.')
+async function resolveInvitation(tokenText: string): Promise<Invited | null> {
+  const [eventId = '', ...rest] = tokenText.split('.')
   const token = readToken(rest.join('.'))
   const subscriber = token && (await db().subscription.findUnique({ where: { id: token.id } }))
   if (!subscriber || checkToken(token, scopeOf(eventId, subscriber.email), new Date()) === 'bad') return null
@@ -51,8 +51,8 @@ const otherMember = (actor: Actor, { email }: Invited): Member | null =>
   actor.kind === 'member' && !isOwnEmail(actor, email) ? actor : null
 
 /** The data for an invitation's page. Writes nothing. */
-export async function getInvitation(actor: Actor, text: string): Promise<Result<InvitationView>> {
-  const invited = await openInvitation(text)
+export async function getInvitation(actor: Actor, tokenText: string): Promise<Result<InvitationView>> {
+  const invited = await resolveInvitation(tokenText)
   if (!invited) return badLink()
   const member = otherMember(actor, invited)
   const guest = member ?? invited
@@ -79,14 +79,14 @@ async function readGuest(
 ): Promise<Pick<InvitationView, 'name' | 'state'>> {
   const person = await findPersonByEmail(db(), email)
   const rsvp = person && (await findRsvp(db(), eventId, person.id))
-  return { name: person?.name || name, state: rsvp && shownState(guestState(rsvp, person)) }
+  return { name: person?.name || name, state: rsvp && invitationStateOf(guestState(rsvp, person)) }
 }
 
 /** The Set-Cookie headers that store the invitation in a visitor's browser. Members need none: they have a session. */
-export async function rememberSeat(actor: Actor, text: string): Promise<string[]> {
-  const invited = actor.kind === 'visitor' && (await openInvitation(text))
+export async function rememberSeat(actor: Actor, tokenText: string): Promise<string[]> {
+  const invited = actor.kind === 'visitor' && (await resolveInvitation(tokenText))
   const event = invited && (await findEvent(invited.eventId))
-  return event ? [seatCookie(event, text)] : []
+  return event ? [seatCookie(event, tokenText)] : []
 }
 
 /** The visitor's RSVP to this event, found by the invitation cookie. Null if there is none or it has ended. */
@@ -95,8 +95,8 @@ export async function getRememberedSeat(
   cookies: string | null,
   eventId: string,
 ): Promise<RememberedSeat | null> {
-  const text = actor.kind === 'visitor' && readSeatCookie(cookies, eventId)
-  const invited = text && (await openInvitation(text))
+  const tokenText = actor.kind === 'visitor' && readSeatCookie(cookies, eventId)
+  const invited = tokenText && (await resolveInvitation(tokenText))
   if (!invited || invited.eventId !== eventId) return null
   const { name, state } = await readGuest(eventId, invited)
   return state && state !== 'ended' ? { name, state } : null
@@ -108,8 +108,8 @@ export async function linkRememberedSeat(
   eventId: string,
   participantId: string,
 ): Promise<void> {
-  const text = readSeatCookie(cookies, eventId)
-  const invited = text && (await openInvitation(text))
+  const tokenText = readSeatCookie(cookies, eventId)
+  const invited = tokenText && (await resolveInvitation(tokenText))
   const person = invited && invited.eventId === eventId && (await findPersonByEmail(db(), invited.email))
   const rsvp = person && (await findRsvp(db(), eventId, person.id))
   if (rsvp) await linkParticipant(db(), rsvp.id, participantId)
@@ -122,43 +122,50 @@ export async function forgetSeat(slug: string): Promise<Result<string>> {
 }
 
 /** Simplifies an RSVP's state for the invitation page, which must not reveal who ended the RSVP. */
-function shownState(state: RsvpState): InvitationView['state'] {
+function invitationStateOf(state: RsvpState): InvitationView['state'] {
   if (state === 'going' || state === 'to-approve') return state
   return isOnWaitlist(state) ? 'waitlisted' : 'ended'
 }
 
-type Press = Invited & { input: InvitationInput }
+type Acceptance = Invited & { input: InvitationInput }
 
-const acceptInTurn = batchByEvent(acceptAll)
+const acceptBatched = batchByEvent(acceptInvitations)
 
 /** Handles the button on an invitation's page: RSVPs for the subscriber, or for another member who is signed in. */
 export async function rsvpByInvitation(
   actor: Actor,
-  text: string,
+  tokenText: string,
   input: InvitationInput,
 ): Promise<Result<{ created: boolean }>> {
-  const invited = actor.kind === 'member' && (await openInvitation(text))
+  const invited = actor.kind === 'member' && (await resolveInvitation(tokenText))
   const member = invited && otherMember(actor, invited)
-  if (!member) return acceptInvitation(text, input)
+  if (!member) return acceptInvitation(tokenText, input)
   if (await findRsvp(db(), invited.eventId, member.id)) return ok({ created: false })
   const done = await rsvpAsMember(member, invited.eventId, input)
   return done.ok ? ok({ created: true }) : done
 }
 
 /** RSVPs for the invited subscriber; the link proves their address. An existing RSVP is unchanged, even if canceled. */
-export async function acceptInvitation(text: string, input: InvitationInput): Promise<Result<{ created: boolean }>> {
-  const invited = await openInvitation(text)
+export async function acceptInvitation(
+  tokenText: string,
+  input: InvitationInput,
+): Promise<Result<{ created: boolean }>> {
+  const invited = await resolveInvitation(tokenText)
   return invited
-    ? acceptInTurn(invited.eventId, { ...invited, name: invited.name || input.name || '', input })
+    ? acceptBatched(invited.eventId, { ...invited, name: invited.name || input.name || '', input })
     : badLink()
 }
 
-async function acceptAll(tx: Tx, eventId: string, presses: readonly Press[]): Promise<Result<{ created: boolean }[]>> {
-  const people = await lockPeopleByEmail(tx, presses)
+async function acceptInvitations(
+  tx: Tx,
+  eventId: string,
+  acceptances: readonly Acceptance[],
+): Promise<Result<{ created: boolean }[]>> {
+  const people = await lockPeopleByEmail(tx, acceptances)
   if (people.some(({ person }) => person.removedAt)) return removedPerson()
   // They may have deleted their data or changed their address while we waited for the lock.
-  const subscribers = presses.map(({ subscriptionId: id, email }) => ({ id, email }))
-  if ((await tx.subscription.count({ where: { OR: subscribers } })) < presses.length) return badLink()
+  const subscribers = acceptances.map(({ subscriptionId: id, email }) => ({ id, email }))
+  if ((await tx.subscription.count({ where: { OR: subscribers } })) < acceptances.length) return badLink()
   const seats = await lockSeats(tx, eventId)
   if (!seats) return noSuchEvent()
   const known = await findRsvps(

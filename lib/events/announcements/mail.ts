@@ -19,8 +19,8 @@ import { isRecipient, type Recipient } from './store.ts'
 const seatLabel = (event: Event) => (event.approves ? 'Ask for a seat' : 'Save my seat')
 
 /** The invitation's RSVP button. Without a recipient, its link is a placeholder for the preview. */
-export function seatButton(event: Event, reader: Recipient | null): { link: MailLink } {
-  const url = env().siteUrl + paths.invitation(reader ? invitationToken(event, reader) : 'preview')
+export function seatButton(event: Event, recipient: Recipient | null): { link: MailLink } {
+  const url = env().siteUrl + paths.invitation(recipient ? invitationToken(event, recipient) : 'preview')
   return { link: { label: seatLabel(event), url } }
 }
 
@@ -31,12 +31,12 @@ function noteBlock(note: string): MailBlock {
 }
 
 /** The parts of an invitation that differ between recipients. */
-type Personal = { subject: string; button: MailBlock; last: MailBlock; why: string }
+type PersonalParts = { subject: string; button: MailBlock; last: MailBlock; why: string }
 
-async function layInvitation(
+async function renderInvitation(
   event: Event,
   teaser: MailBlock[],
-  { subject, button, last, why }: Personal,
+  { subject, button, last, why }: PersonalParts,
 ): Promise<RenderedMail> {
   const site = await getSite(visitor)
   const { siteUrl } = env()
@@ -62,22 +62,22 @@ async function layInvitation(
 /** The email that announces an event to a subscriber. Without a recipient, it is a preview. */
 export async function announcementMail(
   event: Event,
-  reader: Recipient | null,
+  recipient: Recipient | null,
   teaser: MailBlock[],
 ): Promise<RenderedMail> {
-  const { why, block, headers } = subscriberFooter(reader ? unsubscribeToken(reader.id) : 'preview')
-  const mail = await layInvitation(event, teaser, {
+  const { why, block, headers } = subscriberFooter(recipient ? unsubscribeToken(recipient.id) : 'preview')
+  const mail = await renderInvitation(event, teaser, {
     subject: 'You’re invited',
-    button: seatButton(event, reader),
+    button: seatButton(event, recipient),
     last: block,
-    why: reader ? await whySubscribed(reader.id) : why,
+    why: recipient ? await whySubscribed(recipient.id) : why,
   })
   return { ...mail, headers }
 }
 
 /** The organizer's test copy of the announcement, without personal links. */
 function testMail(event: Event, teaser: MailBlock[]): Promise<RenderedMail> {
-  return layInvitation(event, teaser, {
+  return renderInvitation(event, teaser, {
     subject: '[Test] You’re invited',
     button: { link: { label: seatLabel(event), url: env().siteUrl + paths.event(event.slug) } },
     last: { small: 'This is a test. Each subscriber gets a personal button, and a link to unsubscribe.' },
@@ -93,9 +93,9 @@ export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'eve
     const event = await store.findEvent(eventId)
     if (!event || !checkAnnouncement(event, new Date()).ok) return null
     if (!subscriptionId) return testMail(event, await approvedTeaser(event, teaser))
-    const reader = { id: subscriptionId, email: to }
-    return (await isRecipient(eventId, reader))
-      ? announcementMail(event, reader, await approvedTeaser(event, teaser))
+    const recipient = { id: subscriptionId, email: to }
+    return (await isRecipient(eventId, recipient))
+      ? announcementMail(event, recipient, await approvedTeaser(event, teaser))
       : null
   },
 })

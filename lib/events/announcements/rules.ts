@@ -2,10 +2,10 @@ import { checkRsvpDeadline } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { fail, ok, type Result } from '#lib/result'
 
-type Standing = { status: 'draft' | 'published' | 'cancelled'; overAt: Date }
+type EventState = { status: 'draft' | 'published' | 'cancelled'; overAt: Date }
 
 /** An event can be announced while it is published and not over. */
-export function checkAnnouncement(event: Standing, now: Date): Result<null> {
+export function checkAnnouncement(event: EventState, now: Date): Result<null> {
   if (event.status === 'draft')
     return fail('conflict', 'not-published', 'Publish the event first, then email subscribers.')
   if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event was canceled.')

@@ -96,6 +96,6 @@ export async function advanceAnnouncement(
   batch: { reached: string | null; mailed: number; now: Date },
 ): Promise<void> {
   const { reached, mailed, now } = batch
-  const place = reached === null ? { finishedAt: now } : { reached }
-  await tx.announcement.update({ where: { eventId }, data: { ...place, mailed: { increment: mailed } } })
+  const progress = reached === null ? { finishedAt: now } : { reached }
+  await tx.announcement.update({ where: { eventId }, data: { ...progress, mailed: { increment: mailed } } })
 }
