@@ -7,9 +7,9 @@ import { eventEditBody, eventParams, eventStatusBody, guestActionBody, newEventB
 import { eachSetting, pick } from './schema-settings.ts'
 
 const count = z.int().min(0)
-const organizers = { 403: ['organizers-only'] } as const
+const organizerRefusals = { 403: ['organizers-only'] } as const
 
-const written = z.strictObject({
+const editableEvent = z.strictObject({
   id: z.uuid(),
   slug: z.string(),
   status: z.enum(['draft', 'published', 'cancelled']),
@@ -52,7 +52,7 @@ export const createEvent = operation({
   body: newEventBody,
   examples: [example],
   answers: { 200: z.strictObject({ id: z.uuid(), slug: z.string() }) },
-  refusals: { ...organizers, 429: ['too-many'] },
+  refusals: { ...organizerRefusals, 429: ['too-many'] },
 })
 
 export const readWrittenEvent = operation({
@@ -62,8 +62,8 @@ export const readWrittenEvent = operation({
   summary: 'Returns an event with the fields of an edit, including the link to join.',
   byToken: true,
   params: eventParams,
-  answers: { 200: written },
-  refusals: { ...organizers, 404: ['no-such-event'] },
+  answers: { 200: editableEvent },
+  refusals: { ...organizerRefusals, 404: ['no-such-event'] },
 })
 
 export const editEvent = operation({
@@ -77,7 +77,7 @@ export const editEvent = operation({
   body: eventEditBody,
   examples: [{ ...example, revision: 0 }],
   answers: { 200: z.null() },
-  refusals: { ...organizers, 404: ['no-such-event'], 409: ['edited-meanwhile'], 429: ['too-many'] },
+  refusals: { ...organizerRefusals, 404: ['no-such-event'], 409: ['edited-meanwhile'], 429: ['too-many'] },
 })
 
 export const changeEventStatus = operation({
@@ -98,7 +98,7 @@ export const changeEventStatus = operation({
   ],
   answers: { 200: z.null() },
   refusals: {
-    ...organizers,
+    ...organizerRefusals,
     404: ['no-such-event'],
     409: ['event-draft', 'event-cancelled', 'event-over', 'event-skipped', 'people-come', 'not-a-draft'],
     429: ['too-many'],
@@ -133,7 +133,7 @@ export const listEventGuests = operation({
       ),
     }),
   },
-  refusals: { 401: ['sign-in-first'], ...organizers, 404: ['no-such-event'] },
+  refusals: { 401: ['sign-in-first'], ...organizerRefusals, 404: ['no-such-event'] },
 })
 
 export const changeEventGuests = operation({

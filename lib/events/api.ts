@@ -165,7 +165,7 @@ const seriesDate = z.strictObject({
     .describe('The hidden event of a skipped date, which returns when the date is restored.'),
 })
 
-const writtenSeries = z.strictObject({
+const editableSeries = z.strictObject({
   id: z.uuid(),
   revision: count,
   title: z.string(),
@@ -233,7 +233,7 @@ const exampleSeries = {
   publishes: false,
 }
 
-const organizers = { 403: ['organizers-only'] } as const
+const organizerRefusals = { 403: ['organizers-only'] } as const
 
 export const listAllSeries = operation({
   method: 'GET',
@@ -242,7 +242,7 @@ export const listAllSeries = operation({
   byToken: true,
   summary: 'Lists all series of events, those with the next event first. For organizers.',
   answers: { 200: z.strictObject({ series: z.array(listedSeries) }) },
-  refusals: organizers,
+  refusals: organizerRefusals,
 })
 
 export const createSeries = operation({
@@ -255,7 +255,7 @@ export const createSeries = operation({
   body: newSeriesBody,
   examples: [exampleSeries],
   answers: { 200: z.strictObject({ id: z.uuid() }) },
-  refusals: { ...organizers, 429: ['too-many'] },
+  refusals: { ...organizerRefusals, 429: ['too-many'] },
 })
 
 export const previewSeries = operation({
@@ -268,7 +268,7 @@ export const previewSeries = operation({
   body: seriesPreviewBody,
   examples: [exampleSeries],
   answers: { 200: seriesPlan },
-  refusals: { ...organizers, 404: ['no-such-series'], 429: ['too-many'] },
+  refusals: { ...organizerRefusals, 404: ['no-such-series'], 429: ['too-many'] },
 })
 
 export const readSeries = operation({
@@ -279,8 +279,8 @@ export const readSeries = operation({
   summary:
     'Returns a series with its upcoming dates. `ownSettings` names what someone changed on one event alone, and `ownFields` the groups of these settings. For organizers.',
   params: seriesParams,
-  answers: { 200: writtenSeries },
-  refusals: { ...organizers, 404: ['no-such-series'] },
+  answers: { 200: editableSeries },
+  refusals: { ...organizerRefusals, 404: ['no-such-series'] },
 })
 
 export const editSeries = operation({
@@ -294,7 +294,7 @@ export const editSeries = operation({
   body: seriesEditBody,
   examples: [{ ...exampleSeries, revision: 0 }],
   answers: { 200: z.null() },
-  refusals: { ...organizers, 404: ['no-such-series'], 409: ['edited-meanwhile'], 429: ['too-many'] },
+  refusals: { ...organizerRefusals, 404: ['no-such-series'], 409: ['edited-meanwhile'], 429: ['too-many'] },
 })
 
 export const changeSeriesDate = operation({
@@ -308,7 +308,7 @@ export const changeSeriesDate = operation({
   body: seriesDateActionBody,
   examples: [{ date: '2099-08-13', action: 'skip' }],
   answers: { 200: z.null() },
-  refusals: { ...organizers, 404: ['no-such-series'], 409: ['event-begun', 'people-come'], 429: ['too-many'] },
+  refusals: { ...organizerRefusals, 404: ['no-such-series'], 409: ['event-begun', 'people-come'], 429: ['too-many'] },
 })
 
 export const changeSeriesStatus = operation({
@@ -322,5 +322,5 @@ export const changeSeriesStatus = operation({
   body: seriesStatusBody,
   examples: [{ action: 'end', after: '2099-12-31', reason: 'We’re taking a break.' }, { action: 'delete' }],
   answers: { 200: z.null() },
-  refusals: { ...organizers, 404: ['no-such-series'], 409: ['people-come'], 429: ['too-many'] },
+  refusals: { ...organizerRefusals, 404: ['no-such-series'], 409: ['people-come'], 429: ['too-many'] },
 })

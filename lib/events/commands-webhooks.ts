@@ -14,9 +14,9 @@ import { findEvent, findRsvpForWebhook } from './store.ts'
 import { readEvent } from './store-read.ts'
 import { toEventView } from './view.ts'
 
-type Fact = Tasks['tell-webhooks']
+type WebhookJob = Tasks['tell-webhooks']
 
-const news: Record<RsvpState, string> = {
+const rsvpHeadlines: Record<RsvpState, string> = {
   going: 'Someone has a seat',
   offered: 'Someone was offered a seat',
   waitlisted: 'Someone joined the waitlist',
@@ -39,7 +39,7 @@ export async function queueWebhookDeliveries({
   deleted,
   at,
   messageId,
-}: Fact): Promise<void> {
+}: WebhookJob): Promise<void> {
   const stored = kind === 'rsvp.changed' ? await findRsvpForWebhook(subjectId) : null
   const rsvp = stored ?? deleted
   const row = await findEvent(rsvp?.eventId ?? subjectId)
@@ -55,10 +55,10 @@ export async function queueWebhookDeliveries({
     if (rsvp && status) {
       // If the RSVP has changed again since, only its status at the time is known.
       const state = stored?.status === status ? guestState(stored, stored.person) : (status as RsvpState)
-      const said = detail ? 'Someone changed their RSVP' : news[state]
+      const summary = detail ? 'Someone changed their RSVP' : rsvpHeadlines[state]
       const { personId, mode, plusOnes } = rsvp
       const change = { id: subjectId, personId, status, state, mode, plusOnes }
-      return [{ event, rsvp: change }, `${said}: ${page.title}\n${seatsTaken(page)}\n${event.url}`]
+      return [{ event, rsvp: change }, `${summary}: ${page.title}\n${seatsTaken(page)}\n${event.url}`]
     }
     const times = { ...page, startsAt: new Date(page.startsAt), endsAt: new Date(page.endsAt) }
     const headline = kind === 'event.published' ? 'New event' : page.status === 'cancelled' ? 'Canceled' : 'Updated'

@@ -35,8 +35,8 @@ export async function createEvent(
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const row = toEventRow(input)
   if (!row.ok) return row
-  const trouble = checkClockChange(input) ?? checkComplete(row.value, new Date())
-  if (trouble) return trouble
+  const refusal = checkClockChange(input) ?? checkComplete(row.value, new Date())
+  if (refusal) return refusal
   return allOrNothing(async (tx) => {
     const id = newId()
     const slug = await unusedSlug(tx, id, input)

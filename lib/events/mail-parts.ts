@@ -39,7 +39,7 @@ type EventForMail = RsvpForMail['event']
 /** The guest’s time zone: the one in their settings, or that of the browser that confirmed. */
 export const guestTimeZoneOf = (rsvp: RsvpForMail): string | null => rsvp.person.timeZone ?? rsvp.timeZone
 
-function whereFacts(event: EventForMail, joinUrl: string | null | false): (string | MailLink)[] {
+function placeLines(event: EventForMail, joinUrl: string | null | false): (string | MailLink)[] {
   const place = event.place ? [event.place] : []
   if (event.mode === 'in-person') return place
   if (joinUrl) return [...place, { label: event.place ? 'Or join online' : 'Join online', url: joinUrl }]
@@ -73,7 +73,7 @@ export async function eventCard(
       : null
   return {
     title: event.title,
-    facts: [when, ...(theirs ? [theirs] : []), ...whereFacts(event, joinUrl)],
+    facts: [when, ...(theirs ? [theirs] : []), ...placeLines(event, joinUrl)],
     tile: dateTileOf(event.startsAt, event.timeZone),
     // A draft's cover is not public, and a canceled event's cover would distract from the cancellation.
     cover: event.status === 'published' ? await mailCover(event) : undefined,
@@ -119,7 +119,7 @@ export function subscriberFooter(token: string): { why: string; block: MailBlock
   }
 }
 
-const guests = (count: number) => (count === 1 ? 'one for your guest' : `${count} for your guests`)
+const guestSeatsText = (count: number) => (count === 1 ? 'one for your guest' : `${count} for your guests`)
 
 /**
  * Builds an email's preview of an event's topics: those that `mayShow` allows, and what is left from the last event.
@@ -142,7 +142,7 @@ export async function invitationMail(
   sequence: number,
   subject: string,
   news: (event: EventForMail, site: SiteView) => (string | MailBlock)[],
-  ask: ExtraQuestions = async () => [],
+  extraQuestions: ExtraQuestions = async () => [],
 ): Promise<RenderedMail | null> {
   const rsvp = await rsvpForMail(rsvpId, to)
   if (rsvp?.status !== 'going' || rsvp.sequence !== sequence || rsvp.event.status !== 'published') return null
@@ -157,7 +157,7 @@ export async function invitationMail(
     site,
     [
       ...news(event, site).map((text) => (typeof text === 'string' ? { text } : text)),
-      ...(plusOnes > 0 ? [{ text: `You have ${1 + plusOnes} seats: yours, and ${guests(plusOnes)}.` }] : []),
+      ...(plusOnes > 0 ? [{ text: `You have ${1 + plusOnes} seats: yours, and ${guestSeatsText(plusOnes)}.` }] : []),
       await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp)),
       ...(await arrivalBlocks(rsvp, link)),
       { link: { label: 'See the topics', url: env().siteUrl + paths.event(event.slug) } },
@@ -176,7 +176,7 @@ export async function invitationMail(
           : 'Can’t make it? We don’t see replies from your calendar.',
         links: [{ label: 'Change or cancel your RSVP', url: link }],
       },
-      ...(await ask({ personId: rsvp.person.id, eventId: event.id }, link)),
+      ...(await extraQuestions({ personId: rsvp.person.id, eventId: event.id }, link)),
     ],
     rsvpFooterReason(rsvp),
   )

@@ -64,7 +64,7 @@ export async function getRecentEvents(_actor: Actor, limit: number): Promise<Eve
  */
 export async function getEventsJson(
   actor: Actor,
-  wish: { limit: number; cursor: EventCursor | null },
+  query: { limit: number; cursor: EventCursor | null },
 ): Promise<string> {
-  return rows.readEventsJson({ ...wish, drafts: isOrganizer(actor) })
+  return rows.readEventsJson({ ...query, drafts: isOrganizer(actor) })
 }

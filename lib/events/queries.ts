@@ -89,13 +89,13 @@ export async function getAddToCalendarLinks(actor: Actor, link: RsvpLinkView): P
 
 /** The RSVP of the token or the actor, if it has a seat. */
 async function findSeat(actor: Actor, eventId: string, token?: string) {
-  const personId = (token && (await holderOf(eventId, token))) || (actor.kind === 'member' ? actor.id : null)
+  const personId = (token && (await personIdOfToken(eventId, token))) || (actor.kind === 'member' ? actor.id : null)
   const rsvp = personId && (await findRsvpWithPerson(eventId, personId))
   return rsvp && rsvp.status === 'going' ? rsvp : null
 }
 
 /** The person whose RSVP to this event a token belongs to; null if the token is not valid. */
-async function holderOf(eventId: string, text: string): Promise<string | null> {
+async function personIdOfToken(eventId: string, text: string): Promise<string | null> {
   const token = readToken(text)
   const link = token && (await findRsvpLink(db(), token.id))
   if (!link || link.eventId !== eventId || checkToken(token, rsvpScope(link), new Date()) === 'bad') return null
@@ -184,7 +184,7 @@ export async function getRsvpLink(actor: Actor, text: string): Promise<Result<Rs
   if (!event || !maySeeEvent(actor, event)) return noSuchEvent()
   const person = link.rsvp ? link.person : await findPersonByEmail(db(), link.email)
   const rsvp = link.rsvp ?? (person && (await findRsvp(db(), link.eventId, person.id)))
-  const { first, speaks } = await judgeHolder(actor, link, person, rsvp)
+  const { first: confirmSignsIn, speaks: mayActForGuest } = await linkHolderRights(actor, link, person, rsvp)
   const isConfirmed = link.request?.confirmedAt !== null
   return ok({
     state: link.rsvp && person && isConfirmed ? guestState(link.rsvp, person) : 'unconfirmed',
@@ -195,35 +195,35 @@ export async function getRsvpLink(actor: Actor, text: string): Promise<Result<Rs
     personId: link.rsvp?.personId ?? null,
     email: link.email,
     name: person?.name || link.request?.name || '',
-    known: person?.name && link.request && !isConfirmed ? knownOf(person, rsvp, link.request.name) : null,
+    known: person?.name && link.request && !isConfirmed ? knownPersonOf(person, rsvp, link.request.name) : null,
     topic: link.request?.confirmedAt ? '' : (link.request?.topic ?? ''),
     mode: (link.request?.mode ?? null) as SeatMode | null,
     plusOnes: link.request?.plusOnes ?? 0,
     answers: (link.request?.answers ?? null) as Answer[] | null,
     subscribe: link.request?.confirmedAt === null && link.request.subscribe,
     place: event.mine?.place ?? null,
-    first,
-    speaks,
-    named: speaks && person !== null && (await isNamed(event.id, person.id)),
+    first: confirmSignsIn,
+    speaks: mayActForGuest,
+    named: mayActForGuest && person !== null && (await isNamed(event.id, person.id)),
     asksStillComing:
       link.rsvp !== null && row.status === 'published' && asksStillComing(link.rsvp, row.startsAt, new Date()),
   })
 }
 
-function knownOf(person: Person, rsvp: Rsvp | null, typed: string): RsvpLinkView['known'] {
+function knownPersonOf(person: Person, rsvp: Rsvp | null, typed: string): RsvpLinkView['known'] {
   const earlier = rsvp && { state: guestState(rsvp, person), plusOnes: rsvp.plusOnes }
   return { otherName: isOtherName(person, typed) ? typed : null, rsvp: isActiveRsvp(earlier?.state) ? earlier : null }
 }
 
 /** Whether this visitor would be signed in by Confirm, and may change the name and propose topics. */
-async function judgeHolder(
+async function linkHolderRights(
   actor: Actor,
   { request, rsvp }: RsvpLink,
   person: Person | null,
   known: Rsvp | null,
 ): Promise<{ first: boolean; speaks: boolean }> {
   const role = person !== null && (await hasPrivilegedRole(db(), person))
-  const first =
+  const confirmSignsIn =
     request !== null &&
     rsvp === null &&
     shouldConfirmSignIn({
@@ -235,7 +235,10 @@ async function judgeHolder(
     })
   const isTheirs = actor.kind === 'member' && actor.id === person?.id
   const hasSignedIn = person?.hasSignedIn ?? false
-  return { first, speaks: mayLinkActForGuest({ hasRole: role, hasSignedIn, isTheirs, signsIn: first }) }
+  return {
+    first: confirmSignsIn,
+    speaks: mayLinkActForGuest({ hasRole: role, hasSignedIn, isTheirs, signsIn: confirmSignsIn }),
+  }
 }
 
 /** An event on its page for organizers. */
@@ -250,16 +253,16 @@ export type ManagedEvent = NonNullable<Awaited<ReturnType<typeof findEvent>>> & 
 /** An event with its guest counts, for organizers, and for its moderators once it is published. */
 export async function getManagedEvent(actor: Actor, id: string): Promise<Result<ManagedEvent>> {
   const event = await checkIsHost(actor, id)
-  return event.ok ? ok(await withNumbers(event.value)) : event
+  return event.ok ? ok(await withGuestCounts(event.value)) : event
 }
 
 /** An event with its guest counts for the check-in page, which its hosts may see too. */
 export async function getCheckInEvent(actor: Actor, id: string): Promise<Result<ManagedEvent>> {
   const event = await checkMayCheckIn(actor, id)
-  return event.ok ? ok(await withNumbers({ ...event.value, moderators: await rows.listModerators(id) })) : event
+  return event.ok ? ok(await withGuestCounts({ ...event.value, moderators: await rows.listModerators(id) })) : event
 }
 
-async function withNumbers(event: Omit<ManagedEvent, 'parties' | 'came' | 'boardIsClosed'>): Promise<ManagedEvent> {
+async function withGuestCounts(event: Omit<ManagedEvent, 'parties' | 'came' | 'boardIsClosed'>): Promise<ManagedEvent> {
   const { id } = event
   const [parties, came, boardIsClosed] = await Promise.all([
     rows.countParties(id),

@@ -1,18 +1,18 @@
 // Matches "#04" anywhere, or a number at the end or before ":" or a dash, but no years, times or versions.
-const counted = /^(?<before>.*#)(?<number>\d{1,6})(?<after>(?!\d).*)$/su
-const ending =
+const hashNumber = /^(?<before>.*#)(?<number>\d{1,6})(?<after>(?!\d).*)$/su
+const trailingNumber =
   /^(?<before>.*(?<![\d.,:/\-–]))(?<!\d)(?!(?:19|20)\d\d(?!\d))(?<number>\d{1,6})(?<after>\s*|\s*:(?!\d).*|\s+[–—-]\s.*)$/su
 
-type Split = { before: string; number: string; after: string }
+type SplitTitle = { before: string; number: string; after: string }
 
 /** Splits a title at its number, such as 4 in "Chat #04"; null if it has none. */
-export function splitTitleAtNumber(title: string): Split | null {
-  const { before, number, after } = (counted.exec(title) ?? ending.exec(title))?.groups ?? {}
+export function splitTitleAtNumber(title: string): SplitTitle | null {
+  const { before, number, after } = (hashNumber.exec(title) ?? trailingNumber.exec(title))?.groups ?? {}
   return before !== undefined && number !== undefined && after !== undefined ? { before, number, after } : null
 }
 
 /** The numbers of all titles that have the same text before their number as this one. */
-export function numbersWithSamePrefix({ before }: Split, titles: readonly string[]): number[] {
+export function numbersWithSamePrefix({ before }: SplitTitle, titles: readonly string[]): number[] {
   return titles.flatMap((title) => {
     const found = splitTitleAtNumber(title)
     return found?.before.toLowerCase() === before.toLowerCase() ? [Number(found.number)] : []
@@ -27,7 +27,7 @@ const placeWord = /\b(?:at|pier|room|suite|floor|hall|building|studio)\b|@/i
  * The number in a title, if it numbers a series: "Chat #4" and "Episode 4", but not "Coffee at Pier 39" or "Java 21".
  * Other numbers qualify if they are zero-padded, or if `titles` has the same title with several numbers.
  */
-export function editionNumberOf(title: string, titles: readonly string[]): Split | null {
+export function editionNumberOf(title: string, titles: readonly string[]): SplitTitle | null {
   const found = splitTitleAtNumber(title)
   if (!found || found.before.endsWith('#') || countWord.test(found.before)) return found
   if (placeWord.test(found.before)) return null
@@ -35,7 +35,7 @@ export function editionNumberOf(title: string, titles: readonly string[]): Split
 }
 
 /** Rebuilds a title with another number, keeping any zero padding. */
-export function titleWithNumber({ before, number, after }: Split, next: number): string {
+export function titleWithNumber({ before, number, after }: SplitTitle, next: number): string {
   return `${before}${String(next).padStart(number.startsWith('0') ? number.length : 1, '0')}${after}`
 }
 

@@ -30,8 +30,8 @@ export function parseQuestions(text: string): WrittenQuestion[] {
     .filter(Boolean)
     .map((line) =>
       line.endsWith(requiredMark)
-        ? { ...questionIn(line.slice(0, -requiredMark.length)), required: true }
-        : questionIn(line),
+        ? { ...parseQuestion(line.slice(0, -requiredMark.length)), required: true }
+        : parseQuestion(line),
     )
 }
 
@@ -39,12 +39,12 @@ export function parseQuestions(text: string): WrittenQuestion[] {
 export function formatQuestion({ text, choices, required }: WrittenQuestion): string {
   const short = `${text} ${choices.join(' | ')}`.trimEnd()
   return (
-    (questionIn(short).text === text ? short : text + choicesMark + choices.join(' | ')) +
+    (parseQuestion(short).text === text ? short : text + choicesMark + choices.join(' | ')) +
     (required ? requiredMark : '')
   )
 }
 
-function questionIn(line: string): WrittenQuestion {
+function parseQuestion(line: string): WrittenQuestion {
   const head = line.slice(0, Math.max(0, line.indexOf('|'))).trimEnd()
   const ends = [...head.matchAll(/[?？؟]+/g)].map((mark) => mark.index + mark[0].length)
   // The first choice may end in its own question mark, and the question may contain "|".

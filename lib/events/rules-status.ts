@@ -1,14 +1,14 @@
 import { fail, ok, type Result } from '#lib/result'
 
-type Standing = { status: 'draft' | 'published' | 'cancelled'; endsAt: Date; overAt: Date }
+type EventState = { status: 'draft' | 'published' | 'cancelled'; endsAt: Date; overAt: Date }
 
 /**
  * Checks a new time. If people have RSVP’d or were invited, an upcoming event can't move into the past, where they
  * would learn of it too late, nor a past one into the future, which would invite them again. It uses the planned end,
  * so that an event that was closed early can still be postponed.
  */
-export function checkMove(before: Standing, after: { endsAt: Date }, isExpected: boolean, now: Date): Result<null> {
-  if (before.status !== 'published' || !isExpected) return ok(null)
+export function checkMove(before: EventState, after: { endsAt: Date }, hasAudience: boolean, now: Date): Result<null> {
+  if (before.status !== 'published' || !hasAudience) return ok(null)
   const [wasOver, isOver] = [before.endsAt <= now, after.endsAt <= now]
   if (!wasOver && isOver)
     return wrongDay(
@@ -27,7 +27,7 @@ export function isPostponed(before: { startsAt: Date; endsAt: Date }, after: { s
 const wrongDay = (message: string) => fail('invalid', 'invalid', message, { fields: { date: [message] } })
 
 /** Whether an event can be canceled or restored. */
-export function checkMayCancelOrRestore(event: Standing, now: Date): Result<null> {
+export function checkMayCancelOrRestore(event: EventState, now: Date): Result<null> {
   if (event.status === 'draft') return fail('conflict', 'event-draft', 'This is a draft, so no one has RSVP’d.')
   if (now >= event.overAt) return fail('conflict', 'event-over', 'This event is over.')
   return ok(null)

@@ -18,10 +18,10 @@ export function noSuchSeries(): ReturnType<typeof fail> {
   return fail('not-found', 'no-such-series', 'We can’t find that series.')
 }
 
-type Standing = { status: 'draft' | 'published' | 'cancelled'; overAt: Date }
+type EventState = { status: 'draft' | 'published' | 'cancelled'; overAt: Date }
 
 /** Whether the event takes RSVPs. */
-export function checkTakesRsvps(event: Standing, now: Date): Result<null> {
+export function checkTakesRsvps(event: EventState, now: Date): Result<null> {
   if (event.status === 'draft') return noSuchEvent()
   if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event was canceled.')
   if (now >= event.overAt) return fail('conflict', 'event-over', 'This event is over.')
@@ -54,14 +54,14 @@ export function checkPlusOnes(event: { plusOnes: number }, plusOnes: number): Re
  * How often per hour a person can RSVP again after canceling. Each time sends an email, maybe to someone else’s
  * address.
  */
-const returnsAnHour = 6
+const maxRejoinsPerHour = 6
 
 /**
  * Whether a person can RSVP again after a cancellation.
  * @param cancellations - cancellation emails to them in the last hour
  */
 export function checkMayRsvpAgain(cancellations: number): Result<null> {
-  if (cancellations < returnsAnHour) return ok(null)
+  if (cancellations < maxRejoinsPerHour) return ok(null)
   const message = 'You’ve changed your RSVP too many times this hour. Try again later.'
   return fail('limited', 'too-many-changes', message, { retryAfter: 3_600 })
 }

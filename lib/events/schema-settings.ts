@@ -48,7 +48,7 @@ const seats = z.coerce
   .max(100_000, 'Enter a smaller number of seats.')
 
 /** The definition of a setting for how many people a role needs. A blank field means none. */
-function wanted(people: string) {
+function wantedRoleSetting(people: string) {
   const words = { saved: `number of ${people}`, own: `number of ${people}` }
   return { ...count, input: upTo(20).optional(), visibility: 'derived', group: 'roles', words } as const
 }
@@ -127,18 +127,18 @@ export const eventSettings = {
     ...text,
     input: prose('The questions', 2000)
       .superRefine((lines, context) => {
-        const trouble = questionsErrorOf(lines)
-        if (trouble) context.addIssue({ code: 'custom', message: trouble })
+        const problem = questionsErrorOf(lines)
+        if (problem) context.addIssue({ code: 'custom', message: problem })
       })
       .optional(),
     visibility: 'derived',
     group: 'seats',
     words: { saved: 'list of questions', own: 'questions' },
   },
-  wantedModerators: wanted('moderators'),
-  wantedNoteTakers: wanted('note-takers'),
-  wantedHosts: wanted('hosts'),
-  wantedSpeakers: wanted('speakers'),
+  wantedModerators: wantedRoleSetting('moderators'),
+  wantedNoteTakers: wantedRoleSetting('note-takers'),
+  wantedHosts: wantedRoleSetting('hosts'),
+  wantedSpeakers: wantedRoleSetting('speakers'),
 } satisfies Record<string, Definition>
 
 type Definitions = typeof eventSettings

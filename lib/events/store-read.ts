@@ -161,20 +161,20 @@ export async function isBoardClosed(id: string): Promise<boolean> {
   return (await db().board.count({ where: { id, stage: 'closed' } })) > 0
 }
 
-type Which = { ahead: boolean | null; drafts: boolean; among?: ReadonlySet<string> | undefined }
+type EventFilter = { ahead: boolean | null; drafts: boolean; among?: ReadonlySet<string> | undefined }
 
-function conditionOf({ ahead, drafts, among }: Which): Prisma.Sql {
+function conditionOf({ ahead, drafts, among }: EventFilter): Prisma.Sql {
   const side = ahead ? isUpcoming : ahead === false ? Prisma.sql`NOT ${isUpcoming}` : Prisma.sql`true`
   const listed = among ? Prisma.sql`${side} AND e."id" = ANY(${[...among]}::uuid[])` : side
   return drafts ? Prisma.sql`${listed} AND e."skippedFrom" IS NULL` : Prisma.sql`${listed} AND e."status" <> 'draft'`
 }
 
 /** Upcoming events, soonest first; or past ones or all (`ahead: null`), latest first. */
-export async function listEvents(which: Which & { limit: number; offset?: number }): Promise<EventView[]> {
-  const order = which.ahead ? Prisma.sql`ASC` : Prisma.sql`DESC`
+export async function listEvents(filter: EventFilter & { limit: number; offset?: number }): Promise<EventView[]> {
+  const order = filter.ahead ? Prisma.sql`ASC` : Prisma.sql`DESC`
   const found = await db().$queryRaw<ViewRow[]>`
-    SELECT ${columns} FROM "Event" e WHERE ${conditionOf(which)}
-     ORDER BY e."startsAt" ${order}, e."id" LIMIT ${which.limit} OFFSET ${which.offset ?? 0}`
+    SELECT ${columns} FROM "Event" e WHERE ${conditionOf(filter)}
+     ORDER BY e."startsAt" ${order}, e."id" LIMIT ${filter.limit} OFFSET ${filter.offset ?? 0}`
   return found.map(toView)
 }
 
@@ -192,9 +192,9 @@ export async function listTitles(beginning: string, tx: Tx = db()): Promise<stri
 }
 
 /** The number of events that `listEvents` chooses from. */
-export async function countEvents(which: Which): Promise<number> {
+export async function countEvents(filter: EventFilter): Promise<number> {
   const [count] = await db().$queryRaw<{ total: number }[]>`
-    SELECT count(*)::int AS "total" FROM "Event" e WHERE ${conditionOf(which)}`
+    SELECT count(*)::int AS "total" FROM "Event" e WHERE ${conditionOf(filter)}`
   return count?.total ?? 0
 }
 
@@ -209,12 +209,12 @@ export async function listEventsAfter(after: { id: string; startsAt: string }, l
 }
 
 /** Events as the JSON text of `{ events, next }`, latest first. Must have the same fields as `toView`. */
-export async function readEventsJson(which: {
+export async function readEventsJson(filter: {
   drafts: boolean
   limit: number
   cursor: EventCursor | null
 }): Promise<string> {
-  const { limit, cursor } = which
+  const { limit, cursor } = filter
   const from = cursor ? new Date(cursor.startsAt) : null
   const after = cursor
     ? Prisma.sql`AND (e."startsAt" < ${from}::timestamptz OR (e."startsAt" = ${from}::timestamptz AND e."id" > ${cursor.id}::uuid))`
@@ -239,7 +239,7 @@ export async function readEventsJson(which: {
           ${headcountWhere(isOffered)} AS "offered"
           FROM "Rsvp" q WHERE q."eventId" = e."id") r ON true
       LEFT JOIN "Notes" n ON n."eventId" = e."id" AND n."status" = 'published'
-     WHERE ${conditionOf({ ahead: null, drafts: which.drafts })} ${after}
+     WHERE ${conditionOf({ ahead: null, drafts: filter.drafts })} ${after}
      ORDER BY e."startsAt" DESC, e."id" LIMIT ${limit + 1}`
   const shown = found.slice(0, limit)
   const last = shown.at(-1)

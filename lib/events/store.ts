@@ -52,10 +52,10 @@ async function withSeats(tx: Tx, event: Event): Promise<Seats> {
       ) AS "waiting"`
   const last = rows.waiting.at(-1)
   const queueEnd = new Date(Math.max(rows.now.getTime(), last ? Date.parse(last.queuedAt) + 1 : 0))
-  return { event, plan: planOf(event, rows), now: rows.now, queueEnd }
+  return { event, plan: seatPlanOf(event, rows), now: rows.now, queueEnd }
 }
 
-function planOf(event: Event, { going, waiting, walkIns }: SeatRows): SeatPlan {
+function seatPlanOf(event: Event, { going, waiting, walkIns }: SeatRows): SeatPlan {
   const { status, startsAt, overAt, capacity, onlineSeats, separateSeats } = event
   const approved = waiting.filter(({ awaitsApproval, status: held }) => held === 'going' || !awaitsApproval)
   const queue = approved.map(({ id, status: held, mode, wantedMode, plusOnes, offeredUntil }) => ({
