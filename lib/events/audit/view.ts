@@ -15,8 +15,8 @@ export const auditSubjects = [
 export type AuditSubject = (typeof auditSubjects)[number]
 
 // Compile-time check that `auditSubjects` lists the subject of every action.
-type Known = AuditActions[AuditAction]['subject'] extends AuditSubject ? true : never
-const complete: Known = true
+type AllSubjectsListed = AuditActions[AuditAction]['subject'] extends AuditSubject ? true : never
+const complete: AllSubjectsListed = true
 void complete
 
 export const auditPageSize = 50
