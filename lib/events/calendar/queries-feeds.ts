@@ -18,7 +18,7 @@ import * as store from './store-feeds.ts'
 export async function getPublicCalendar(actor: Actor): Promise<string> {
   const [site, events] = await Promise.all([getSite(actor), store.listPublicEvents(calendarSpan(new Date()))])
   const name = externalSiteName(site)
-  const entries = events.map((event) => entryOf(event, name, { sequence: event.sequence }))
+  const entries = events.map((event) => feedEntryOf(event, name, { sequence: event.sequence }))
   return toCalendarFeed(name, entries, calendarOrganizerOf(name))
 }
 
@@ -32,32 +32,38 @@ export async function getOwnCalendar(actor: Actor, token: string): Promise<strin
   const [{ name }, events] = await Promise.all([getSite(actor), store.listOwnEvents(owner, calendarSpan(new Date()))])
   return toCalendarFeed(
     `My events, ${name}`,
-    events.map((event) => ownEntryOf(event, name)),
+    events.map((event) => personalFeedEntryOf(event, name)),
     calendarOrganizerOf(name),
   )
 }
 
-type Own = { sequence: number; joinUrl?: string | null; tentative?: boolean; title?: string; first?: string[] }
+type EntryOverrides = {
+  sequence: number
+  joinUrl?: string | null
+  tentative?: boolean
+  title?: string
+  first?: string[]
+}
 
-function entryOf(event: store.PublicEvent, community: string, own: Own): FeedEvent {
-  const { sequence, joinUrl = null, tentative = false, title = event.title, first = [] } = own
-  const description = [...first, ...calendarDescriptionOf(event)].join('\n\n')
+function feedEntryOf(event: store.PublicEvent, community: string, overrides: EntryOverrides): FeedEvent {
+  const { sequence, joinUrl = null, tentative = false, title = event.title, first: intro = [] } = overrides
+  const description = [...intro, ...calendarDescriptionOf(event)].join('\n\n')
   const entry = calendarEvent(event, sequence, community, joinUrl)
   return { ...entry, title, description, tentative, stampedAt: event.updatedAt }
 }
 
-const waitingWords: Partial<Record<RsvpState, { label: string; text: string }>> = {
+const waitingTexts: Partial<Record<RsvpState, { label: string; text: string }>> = {
   'to-approve': { label: 'Waiting for approval', text: 'An organizer still has to approve your RSVP.' },
   waitlisted: { label: 'Waitlist', text: 'You’re on the waitlist.' },
   offered: { label: 'Seat offered', text: 'A seat opened up for you. Accept it with the link in our email.' },
 }
 
-function ownEntryOf(event: store.OwnEvent, community: string): FeedEvent {
+function personalFeedEntryOf(event: store.OwnEvent, community: string): FeedEvent {
   const { rsvp } = event
   const sequence = Math.max(event.sequence, rsvp?.sequence ?? 0)
-  const waits = rsvp && waitingWords[rsvp.state]
+  const waits = rsvp && waitingTexts[rsvp.state]
   if (waits)
-    return entryOf(event, community, {
+    return feedEntryOf(event, community, {
       sequence,
       tentative: true,
       title: `${waits.label}: ${event.title}`,
@@ -65,12 +71,12 @@ function ownEntryOf(event: store.OwnEvent, community: string): FeedEvent {
     })
   const joinUrl = event.status !== 'published' ? null : rsvp ? joinUrlOf({ ...rsvp, event }) : joinLink(event)
   const details = event.status === 'published' ? joinDetailsOf(event) : ''
-  const first = [
+  const intro = [
     ...(rsvp ? [] : ['You moderate this event.']),
     ...(joinUrl ? [`Join online: ${joinUrl}`] : []),
     ...(details ? [details] : []),
   ]
-  return entryOf(event, community, { sequence, joinUrl, first })
+  return feedEntryOf(event, community, { sequence, joinUrl, first: intro })
 }
 
 /** An event as an item of a news feed. `text` has the time and place, then an excerpt of the description. */
@@ -79,10 +85,10 @@ export type EventNews = { id: string; url: string; title: string; text: string; 
 /** Public events for news feeds, most recently changed first. */
 export async function getEventNews(actor: Actor, limit: number): Promise<EventNews[]> {
   const [{ hourCycle }, events] = await Promise.all([getSite(actor), store.listLatestEvents(limit)])
-  return events.map((event) => newsOf(event, hourCycle, new Date()))
+  return events.map((event) => newsItemOf(event, hourCycle, new Date()))
 }
 
-function newsOf(event: store.PublicEvent, hourCycle: HourCycle, now: Date): EventNews {
+function newsItemOf(event: store.PublicEvent, hourCycle: HourCycle, now: Date): EventNews {
   const past = event.overAt <= now
   const when = formatEventTime({ ...event, hasTime: event.startTime !== null }, hourCycle, past)
   const where = placeLabel({ ...event, mode: event.mode as EventMode }, past)

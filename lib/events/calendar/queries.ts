@@ -14,7 +14,7 @@ import { senderOf } from '#lib/mail/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
 
-type Told = Pick<
+type CalendarFields = Pick<
   Event,
   | 'id'
   | 'uid'
@@ -56,7 +56,7 @@ export function eventUrl(event: Pick<Event, 'slug'>): string {
 
 /** The fields of an event's calendar entry. Pass `joinUrl` only if the recipient may have that link. */
 export function calendarEvent(
-  event: Omit<Told, 'joinUrl' | 'joinDetails'>,
+  event: Omit<CalendarFields, 'joinUrl' | 'joinDetails'>,
   sequence: number,
   community: string,
   joinUrl: string | null,
@@ -99,7 +99,7 @@ export type AddToCalendarLinks = OutlookLinks & { google: string; file: string }
 
 /** The “Add to calendar” links of a guest with a seat. They include the guest's link to join. */
 export function addToCalendarLinksOf(
-  rsvp: RsvpTokenFields & { event: Told; sequence: number },
+  rsvp: RsvpTokenFields & { event: CalendarFields; sequence: number },
   community: string,
 ): AddToCalendarLinks {
   const { event, sequence } = rsvp
@@ -110,7 +110,7 @@ export function addToCalendarLinksOf(
 
 /** The iCalendar invitation (METHOD:REQUEST) for a guest with a seat. */
 export async function invitationIcsOf(
-  rsvp: RsvpTokenFields & { event: Told; person: { name: string; email: string }; sequence: number },
+  rsvp: RsvpTokenFields & { event: CalendarFields; person: { name: string; email: string }; sequence: number },
   community: string,
 ): Promise<string> {
   const { event, person, sequence } = rsvp
@@ -130,7 +130,7 @@ export async function invitationIcsOf(
 
 /** The iCalendar cancellation (METHOD:CANCEL) that removes a canceled event or RSVP from a guest's calendar. */
 export function cancellationIcsOf(
-  rsvp: { event: Told; person: { name: string; email: string } },
+  rsvp: { event: CalendarFields; person: { name: string; email: string } },
   sequence: number,
   community: string,
 ): string {

@@ -7,13 +7,13 @@ export type FeedSpan = {
   limit: number
 }
 
-const day = 86_400_000
+const dayMs = 86_400_000
 
 /**
  * The range of a calendar feed. Events stay for a year after they end, because calendars delete what leaves the feed.
  * Canceled ones stay for 30 days, so that every calendar sees the cancellation.
  */
 export function calendarSpan(now: Date): FeedSpan {
-  const before = (days: number) => new Date(now.getTime() - days * day)
+  const before = (days: number) => new Date(now.getTime() - days * dayMs)
   return { endedAfter: before(365), cancelledAfter: before(30), limit: 1_000 }
 }

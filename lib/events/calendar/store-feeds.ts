@@ -31,7 +31,7 @@ export type PublicEvent = Omit<Row, 'summaryTree'> & { summaryTree: Root }
 
 const toPublic = <R extends Row>(row: R) => ({ ...row, summaryTree: row.summaryTree as unknown as Root })
 
-const within = ({ endedAfter, cancelledAfter, limit: most }: FeedSpan) =>
+const spanQuery = ({ endedAfter, cancelledAfter, limit: most }: FeedSpan) =>
   ({
     where: {
       OR: [
@@ -45,7 +45,7 @@ const within = ({ endedAfter, cancelledAfter, limit: most }: FeedSpan) =>
 
 /** Public events in this span, latest first. */
 export async function listPublicEvents(span: FeedSpan): Promise<PublicEvent[]> {
-  return (await db().event.findMany({ ...within(span), select: publicColumns })).map(toPublic)
+  return (await db().event.findMany({ ...spanQuery(span), select: publicColumns })).map(toPublic)
 }
 
 /** An event in a person's own calendar, with their RSVP if they have one. */
@@ -57,9 +57,9 @@ export type OwnEvent = PublicEvent & {
 
 /** The events in this span for which a person has a seat or waits for one, and those that they moderate. */
 export async function listOwnEvents(personId: string, span: FeedSpan): Promise<OwnEvent[]> {
-  const { where, ...range } = within(span)
-  const held = { personId, status: { in: ['going' as const, 'waitlisted' as const] } }
-  const theirs = { OR: [{ rsvps: { some: held } }, { moderators: { some: { personId } } }] }
+  const { where, ...range } = spanQuery(span)
+  const activeRsvp = { personId, status: { in: ['going' as const, 'waitlisted' as const] } }
+  const theirs = { OR: [{ rsvps: { some: activeRsvp } }, { moderators: { some: { personId } } }] }
   const rows = await db().event.findMany({
     ...range,
     where: { AND: [where, theirs] },
@@ -68,7 +68,7 @@ export async function listOwnEvents(personId: string, span: FeedSpan): Promise<O
       joinUrl: true,
       joinDetails: true,
       separateSeats: true,
-      rsvps: { where: held, include: { person: { select: { removedAt: true } } } },
+      rsvps: { where: activeRsvp, include: { person: { select: { removedAt: true } } } },
     },
   })
   return rows.map(({ rsvps, ...whole }) => {
