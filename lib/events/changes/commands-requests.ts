@@ -32,7 +32,7 @@ export async function changesForRequest(tx: Tx, id: string, request: ChangeReque
   if (!seats) return noSuchEvent()
   const change =
     request.action === 'edit'
-      ? editOf(seats, request, hasGuests(seats.plan) || (await isInvitationOut(tx, id)))
+      ? editOf(seats, request, hasGuests(seats.plan) || (await hasSentInvitations(tx, id)))
       : statusChangeOf(seats, request, series, series ? await listTitlesLike(tx, series.title) : [])
   if (!change.ok) return change
   if (!change.value) return ok([])
@@ -41,11 +41,11 @@ export async function changesForRequest(tx: Tx, id: string, request: ChangeReque
   return ok((await renumberSeries(tx, series, seats.now, { changes: [change.value] })).changes)
 }
 
-async function isInvitationOut(tx: Tx, id: string): Promise<boolean> {
+async function hasSentInvitations(tx: Tx, id: string): Promise<boolean> {
   return (await readDependencies(tx, [id])).get(id)?.includes('invitations') ?? false
 }
 
-function editOf({ event, now }: LockedSeats, { revision, input }: Edit, isExpected: boolean): Result<Change> {
+function editOf({ event, now }: LockedSeats, { revision, input }: Edit, hasAudience: boolean): Result<Change> {
   const row = toEventRow(input)
   if (!row.ok) return row
   if (event.revision !== revision) return editedMeanwhile('saved this event')
@@ -57,7 +57,7 @@ function editOf({ event, now }: LockedSeats, { revision, input }: Edit, isExpect
   const possible =
     (isMoved && checkClockChange(input)) ||
     checkComplete(row.value, now) ||
-    checkMove(event, row.value, isExpected, now)
+    checkMove(event, row.value, hasAudience, now)
   return possible.ok ? ok({ event, row: { ...row.value, ...mergeSettings(input, event) } }) : possible
 }
 

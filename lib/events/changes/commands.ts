@@ -63,12 +63,12 @@ export async function applyChanges(
       continue
     }
     await store.saveChange(tx, change, plan.after, now)
-    await carryOut(tx, plan, now, async (more) => void mails.push(more))
+    await applyConsequences(tx, plan, now, async (more) => void mails.push(more))
     // Skipping or restoring a date is logged for the series, not for the event.
-    if (actor && plan.before.skippedFrom === plan.after.skippedFrom) await record(tx, actor, plan)
+    if (actor && plan.before.skippedFrom === plan.after.skippedFrom) await recordChange(tx, actor, plan)
   }
   mails.push(deletionMails(done))
-  const all = changes.length > 1 ? await bundle(tx, mails.flat(), now) : mails.flat()
+  const all = changes.length > 1 ? await mergeByRecipient(tx, mails.flat(), now) : mails.flat()
   const { bulk = [], personal = [] } = Object.groupBy(all, (mail) => (isForSubscriber(mail) ? 'bulk' : 'personal'))
   await enqueueMails(tx, personal)
   await enqueueMails(tx, bulk, { bulk: true })
@@ -80,17 +80,17 @@ const isForSubscriber = ({ kind, payload }: MailPart): boolean =>
 
 /** One email for each person, with the titles of all their deleted events. */
 function deletionMails(plans: readonly Consequences[]): UnlimitedMail[] {
-  const told = plans
+  const deletions = plans
     .filter(({ deletion, refusal }) => deletion && !refusal)
     .flatMap(({ notices, before: { title } }) => notices.map(({ mail: { to } }) => ({ to, title })))
-  return [...Map.groupBy(told, ({ to }) => to)].map(([to, events]) => ({
+  return [...Map.groupBy(deletions, ({ to }) => to)].map(([to, events]) => ({
     kind: 'event-deleted',
     to,
     payload: { title: [...new Set(events.map(({ title }) => title))].join(', ') },
   }))
 }
 
-async function carryOut(tx: Tx, plan: Consequences, now: Date, post: QueueMails): Promise<void> {
+async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMails: QueueMails): Promise<void> {
   const { before, after, notices, seats, place, thanksAt } = plan
   const eventId = after.id
   if (before.date !== after.date || before.title !== after.title)
@@ -105,7 +105,7 @@ async function carryOut(tx: Tx, plan: Consequences, now: Date, post: QueueMails)
     tx,
     notices.flatMap(({ rsvp }) => rsvp ?? []),
   )
-  await post(notices.map(({ mail }) => mail))
+  await queueMails(notices.map(({ mail }) => mail))
 
   if (after.separateSeats && !before.separateSeats)
     await assignModes(tx, eventId, before.mode === 'online' ? 'online' : 'in-person')
@@ -114,10 +114,10 @@ async function carryOut(tx: Tx, plan: Consequences, now: Date, post: QueueMails)
   if (seats.requeued.length > 0) await store.moveToWaitlistEnd(tx, seats.requeued, now)
   if (seats.withdrawn.length > 0) await offerSeats(tx, seats.withdrawn, null)
   if (seats.shortened.length > 0)
-    await sendSeatOffers(tx, seats.shortened, new Date(+after.startsAt - waitlistClosesMs), post)
+    await sendSeatOffers(tx, seats.shortened, new Date(+after.startsAt - waitlistClosesMs), queueMails)
   if (plan.opens) await seatSpeakers(tx, eventId)
-  if (before.approves && !after.approves) await approveRsvps(tx, eventId, undefined, post)
-  await reconcileSeats(tx, eventId, [], { post })
+  if (before.approves && !after.approves) await approveRsvps(tx, eventId, undefined, queueMails)
+  await reconcileSeats(tx, eventId, [], { post: queueMails })
   if (plan.opens && after.seriesId) await enqueueSeatRegulars(tx, eventId)
 
   // Reminders need no update: their job computes their times from the event's start.
@@ -130,7 +130,7 @@ async function carryOut(tx: Tx, plan: Consequences, now: Date, post: QueueMails)
   }
 }
 
-function record(tx: Tx, actor: Actor, { before, after, changes }: Consequences): Promise<void> {
+function recordChange(tx: Tx, actor: Actor, { before, after, changes }: Consequences): Promise<void> {
   const about = { subject: 'event', subjectId: after.id } as const
   if (before.status === after.status)
     return recordAuditEntry(tx, actor, {
@@ -149,13 +149,13 @@ function record(tx: Tx, actor: Actor, { before, after, changes }: Consequences):
  * Merges all emails to the same person into one. A calendar may read only an email's first attachment, so the other
  * invitations are sent again shortly before their events.
  */
-async function bundle(tx: Tx, mails: readonly UnlimitedMail[], now: Date): Promise<UnlimitedMail[]> {
-  const byReader = [...Map.groupBy(mails, ({ to }) => to)]
-  const later = byReader.flatMap(([, parts]) =>
+async function mergeByRecipient(tx: Tx, mails: readonly UnlimitedMail[], now: Date): Promise<UnlimitedMail[]> {
+  const byRecipient = [...Map.groupBy(mails, ({ to }) => to)]
+  const later = byRecipient.flatMap(([, parts]) =>
     parts.flatMap(({ payload }) => ('sequence' in payload && 'rsvpId' in payload ? [payload.rsvpId] : [])).slice(1),
   )
   await store.inviteLater(tx, later, new Date(+now + reminderTimes.week.from))
-  return byReader.flatMap(([to, parts]): UnlimitedMail[] =>
+  return byRecipient.flatMap(([to, parts]): UnlimitedMail[] =>
     parts.length === 1
       ? parts
       : [{ kind: 'series-changed', to, payload: { parts: parts.map(({ to: _to, ...part }) => part) } }],

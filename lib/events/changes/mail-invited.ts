@@ -20,16 +20,16 @@ const openings = {
 } as const
 
 /** The parts of an email that depend on how its recipient was invited. `last` has a subscriber's unsubscribe link. */
-type Invited = { button: { link: MailLink }; last: MailBlock[]; why: string; headers?: Record<string, string> }
+type InviteeParts = { button: { link: MailLink }; last: MailBlock[]; why: string; headers?: Record<string, string> }
 
 /** Null unless this address was invited to the event, and has not answered. */
-export async function readInviteeParts(event: Event, to: string): Promise<Invited | null> {
-  const [reader] = await listInvited(db(), event.id, to)
-  if (!reader) return null
-  if (reader.askedFrom !== null)
-    return { button: confirmRequestButton(event, reader), last: [], why: becauseImported(reader.askedFrom) }
-  const { block, headers } = subscriberFooter(unsubscribeToken(reader.id))
-  return { button: seatButton(event, reader), last: [block], why: await whySubscribed(reader.id), headers }
+export async function readInviteeParts(event: Event, to: string): Promise<InviteeParts | null> {
+  const [invitee] = await listInvited(db(), event.id, to)
+  if (!invitee) return null
+  if (invitee.askedFrom !== null)
+    return { button: confirmRequestButton(event, invitee), last: [], why: becauseImported(invitee.askedFrom) }
+  const { block, headers } = subscriberFooter(unsubscribeToken(invitee.id))
+  return { button: seatButton(event, invitee), last: [block], why: await whySubscribed(invitee.id), headers }
 }
 
 /**
@@ -39,8 +39,8 @@ export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
   'invitation-changed': async ({ eventId, news, before }, to) => {
     const event = await findEvent(eventId)
     if (event?.status !== (news === 'cancelled' ? 'cancelled' : 'published') || isOver(event)) return null
-    const reader = await readInviteeParts(event, to)
-    if (!reader) return null
+    const invitee = await readInviteeParts(event, to)
+    if (!invitee) return null
     const site = await getSite(visitor)
     const changes = before && summarizeChanges(before, event, false, site.hourCycle)
     if (news === 'changed' && !changes) return null
@@ -53,11 +53,11 @@ export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
         { news: [first, ...(changes?.details ?? [])] },
         ...(event.cancelReason ? [{ text: event.cancelReason }] : []),
         await eventCard(event, site, false),
-        news === 'cancelled' ? upcomingLink() : reader.button,
-        ...reader.last,
+        news === 'cancelled' ? upcomingLink() : invitee.button,
+        ...invitee.last,
       ],
-      reader.why,
+      invitee.why,
     )
-    return { ...mail, ...(reader.headers && { headers: reader.headers }) }
+    return { ...mail, ...(invitee.headers && { headers: invitee.headers }) }
   },
 }

@@ -34,7 +34,7 @@ const wontTakePlace = (title: string) => `${isolateBidi(title)} won’t take pla
 const paragraphs = (...texts: (string | null | undefined)[]) => texts.flatMap((text) => (text ? [{ text }] : []))
 
 /** Collects the event's old values and the organizers' notes from the payloads of these emails. */
-function newsIn(parts: readonly MailPart[]): { edits: EventBefore[]; notes: string[] } {
+function editsAndNotesOf(parts: readonly MailPart[]): { edits: EventBefore[]; notes: string[] } {
   const edits = parts.flatMap(({ payload }) => ('before' in payload && payload.before) || [])
   return { edits, notes: [...new Set(parts.flatMap(({ payload }) => ('note' in payload && payload.note) || []))] }
 }
@@ -51,7 +51,7 @@ const openings = [
 ] as const
 
 /** An updated invitation. It replaces earlier ones that are still unsent, so it reports their changes too. */
-async function inviteAgain(
+async function updatedInvitationMail(
   own: MailPart<'event-changed' | 'event-restored'>,
   to: string,
 ): Promise<RenderedMail | null> {
@@ -62,7 +62,7 @@ async function inviteAgain(
   const kinds = ['event-changed' as const, ...openings.map(([kind]) => kind)]
   const parts = [...(await readUnsentMails(db(), { kinds, to, rsvpId })), own]
   const [, subject = 'Changed', opening] = openings.find(([kind]) => parts.some((part) => part.kind === kind)) ?? []
-  const { edits, notes } = newsIn(parts)
+  const { edits, notes } = editsAndNotesOf(parts)
   const any = (flag: 'link' | 'details' | 'choice') => edits.some((edit) => edit[flag])
   const before = edits[0] && { ...edits[0], link: any('link'), details: any('details'), choice: any('choice') }
   return invitationMail(rsvpId, to, sequence, subject, (event, site) => {
@@ -78,9 +78,9 @@ async function inviteAgain(
 export function roleNewsMail(
   { eventId, person }: RsvpForMail,
   news: MailPayloads['role-news']['news'],
-  words: Pick<MailPayloads['role-news'], 'before' | 'note'> = {},
+  extraPayload: Pick<MailPayloads['role-news'], 'before' | 'note'> = {},
 ): Promise<RenderedMail | null> {
-  return changeMails['role-news']({ ...words, eventId, news }, person.email)
+  return changeMails['role-news']({ ...extraPayload, eventId, news }, person.email)
 }
 
 /** Emails about what an organizer changed. */
@@ -88,8 +88,8 @@ export const changeMails: Pick<
   MailTemplates,
   'event-changed' | 'event-cancelled' | 'event-restored' | 'event-deleted' | 'role-news'
 > = {
-  'event-changed': (payload, to) => inviteAgain({ kind: 'event-changed', payload }, to),
-  'event-restored': (payload, to) => inviteAgain({ kind: 'event-restored', payload }, to),
+  'event-changed': (payload, to) => updatedInvitationMail({ kind: 'event-changed', payload }, to),
+  'event-restored': (payload, to) => updatedInvitationMail({ kind: 'event-restored', payload }, to),
   'event-cancelled': async ({ rsvpId, sequence }, to) => {
     const rsvp = await rsvpForMail(rsvpId, to)
     if (rsvp?.status === 'cancelled') return roleNewsMail(rsvp, 'cancelled')
@@ -164,7 +164,7 @@ export const changeMails: Pick<
   },
 }
 
-const standings: Partial<Record<string, string>> = {
+const rsvpStateTexts: Partial<Record<string, string>> = {
   going: 'You have a seat.',
   waitlisted: 'You’re on the waitlist.',
   offered: 'A seat opened up for you. Accept it soon, or it goes to the next person.',
@@ -176,16 +176,16 @@ async function entryOf({ kind, payload }: MailPart, to: string) {
   const rsvp = 'rsvpId' in payload && payload.rsvpId ? await rsvpForMail(payload.rsvpId, to) : null
   const event = rsvp?.event ?? ('eventId' in payload ? await findEvent(payload.eventId) : null)
   if (!event) return null
-  const reader = kind === 'invitation-changed' ? await readInviteeParts(event, to) : null
+  const invitee = kind === 'invitation-changed' ? await readInviteeParts(event, to) : null
   const standing = rsvp
     ? {
-        text: standings[guestState(rsvp, rsvp.person)] ?? 'Your RSVP has ended.',
+        text: rsvpStateTexts[guestState(rsvp, rsvp.person)] ?? 'Your RSVP has ended.',
         links: [{ label: 'See or change your RSVP', url: manageRsvpUrl(rsvp) }],
       }
-    : reader
-      ? { text: 'You’re invited.', links: [reader.button.link] }
+    : invitee
+      ? { text: 'You’re invited.', links: [invitee.button.link] }
       : { text: 'You have a role.', links: [{ label: 'Event details', url: eventUrl(event) }] }
-  return { event, reader, zone: rsvp && guestTimeZoneOf(rsvp), standing, hasSeat: rsvp?.status === 'going' }
+  return { event, reader: invitee, zone: rsvp && guestTimeZoneOf(rsvp), standing, hasSeat: rsvp?.status === 'going' }
 }
 
 /**
@@ -217,7 +217,7 @@ export async function mergedSeriesMail(
       ? ['Published', 'are published now']
       : ['Changed', 'changed']
   const blocks = entries.map(async ({ event, zone, standing, hasSeat, part }): Promise<MailBlock[]> => {
-    const [before] = newsIn([part]).edits
+    const [before] = editsAndNotesOf([part]).edits
     const headline = before && summarizeChanges(before, event, hasSeat, site.hourCycle)?.headline
     const about = { ...(await eventCard(event, site, false, zone)), cover: undefined }
     return isCancelled
@@ -225,24 +225,28 @@ export async function mergedSeriesMail(
       : [about, { ...standing, text: headline ? `${headline} ${standing.text}` : standing.text }]
   })
   const [calendar, ...moreCalendars] = current.flatMap(({ mail }) => mail.calendar ?? [])
-  const readers = current.flatMap((entry) => entry.reader ?? [])
-  const reader = readers.find(({ headers }) => headers) ?? readers[0]
+  const invitees = current.flatMap((entry) => entry.reader ?? [])
+  const invitee = invitees.find(({ headers }) => headers) ?? invitees[0]
   const mail = renderMail(
     subjectOf(subject, { title: seriesName(first.event.title) }),
     site,
     [
       { news: [`These events ${opening}.`] },
-      ...paragraphs(first.event.cancelReason, ...newsIn(parts).notes),
+      ...paragraphs(first.event.cancelReason, ...editsAndNotesOf(parts).notes),
       ...(await Promise.all(blocks)).flat(),
       ...paragraphs(deleted && wontTakePlace(deleted.title)),
       ...(moreCalendars.length > 0
         ? [{ small: 'If your calendar doesn’t update all of them, open the attached files.' }]
         : []),
-      ...(reader?.last ?? []),
+      ...(invitee?.last ?? []),
     ],
-    reader && current.every((entry) => entry.reader)
-      ? reader.why
+    invitee && current.every((entry) => entry.reader)
+      ? invitee.why
       : 'You got this email because of your RSVPs or roles at these events.',
   )
-  return { ...mail, ...(calendar && { calendar, moreCalendars }), ...(reader?.headers && { headers: reader.headers }) }
+  return {
+    ...mail,
+    ...(calendar && { calendar, moreCalendars }),
+    ...(invitee?.headers && { headers: invitee.headers }),
+  }
 }

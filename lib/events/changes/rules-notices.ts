@@ -75,29 +75,29 @@ export function valuesBeforeEdit(event: NotifiedFields, after: NotifiedFields): 
   return { title, mode, startsAt: startsAt.toISOString(), endsAt: endsAt.toISOString(), timeZone, place, ...online }
 }
 
-type Now = NotifiedFields & { startTime: string | null }
+type CurrentEvent = NotifiedFields & { startTime: string | null }
 
 /** One change: its name for the headline, and a sentence with the new and the old value. */
-type News = { name: string; detail: string }
+type ChangeText = { name: string; detail: string }
 
-const newAndOld = (now: string, before: string) => `${now}\nIt was: ${before}`
+const newAndOld = (current: string, before: string) => `${current}\nIt was: ${before}`
 
-const modeWords = (mode: string) =>
+const modeText = (mode: string) =>
   mode === 'in-person' ? 'in person only' : mode === 'online' ? 'online only' : 'in person and online'
 
-function modeNews(before: string, now: Now): string {
-  if (now.separateSeats && now.mode !== 'hybrid')
-    return `You can now choose to join in person or online. Your seat is ${modeLabel(now.mode as EventMode)}: to switch, open your RSVP.`
-  return newAndOld(`We now meet ${modeWords(now.mode)}.`, modeWords(before))
+function modeChangeText(before: string, current: CurrentEvent): string {
+  if (current.separateSeats && current.mode !== 'hybrid')
+    return `You can now choose to join in person or online. Your seat is ${modeLabel(current.mode as EventMode)}: to switch, open your RSVP.`
+  return newAndOld(`We now meet ${modeText(current.mode)}.`, modeText(before))
 }
 
-function linkNews(before: EventBefore, now: Now): string {
-  if (joinLink(now) === null) return 'There’s no link to join anymore.'
+function linkChangeText(before: EventBefore, current: CurrentEvent): string {
+  if (joinLink(current) === null) return 'There’s no link to join anymore.'
   return before.hadLink === false ? 'There’s a link to join now.' : 'The link to join is a new one.'
 }
 
-function placeNews(before: EventBefore, now: Now): string {
-  const place = now.place ? `New place: ${isolateBidi(now.place)}` : 'There’s no place to go to anymore.'
+function placeChangeText(before: EventBefore, current: CurrentEvent): string {
+  const place = current.place ? `New place: ${isolateBidi(current.place)}` : 'There’s no place to go to anymore.'
   return before.place ? newAndOld(place, isolateBidi(before.place)) : place
 }
 
@@ -105,28 +105,33 @@ function placeNews(before: EventBefore, now: Now): string {
  * Describes the changes that affect one recipient.
  * @param knowsLink - true for guests with a seat
  */
-function newsOf(before: EventBefore, now: Now, knowsLink: boolean, hourCycle: HourCycle): News[] {
-  const { title = now.title, mode = now.mode, timeZone } = before
+function changeTextsOf(
+  before: EventBefore,
+  current: CurrentEvent,
+  knowsLink: boolean,
+  hourCycle: HourCycle,
+): ChangeText[] {
+  const { title = current.title, mode = current.mode, timeZone } = before
   const [startsAt, endsAt] = [new Date(before.startsAt), new Date(before.endsAt)]
-  const moved = startsAt.getTime() !== now.startsAt.getTime() || endsAt.getTime() !== now.endsAt.getTime()
-  const news: News[] = []
-  if (title !== now.title)
-    news.push({ name: 'title', detail: newAndOld(`New title: ${isolateBidi(now.title)}`, isolateBidi(title)) })
+  const moved = startsAt.getTime() !== current.startsAt.getTime() || endsAt.getTime() !== current.endsAt.getTime()
+  const news: ChangeText[] = []
+  if (title !== current.title)
+    news.push({ name: 'title', detail: newAndOld(`New title: ${isolateBidi(current.title)}`, isolateBidi(title)) })
   if (moved) {
-    const hasTime = now.startTime !== null
-    const otherYear = startsAt.getUTCFullYear() !== now.startsAt.getUTCFullYear()
+    const hasTime = current.startTime !== null
+    const otherYear = startsAt.getUTCFullYear() !== current.startsAt.getUTCFullYear()
     const was = formatEventTime({ startsAt, endsAt, timeZone, hasTime }, hourCycle, otherYear)
     news.push({
       name: 'time',
-      detail: newAndOld(`New time: ${formatEventTime({ ...now, hasTime }, hourCycle, otherYear)}`, was),
+      detail: newAndOld(`New time: ${formatEventTime({ ...current, hasTime }, hourCycle, otherYear)}`, was),
     })
   }
-  if (before.place !== now.place) news.push({ name: 'place', detail: placeNews(before, now) })
-  if (mode !== now.mode || (before.choice && now.separateSeats))
-    news.push({ name: 'way to join', detail: modeNews(mode, now) })
-  if (knowsLink && before.link && (now.mode !== 'in-person' || !now.separateSeats))
-    news.push({ name: 'link to join', detail: linkNews(before, now) })
-  if (knowsLink && before.details && joinDetailsOf(now))
+  if (before.place !== current.place) news.push({ name: 'place', detail: placeChangeText(before, current) })
+  if (mode !== current.mode || (before.choice && current.separateSeats))
+    news.push({ name: 'way to join', detail: modeChangeText(mode, current) })
+  if (knowsLink && before.link && (current.mode !== 'in-person' || !current.separateSeats))
+    news.push({ name: 'link to join', detail: linkChangeText(before, current) })
+  if (knowsLink && before.details && joinDetailsOf(current))
     news.push({ name: 'details for joining online', detail: 'There are new details for joining online.' })
   return news
 }
@@ -134,11 +139,11 @@ function newsOf(before: EventBefore, now: Now, knowsLink: boolean, hourCycle: Ho
 /** A headline, and a sentence for each change. Null if later edits have undone all changes. */
 export function summarizeChanges(
   before: EventBefore,
-  now: Now,
+  current: CurrentEvent,
   knowsLink: boolean,
   hourCycle: HourCycle,
 ): { headline: string; details: string[] } | null {
-  const news = newsOf(before, now, knowsLink, hourCycle)
+  const news = changeTextsOf(before, current, knowsLink, hourCycle)
   if (news.length === 0) return null
   const names = withAnd(news.map(({ name }) => name))
   return { headline: `The ${names} changed.`, details: news.map(({ detail }) => detail) }

@@ -6,13 +6,13 @@ import type { ChangeContext, Dependency, EventVersion } from './rules-situation.
 export type Removal = 'unpublish' | 'skip' | 'delete-draft' | 'end-series' | 'delete-series' | 'edit-series'
 
 /** What a removal could break or destroy. `text` and `settings` mean the event's own, not those of its series. */
-type Stake = Dependency | 'guests' | 'text' | 'settings'
+type Blocker = Dependency | 'guests' | 'text' | 'settings'
 
 /**
  * What blocks each kind of removal. An event's own text is deleted only if an organizer deletes that draft, after a
  * warning.
  */
-const obstacles: Record<Removal, readonly Stake[]> = {
+const blockersByRemoval: Record<Removal, readonly Blocker[]> = {
   unpublish: ['guests', 'invitations'],
   skip: ['invitations', 'writing', 'people'],
   'delete-draft': ['writing', 'invitations'],
@@ -23,7 +23,7 @@ const obstacles: Record<Removal, readonly Stake[]> = {
 
 const cancelInstead = 'Cancel the event instead, so they hear about it.'
 
-const reasons: Record<Stake, { published: string; draft?: string }> = {
+const reasons: Record<Blocker, { published: string; draft?: string }> = {
   guests: { published: 'People have already RSVP’d. Cancel the event instead, so they get an email.' },
   invitations: {
     published: `People were invited, and their button needs this event. ${cancelInstead}`,
@@ -44,14 +44,14 @@ export const isDeletion = (removal: Removal | undefined): boolean =>
 
 /** Whether anything that depends on the event (invitations, topics, people) blocks this removal. */
 export const isRemovalBlocked = (removal: Removal, ties: readonly Dependency[]): boolean =>
-  ties.some((tie) => obstacles[removal].includes(tie))
+  ties.some((tie) => blockersByRemoval[removal].includes(tie))
 
-const texts: readonly OwnSetting[] = ['title', 'summary', 'questions', 'cover']
+const textSettings: readonly OwnSetting[] = ['title', 'summary', 'questions', 'cover']
 
 /** Labels for the texts that were written for this event alone, not for its series. */
 export function ownTextOf(event: EventVersion): string[] {
   return [
-    ...ownSettingsOf(event).flatMap((name) => (texts.includes(name) ? settingsPhrase([name]) : [])),
+    ...ownSettingsOf(event).flatMap((name) => (textSettings.includes(name) ? settingsPhrase([name]) : [])),
     ...(Array.isArray(event.links) && event.links.length > 0 ? ['links'] : []),
     ...(event.inviteNote ? ['invitation note'] : []),
   ]
@@ -63,7 +63,7 @@ export function removalRefusalOf(
   event: EventVersion,
   { ties, guests, walkIns }: ChangeContext,
 ): Failure | null {
-  const atStake: Record<Stake, boolean> = {
+  const isPresent: Record<Blocker, boolean> = {
     invitations: ties.includes('invitations'),
     writing: ties.includes('writing'),
     people: ties.includes('people'),
@@ -71,8 +71,8 @@ export function removalRefusalOf(
     text: ownTextOf(event).length > 0,
     settings: event.ownFields.length > 0,
   }
-  const stake = obstacles[removal].find((one) => atStake[one])
-  if (!stake) return null
-  const { published, draft = published } = reasons[stake]
+  const blocker = blockersByRemoval[removal].find((one) => isPresent[one])
+  if (!blocker) return null
+  const { published, draft = published } = reasons[blocker]
   return fail('conflict', 'people-come', event.status === 'draft' ? draft : published).failure
 }

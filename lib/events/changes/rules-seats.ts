@@ -52,7 +52,7 @@ export function seatChangesOf(
   const seatsIn = (pool: Pool) => pools[pool] ?? { capacity: 0, taken: 0 }
   const wanted = (guest: Guest) => poolOf(after, guest.wantedMode ?? guest.mode)
   /** Takes the seats that a guest needs, if there are enough. */
-  const take = (guest: Guest): boolean => {
+  const tryTakeSeats = (guest: Guest): boolean => {
     const seats = seatsIn(wanted(guest))
     if (seats.capacity !== null && seats.taken + sizeOf(guest) > seats.capacity) return false
     seats.taken += sizeOf(guest)
@@ -71,12 +71,12 @@ export function seatChangesOf(
   const closes = +after.startsAt - waitlistClosesMs
   const offered = guests.filter(({ offeredUntil }) => offeredUntil !== null)
   const mayOffer = after.status === 'published' && closes > +now
-  const held = new Set(offered.filter((guest) => mayOffer && staying.includes(guest) && take(guest)))
+  const held = new Set(offered.filter((guest) => mayOffer && staying.includes(guest) && tryTakeSeats(guest)))
 
   // People already waiting for these seats go before displaced guests, unless the event is hybrid.
   const waiting = staying.filter((guest) => guest.status === 'waitlisted' && !guest.awaitsApproval && !held.has(guest))
-  const first = after.mode === 'hybrid' || !mayOffer ? [] : waiting.filter(take)
-  const unseated = displaced.filter((guest) => guest.status === 'going' && !take(guest))
+  const first = after.mode === 'hybrid' || !mayOffer ? [] : waiting.filter(tryTakeSeats)
+  const unseated = displaced.filter((guest) => guest.status === 'going' && !tryTakeSeats(guest))
   for (const guest of first) seatsIn(wanted(guest)).taken -= sizeOf(guest)
   const requeued = [...unseated, ...displaced.filter(({ status }) => status !== 'going')]
 

@@ -71,11 +71,11 @@ function versionAfter(
   const after = { ...event, ...row, status, skippedFrom, overAt: closedAt ?? (row ?? event).endsAt }
   const isCancelled = (skippedFrom ?? status) === 'cancelled'
   const isFirst = event.status === 'draft' && status === 'published'
-  const isNews =
+  const needsNewSequence =
     status !== event.status || changesOf(event, after).length > 0 || event.separateSeats !== after.separateSeats
   return {
     ...after,
-    sequence: event.sequence + (isNews && !isFirst ? 1 : 0),
+    sequence: event.sequence + (needsNewSequence && !isFirst ? 1 : 0),
     cancelReason: isCancelled ? (cancelReason ?? event.cancelReason) : null,
     cancelledAs: isCancelled ? (event.cancelledAs ?? snapshotOf(event)) : null,
   }
@@ -92,9 +92,9 @@ export function asKnownToGuests(event: EventVersion): NotifiedFields {
 }
 
 /** The kind of change that emails and webhooks report. */
-type Headline = 'published' | 'changed' | 'cancelled' | 'restored'
+type ChangeKind = 'published' | 'changed' | 'cancelled' | 'restored'
 
-function headlineOf(before: EventVersion, after: EventVersion, now: Date): Headline | null {
+function changeKindOf(before: EventVersion, after: EventVersion, now: Date): ChangeKind | null {
   if (before.status === 'draft') return after.status === 'published' ? 'published' : null
   if (now >= after.overAt) return null
   if (before.status === 'cancelled') return after.status === 'published' ? 'restored' : null
@@ -107,28 +107,28 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   const after = versionAfter(change, found)
   const situation = removal === 'skip' ? { ...found, guests: [] } : found
   const { now, guests, messages, knownPlaces } = situation
-  const headline = headlineOf(before, after, now)
+  const headline = changeKindOf(before, after, now)
   const changes = changesOf(asKnownToGuests(before), after)
   // Published notes mean that the event did take place, so its attendance stays.
   const clearsAttendance = isPostponed(before, after, now) && situation.hasAttendance && !situation.hasNotes
   const seats = seatChangesOf(before, after, clearsAttendance ? { ...situation, walkIns: 0 } : situation)
-  const isOn = after.status === 'published' && now < after.overAt
-  const opens = isOn && before.status !== 'published'
+  const isUpcoming = after.status === 'published' && now < after.overAt
+  const opens = isUpcoming && before.status !== 'published'
   const closes = before.status === 'published' && after.status !== 'published'
   const isMoved = +before.startsAt !== +after.startsAt
   const isRepeated = (reminder: Reminder) =>
     guests.some((guest) => {
-      const named = guest[`${reminder}Reminder`]
-      return named !== null && +after.startsAt - +named >= resendAfterDelayMs[reminder]
+      const remindedStart = guest[`${reminder}Reminder`]
+      return remindedStart !== null && +after.startsAt - +remindedStart >= resendAfterDelayMs[reminder]
     })
   const [from, to] = [before.place, after.place]
   const isPublicNews = headline !== 'changed' || changes.some((what) => what !== 'link' && what !== 'details')
   const webhook = headline === 'published' ? 'event.published' : 'event.changed'
   const hasWebhook = headline && isPublicNews && after.status !== 'draft' && situation.webhookKinds.includes(webhook)
-  const told = isDeletion(removal)
+  const notified = isDeletion(removal)
     ? { notices: deletionNotices(before, situation, choices), invited: [] }
     : headline
-      ? toldOf({ ...choices, headline, before, after, seats }, situation)
+      ? notificationsOf({ ...choices, headline, before, after, seats }, situation)
       : { notices: [], invited: [] }
   return {
     before,
@@ -137,13 +137,14 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
     deletion: isDeletion(removal) ? { ownText: ownTextOf(before) } : null,
     released: removal === 'skip' ? found.guests.map(({ id }) => id) : [],
     changes,
-    ...told,
+    ...notified,
     seats,
     clearsAttendance,
     opens,
-    reminders: isOn && isMoved ? reminders.filter((one) => isRepeated(one) && !after.mutedReminders.includes(one)) : [],
+    reminders:
+      isUpcoming && isMoved ? reminders.filter((one) => isRepeated(one) && !after.mutedReminders.includes(one)) : [],
     stoppedMessages: messages.filter(({ sendAt }) => closes || (isMoved && sendAt !== null && sendAt > now)),
-    thanksAt: situation.hasNotes && isOn && (opens || +before.overAt !== +after.overAt) ? after.overAt : null,
+    thanksAt: situation.hasNotes && isUpcoming && (opens || +before.overAt !== +after.overAt) ? after.overAt : null,
     place:
       from && to && knownPlaces.includes(from) && !knownPlaces.includes(to)
         ? { from, to, isSame: choices.samePlace ?? false }
@@ -152,23 +153,23 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   }
 }
 
-type Telling = Choices & { headline: Headline; before: EventVersion; after: EventVersion; seats: SeatChanges }
+type NoticeInput = Choices & { headline: ChangeKind; before: EventVersion; after: EventVersion; seats: SeatChanges }
 
 function deletionNotices(
   { title, overAt }: EventVersion,
   { now, roleHolders: helpers }: ChangeContext,
   { emailGuests }: Choices,
 ): Notice[] {
-  const readers = new Set(now < overAt && emailGuests !== false ? helpers.map(({ email }) => email) : [])
-  return [...readers].map((to) => ({ group: 'role', mail: { kind: 'event-deleted', to, payload: { title } } }))
+  const recipients = new Set(now < overAt && emailGuests !== false ? helpers.map(({ email }) => email) : [])
+  return [...recipients].map((to) => ({ group: 'role', mail: { kind: 'event-deleted', to, payload: { title } } }))
 }
 
 /**
  * Who is emailed about a change. Invitations state only time and place, so other edits don't concern invited people.
  */
-function toldOf(telling: Telling, situation: ChangeContext): Pick<Consequences, 'notices' | 'invited'> {
-  const { headline: news, before, after } = telling
-  const notices = noticesOf(telling, situation)
+function notificationsOf(input: NoticeInput, situation: ChangeContext): Pick<Consequences, 'notices' | 'invited'> {
+  const { headline: news, before, after } = input
+  const notices = noticesOf(input, situation)
   const known = asKnownToGuests(before)
   const isMoved = changesOf(known, after).some((what) => what === 'time' || what === 'place' || what === 'mode')
   if (news === 'published' || (news === 'changed' && !isMoved)) return { notices, invited: [] }
@@ -176,7 +177,7 @@ function toldOf(telling: Telling, situation: ChangeContext): Pick<Consequences, 
   const invited = situation.invited.filter(({ email }) => !covered.has(email))
   // Without the note: it is written for guests, and may hold a door code.
   const payload = { eventId: after.id, news, before: valuesBeforeEdit(known, after) }
-  const toInvited = (telling.emailInvited ? invited : []).map(
+  const toInvited = (input.emailInvited ? invited : []).map(
     ({ email: to }): Notice => ({
       group: 'invited',
       mail: { kind: 'invitation-changed', to, payload },
@@ -186,23 +187,23 @@ function toldOf(telling: Telling, situation: ChangeContext): Pick<Consequences, 
 }
 
 /** One email for each person. Someone with both an RSVP and a role gets the guest's email. */
-function noticesOf(telling: Telling, { guests, roleHolders: helpers }: ChangeContext): Notice[] {
-  const { headline, after } = telling
+function noticesOf(input: NoticeInput, { guests, roleHolders: helpers }: ChangeContext): Notice[] {
+  const { headline, after } = input
   if (headline === 'published')
     return helpers.map((helper) => ({ group: 'role', mail: publishedMail(after.id, helper) }))
-  const toGuests = guests.flatMap((guest) => guestNotice(telling, guest) ?? [])
-  if (telling.emailGuests === false) return toGuests
+  const toGuests = guests.flatMap((guest) => guestNotice(input, guest) ?? [])
+  if (input.emailGuests === false) return toGuests
   const seated = guests.filter(({ status }) => status === 'going').map(({ person }) => person.email)
   const covered = new Set([...seated, ...toGuests.map(({ mail }) => mail.to)])
-  const known = asKnownToGuests(telling.before)
-  const toHelpers = [...Map.groupBy(helpers, ({ email }) => email)].flatMap(([to, roles]): Notice[] => {
+  const known = asKnownToGuests(input.before)
+  const toRoleHolders = [...Map.groupBy(helpers, ({ email }) => email)].flatMap(([to, roles]): Notice[] => {
     const moderates = roles.some(({ role }) => role === 'moderator')
     const matters = changesOf(known, after).some((what) => moderates || (what !== 'link' && what !== 'details'))
     if (covered.has(to) || (headline === 'changed' && !matters)) return []
-    const payload = { eventId: after.id, news: headline, ...said(valuesBeforeEdit(known, after), telling) }
+    const payload = { eventId: after.id, news: headline, ...changeDetails(valuesBeforeEdit(known, after), input) }
     return [{ group: 'role', mail: { kind: 'role-news', to, payload } }]
   })
-  return [...toGuests, ...toHelpers]
+  return [...toGuests, ...toRoleHolders]
 }
 
 function publishedMail(eventId: string, { email: to, role }: RoleHolder): UnlimitedMail {
@@ -211,16 +212,19 @@ function publishedMail(eventId: string, { email: to, role }: RoleHolder): Unlimi
     : { kind: 'event-role-assigned', to, payload: { eventId, role } }
 }
 
-const said = (before: EventBefore | null, { note }: Choices) => ({ ...(before && { before }), ...(note && { note }) })
+const changeDetails = (before: EventBefore | null, { note }: Choices) => ({
+  ...(before && { before }),
+  ...(note && { note }),
+})
 
-function guestNotice(telling: Telling, guest: Guest): Notice | null {
-  const { headline, before, after, seats } = telling
+function guestNotice(input: NoticeInput, guest: Guest): Notice | null {
+  const { headline, before, after, seats } = input
   const { id: rsvpId, person } = guest
   const to = person.email
   const losesOffer = guest.status !== 'going' && seats.withdrawn.includes(rsvpId)
   const lost = seats.unseated.includes(rsvpId) ? ('seat' as const) : losesOffer ? ('offer' as const) : null
   const news = changeNoticeFor({ ...guest, mode: modeAfter(before, after, guest.mode) }, asKnownToGuests(before), after)
-  if (!lost && (telling.emailGuests === false || (headline === 'changed' && !news))) return null
+  if (!lost && (input.emailGuests === false || (headline === 'changed' && !news))) return null
   const group = guest.status === 'going' ? 'going' : guest.awaitsApproval ? 'unapproved' : 'waiting'
   const sequence = nextSequenceIfInvited(guest, after.sequence)
   const rsvp = { id: rsvpId, sequence }
@@ -229,14 +233,14 @@ function guestNotice(telling: Telling, guest: Guest): Notice | null {
     const payload = { rsvpId, sequence: wasInvited ? sequence : null }
     return { group, mail: { kind: 'event-cancelled', to, payload }, ...(wasInvited && { rsvp }) }
   }
-  const words = { rsvpId, ...said(news, telling) }
+  const basePayload = { rsvpId, ...changeDetails(news, input) }
   if (guest.status === 'going' && !lost) {
     const kind = headline === 'restored' ? 'event-restored' : 'event-changed'
-    return { group, rsvp, mail: { kind, to, payload: { ...words, sequence } } }
+    return { group, rsvp, mail: { kind, to, payload: { ...basePayload, sequence } } }
   }
   // A guest without a seat needs the event removed from their calendar. The cancellation email may never have been
   // sent.
   const withdraws = wasInvited && (lost === 'seat' || headline === 'restored')
-  const payload = { ...words, [headline]: true, ...(lost && { lost }), ...(withdraws && { sequence }) } as const
+  const payload = { ...basePayload, [headline]: true, ...(lost && { lost }), ...(withdraws && { sequence }) } as const
   return { group, mail: { kind: 'rsvp-waitlisted', to, payload }, ...(withdraws && { rsvp }) }
 }

@@ -7,7 +7,7 @@ const messagesToSubscribers = (eventId: Prisma.Sql) =>
   Prisma.sql`"GuestMessage" g WHERE g."eventId" = ${eventId} AND 'subscribers' = ANY(g."audience") AND g."mailed" > 0`
 
 /** SQL for the unconfirmed RSVP requests of imported guests. Their email `m` counts as an invitation too. */
-const askedGuests = (eventId: Prisma.Sql) => Prisma.sql`
+const invitedImportedGuests = (eventId: Prisma.Sql) => Prisma.sql`
   "RsvpRequest" q JOIN "OutgoingMail" m ON m."recipient" = q."email" AND m."kind" = 'guest-asked'
      AND m."payload"->>'requestId' = q."id"::text AND m."droppedAt" IS NULL
    WHERE q."eventId" = ${eventId} AND q."confirmedAt" IS NULL`
@@ -24,7 +24,7 @@ export async function readDependencies(
     SELECT e."id", array_remove(ARRAY[
       CASE WHEN e."overAt" > clock_timestamp() AND (
            EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id" AND (a."mailed" > 0 OR a."finishedAt" IS NULL))
-        OR EXISTS (SELECT 1 FROM ${askedGuests(Prisma.sql`e."id"`)})
+        OR EXISTS (SELECT 1 FROM ${invitedImportedGuests(Prisma.sql`e."id"`)})
         OR EXISTS (SELECT 1 FROM ${messagesToSubscribers(Prisma.sql`e."id"`)})) THEN 'invitations' END,
       CASE WHEN EXISTS (SELECT 1 FROM "Topic" t WHERE t."boardId" = e."id")
         OR EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id") THEN 'writing' END,
@@ -57,7 +57,7 @@ export async function listInvited(tx: Tx, eventId: string, only?: string): Promi
            WHERE s."endedAt" IS NULL AND (${event} = ANY(s."invitedTo") OR s."confirmedAt" <= (
              SELECT max(coalesce(g."finishedAt", 'infinity')) FROM ${messagesToSubscribers(event)}))
           UNION ALL
-          SELECT q."id", q."email", q."name", m."payload"->>'source' FROM ${askedGuests(event)} AND NOT has_unsubscribed(q."email")
+          SELECT q."id", q."email", q."name", m."payload"->>'source' FROM ${invitedImportedGuests(event)} AND NOT has_unsubscribed(q."email")
         ) invitation ${only ? Prisma.sql`WHERE "email" = ${only}` : Prisma.empty} ORDER BY "email", "askedFrom" NULLS FIRST
       ) i LEFT JOIN "Person" p ON p."email" = i."email"
      WHERE p."removedAt" IS NULL AND NOT EXISTS (SELECT 1 FROM "Rsvp" r WHERE r."eventId" = ${event} AND r."personId" = p."id")

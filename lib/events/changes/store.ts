@@ -12,7 +12,7 @@ import type { ChangeContext, EventVersion, RoleHolder } from './rules-situation.
 import { listInvited, readDependencies } from './store-ties.ts'
 
 /** Everyone with a role at an event, also moderators who have not signed in yet. */
-async function listHelpers(tx: Tx, eventId: string): Promise<RoleHolder[]> {
+async function listAllRoleHolders(tx: Tx, eventId: string): Promise<RoleHolder[]> {
   const moderators = (await moderatorAddresses(tx, eventId)).map((email) => ({ email, role: 'moderator' as const }))
   return [...moderators, ...(await listRoleRecipients(tx, eventId))]
 }
@@ -43,7 +43,7 @@ export async function readChangeContext(tx: Tx, { event, row, removal }: Change,
     now,
     messages,
     guests: await listActiveRsvps(tx, eventId),
-    roleHolders: await listHelpers(tx, eventId),
+    roleHolders: await listAllRoleHolders(tx, eventId),
     invited: removal ? [] : await listInvited(tx, eventId),
     ties: (removal && (await readDependencies(tx, [eventId])).get(eventId)) ?? [],
   }
@@ -65,8 +65,11 @@ export async function saveChange(tx: Tx, { event, row }: Change, after: EventVer
     summaryTree: json(row.summaryTree),
     questionList: reviseQuestions(questionsOf(event), row.questions),
   }
-  const standing = { status, skippedFrom, sequence, cancelReason, cancelledAs: cancelledAs ?? Prisma.DbNull }
-  await tx.event.update({ where: { id }, data: { ...fields, ...standing, revision: { increment: 1 }, updatedAt: now } })
+  const statusFields = { status, skippedFrom, sequence, cancelReason, cancelledAs: cancelledAs ?? Prisma.DbNull }
+  await tx.event.update({
+    where: { id },
+    data: { ...fields, ...statusFields, revision: { increment: 1 }, updatedAt: now },
+  })
   await notify(tx, 'quorum_board', id)
 }
 

@@ -19,7 +19,7 @@ export type Confirmation = {
   place: { from: string; to: string } | null
 }
 
-const groupWords: Record<Exclude<Notice['group'], 'invited'>, string> = {
+const groupLabels: Record<Exclude<Notice['group'], 'invited'>, string> = {
   going: 'going',
   waiting: 'on the waitlist',
   unapproved: 'waiting for approval',
@@ -27,9 +27,9 @@ const groupWords: Record<Exclude<Notice['group'], 'invited'>, string> = {
 }
 
 /** Summarizes who gets an email. Each person counts once, in the first group that they belong to. */
-function readersOf(notices: readonly Notice[]): string | null {
+function recipientsSummaryOf(notices: readonly Notice[]): string | null {
   const seen = new Set<string>()
-  const groups = Object.entries(groupWords).flatMap(([group, words]) => {
+  const groups = Object.entries(groupLabels).flatMap(([group, words]) => {
     const earlier = seen.size
     for (const notice of notices) if (notice.group === group) seen.add(notice.mail.to)
     const count = seen.size - earlier
@@ -38,40 +38,40 @@ function readersOf(notices: readonly Notice[]): string | null {
   return groups.length > 0 ? withAnd(groups) : null
 }
 
-const mostNames = 100
+const maxNames = 100
 
 /** Counts and names the invited people. Each counts once, even if invited to several of the events. */
 function invitedOf(plans: readonly Consequences[]): Confirmation['invited'] {
   const names = new Map(plans.flatMap(({ invited }) => invited).map(({ email, name }) => [email, name ?? email]))
-  return names.size > 0 ? { count: names.size, names: [...names.values()].slice(0, mostNames) } : null
+  return names.size > 0 ? { count: names.size, names: [...names.values()].slice(0, maxNames) } : null
 }
 
 function seatEffects(plans: readonly Consequences[]): string[] {
-  const say = (what: keyof Consequences['seats'], one: string, several: string) => {
+  const describeCount = (what: keyof Consequences['seats'], one: string, several: string) => {
     const count = plans
       .map(({ seats }) => seats[what])
       .reduce<number>((sum, some) => sum + (Array.isArray(some) ? some.length : some), 0)
     return count === 0 ? [] : [counted(count, one, several)]
   }
   return [
-    ...say(
+    ...describeCount(
       'unseated',
       'RSVP no longer fits and moves to the waitlist.',
       'RSVPs no longer fit and move to the waitlist.',
     ),
-    ...say(
+    ...describeCount(
       'excess',
       'more person is going than there are seats. They keep their seat.',
       'more people are going than there are seats. They keep their seats.',
     ),
-    ...say('approved', 'RSVP is approved.', 'RSVPs are approved.'),
-    ...say(
+    ...describeCount('approved', 'RSVP is approved.', 'RSVPs are approved.'),
+    ...describeCount(
       'promoted',
       'waiting RSVP gets a seat, or an offer on the last day.',
       'waiting RSVPs get a seat, or an offer on the last day.',
     ),
-    ...say('withdrawn', 'offer of a seat is withdrawn.', 'offers of a seat are withdrawn.'),
-    ...say(
+    ...describeCount('withdrawn', 'offer of a seat is withdrawn.', 'offers of a seat are withdrawn.'),
+    ...describeCount(
       'shortened',
       'offer of a seat now ends 2 hours before the start.',
       'offers of a seat now end 2 hours before the start.',
@@ -97,7 +97,7 @@ export function confirmationOf(plans: readonly Consequences[], hourCycle: HourCy
   return {
     changes: words?.details ?? [],
     effects: [...seatEffects(plans), ...new Set(effects)],
-    readers: readersOf(plans.flatMap(({ notices }) => notices)),
+    readers: recipientsSummaryOf(plans.flatMap(({ notices }) => notices)),
     invited: invitedOf(plans),
     place: place ? { from: place.from, to: place.to } : null,
   }
