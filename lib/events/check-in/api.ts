@@ -4,7 +4,7 @@ import { eventParams } from '#lib/events/schema-organizers'
 import { operation } from '#lib/http/handler/operation'
 import { checkInBody, walkInBody } from './schema.ts'
 
-const hosts = { 401: ['sign-in-first'], 403: ['organizers-only'] } as const
+const hostRefusals = { 401: ['sign-in-first'], 403: ['organizers-only'] } as const
 
 export const readDoor = operation({
   method: 'GET',
@@ -33,7 +33,7 @@ export const readDoor = operation({
       ),
     }),
   },
-  refusals: { ...hosts, 404: ['no-such-event'] },
+  refusals: { ...hostRefusals, 404: ['no-such-event'] },
 })
 
 export const checkInGuest = operation({
@@ -47,7 +47,7 @@ export const checkInGuest = operation({
   body: checkInBody,
   examples: [{ personId: '4f9d8f52-0a4c-4a3e-9d43-6a2b8f6f1c11', came: true }],
   answers: { 200: z.null() },
-  refusals: { ...hosts, 403: ['organizers-only', 'removed'], 404: ['no-such-event', 'no-such-guest'] },
+  refusals: { ...hostRefusals, 403: ['organizers-only', 'removed'], 404: ['no-such-event', 'no-such-guest'] },
 })
 
 export const addWalkIn = operation({
@@ -62,7 +62,7 @@ export const addWalkIn = operation({
   examples: [{ id: '0b0f2f5e-6d6e-4b0e-8a55-0c8f2a7f4d10', name: 'Ana', email: 'a-guest-by-api@example.org' }],
   answers: { 200: z.strictObject({ personId: z.uuid() }) },
   refusals: {
-    ...hosts,
+    ...hostRefusals,
     403: ['organizers-only', 'removed'],
     404: ['no-such-event'],
     409: ['event-cancelled', 'too-early'],

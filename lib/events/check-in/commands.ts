@@ -30,7 +30,7 @@ export async function checkIn(
     const person = await lockPerson(tx, personId)
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
-    const changed = came ? await markHere(tx, actor, seats, person) : ok(await markAway(tx, eventId, personId))
+    const changed = came ? await markCheckedIn(tx, actor, seats, person) : ok(await undoCheckIn(tx, eventId, personId))
     if (!changed.ok) return changed
     const detail = { personId, came }
     if (changed.value)
@@ -40,7 +40,7 @@ export async function checkIn(
 }
 
 /** Checks a guest in, and seats them if needed. Returns false if they were already checked in. */
-async function markHere(
+async function markCheckedIn(
   tx: Tx,
   actor: Actor,
   { event, now }: LockedSeats,
@@ -50,8 +50,8 @@ async function markHere(
   if (!rsvp) return fail('not-found', 'no-such-guest', 'That person has no RSVP for this event.')
   const state = guestState(rsvp, person)
   // A guest must not bypass approval by canceling their RSVP.
-  const judged = state === 'cancelled' && rsvp.awaitsApproval ? 'to-approve' : state
-  if (!mayCheckIn(judged, isOrganizer(actor))) return checkInRefused(isOrganizer(actor))
+  const effectiveState = state === 'cancelled' && rsvp.awaitsApproval ? 'to-approve' : state
+  if (!mayCheckIn(effectiveState, isOrganizer(actor))) return checkInRefused(isOrganizer(actor))
   if (checkWalkInsOpen(event, now).ok) {
     await walkIns.seatAtDoor(tx, rsvp)
     await releaseHeldTopics(tx, [rsvp])
@@ -60,7 +60,7 @@ async function markHere(
 }
 
 /** Undoes a check-in, and frees a seat given at the door. Returns false if the guest wasn't checked in. */
-async function markAway(tx: Tx, eventId: string, personId: string): Promise<boolean> {
+async function undoCheckIn(tx: Tx, eventId: string, personId: string): Promise<boolean> {
   const gone = await walkIns.removeWalkIn(tx, { eventId, personId })
   const done = gone ? 'changed' : await setCheckIn(tx, eventId, personId, null)
   if (gone || (await walkIns.unseatAtDoor(tx, { eventId, personId }))) await reconcileSeats(tx, eventId)
@@ -96,7 +96,7 @@ export async function addWalkIn(
     if (person && !rsvp)
       await walkIns.createDoorRsvp(tx, { eventId, personId: person.id, mode, doorName: name, now: seats.now })
     const added = person
-      ? await markHere(tx, actor, seats, person)
+      ? await markCheckedIn(tx, actor, seats, person)
       : ok(await walkIns.createWalkIn(tx, { id, eventId, name, cameAt: seats.now }))
     if (!added.ok) return added
     const detail = { personId: person?.id ?? null }

@@ -30,7 +30,7 @@ export const hasCheckIns: Prisma.Sql = Prisma.sql`(EXISTS (SELECT FROM "WalkIn" 
 export const addsToCount: Prisma.Sql = Prisma.sql`(NOT ${hasCheckIns}
   OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."personId" = v."personId"))`
 
-const onBoard = Prisma.sql`(SELECT count(*) FROM "Participant" a WHERE a."boardId" = e."id" AND ${attendedOnBoard})`
+const boardAttendance = Prisma.sql`(SELECT count(*) FROM "Participant" a WHERE a."boardId" = e."id" AND ${attendedOnBoard})`
 
 const byCheckInOrLink = Prisma.sql`((SELECT coalesce(sum(1 + c."plusOnes"), 0) FROM "Rsvp" c
   WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL) + ${walkIns})`
@@ -49,22 +49,22 @@ const knownPeople = Prisma.sql`(SELECT count(*) FROM (
  * SQL: whether the records are enough to count the attendance of event `e`. A moderator alone on the board is not
  * enough. Neither are a hybrid event's personal links, which miss the people in the room.
  */
-export const isAttendanceKnown: Prisma.Sql = Prisma.sql`(${hasCheckIns} OR ${onBoard} > 1
+export const isAttendanceKnown: Prisma.Sql = Prisma.sql`(${hasCheckIns} OR ${boardAttendance} > 1
   OR e."mode" = 'online' AND EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL))`
 
 /** SQL: the largest of three counts. It can be too low, but counts no one twice, except a guest with two browsers. */
-const byRecords = Prisma.sql`CASE WHEN e."overAt" <= clock_timestamp() AND ${isAttendanceKnown}
-  THEN greatest(${knownPeople}, ${byCheckInOrLink}, ${onBoard})::int END`
+const recordedAttendance = Prisma.sql`CASE WHEN e."overAt" <= clock_timestamp() AND ${isAttendanceKnown}
+  THEN greatest(${knownPeople}, ${byCheckInOrLink}, ${boardAttendance})::int END`
 
 /**
  * SQL: the attendance of event `e`; null if it is not over or wasn't counted. A number in published notes overrides it.
  */
 export const attendanceCount: Prisma.Sql = Prisma.sql`coalesce(
-  (SELECT n."came" FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published'), ${byRecords})`
+  (SELECT n."came" FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published'), ${recordedAttendance})`
 
 /** SQL: the recorded attendance of event `e`, if that number depends on the board's participants. Otherwise null. */
-export const attendanceNeedingBoard: Prisma.Sql = Prisma.sql`CASE WHEN ${onBoard} > 0
-  AND (${byRecords} > ${byCheckInOrLink} OR NOT ${hasCheckIns}) THEN ${byRecords} END`
+export const attendanceNeedingBoard: Prisma.Sql = Prisma.sql`CASE WHEN ${boardAttendance} > 0
+  AND (${recordedAttendance} > ${byCheckInOrLink} OR NOT ${hasCheckIns}) THEN ${recordedAttendance} END`
 
 /** An event's attendance; null if it is not over or wasn't counted. */
 export async function countAttendance(tx: Tx, eventId: string): Promise<number | null> {

@@ -26,16 +26,16 @@ export type WalkInInput = { id: string; name: string; email: string }
 /** A check-in, an undo or a walk-in that a host has entered and the server has not confirmed yet. */
 export type PendingCheckIn = { personId: string; came: boolean } | WalkInInput
 
-const isArrival = (tick: PendingCheckIn): tick is WalkInInput => !('personId' in tick)
+const isWalkIn = (checkIn: PendingCheckIn): checkIn is WalkInInput => !('personId' in checkIn)
 
 /** The guest list with the unsaved check-ins applied. New walk-ins come first. */
-export function withPendingCheckIns(guests: readonly DoorGuest[], ticks: readonly PendingCheckIn[]): DoorGuest[] {
+export function withPendingCheckIns(guests: readonly DoorGuest[], pending: readonly PendingCheckIn[]): DoorGuest[] {
   const known = new Set(guests.map(({ personId }) => personId))
-  const arrived = ticks
-    .filter(isArrival)
+  const arrived = pending
+    .filter(isWalkIn)
     .filter(({ id }) => !known.has(id))
     .map(({ id: personId, name }) => ({ ...newGuest, personId, name }))
-  const latest = new Map(ticks.flatMap((tick) => (isArrival(tick) ? [] : [[tick.personId, tick.came]])))
+  const latest = new Map(pending.flatMap((checkIn) => (isWalkIn(checkIn) ? [] : [[checkIn.personId, checkIn.came]])))
   return [...arrived.toReversed(), ...guests]
     .map((guest) => {
       const came = latest.get(guest.personId) ?? guest.came
@@ -56,19 +56,19 @@ const newGuest = {
 } as const
 
 /** Queues a check-in. It replaces earlier ones for the same guest. */
-export function addPendingCheckIn(ticks: readonly PendingCheckIn[], tick: PendingCheckIn): PendingCheckIn[] {
-  return [...ticks.filter((one) => isArrival(one) || isArrival(tick) || one.personId !== tick.personId), tick]
+export function addPendingCheckIn(pending: readonly PendingCheckIn[], checkIn: PendingCheckIn): PendingCheckIn[] {
+  return [...pending.filter((one) => isWalkIn(one) || isWalkIn(checkIn) || one.personId !== checkIn.personId), checkIn]
 }
 
 /** Removes a saved check-in from the queue. If the server gave a walk-in another id, later entries get that id. */
 export function removeSavedCheckIn(
-  ticks: readonly PendingCheckIn[],
+  pending: readonly PendingCheckIn[],
   saved: PendingCheckIn,
   personId: string | null,
 ): PendingCheckIn[] {
-  const left = ticks.filter((one) => one !== saved)
-  if (!isArrival(saved) || personId === null) return left
-  return left.map((one) => (!isArrival(one) && one.personId === saved.id ? { ...one, personId } : one))
+  const left = pending.filter((one) => one !== saved)
+  if (!isWalkIn(saved) || personId === null) return left
+  return left.map((one) => (!isWalkIn(one) && one.personId === saved.id ? { ...one, personId } : one))
 }
 
 /** The number of people, including plus-ones. */
@@ -86,13 +86,13 @@ export function checkInSummary(guests: readonly DoorGuest[]): string {
 
 /** What a host needs to know about a guest at a glance: "Here · +1", "Joins online", "On the waitlist". */
 export function checkInStatusText({ came, online, seatOnline, state, plusOnes }: DoorGuest): string {
-  const said = [
+  const parts = [
     came ? (online ? 'Here online' : 'Here') : null,
     state === 'going' ? null : guestStateLabels[state],
     state === 'going' && seatOnline && !came ? 'Joins online' : null,
     plusOnes > 0 ? `+${plusOnes}` : null,
   ]
-  return said.filter(Boolean).join(' · ')
+  return parts.filter(Boolean).join(' · ')
 }
 
 /** The guests whose name, or email address if it is shown, has all typed words. */
