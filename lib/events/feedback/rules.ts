@@ -1,9 +1,9 @@
 import type { TokenScope } from '#lib/auth/token'
 
-const day = 86_400_000
+const dayMs = 86_400_000
 
 /** In ms: notes that are published later than this after the event are not emailed to its guests. */
-export const thanksWindowMs = 30 * day
+export const thanksWindowMs = 30 * dayMs
 
 /** How many guests and requesters still wait for the notes email. `isQueued` is true if it is already scheduled. */
 export type PendingThanks = { guests: number; asked: number; isQueued: boolean }
@@ -15,5 +15,5 @@ export function feedbackScope(guest: { eventId: string; email: string }): TokenS
 
 /** Feedback links work for 90 days after the event. */
 export function feedbackExpiry(endsAt: Date): Date {
-  return new Date(endsAt.getTime() + 90 * day)
+  return new Date(endsAt.getTime() + 90 * dayMs)
 }

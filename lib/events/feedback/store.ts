@@ -3,14 +3,14 @@ import { type Event, Prisma } from '#lib/db/generated/client'
 import { guestAttended } from '#lib/events/check-in/store-came'
 import { type PendingThanks, thanksWindowMs } from './rules.ts'
 
-const old = Prisma.sql`make_interval(secs => ${thanksWindowMs / 1000})`
+const thanksWindow = Prisma.sql`make_interval(secs => ${thanksWindowMs / 1000})`
 
 // SQL for the guests who are still due a thank-you email: they had a seat, or attended without one.
 const unthanked = (eventId: string) => Prisma.sql`
   "Rsvp" r JOIN "Event" e ON e."id" = r."eventId" JOIN "Person" p ON p."id" = r."personId"
    WHERE r."eventId" = ${eventId}::uuid AND (r."status" = 'going' OR ${guestAttended})
      AND r."thankedAt" IS NULL AND p."removedAt" IS NULL
-     AND e."status" = 'published' AND e."overAt" > clock_timestamp() - ${old}
+     AND e."status" = 'published' AND e."overAt" > clock_timestamp() - ${thanksWindow}
      AND NOT 'thanks' = ANY(e."mutedReminders") AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE 'thanks' = ANY(s."mutedReminders"))`
 
 /**
