@@ -23,7 +23,7 @@ type LockedGuest = { seats: LockedSeats; person: Person; rsvp: Rsvp; state: Rsvp
 
 const withoutRsvp = (personId: string): ChangedGuest => ({ personId, status: 'cancelled', state: 'cancelled' })
 
-async function readChanged(tx: Tx, eventId: string, person: Person): Promise<ChangedGuest> {
+async function readChangedGuest(tx: Tx, eventId: string, person: Person): Promise<ChangedGuest> {
   const rsvp = await store.findRsvp(tx, eventId, person.id)
   return rsvp ? { personId: person.id, status: rsvp.status, state: guestState(rsvp, person) } : withoutRsvp(person.id)
 }
@@ -43,7 +43,7 @@ async function withGuest(
     const rsvp = person && (await store.findRsvp(tx, eventId, personId))
     if (!rsvp) return ok(withoutRsvp(personId))
     const done = await work(tx, { seats, person, rsvp, state: guestState(rsvp, person) })
-    return done.ok ? ok(await readChanged(tx, eventId, person)) : done
+    return done.ok ? ok(await readChangedGuest(tx, eventId, person)) : done
   })
 }
 
@@ -65,7 +65,7 @@ export async function addGuest(
     if (person.removedAt) return removedPerson()
     const seats = await store.lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
-    const before = await readChanged(tx, eventId, person)
+    const before = await readChangedGuest(tx, eventId, person)
     if (checksName && before.status !== 'cancelled' && isOtherName(person, guest.name))
       return wrongField(
         'email',
@@ -77,7 +77,7 @@ export async function addGuest(
     const done = await admitGuest(tx, seats, { ...who, mode, plusOnes, rsvpId: newId() }, { added: true })
     if (!done.ok) return done
     await approveRsvps(tx, eventId, [person.id])
-    const after = await readChanged(tx, eventId, person)
+    const after = await readChangedGuest(tx, eventId, person)
     const detail = { personId: person.id }
     if (after.state !== before.state)
       await recordAuditEntry(tx, actor, { act: 'guest-added', subject: 'event', subjectId: eventId, detail })
@@ -130,7 +130,7 @@ export async function seatGuest(actor: Actor, eventId: string, personId: string)
     const open = checkTakesRsvps(seats.event, seats.now)
     if (!open.ok) return open
     await reconcileSeats(tx, eventId, [rsvp.id])
-    if ((await readChanged(tx, eventId, person)).state !== 'going')
+    if ((await readChangedGuest(tx, eventId, person)).state !== 'going')
       return fail('conflict', 'event-full', 'There aren’t enough free seats. Add seats under Edit, or remove a guest.')
     await recordAuditEntry(tx, actor, {
       act: 'guest-seated',
@@ -152,7 +152,7 @@ export async function removeGuest(
   personId: string,
   reason?: string,
 ): Promise<Result<ChangedGuest>> {
-  return withGuest(actor, eventId, personId, (tx, guest) => turnAway(tx, actor, guest, reason))
+  return withGuest(actor, eventId, personId, (tx, guest) => cancelByOrganizer(tx, actor, guest, reason))
 }
 
 /** As `removeGuest`, but refused if another organizer has approved the RSVP in the meantime. */
@@ -165,11 +165,11 @@ export async function declineGuest(
   return withGuest(actor, eventId, personId, async (tx, guest) =>
     guest.state === 'going' || isOnWaitlist(guest.state)
       ? editedMeanwhile('approved this RSVP', 'Reload the page to remove the guest.')
-      : turnAway(tx, actor, guest, reason),
+      : cancelByOrganizer(tx, actor, guest, reason),
   )
 }
 
-async function turnAway(tx: Tx, actor: Actor, guest: LockedGuest, reason?: string): Promise<Result<null>> {
+async function cancelByOrganizer(tx: Tx, actor: Actor, guest: LockedGuest, reason?: string): Promise<Result<null>> {
   const { seats, person, rsvp, state } = guest
   if (!isActiveRsvp(state)) return ok(null)
   const done = await cancelLockedRsvp(tx, seats, rsvp, person.email, { byDesk: true, ...(reason && { reason }) })

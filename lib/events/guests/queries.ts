@@ -15,9 +15,9 @@ import type { GuestListOptions, GuestsPage, ManagedGuest } from './view.ts'
 type ListedModerator = Awaited<ReturnType<typeof listModerators>>[number]
 
 /** A page of an event's guests, for organizers. Its moderators get it once it is published, without email addresses. */
-export async function getGuests(actor: Actor, eventId: string, wish: GuestListOptions): Promise<Result<GuestsPage>> {
+export async function getGuests(actor: Actor, eventId: string, query: GuestListOptions): Promise<Result<GuestsPage>> {
   const event = await checkIsHost(actor, eventId)
-  return event.ok ? ok(await store.listGuestsPage(eventId, wish, actor)) : event
+  return event.ok ? ok(await store.listGuestsPage(eventId, query, actor)) : event
 }
 
 /** All guests of an event, with its slug and questions. Moderators get no email addresses. */
@@ -65,11 +65,11 @@ export async function checkIsHost(
 }
 
 /** How many names a page lists at most. The other guests are only counted. */
-const mostNames = 500
+const maxNames = 500
 
 /** The names of guests who chose to be named, for everyone; none once the event is over or canceled. */
 export async function getGuestNames(_actor: Actor, eventId: string): Promise<string[]> {
-  return listPublicGuestNames(eventId, mostNames)
+  return listPublicGuestNames(eventId, maxNames)
 }
 
 /** The names of the last few guests who got a seat, and how many have not confirmed. For organizers and the event's moderators. */

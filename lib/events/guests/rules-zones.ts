@@ -6,13 +6,13 @@ import { counted } from '#lib/wording'
 export type ZoneCount = { timeZone: string; guests: number }
 
 /** The most time zones that the sentence lists by name. */
-const most = 5
+const maxZones = 5
 
 const isNight = (time: string) => time >= '22:00' || time < '07:00'
 
-const guestsOf = (zones: readonly ZoneCount[]) => zones.reduce((sum, { guests }) => sum + guests, 0)
+const countGuests = (zones: readonly ZoneCount[]) => zones.reduce((sum, { guests }) => sum + guests, 0)
 /** Merges zones that browsers report under an older name, and sorts by most guests. */
-function merged(zones: readonly ZoneCount[]): ZoneCount[] {
+function mergeZones(zones: readonly ZoneCount[]): ZoneCount[] {
   const counts = new Map<string, number>()
   for (const { timeZone, guests } of zones) {
     const name = currentZoneName(timeZone)
@@ -34,17 +34,17 @@ export function describeLocalStart(
 ): string[] | null {
   const { startsAt, timeZone: eventZone } = start
   const eventDay = dayOf(startsAt, eventZone)
-  const known = merged(zones)
+  const known = mergeZones(zones)
   const clock = (zone: string) => `${dayOf(startsAt, zone)} ${formatTimeInput(startsAt, zone)}`
-  const atNight = guestsOf(known.filter(({ timeZone }) => isNight(formatTimeInput(startsAt, timeZone))))
+  const atNight = countGuests(known.filter(({ timeZone }) => isNight(formatTimeInput(startsAt, timeZone))))
   if (atNight === 0 && known.every(({ timeZone }) => clock(timeZone) === clock(eventZone))) return null
-  const named = known.slice(0, most).map(({ timeZone, guests }, index) => {
+  const named = known.slice(0, maxZones).map(({ timeZone, guests }, index) => {
     const day = dayOf(startsAt, timeZone)
     const other = day === eventDay ? '' : day > eventDay ? 'the next day ' : 'the day before '
     const who = index === 0 ? counted(guests, 'guest') : guests.toLocaleString('en-US')
     return `${other}${formatTime(startsAt, timeZone, hourCycle)} in ${cityOf(timeZone)} for ${who}`
   })
-  const rest = guestsOf(known.slice(most))
+  const rest = countGuests(known.slice(maxZones))
   const more = rest === 0 ? [] : [`and other time zones for ${rest.toLocaleString('en-US')}`]
   const sentence = `${[...named, ...more].join(', ')}.`
   const night = atNight === 0 ? [] : [`That’s at night for ${counted(atNight, 'guest')}.`]
@@ -59,11 +59,11 @@ export function describeLocalStarts(
   events: readonly { startsAt: Date; timeZone: string; zones: readonly ZoneCount[] }[],
   hourCycle: HourCycle,
 ): NewStart[] {
-  const said = events.flatMap((event) => {
+  const descriptions = events.flatMap((event) => {
     const lines = describeLocalStart(event, event.zones, hourCycle)
     return lines ? [{ startsAt: event.startsAt.toISOString(), forGuests: lines.join(' ') }] : []
   })
-  return [...Map.groupBy(said, ({ forGuests }) => forGuests)].map(([forGuests, same]) => ({
+  return [...Map.groupBy(descriptions, ({ forGuests }) => forGuests)].map(([forGuests, same]) => ({
     startsAt: same.map(({ startsAt }) => startsAt),
     forGuests,
   }))

@@ -11,7 +11,7 @@ export const guestListQuery = z
     sort: z.enum(guestSorts).catch('order'),
     page: pageNumber,
   })
-  .transform(({ q, ...wish }) => ({ ...wish, search: q }))
+  .transform(({ q, ...query }) => ({ ...query, search: q }))
 
 /** The reason for a removal, which the guest reads. */
 export const removalReason = optional(
