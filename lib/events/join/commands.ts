@@ -5,7 +5,7 @@ import { resolveJoinLink } from './queries.ts'
 import { type JoinBarrier, joinTargetOf } from './rules.ts'
 import { joinBarrierMessages } from './view.ts'
 
-const codes: Readonly<Record<JoinBarrier, string>> = {
+const refusalCodes: Readonly<Record<JoinBarrier, string>> = {
   'event-canceled': 'event-cancelled',
   over: 'event-over',
   canceled: 'no-seat',
@@ -25,9 +25,9 @@ export async function joinByLink(text: string): Promise<Result<{ to: string }>> 
     const rsvp = await resolveJoinLink(tx, text)
     if (!rsvp) return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
     const now = await clockTimestamp(tx)
-    const judged = joinTargetOf(rsvp, rsvp.event, now)
-    if ('barrier' in judged) return fail('conflict', codes[judged.barrier], joinBarrierMessages[judged.barrier])
+    const access = joinTargetOf(rsvp, rsvp.event, now)
+    if ('barrier' in access) return fail('conflict', refusalCodes[access.barrier], joinBarrierMessages[access.barrier])
     if (now < rsvp.event.overAt) await setCheckIn(tx, rsvp.eventId, rsvp.personId, now, true)
-    return ok(judged)
+    return ok(access)
   })
 }

@@ -7,13 +7,13 @@ import { joinPath } from './queries-link.ts'
 import { type JoinBarrier, joinScope, joinTargetOf, meetingOpensAt } from './rules.ts'
 import { findRsvpForJoin, findSeatOf } from './store.ts'
 
-type Joining = NonNullable<Awaited<ReturnType<typeof findRsvpForJoin>>>
+type JoinRsvp = NonNullable<Awaited<ReturnType<typeof findRsvpForJoin>>>
 
 /**
  * The RSVP of a personal link; null if the link is not valid. It does not expire before the event is over, even if the event
  * is moved.
  */
-export async function resolveJoinLink(tx: Tx, text: string): Promise<Joining | null> {
+export async function resolveJoinLink(tx: Tx, text: string): Promise<JoinRsvp | null> {
   const token = readToken(text)
   const rsvp = token && (await findRsvpForJoin(tx, token.id))
   if (!rsvp || rsvp.person.removedAt || rsvp.event.status === 'draft') return null
@@ -46,8 +46,8 @@ export async function getJoinLink(_actor: Actor, text: string): Promise<JoinView
   const rsvp = await resolveJoinLink(db(), text)
   if (!rsvp) return null
   const { event, person } = rsvp
-  const judged = joinTargetOf(rsvp, event, new Date())
-  const barrier = 'barrier' in judged ? judged.barrier : null
+  const access = joinTargetOf(rsvp, event, new Date())
+  const barrier = 'barrier' in access ? access.barrier : null
   return {
     name: person.name,
     barrier,

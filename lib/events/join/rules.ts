@@ -3,11 +3,11 @@ import { guestState, isActiveRsvp, type StateColumns } from '#lib/events/guests/
 import { asAttendedBy, joinLink } from '#lib/events/rules'
 
 /** In ms: how long before the start of an event its meeting opens. */
-const early = 15 * 60_000
+const opensEarlyMs = 15 * 60_000
 
 /** When guests can join online. */
 export function meetingOpensAt({ startsAt }: { startsAt: Date }): Date {
-  return new Date(startsAt.getTime() - early)
+  return new Date(startsAt.getTime() - opensEarlyMs)
 }
 
 /** In ms: how long the meeting stays open after the event is over, for guests who reconnect while it runs over. */
@@ -41,8 +41,8 @@ type Meeting = {
 }
 
 /** The meeting's URL if the guest can join now, or else the reason why not. */
-export function joinTargetOf(rsvp: Seat, whole: Meeting, now: Date): { to: string } | { barrier: JoinBarrier } {
-  const event = asAttendedBy(whole, rsvp.mode)
+export function joinTargetOf(rsvp: Seat, fullEvent: Meeting, now: Date): { to: string } | { barrier: JoinBarrier } {
+  const event = asAttendedBy(fullEvent, rsvp.mode)
   if (event.status === 'cancelled') return { barrier: 'event-canceled' }
   if (event.overAt.getTime() + staysOpenMs <= now.getTime()) return { barrier: 'over' }
   const state = guestState(rsvp, rsvp.person)
