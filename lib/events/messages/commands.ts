@@ -15,10 +15,10 @@ import { audienceOf, checkMessage, messageStateOf, noSuchMessage } from './rules
 import type { MessageAction, MessageInput } from './schema.ts'
 import * as store from './store.ts'
 
-const onItsWay = () =>
+const alreadySending = () =>
   fail('conflict', 'message-sent', 'This message is already on its way, so it can’t be changed. Write a new one.')
 
-const isScheduled = () =>
+const alreadyScheduled = () =>
   fail(
     'conflict',
     'message-sent',
@@ -60,7 +60,7 @@ export async function writeMessage(actor: Actor, input: MessageInput): Promise<R
     if (known && known.eventId !== eventId) return noSuchEvent()
     if (known && messageStateOf(known, now) !== 'draft') {
       const isRepeat = known.markdown === text.value.markdown && isSameSend(known, input, timeZone)
-      return isRepeat ? ok(null) : messageStateOf(known, now) === 'scheduled' ? isScheduled() : onItsWay()
+      return isRepeat ? ok(null) : messageStateOf(known, now) === 'scheduled' ? alreadyScheduled() : alreadySending()
     }
     if (known && known.revision !== revision)
       return editedMeanwhile('saved this message', 'Saving again replaces theirs.')
@@ -78,12 +78,17 @@ export async function writeMessage(actor: Actor, input: MessageInput): Promise<R
       await enqueueJob(tx, 'send-message', { messageId: id }, { key: `message:${id}`, runAt: sendAt.value })
     if (intent === 'try')
       await enqueueMail(tx, { kind: 'guest-message', to: actor.email, payload: { messageId: id, test: true } })
-    await record(tx, actor, intent === 'send' ? 'sent' : 'saved', eventId)
+    await recordMessageAction(tx, actor, intent === 'send' ? 'sent' : 'saved', eventId)
     return ok(null)
   })
 }
 
-function record(tx: Tx, actor: Actor, what: 'saved' | 'sent' | 'stopped', eventId: string | null): Promise<void> {
+function recordMessageAction(
+  tx: Tx,
+  actor: Actor,
+  what: 'saved' | 'sent' | 'stopped',
+  eventId: string | null,
+): Promise<void> {
   return eventId
     ? recordAuditEntry(tx, actor, { act: `message-${what}`, subject: 'event', subjectId: eventId })
     : recordAuditEntry(tx, actor, { act: `news-${what}`, subject: 'site' })
@@ -93,10 +98,10 @@ function record(tx: Tx, actor: Actor, what: 'saved' | 'sent' | 'stopped', eventI
 function timeToSend({ date, time }: MessageInput, timeZone: string, now: Date): Result<Date> {
   if (!date && !time) return ok(now)
   if (!date || !time) return wrongField(date ? 'time' : 'date', 'Enter both a date and a time, or leave both blank.')
-  const wall = { date, startTime: time, timeZone }
-  const wrong = checkClockChange(wall)
-  if (wrong) return wrongField('time', wrong.failure.message)
-  const at = timesOf(wall)?.startsAt
+  const localTime = { date, startTime: time, timeZone }
+  const refusal = checkClockChange(localTime)
+  if (refusal) return wrongField('time', refusal.failure.message)
+  const at = timesOf(localTime)?.startsAt
   return at && at > now ? ok(at) : wrongField('date', 'That’s in the past. Leave both blank to send it now.')
 }
 
@@ -108,9 +113,9 @@ export async function stopMessage(actor: Actor, id: string, eventId: string | nu
     if (!message || message.eventId !== eventId) return noSuchMessage()
     const state = messageStateOf(message, await clockTimestamp(tx))
     if (state === 'draft') return ok(null)
-    if (state !== 'scheduled') return onItsWay()
+    if (state !== 'scheduled') return alreadySending()
     await store.unscheduleMessage(tx, id)
-    await record(tx, actor, 'stopped', eventId)
+    await recordMessageAction(tx, actor, 'stopped', eventId)
     return ok(null)
   })
 }
@@ -119,10 +124,10 @@ export async function stopMessage(actor: Actor, id: string, eventId: string | nu
 export async function runMessageAction(
   actor: Actor,
   { eventId, messageId: id }: { eventId: string; messageId: string },
-  wish: MessageAction,
+  request: MessageAction,
 ): Promise<Result<null>> {
-  if (wish.action === 'stop') return stopMessage(actor, id, eventId)
-  const { action: intent, ...message } = wish
+  if (request.action === 'stop') return stopMessage(actor, id, eventId)
+  const { action: intent, ...message } = request
   return writeMessage(actor, { ...message, id, eventId, intent })
 }
 

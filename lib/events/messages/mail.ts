@@ -27,7 +27,7 @@ import { getSite } from '#lib/site/queries'
 import { findMessage, isStillSubscribed } from './store.ts'
 
 /** The parts of a message that depend on its recipient: why they get it, their links, and their time zone if known. */
-type Reader = {
+type RecipientParts = {
   why: string
   blocks: MailBlock[]
   zone?: string | null
@@ -38,25 +38,25 @@ type Reader = {
   subscriber?: Recipient
 }
 
-type Addressed = MailPayloads['guest-message']
+type MessagePayload = MailPayloads['guest-message']
 
 /**
  * Loads the parts for one recipient. Null if they have since canceled, unsubscribed or been blocked, or if the event
  * was canceled after the email was queued, which another email tells them.
  */
-async function readerOf(
-  { rsvpId, subscriptionId, tagged, test, published }: Addressed,
+async function recipientPartsOf(
+  { rsvpId, subscriptionId, tagged, test, published }: MessagePayload,
   to: string,
-): Promise<Reader | null> {
+): Promise<RecipientParts | null> {
   if (test) return { why: organizerFooter, blocks: [] }
   if (rsvpId) {
     const rsvp = await rsvpForMail(rsvpId, to)
     if (!rsvp || rsvp.status === 'cancelled') return null
-    const reader = { why: rsvpFooterReason(rsvp), blocks: [], zone: guestTimeZoneOf(rsvp) }
-    if (rsvp.event.status === 'cancelled') return published ? null : reader
+    const recipient = { why: rsvpFooterReason(rsvp), blocks: [], zone: guestTimeZoneOf(rsvp) }
+    if (rsvp.event.status === 'cancelled') return published ? null : recipient
     const link = { label: 'Change or cancel your RSVP', url: manageRsvpUrl(rsvp) }
     const joinUrl = rsvp.status === 'going' && !isOver(rsvp.event) ? joinUrlOf(rsvp) : null
-    return { ...reader, attended: rsvp.event, joinUrl, blocks: [{ text: 'Can’t make it?', links: [link] }] }
+    return { ...recipient, attended: rsvp.event, joinUrl, blocks: [{ text: 'Can’t make it?', links: [link] }] }
   }
   if (subscriptionId) {
     if (!(await isStillSubscribed(subscriptionId, to))) return null
@@ -72,7 +72,7 @@ async function readerOf(
 }
 
 /** A subscriber who can still RSVP gets the button of an invitation. */
-async function buttonFor(event: Event, { subscriber }: Reader): Promise<MailBlock> {
+async function buttonFor(event: Event, { subscriber }: RecipientParts): Promise<MailBlock> {
   const isOpen = checkTakesRsvps(event, new Date()).ok && checkRsvpDeadline(event, new Date()).ok
   if (isOpen && subscriber && (await isRecipient(event.id, subscriber))) return seatButton(event, subscriber)
   return { link: { label: 'Event details', url: env().siteUrl + paths.event(event.slug) } }
@@ -82,7 +82,7 @@ async function buttonFor(event: Event, { subscriber }: Reader): Promise<MailBloc
 export async function messageMail(
   message: Pick<GuestMessage, 'subject' | 'tree'>,
   event: Event | null,
-  reader: Reader = { why: event ? rsvpFooterReason() : subscriberFooter('preview').why, blocks: [] },
+  recipient: RecipientParts = { why: event ? rsvpFooterReason() : subscriberFooter('preview').why, blocks: [] },
 ): Promise<RenderedMail> {
   const site = await getSite(visitor)
   const mail = renderMail(
@@ -92,15 +92,15 @@ export async function messageMail(
       { markdown: message.tree as unknown as Root, siteUrl: env().siteUrl },
       ...(event
         ? [
-            await eventCard(reader.attended ?? event, site, reader.joinUrl ?? false, reader.zone),
-            await buttonFor(event, reader),
+            await eventCard(recipient.attended ?? event, site, recipient.joinUrl ?? false, recipient.zone),
+            await buttonFor(event, recipient),
           ]
         : []),
-      ...reader.blocks,
+      ...recipient.blocks,
     ],
-    reader.why,
+    recipient.why,
   )
-  return reader.headers ? { ...mail, headers: reader.headers } : mail
+  return recipient.headers ? { ...mail, headers: recipient.headers } : mail
 }
 
 /** An organizer’s message. */
@@ -108,11 +108,11 @@ export const messageMails: Pick<MailTemplates, 'guest-message'> = {
   'guest-message': async (payload, to) => {
     const message = await findMessage(payload.messageId)
     const event = message?.eventId ? await findEvent(message.eventId) : null
-    const reader = message && (await readerOf(payload, to))
+    const recipient = message && (await recipientPartsOf(payload, to))
     // A draft has no public page for the email to link to.
     const hidden = event?.status === 'draft' && !payload.test
     // “See you tonight” is wrong once the event is over.
     const late = event && message?.sendAt && message.sendAt < event.startsAt && isOver(event)
-    return message && reader && !hidden && !late ? messageMail(message, event, reader) : null
+    return message && recipient && !hidden && !late ? messageMail(message, event, recipient) : null
   },
 }

@@ -104,7 +104,7 @@ export async function getMessage(
     when: sendAt ? { date: dayOf(sendAt, timeZone), time: formatTimeInput(sendAt, timeZone) } : null,
     counts,
     tags: tag && !tags.some((each) => each.tag === tag) ? [...tags, { tag, count: 0 }] : tags,
-    outcome: message && (state === 'sending' || state === 'sent') ? await outcomeOf(id, page) : null,
+    outcome: message && (state === 'sending' || state === 'sent') ? await deliveryReportOf(id, page) : null,
     post:
       message && event && event.status !== 'draft'
         ? `${toPlainText(message.tree as unknown as Root, env().siteUrl)}\n\n${env().siteUrl}${paths.event(event.slug)}`
@@ -118,7 +118,7 @@ export async function countAudiences(eventId: string | null): Promise<Record<Aud
   return Object.fromEntries(audiences.map((each, at) => [each, sizes[at] ?? 0])) as Record<Audience, number>
 }
 
-async function outcomeOf(id: string, wanted: number): Promise<NonNullable<MessageView['outcome']>> {
+async function deliveryReportOf(id: string, wanted: number): Promise<NonNullable<MessageView['outcome']>> {
   const counts = await store.countDeliveries(id)
   const pages = store.deliveryPages(counts)
   const page = Math.min(wanted, pages)

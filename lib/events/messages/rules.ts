@@ -22,10 +22,10 @@ export function audienceFilterOf(audience: readonly string[], what: 'tag' | 'poo
 
 export type MessageState = 'draft' | 'scheduled' | 'sending' | 'sent'
 
-type Standing = { sendAt: Date | null; reached: string | null; finishedAt: Date | null }
+type SendProgress = { sendAt: Date | null; reached: string | null; finishedAt: Date | null }
 
 /** A message's state at the time `now`. Only a draft can be edited. */
-export function messageStateOf({ sendAt, reached, finishedAt }: Standing, now: Date): MessageState {
+export function messageStateOf({ sendAt, reached, finishedAt }: SendProgress, now: Date): MessageState {
   if (finishedAt) return 'sent'
   if (sendAt === null) return 'draft'
   return reached !== null || sendAt <= now ? 'sending' : 'scheduled'

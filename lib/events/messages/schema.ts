@@ -13,7 +13,7 @@ import {
   revisionNumber,
 } from '#lib/text'
 
-const text = {
+const messageFields = {
   revision: revisionNumber.default(0),
   subject: label('The subject', 150),
   markdown: prose('The message', 20_000).refine(hasVisibleText, 'Write the message first.'),
@@ -33,7 +33,7 @@ export const messageBody = z.object({
   /** Generated when the page is rendered, so that submitting twice creates only one message. */
   id,
   eventId,
-  ...text,
+  ...messageFields,
   going: checkbox,
   waitlist: checkbox,
   last: checkbox,
@@ -54,7 +54,7 @@ const group = optionalBoolean.default(false)
 export const messageActionBody = z.discriminatedUnion('action', [
   z.object({
     action: z.enum(['save', 'try', 'send']),
-    ...text,
+    ...messageFields,
     going: group,
     waitlist: group,
     last: group,

@@ -15,7 +15,7 @@ export type MessageRecipient = {
 }
 
 // SQL: the person `p` has not unsubscribed from emails about new events.
-const isOpenToEmails = Prisma.sql`NOT has_unsubscribed(p."email")`
+const hasNotUnsubscribed = Prisma.sql`NOT has_unsubscribed(p."email")`
 
 // SQL for the previous event: the latest of the same series if there is one, or else the latest of the site.
 const lastEvent = (eventId: string | null) => Prisma.sql`
@@ -37,7 +37,7 @@ const cameLastTime = (eventId: string | null) => Prisma.sql`(
    WHERE e."id" = ${lastEvent(eventId)} AND r."status" = 'going' AND NOT ${hasCheckIns})`
 
 // SQL for a message's recipients, with duplicates. Only this event's own guests are included after unsubscribing.
-const addresseesOf = (eventId: string | null, audience: readonly string[]) => Prisma.sql`
+const recipientsOf = (eventId: string | null, audience: readonly string[]) => Prisma.sql`
   (SELECT p."email", r."id" AS "rsvpId", NULL::uuid AS "subscriptionId", false AS "tagged"
      FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
     WHERE r."eventId" = ${eventId}::uuid AND p."removedAt" IS NULL
@@ -45,10 +45,10 @@ const addresseesOf = (eventId: string | null, audience: readonly string[]) => Pr
       AND ${isInPool(audienceFilterOf(audience, 'pool'))}
    UNION ALL
    SELECT p."email", NULL, NULL, false FROM ${cameLastTime(eventId)} c JOIN "Person" p ON p."id" = c."personId"
-    WHERE 'last' = ANY(${audience}) AND p."removedAt" IS NULL AND ${isOpenToEmails}
+    WHERE 'last' = ANY(${audience}) AND p."removedAt" IS NULL AND ${hasNotUnsubscribed}
    UNION ALL
    SELECT p."email", NULL, NULL, true FROM "Person" p
-    WHERE ${audienceFilterOf(audience, 'tag')}::text = ANY(p."tags") AND p."removedAt" IS NULL AND ${isOpenToEmails}
+    WHERE ${audienceFilterOf(audience, 'tag')}::text = ANY(p."tags") AND p."removedAt" IS NULL AND ${hasNotUnsubscribed}
    UNION ALL
    SELECT s."email", NULL, s."id", false FROM "Subscription" s WHERE 'subscribers' = ANY(${audience}) AND s."endedAt" IS NULL) a`
 
@@ -59,7 +59,7 @@ export async function countMessageRecipients(
   audience: readonly string[],
 ): Promise<number> {
   const rows = await tx.$queryRaw<{ count: number }[]>`
-    SELECT count(DISTINCT a."email")::int AS count FROM ${addresseesOf(eventId, audience)}`
+    SELECT count(DISTINCT a."email")::int AS count FROM ${recipientsOf(eventId, audience)}`
   return rows[0]?.count ?? 0
 }
 
@@ -68,7 +68,7 @@ export type TagCount = { tag: string; count: number }
 /** The tags that people have, each with how many of them a message would reach. */
 export async function countTags(): Promise<TagCount[]> {
   return db().$queryRaw<TagCount[]>`
-    SELECT t."tag", count(*) FILTER (WHERE ${isOpenToEmails})::int AS count FROM "Person" p, unnest(p."tags") t("tag")
+    SELECT t."tag", count(*) FILTER (WHERE ${hasNotUnsubscribed})::int AS count FROM "Person" p, unnest(p."tags") t("tag")
      WHERE p."removedAt" IS NULL GROUP BY t."tag" ORDER BY t."tag"`
 }
 
@@ -78,7 +78,7 @@ export async function listMessageRecipients(tx: Tx, message: GuestMessage, limit
   return tx.$queryRaw<MessageRecipient[]>`
     SELECT a."email", min(a."rsvpId"::text) AS "rsvpId", min(a."subscriptionId"::text) AS "subscriptionId",
            nullif(bool_and(a."tagged"), false) AS "tagged"
-      FROM ${addresseesOf(eventId, audience)} WHERE a."email" COLLATE "C" > ${reached ?? ''}
+      FROM ${recipientsOf(eventId, audience)} WHERE a."email" COLLATE "C" > ${reached ?? ''}
      GROUP BY a."email" ORDER BY a."email" COLLATE "C" LIMIT ${limit}`
 }
 
@@ -130,8 +130,8 @@ export async function advanceMessage(
 ): Promise<void> {
   const { reached, mailed, now } = batch
   // Clear the last recipient's address once sending is finished, so that it isn't stored longer than needed.
-  const place = reached === null ? { reached, finishedAt: now } : { reached }
-  await tx.guestMessage.update({ where: { id }, data: { ...place, mailed: { increment: mailed } } })
+  const progress = reached === null ? { reached, finishedAt: now } : { reached }
+  await tx.guestMessage.update({ where: { id }, data: { ...progress, mailed: { increment: mailed } } })
 }
 
 /** An event's latest 100 messages; with null, those without an event. */
