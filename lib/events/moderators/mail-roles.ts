@@ -13,7 +13,7 @@ import { findModeratedEvent } from './store-roles.ts'
 const becauseModerator = 'You got this email because an organizer asked you to moderate.'
 
 /** The next steps in a moderator's email. A draft gets no links, because moderators can't see drafts. */
-function whatToDo(event: Event & { invited: boolean }): MailBlock[] {
+function nextSteps(event: Event & { invited: boolean }): MailBlock[] {
   const url = env().siteUrl
   if (event.status === 'draft') return [{ text: 'It isn’t published yet. We’ll email you once it is.' }]
   if (isOver(event))
@@ -48,7 +48,7 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
       [
         { text: published ? 'This event is published now.' : 'An organizer made you a moderator of this event.' },
         await eventCard(event, site, joinLink(event)),
-        ...whatToDo(event),
+        ...nextSteps(event),
         { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
       ],
       becauseModerator,
