@@ -22,7 +22,7 @@ export type CoverColors = {
 export const coverColorCount = 9
 
 /** Tomato, teal, mustard, violet, pink, leaf green and sky blue, ordered so that adjacent colors contrast. */
-const guests: readonly Oklch[] = [
+const baseColors: readonly Oklch[] = [
   [0.65, 0.185, 36],
   [0.54, 0.1, 182],
   [0.82, 0.155, 83],
@@ -34,7 +34,7 @@ const guests: readonly Oklch[] = [
 
 const papers = ['#ffe27a', '#ffe27a', '#ffc9b8', '#c4ecd4', '#d3e0ff', '#fff4dc']
 
-const dot = (row: readonly number[], values: readonly number[]) =>
+const dotProduct = (row: readonly number[], values: readonly number[]) =>
   row.reduce((sum, factor, at) => sum + factor * (values[at] ?? 0), 0)
 
 function toOklch(color: string): Oklch {
@@ -45,9 +45,13 @@ function toOklch(color: string): Oklch {
     [0.41222, 0.53633, 0.05145],
     [0.2119, 0.6807, 0.1074],
     [0.0883, 0.28172, 0.62998],
-  ].map((row) => Math.cbrt(dot(row, linear)))
-  const [a, b] = [dot([1.978, -2.42859, 0.45059], cones), dot([0.0259, 0.78277, -0.80867], cones)]
-  return [dot([0.21045, 0.79362, -0.00407], cones), Math.hypot(a, b), ((Math.atan2(b, a) * 180) / Math.PI + 360) % 360]
+  ].map((row) => Math.cbrt(dotProduct(row, linear)))
+  const [a, b] = [dotProduct([1.978, -2.42859, 0.45059], cones), dotProduct([0.0259, 0.78277, -0.80867], cones)]
+  return [
+    dotProduct([0.21045, 0.79362, -0.00407], cones),
+    Math.hypot(a, b),
+    ((Math.atan2(b, a) * 180) / Math.PI + 360) % 360,
+  ]
 }
 
 function toHex([lightness, chroma, hue]: Oklch): string {
@@ -56,19 +60,19 @@ function toHex([lightness, chroma, hue]: Oklch): string {
     [1, 0.39634, 0.2158],
     [1, -0.10556, -0.06385],
     [1, -0.08948, -1.29149],
-  ].map((row) => dot(row, lab) ** 3)
+  ].map((row) => dotProduct(row, lab) ** 3)
   const channels = [
     [4.07674, -3.30771, 0.23097],
     [-1.26844, 2.60976, -0.34132],
     [-0.0042, -0.70342, 1.70762],
   ]
-    .map((row) => Math.min(1, Math.max(0, dot(row, cones))))
+    .map((row) => Math.min(1, Math.max(0, dotProduct(row, cones))))
     .map((value) => (value <= 0.0031308 ? value * 12.92 : 1.055 * value ** (1 / 2.4) - 0.055))
   const pairs = channels.map((value) => Math.round(value * 255).toString(16))
   return `#${pairs.map((pair) => pair.padStart(2, '0')).join('')}`
 }
 
-const apart = (one: number, other: number) => 180 - Math.abs(Math.abs(one - other) - 180)
+const hueDistance = (one: number, other: number) => 180 - Math.abs(Math.abs(one - other) - 180)
 
 /** Dark yellow looks muddy, so yellow darkens toward brown. */
 const darkHue = (hue: number) => (hue > 65 && hue < 120 ? 62 : hue)
@@ -77,7 +81,7 @@ const darkHue = (hue: number) => (hue > 65 && hue < 120 ? 62 : hue)
  * The background colors: the accent, a dark and a pale shade of it, and six other hues whose saturation follows the
  * accent's.
  */
-function topsOf(accent: Oklch): Oklch[] {
+function backgroundsOf(accent: Oklch): Oklch[] {
   const [lightness, chroma, hue] = accent
   const deep: Oklch = [lightness < 0.38 ? 0.56 : 0.28, Math.min(chroma * 0.45, 0.07), darkHue(hue)]
   const pale: Oklch = [
@@ -86,26 +90,26 @@ function topsOf(accent: Oklch): Oklch[] {
     lightness > 0.78 ? darkHue(hue) : hue,
   ]
   const vivid = Math.min(1, 0.78 + chroma * 1.5)
-  const nearest = guests.reduce((best, one) => (apart(one[2], hue) < apart(best[2], hue) ? one : best))
-  const rest = guests.filter((one) => one !== nearest).map(([l, c, h]): Oklch => [l, c * vivid, h])
+  const nearest = baseColors.reduce((best, one) => (hueDistance(one[2], hue) < hueDistance(best[2], hue) ? one : best))
+  const rest = baseColors.filter((one) => one !== nearest).map(([l, c, h]): Oklch => [l, c * vivid, h])
   // The palette's second color must differ from the accent.
-  if (apart(rest[0]?.[2] ?? 0, hue) < 50) rest.reverse()
+  if (hueDistance(rest[0]?.[2] ?? 0, hue) < 50) rest.reverse()
   return [accent, ...rest.slice(0, 3), deep, ...rest.slice(3, 5), pale, ...rest.slice(5)]
 }
 
 /** The colors of the generated cover with this seed. The first background in the cycle is the site's accent color. */
 export function coverColors(accent: string | null, seed: number): CoverColors {
   const rim = accent ?? defaultAccent
-  const tops = topsOf(toOklch(rim))
+  const backgrounds = backgroundsOf(toOklch(rim))
   const at = seed % coverColorCount
-  const [lightness, chroma, hue] = tops[at] ?? toOklch(rim)
-  const standsOut = ([l, , h]: Oklch) => Math.abs(l - lightness) > 0.22 || apart(h, hue) > 70
+  const [lightness, chroma, hue] = backgrounds[at] ?? toOklch(rim)
+  const standsOut = ([l, , h]: Oklch) => Math.abs(l - lightness) > 0.22 || hueDistance(h, hue) > 70
   return {
     background: at === 0 ? rim : toHex([lightness, chroma, hue]),
     shade: toHex([lightness * 0.5, chroma * 0.75, darkHue(hue)]),
     ink: lightness > 0.72 ? toHex([0.27, Math.min(chroma, 0.07), darkHue(hue)]) : '#ffffff',
     rim,
-    contrasting: guests.filter(standsOut).map(toHex),
-    papers: papers.filter((paper) => toOklch(paper)[0] - lightness > 0.13 || apart(toOklch(paper)[2], hue) > 45),
+    contrasting: baseColors.filter(standsOut).map(toHex),
+    papers: papers.filter((paper) => toOklch(paper)[0] - lightness > 0.13 || hueDistance(toOklch(paper)[2], hue) > 45),
   }
 }

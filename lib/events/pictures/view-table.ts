@@ -19,28 +19,28 @@ const half = height / 2
 const gap = 13
 
 type Point = { x: number; y: number }
-type Placed = Point & { thing: CoverItem; scale: number; angle: number; radius: number; spine: Point[] }
+type PlacedItem = Point & { coverItem: CoverItem; scale: number; angle: number; radius: number; spine: Point[] }
 
 /** Where an item may be placed: fully inside the central square, in it but possibly cut by its edge, or anywhere. */
 type Zone = 'whole' | 'square' | 'anywhere'
 
-function diceOf(seed: number): SeededRandom {
+function seededRandom(seed: number): SeededRandom {
   let count = 0
-  const between = (least: number, most: number) => {
+  const between = (min: number, max: number) => {
     count += 1
     let mixed = Math.imul(seed, 0x9e3779b1) + Math.imul(count, 0x632be5ab)
     for (const factor of [0x85ebca6b, 0xc2b2ae35]) mixed = Math.imul(mixed ^ (mixed >>> 15), factor)
-    return least + (((mixed ^ (mixed >>> 16)) >>> 0) % (most - least + 1))
+    return min + (((mixed ^ (mixed >>> 16)) >>> 0) % (max - min + 1))
   }
   return { between, pick: <T>(from: readonly T[]) => from[between(0, from.length - 1)] as T }
 }
 
-function put(thing: CoverItem, scale: number, x: number, y: number, angle: number): Placed {
-  const [radius, reach] = [thing.radius * scale, (thing.reach ?? 0) * scale]
+function placeItem(coverItem: CoverItem, scale: number, x: number, y: number, angle: number): PlacedItem {
+  const [radius, reach] = [coverItem.radius * scale, (coverItem.reach ?? 0) * scale]
   const [across, down] = [Math.cos((angle * Math.PI) / 180) * reach, Math.sin((angle * Math.PI) / 180) * reach]
   const steps = reach === 0 ? [0] : [-1, -0.5, 0, 0.5, 1]
   return {
-    thing,
+    coverItem,
     scale,
     x,
     y,
@@ -51,14 +51,14 @@ function put(thing: CoverItem, scale: number, x: number, y: number, angle: numbe
 }
 
 /** The distance between two items; negative if they overlap. */
-export function distanceBetween(one: Placed, other: Placed): number {
-  let least = Number.POSITIVE_INFINITY
-  for (const a of one.spine) for (const b of other.spine) least = Math.min(least, (a.x - b.x) ** 2 + (a.y - b.y) ** 2)
-  return Math.sqrt(least) - one.radius - other.radius
+export function distanceBetween(one: PlacedItem, other: PlacedItem): number {
+  let min = Number.POSITIVE_INFINITY
+  for (const a of one.spine) for (const b of other.spine) min = Math.min(min, (a.x - b.x) ** 2 + (a.y - b.y) ** 2)
+  return Math.sqrt(min) - one.radius - other.radius
 }
 
 /** Whether each crop edge either misses the item or clearly cuts it. Small items are never cut. */
-function suitsEdges(one: Placed, zone: Zone): boolean {
+function fitsCropEdges(one: PlacedItem, zone: Zone): boolean {
   const clears = (axis: 'x' | 'y', edge: number) => {
     const distances = one.spine.map((point) => Math.abs(point[axis]))
     const [inside, outside] = [edge + one.radius - Math.min(...distances), Math.max(...distances) + one.radius - edge]
@@ -70,25 +70,25 @@ function suitsEdges(one: Placed, zone: Zone): boolean {
 }
 
 /** Places a cover's items so that none touch. The important ones are placed first, in the central square. */
-export function layOutCover({ seed, number }: CoverSpec, colors: CoverColors): Placed[] {
-  const dice = diceOf(seed)
-  const { between, pick } = dice
-  const placed: Placed[] = []
+export function layOutCover({ seed, number }: CoverSpec, colors: CoverColors): PlacedItem[] {
+  const random = seededRandom(seed)
+  const { between, pick } = random
+  const placed: PlacedItem[] = []
   /**
    * Places an item at the free spot nearest to the others, so that gaps are even. Skips it if there is no free spot.
    */
-  const add = (thing: CoverItem, zone: Zone, scale = 1) => {
-    let best: { one: Placed; room: number } | undefined
+  const add = (coverItem: CoverItem, zone: Zone, scale = 1) => {
+    let best: { one: PlacedItem; room: number } | undefined
     const across = zone === 'anywhere' ? width / 2 : half - 10
     for (let tries = placed.length === 0 ? 400 : 160; tries > 0; tries -= 1) {
-      const one = put(
-        thing,
+      const one = placeItem(
+        coverItem,
         scale,
         between(-across, across),
         between(-half, half),
-        between(-thing.maxRotation, thing.maxRotation),
+        between(-coverItem.maxRotation, coverItem.maxRotation),
       )
-      if (!suitsEdges(one, zone)) continue
+      if (!fitsCropEdges(one, zone)) continue
       const [nearest = gap, second = 0] = placed.map((other) => distanceBetween(one, other)).sort((a, b) => a - b)
       if (nearest >= gap && (!best || nearest + second < best.room)) best = { one, room: nearest + second }
     }
@@ -102,26 +102,36 @@ export function layOutCover({ seed, number }: CoverSpec, colors: CoverColors): P
 
   const [side, level] = [pick([-1, 1]), pick([-1, 1])]
   if (number) {
-    const thing = numberItem(number, colors)
-    placed.push(put(thing, 1, Math.round(side * (half - 18 - thing.radius - (thing.reach ?? 0))), level * 134, 0))
+    const coverItem = numberItem(number, colors)
+    placed.push(
+      placeItem(
+        coverItem,
+        1,
+        Math.round(side * (half - 18 - coverItem.radius - (coverItem.reach ?? 0))),
+        level * 134,
+        0,
+      ),
+    )
   }
   const scale = between(110, 142) / 100
   const far = Math.floor(half - 16 - 80 * scale)
-  placed.push(put(cup(dice, colors), scale, pick([-1, 1]) * between(far - 30, far), -level * between(far - 14, far), 0))
+  placed.push(
+    placeItem(cup(random, colors), scale, pick([-1, 1]) * between(far - 30, far), -level * between(far - 14, far), 0),
+  )
 
-  const [first, ...large] = shuffled(largeItems).map((draw) => draw(dice, colors))
-  add(stickyNote(dice, colors), 'whole', 1.1)
+  const [first, ...large] = shuffled(largeItems).map((draw) => draw(random, colors))
+  add(stickyNote(random, colors), 'whole', 1.1)
   if (first) add(first, 'square', 1.1)
-  add(pick([stickyNote, stickyNote, mug])(dice, colors), 'square', 1.05)
+  add(pick([stickyNote, stickyNote, mug])(random, colors), 'square', 1.05)
   const rest = [
-    cup(dice, colors),
+    cup(random, colors),
     ...large.slice(0, 3),
-    stickyNote(dice, colors),
-    mug(dice, colors),
-    stickyNote(dice, colors),
+    stickyNote(random, colors),
+    mug(random, colors),
+    stickyNote(random, colors),
   ]
-  for (const thing of rest) add(thing, 'anywhere', 1.05)
-  for (const [at, draw] of shuffled(smallItems).entries()) add(draw(dice, colors), at < 3 ? 'whole' : 'anywhere')
+  for (const coverItem of rest) add(coverItem, 'anywhere', 1.05)
+  for (const [at, draw] of shuffled(smallItems).entries()) add(draw(random, colors), at < 3 ? 'whole' : 'anywhere')
   return placed
 }
 
@@ -149,21 +159,21 @@ const frames = {
 }
 
 /** Draws a generated cover, a café table seen from above, as SVG. The same input always gives the same SVG. */
-export function drawCover(table: CoverSpec, use: keyof typeof frames = 'cover'): string {
+export function drawCover(spec: CoverSpec, use: keyof typeof frames = 'cover'): string {
   const { left, width, height, clearUntil } = frames[use]
-  const colors = coverColors(table.accent, table.seed)
-  const placed = layOutCover(table, colors).filter(({ x }) => x > clearUntil)
-  const at = ({ x, y, angle, scale }: Placed, offset: number, inner: string) =>
+  const colors = coverColors(spec.accent, spec.seed)
+  const placed = layOutCover(spec, colors).filter(({ x }) => x > clearUntil)
+  const at = ({ x, y, angle, scale }: PlacedItem, offset: number, inner: string) =>
     `<g transform="translate(${x + offset} ${y + Math.round(offset * 1.3)}) rotate(${angle}) scale(${scale})">${inner}</g>`
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="${left} ${-height / 2} ${width} ${height}">`,
     `<rect x="-600" y="-600" width="1200" height="1200" fill="${colors.background}"/>`,
-    `<g stroke="${colors.shade}">${patternOf(diceOf(-table.seed))}</g>`,
+    `<g stroke="${colors.shade}">${patternOf(seededRandom(-spec.seed))}</g>`,
     '<g stroke-linecap="round" stroke-linejoin="round">',
     `<g fill="${colors.shade}" color="${colors.shade}" opacity=".42">`,
-    ...placed.map((one) => at(one, one.thing.height, one.thing.outline)),
+    ...placed.map((one) => at(one, one.coverItem.height, one.coverItem.outline)),
     '</g>',
-    ...placed.map((one) => at(one, 0, one.thing.body)),
+    ...placed.map((one) => at(one, 0, one.coverItem.body)),
     '</g></svg>',
   ].join('')
 }
