@@ -17,29 +17,29 @@ export async function remindGuests(): Promise<void> {
   await sendDueInvitations()
   await startAllDueAnnouncements()
   for (const reminder of reminders) {
-    while ((await remindSome(reminder)) === mailBatchSize);
-    while ((await remindHelpers(reminder)) === mailBatchSize);
+    while ((await remindGuestBatch(reminder)) === mailBatchSize);
+    while ((await remindRoleHolderBatch(reminder)) === mailBatchSize);
   }
 }
 
 /** The one-hour reminder skips the bulk queue, where it could arrive too late behind thousands of other emails. */
-const canWait = (reminder: Reminder) => reminder !== 'hour'
+const isBulk = (reminder: Reminder) => reminder !== 'hour'
 
 /** Reminds people who have a role at an event but no seat. */
-function remindHelpers(reminder: Reminder): Promise<number> {
+function remindRoleHolderBatch(reminder: Reminder): Promise<number> {
   return transaction(async (tx) => {
-    const helpers = await claimRoleReminders(tx, reminder, mailBatchSize)
-    const mails = helpers.map(({ eventId, startsAt, email: to }) => ({
+    const roleHolders = await claimRoleReminders(tx, reminder, mailBatchSize)
+    const mails = roleHolders.map(({ eventId, startsAt, email: to }) => ({
       kind: 'role-reminder' as const,
       to,
       payload: { eventId, reminder, startsAt: startsAt.toISOString() },
     }))
-    await enqueueMails(tx, mails, { bulk: canWait(reminder) })
-    return helpers.length
+    await enqueueMails(tx, mails, { bulk: isBulk(reminder) })
+    return roleHolders.length
   })
 }
 
-function remindSome(reminder: Reminder): Promise<number> {
+function remindGuestBatch(reminder: Reminder): Promise<number> {
   return transaction(async (tx) => {
     const guests = await store.claimDueReminders(tx, reminder, mailBatchSize)
     const mails = guests.map(({ rsvpId, email: to }) => ({
@@ -47,7 +47,7 @@ function remindSome(reminder: Reminder): Promise<number> {
       to,
       payload: { rsvpId, reminder },
     }))
-    await enqueueMails(tx, mails, { bulk: canWait(reminder) })
+    await enqueueMails(tx, mails, { bulk: isBulk(reminder) })
     return guests.length
   })
 }

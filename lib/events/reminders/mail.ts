@@ -38,7 +38,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
     const joinUrl = joinUrlOf(rsvp)
     const link = manageRsvpUrl(rsvp)
     const roles = await rolesOf(event.id, rsvp.personId)
-    const duty = roles.length > 0 ? [{ text: `You’re ${rolesPhrase(roles)} at this event. Thank you!` }] : []
+    const roleNote = roles.length > 0 ? [{ text: `You’re ${rolesPhrase(roles)} at this event. Thank you!` }] : []
     if (reminder === 'hour')
       return renderMail(
         subjectOf('Starting soon', event),
@@ -49,7 +49,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
           ...(joinUrl
             ? [{ link: { label: 'Join', url: joinUrl } }, { small: 'You can join 15 minutes before the start.' }]
             : [{ link: { label: 'Show my ticket', url: link } }]),
-          ...duty,
+          ...roleNote,
           ...(await arrivalBlocks(rsvp, link)),
           { text: 'Got a topic?', links: [{ label: 'Open the board', url: env().siteUrl + paths.board(event.slug) }] },
           { text: 'Can’t make it?', links: [{ label: 'Cancel your RSVP', url: link }] },
@@ -66,7 +66,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
           about,
           { link: { label: 'Keep or release my seat', url: link } },
           { small: 'If you don’t answer, you keep your seat.' },
-          ...duty,
+          ...roleNote,
           ...(await arrivalBlocks(rsvp, link)),
         ],
         rsvpFooterReason(rsvp),
@@ -76,7 +76,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
       site,
       [
         about,
-        ...duty,
+        ...roleNote,
         { text: 'Your seat is saved. What should we talk about? Propose a topic, or vote on what’s there.' },
         { link: { label: 'See the topics', url: env().siteUrl + paths.event(event.slug) } },
         ...(await approvedTeaser(event, teaser)),

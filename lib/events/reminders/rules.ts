@@ -1,5 +1,5 @@
-const hour = 3_600_000
-const day = 24 * hour
+const hourMs = 3_600_000
+const dayMs = 24 * hourMs
 
 /** The emails that remind guests of an event: a week, a day and an hour before. */
 export const reminders = ['week', 'day', 'hour'] as const
@@ -14,19 +14,23 @@ export type OptionalMail = (typeof optionalMails)[number]
  * it is still sent late, but not after `until`.
  */
 export const reminderTimes: Readonly<Record<Reminder, { from: number; until: number }>> = {
-  week: { from: 7 * day, until: 3 * day },
-  day: { from: day, until: 2 * hour },
-  hour: { from: hour, until: 0 },
+  week: { from: 7 * dayMs, until: 3 * dayMs },
+  day: { from: dayMs, until: 2 * hourMs },
+  hour: { from: hourMs, until: 0 },
 }
 
 /** A reminder is skipped for guests who got their seat after it was due, or at most this many ms before. */
-export const recentSeatMs: Readonly<Record<Reminder, number>> = { week: day, day, hour: 0 }
+export const recentSeatMs: Readonly<Record<Reminder, number>> = { week: dayMs, day: dayMs, hour: 0 }
 
 /**
  * A reminder is sent again if the event is postponed by at least this many ms. The day and the week are an hour short,
  * to allow for daylight saving time.
  */
-export const resendAfterDelayMs: Readonly<Record<Reminder, number>> = { week: 7 * day - hour, day: day - hour, hour }
+export const resendAfterDelayMs: Readonly<Record<Reminder, number>> = {
+  week: 7 * dayMs - hourMs,
+  day: dayMs - hourMs,
+  hour: hourMs,
+}
 
 /** When a reminder goes out, derived from the start, so that it moves with the event. */
 export function reminderTime(reminder: Reminder, startsAt: Date): Date {
@@ -54,5 +58,5 @@ export function asksStillComing(
 ): boolean {
   const left = startsAt.getTime() - now.getTime()
   const isAsked = rsvp.dayReminder !== null && startsAt.getTime() - rsvp.dayReminder.getTime() < resendAfterDelayMs.day
-  return rsvp.status === 'going' && left > 0 && left <= day && isAsked && rsvp.keptAt === null
+  return rsvp.status === 'going' && left > 0 && left <= dayMs && isAsked && rsvp.keptAt === null
 }
