@@ -16,9 +16,9 @@ import { claimNoLongerOpen, type EventRole } from './rules.ts'
 import * as store from './store.ts'
 
 /** `claimed` is set when accepting or declining a volunteer. It is refused if another organizer decided otherwise. */
-type Wish = { role: EventRole; claimed?: boolean | undefined }
+type RoleRequest = { role: EventRole; claimed?: boolean | undefined }
 
-const isAhead = ({ event, now }: LockedSeats) => event.status === 'published' && now < event.overAt
+const isUpcoming = ({ event, now }: LockedSeats) => event.status === 'published' && now < event.overAt
 
 /**
  * Gives someone a role by email address, even if the event has enough people for it. Also accepts a member who
@@ -27,7 +27,7 @@ const isAhead = ({ event, now }: LockedSeats) => event.status === 'published' &&
 export async function assignRole(
   actor: Actor,
   eventId: string,
-  { role, email, claimed }: Wish & { email: string },
+  { role, email, claimed }: RoleRequest & { email: string },
 ): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   if (role === 'moderator') return assignModerator(actor, eventId, email, claimed)
@@ -47,7 +47,7 @@ export async function assignRole(
 export async function removeRole(
   actor: Actor,
   eventId: string,
-  { role, personId, claimed }: Wish & { personId: string },
+  { role, personId, claimed }: RoleRequest & { personId: string },
 ): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const done = await transaction(async (tx) => {
@@ -74,7 +74,7 @@ export async function giveRole(
   const eventId = seats.event.id
   if (!(await store.acceptRoleHolder(tx, { eventId, personId, role }))) return
   // For a draft, the email is sent when it is published.
-  if (!isOwnEmail(actor, email) && isAhead(seats))
+  if (!isOwnEmail(actor, email) && isUpcoming(seats))
     await enqueueMail(tx, { kind: 'event-role-assigned', to: email, payload: { eventId, role } })
   const detail = { personId, role }
   await recordAuditEntry(tx, actor, { act: 'event-role-assigned', subject: 'event', subjectId: eventId, detail })
@@ -94,7 +94,7 @@ export async function revokeRole(
   const eventId = seats.event.id
   await store.forgetFreedRole(tx, { eventId, personId, role })
   if (!(await store.removeRoleHolder(tx, { eventId, personId, role }))) return false
-  if (!isOwnEmail(actor, email) && isAhead(seats))
+  if (!isOwnEmail(actor, email) && isUpcoming(seats))
     await enqueueMail(tx, { kind: 'event-role-removed', to: email, payload: { eventId, role } })
   const detail = { personId, role }
   await recordAuditEntry(tx, actor, { act: 'event-role-removed', subject: 'event', subjectId: eventId, detail })

@@ -11,12 +11,11 @@ import { acceptRoleHolder, addRoleHolder, type HeldRole, removeRolesOf, rolesToR
  */
 export async function notifyOrganizersOfRoles(
   tx: Tx,
-  news: { eventId: string; roles: EventRole[]; change: 'claimed' | 'returned' },
+  payload: { eventId: string; roles: EventRole[]; change: 'claimed' | 'returned' },
   by: string,
 ): Promise<void> {
   for (const to of await organizerAddresses(tx))
-    if (to !== by)
-      await enqueueMail(tx, { kind: 'event-roles-changed', to, payload: news, limit: 'event-role', late: true })
+    if (to !== by) await enqueueMail(tx, { kind: 'event-roles-changed', to, payload, limit: 'event-role', late: true })
 }
 
 /**

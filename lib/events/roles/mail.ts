@@ -16,7 +16,7 @@ import { openRolesPhrase, roleNames, rolesPhrase, roleWords } from './view.ts'
 type Change = MailPayloads['event-roles-changed']
 
 /** A summary of an event's current roles, for the organizers' email. Null once it is over or canceled. */
-async function readNews(eventId: string) {
+async function readRoleSummary(eventId: string) {
   const event = await findEvent(eventId)
   if (event?.status !== 'published' || isOver(event)) return null
   const { holders, taken } = await store.readRoles(db(), eventId)
@@ -34,7 +34,10 @@ async function readNews(eventId: string) {
 }
 
 /** The subject, the first sentence and the button of an email about one change. */
-function wordsFor({ roles, change }: Change, hostWaits: boolean): { news: string; text: string; button: string } {
+function roleChangeTexts(
+  { roles, change }: Change,
+  hostWaits: boolean,
+): { news: string; text: string; button: string } {
   const names = roles.map((role) => roleNames[role].one.toLowerCase()).join(' and ')
   const button = 'See who does what'
   if (change === 'returned')
@@ -110,7 +113,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
     'event-roles-changed': async (change, to) => {
       // Changes over the hourly limit got no email of their own, so this one includes them.
       const changes = [change, ...(await readRateLimitedPayloads(db(), { kind: 'event-roles-changed', to }))]
-      const found = await Promise.all([...new Set(changes.map(({ eventId }) => eventId))].map(readNews))
+      const found = await Promise.all([...new Set(changes.map(({ eventId }) => eventId))].map(readRoleSummary))
       const [first, ...more] = found.filter((news) => news !== null)
       if (!first) return null
       const site = await getSite(visitor)
@@ -130,7 +133,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       const { event, who, url } = first
       const { news, text, button } =
         changes.length === 1
-          ? wordsFor(change, first.hostWaits)
+          ? roleChangeTexts(change, first.hostWaits)
           : { news: 'Roles changed', text: 'Members claimed roles or gave them back.', button: 'See who does what' }
       return renderMail(
         subjectOf(news, event),

@@ -21,30 +21,33 @@ import { giveRole, revokeRole } from './commands-assign.ts'
 /**
  * An offer's id, and the state and event that the organizer saw, to detect a conflict. `seenEvent` is empty for none.
  */
-type Seen = { id: string; seenState?: OfferState | undefined; seenEvent?: string | undefined }
+type SeenOffer = { id: string; seenState?: OfferState | undefined; seenEvent?: string | undefined }
 type Plan = { state: OfferState; eventId: string | null }
 
 /** Moves an offer to another state. Idempotent. The state `open` undoes done or declined. */
-export async function changeOffer(actor: Actor, wish: Seen & { state: OfferState | 'open' }): Promise<Result<null>> {
-  return moveOffer(actor, wish, ({ answer, eventId }) => {
+export async function changeOffer(
+  actor: Actor,
+  input: SeenOffer & { state: OfferState | 'open' },
+): Promise<Result<null>> {
+  return moveOffer(actor, input, ({ answer, eventId }) => {
     const open = answer === null ? 'new' : 'talking'
-    return { state: wish.state === 'open' ? open : wish.state, eventId }
+    return { state: input.state === 'open' ? open : input.state, eventId }
   })
 }
 
 /** Marks an offer as planned, with or without an event. Idempotent. */
 export async function planOffer(
   actor: Actor,
-  wish: Seen & { eventId?: string | null | undefined },
+  input: SeenOffer & { eventId?: string | null | undefined },
 ): Promise<Result<null>> {
-  return moveOffer(actor, wish, () => ({ state: 'planned', eventId: wish.eventId ?? null }))
+  return moveOffer(actor, input, () => ({ state: 'planned', eventId: input.eventId ?? null }))
 }
 
 /**
  * Saves an offer's state and event. A speaker gets the role and a seat at that event, and loses the role at the old
  * one.
  */
-async function moveOffer(actor: Actor, seen: Seen, planOf: (offer: Offer) => Plan): Promise<Result<null>> {
+async function moveOffer(actor: Actor, seen: SeenOffer, planOf: (offer: Offer) => Plan): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('answer offers')
   return allOrNothing<null>(async (tx) => {
     // Person and events are locked before the offer that names them (rule 1).
@@ -86,7 +89,7 @@ async function savePlan(
   actor: Actor,
   offer: Offer,
   { state, eventId }: Plan,
-  { id, seenState, seenEvent }: Seen,
+  { id, seenState, seenEvent }: SeenOffer,
 ): Promise<Result<null>> {
   const was = offerStateOf(offer)
   if (was === state && offer.eventId === eventId) return ok(null)

@@ -58,16 +58,16 @@ export async function getManagedRoles(actor: Actor, eventId: string): Promise<Re
 }
 
 /** How many upcoming events the list of wanted roles shows. */
-const mostWanting = 20
+const maxEventsWithOpenRoles = 20
 
 /** Upcoming events that still need people for a role. Public. */
 export async function getEventsWithOpenRoles(_actor: Actor): Promise<EventWithOpenRoles[]> {
   const now = new Date()
-  const events = await store.listEventsWithWantedRoles(5 * mostWanting)
+  const events = await store.listEventsWithWantedRoles(5 * maxEventsWithOpenRoles)
   const views = events.map(({ id, slug, title, startsAt, timeZone, taken, ...event }) => {
     return { id, slug, title, startsAt, timeZone, needed: openRolesPhrase(openRoles(event, taken, now)) }
   })
-  return views.filter(({ needed }) => needed !== '').slice(0, mostWanting)
+  return views.filter(({ needed }) => needed !== '').slice(0, maxEventsWithOpenRoles)
 }
 
 /** The talks that organizers published on an event's page. */

@@ -15,11 +15,11 @@ export const wantedFields = {
 /** How many people an event or series needs for each role. */
 export type WantedRoles = Record<(typeof wantedFields)[EventRole], number>
 
-type Standing = { status: string; overAt: Date }
+type EventState = { status: string; overAt: Date }
 
 /** How many more people an event needs for each role; none once it is over or canceled. */
 export function openRoles(
-  event: WantedRoles & Standing,
+  event: WantedRoles & EventState,
   taken: Readonly<Record<EventRole, number>>,
   now: Date,
 ): Record<EventRole, number> {

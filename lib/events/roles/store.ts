@@ -20,7 +20,7 @@ export type RoleHolderRow = {
 }
 
 /** Everyone with a role at an event, sorted by role with moderators first, then by when they got it. */
-async function listHolders(tx: Tx, eventId: string): Promise<RoleHolderRow[]> {
+async function listRoleHolders(tx: Tx, eventId: string): Promise<RoleHolderRow[]> {
   return tx.$queryRaw<RoleHolderRow[]>`
     ${prepared} SELECT h."role", p."id" AS "personId", p."name", p."email", h."waits",
       p."id" IN ${agreedToBeNamed(eventId)} AS "agreed", p."id" IN ${agreedToBeNamed(eventId)} AND ${isNameVisible} AS "named",
@@ -47,7 +47,7 @@ export async function readRoles(
   tx: Tx,
   eventId: string,
 ): Promise<{ holders: RoleHolderRow[]; taken: Record<EventRole, number> }> {
-  const holders = await listHolders(tx, eventId)
+  const holders = await listRoleHolders(tx, eventId)
   const invited = await tx.moderatorInvitation.count({ where: { eventId } })
   return { holders, taken: countRoles(holders, invited) }
 }
