@@ -12,11 +12,11 @@ import { organizerAddresses } from '#lib/people/reports/store'
 import { getSite } from '#lib/site/queries'
 
 /** RSVPs that arrive within this many ms are reported in one email. */
-const together = 10 * 60_000
+const batchWindowMs = 10 * 60_000
 
 /** Schedules the email that asks organizers to approve RSVPs. Further RSVPs until then share that email. */
 export async function scheduleApprovalMail(tx: Tx, now: Date): Promise<void> {
-  const runAt = new Date(now.getTime() + together)
+  const runAt = new Date(now.getTime() + batchWindowMs)
   await enqueueJob(tx, 'ask-approval', {}, { key: 'approval', runAt, keepsTime: true })
 }
 
@@ -38,7 +38,7 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
     const [first, ...others] = await listPendingApprovals()
     if (!first) return null
     const site = await getSite(visitor)
-    const guestsOf = (id: string) => env().siteUrl + paths.organizeGuests(id)
+    const guestListUrl = (id: string) => env().siteUrl + paths.organizeGuests(id)
     const all = others.reduce((sum, { count }) => sum + count, first.count)
     if (others.length === 0)
       return renderMail(
@@ -48,7 +48,7 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
           {
             text: all === 1 ? 'Someone is waiting for your approval.' : `${all} people are waiting for your approval.`,
           },
-          { link: { label: 'Review and approve', url: guestsOf(first.id) } },
+          { link: { label: 'Review and approve', url: guestListUrl(first.id) } },
         ],
         organizerFooter,
       )
@@ -59,7 +59,7 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
         { text: `${all} people are waiting for your approval.` },
         ...[first, ...others].map(({ id, title, count }) => ({
           text: `${isolateBidi(title)}: ${rsvpCountText(count)}.`,
-          links: [{ label: 'Review and approve', url: guestsOf(id) }],
+          links: [{ label: 'Review and approve', url: guestListUrl(id) }],
         })),
       ],
       organizerFooter,

@@ -39,11 +39,16 @@ type Admitted = { rsvpId: string; status: SeatStatus; isNew: boolean }
  * Why the person gets the seat, for the email: as a `regular`, or `added` by an organizer. `later` delays the email
  * until shortly before the event.
  */
-type Why = { regular?: true; later?: true; added?: true }
+type SeatReason = { regular?: true; later?: true; added?: true }
 
 /** Gives a person a seat, or a place on the waitlist if the event is full. Person and event must be locked. Idempotent. */
-export async function admitGuest(tx: Tx, seats: LockedSeats, guest: Guest, why: Why = {}): Promise<Result<Admitted>> {
-  const done = await admitGuests(tx, seats, [guest], why)
+export async function admitGuest(
+  tx: Tx,
+  seats: LockedSeats,
+  guest: Guest,
+  reason: SeatReason = {},
+): Promise<Result<Admitted>> {
+  const done = await admitGuests(tx, seats, [guest], reason)
   return done.ok ? ok(done.value[0] as Admitted) : done
 }
 
@@ -55,7 +60,7 @@ export async function admitGuests<G extends Guest>(
   tx: Tx,
   { event, plan: before, now, queueEnd }: LockedSeats,
   guests: readonly G[],
-  why: Why = {},
+  reason: SeatReason = {},
 ): Promise<Result<(G & Admitted)[]>> {
   if (guests.length === 0) return ok([])
   const open = checkTakesRsvps(before, now)
@@ -70,7 +75,7 @@ export async function admitGuests<G extends Guest>(
   const mails: UnlimitedMail[] = []
   let plan = before
   let asksApproval = false
-  for (const [turn, guest] of guests.entries()) {
+  for (const [index, guest] of guests.entries()) {
     const { personId, email, timeZone = null } = guest
     const known = rsvps.find((rsvp) => rsvp.personId === personId)
     // The form for a new RSVP doesn't show earlier answers, so a blank field keeps them.
@@ -81,20 +86,20 @@ export async function admitGuests<G extends Guest>(
       admitted.push({ ...guest, rsvpId: known.id, status: known.status, isNew: false })
       continue
     }
-    const back = known ? await checkRejoinLimit(tx, email) : ok(null)
-    const judged = back.ok ? judgeSeat({ event, plan, now }, guest, known, why) : back
-    if (!judged.ok) return judged
-    const { status, ...seat } = judged.value
+    const rateLimit = known ? await checkRejoinLimit(tx, email) : ok(null)
+    const decided = rateLimit.ok ? decideSeat({ event, plan, now }, guest, known, reason) : rateLimit
+    if (!decided.ok) return decided
+    const { status, ...seat } = decided.value
     const id = known?.id ?? guest.rsvpId
     // One millisecond apart, so that the guests keep their order on the waitlist.
-    const queuedAt = new Date(queueEnd.getTime() + turn)
+    const queuedAt = new Date(queueEnd.getTime() + index)
     if (known) {
       await setRsvpStatus(tx, id, status, { ...seat, queuedAt, named: false })
       await saveDetails(tx, id, answers.value, timeZone)
       if (!seat.awaitsApproval) await releaseHeldTopics(tx, [known])
     } else
       rows.push({ id, eventId: event.id, personId, status, ...seat, answers: answers.value, timeZone, queuedAt, now })
-    if (!why.later) mails.push(statusMail(email, id, status, seat.sequence, why))
+    if (!reason.later) mails.push(statusMail(email, id, status, seat.sequence, reason))
     if (seat.awaitsApproval) asksApproval = true
     else plan = withParty(plan, { id, ...partyOf(event, seat), from: null, offeredUntil: null }, status)
     admitted.push({ ...guest, rsvpId: id, status, isNew: !known })
@@ -115,11 +120,11 @@ type Seat = {
 }
 
 /** Decides the status and seat of someone who has no RSVP, or a canceled one. */
-function judgeSeat(
+function decideSeat(
   { event, plan, now }: Omit<LockedSeats, 'queueEnd'>,
   guest: Guest,
   known: Rsvp | undefined,
-  why: Why,
+  reason: SeatReason,
 ): Result<Seat> {
   const { plusOnes = 0, askedAt = now } = guest
   const inTime = checkRsvpDeadline(event, askedAt)
@@ -130,8 +135,8 @@ function judgeSeat(
   const awaitsApproval = event.approves && !guest.approved
   const status = awaitsApproval ? 'waitlisted' : decideSeatStatus(plan, partyOf(event, { mode, plusOnes }))
   const last = known?.sequence ?? -1
-  const sequence = status === 'going' && !why.later ? nextSequence(last, event.sequence) : last
-  return ok({ status, sequence, mode, plusOnes, awaitsApproval, invitationDue: why.later ?? false })
+  const sequence = status === 'going' && !reason.later ? nextSequence(last, event.sequence) : last
+  return ok({ status, sequence, mode, plusOnes, awaitsApproval, invitationDue: reason.later ?? false })
 }
 
 const partyOf = (event: LockedSeats['event'], { mode, plusOnes }: Pick<Seat, 'mode' | 'plusOnes'>) => ({
@@ -155,9 +160,9 @@ export function statusMail(
   rsvpId: string,
   status: SeatStatus,
   sequence: number,
-  why: Why = {},
+  reason: SeatReason = {},
 ): UnlimitedMail {
   return status === 'going'
-    ? { kind: 'rsvp-confirmed', to, payload: { rsvpId, sequence, ...why } }
-    : { kind: 'rsvp-waitlisted', to, payload: { rsvpId, ...why } }
+    ? { kind: 'rsvp-confirmed', to, payload: { rsvpId, sequence, ...reason } }
+    : { kind: 'rsvp-waitlisted', to, payload: { rsvpId, ...reason } }
 }

@@ -11,24 +11,24 @@ const batchSize = 32
  * @param work - gets distinct people and returns a result for each, in order. If it refuses, the batch is rolled back
  * and retried one person at a time.
  */
-export function batchByEvent<Press extends { email: string }, Done>(
-  work: (tx: Tx, eventId: string, presses: readonly Press[]) => Promise<Result<Done[]>>,
-): (eventId: string, press: Press) => Promise<Result<Done>> {
-  const queues = new Map<string, Batcher<Press, Result<Done>>>()
+export function batchByEvent<Item extends { email: string }, Done>(
+  work: (tx: Tx, eventId: string, items: readonly Item[]) => Promise<Result<Done[]>>,
+): (eventId: string, item: Item) => Promise<Result<Done>> {
+  const queues = new Map<string, Batcher<Item, Result<Done>>>()
   const open = (eventId: string) =>
-    new Batcher<Press, Result<Done>>({
+    new Batcher<Item, Result<Done>>({
       size: batchSize,
       keyOf: ({ email }) => email,
-      work: async (presses) => {
-        const done = await limitConcurrency(() => allOrNothing((tx) => work(tx, eventId, presses)))
+      work: async (items) => {
+        const done = await limitConcurrency(() => allOrNothing((tx) => work(tx, eventId, items)))
         if (done.ok) return done.value.map(ok)
-        return presses.length === 1 ? [done] : null
+        return items.length === 1 ? [done] : null
       },
       onIdle: () => queues.delete(eventId),
     })
-  return (eventId, press) => {
+  return (eventId, item) => {
     const queue = queues.get(eventId) ?? open(eventId)
     queues.set(eventId, queue)
-    return queue.push(press)
+    return queue.push(item)
   }
 }

@@ -11,7 +11,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { lockRsvpByLink } from './commands.ts'
 import { saveAnswers } from './store.ts'
 
-const cancelled = () => fail('conflict', 'not-confirmed', 'You canceled your RSVP. Undo that first.')
+const rsvpIsCanceled = () => fail('conflict', 'not-confirmed', 'You canceled your RSVP. Undo that first.')
 
 /**
  * Switches a guest between in person and online. If no seat is free, they keep theirs, and `wait` also puts them on the
@@ -28,7 +28,7 @@ export async function switchModeByLink(
   const { event, plan, now } = seats
   const open = checkTakesRsvps(event, now)
   if (!open.ok) return open
-  if (rsvp.status === 'cancelled') return cancelled()
+  if (rsvp.status === 'cancelled') return rsvpIsCanceled()
   if (!event.separateSeats) return fail('conflict', 'seats-shared', 'Your seat is good both in person and online.')
   const pool = poolOf(event, mode)
   if (pool === poolOf(event, rsvp.mode)) {
@@ -38,10 +38,10 @@ export async function switchModeByLink(
   }
   if (rsvp.wantedMode === mode) return ok(null)
   const isFree = decideSeatStatus(plan, { pool, size: 1 + rsvp.plusOnes }) === 'going'
-  if (!wait && !isFree && !rsvp.awaitsApproval) return full(rsvp.status === 'going', mode)
+  if (!wait && !isFree && !rsvp.awaitsApproval) return seatsTaken(rsvp.status === 'going', mode)
   // Rate-limited, because each switch sends an email.
-  const often = checkMayRsvpAgain(await countMailsInLastHour(tx, 'rsvp-seated', email))
-  if (!often.ok) return often
+  const rateLimit = checkMayRsvpAgain(await countMailsInLastHour(tx, 'rsvp-seated', email))
+  if (!rateLimit.ok) return rateLimit
   await requestModeSwitch(tx, rsvp, mode, seats.queueEnd)
   await reconcileSeats(tx, event.id, isFree ? [rsvp.id] : [])
   return ok(null)
@@ -87,7 +87,7 @@ export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Pr
   const { event, plan, now } = seats
   const open = checkTakesRsvps(event, now)
   if (!open.ok) return open
-  if (rsvp.status === 'cancelled') return cancelled()
+  if (rsvp.status === 'cancelled') return rsvpIsCanceled()
   const more = plusOnes - rsvp.plusOnes
   const allowed = more > 0 ? checkPlusOnes(event, plusOnes) : ok(null)
   if (!allowed.ok) return allowed
@@ -110,7 +110,7 @@ export async function answerQuestions(tx: Tx, text: string, given: AnswerFields)
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value
-  if (rsvp.status === 'cancelled') return cancelled()
+  if (rsvp.status === 'cancelled') return rsvpIsCanceled()
   const answers = checkRsvpAnswers(questionsOf(seats.event), given, rsvp.answers as Answer[])
   if (!answers.ok) return answers
   await saveAnswers(tx, rsvp.id, answers.value)
@@ -127,7 +127,7 @@ export async function saveChoices(
   return party.ok ? answerQuestions(tx, text, given) : party
 }
 
-function full(hasSeat: boolean, mode: SeatMode) {
+function seatsTaken(hasSeat: boolean, mode: SeatMode) {
   const seats = `All ${mode} seats are taken.`
   const kept = hasSeat ? 'You still have your seat.' : 'You’re still on your waitlist.'
   return fail('conflict', 'seats-taken', `${seats} ${kept}`)

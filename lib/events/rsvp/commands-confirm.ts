@@ -25,13 +25,13 @@ import {
 } from './commands-link-holder.ts'
 import { confirmRequests, findRsvpRequests, hasPrivilegedRole } from './store.ts'
 
-type Confirmed = GuestProfileInput &
+type ConfirmInput = GuestProfileInput &
   OwnSeatChoices & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
 
 /** One press of Confirm. It carries its IP `address`, since a batch runs outside the HTTP request's context. */
-type Press = LinkContext & {
+type ConfirmAttempt = LinkContext & {
   actor: Actor
-  answers: Confirmed
+  answers: ConfirmInput
   token: string
   requestId: string
   email: string
@@ -39,7 +39,7 @@ type Press = LinkContext & {
   address: string | null
 }
 
-const confirmInTurn = batchByEvent(confirmAll)
+const confirmBatched = batchByEvent(confirmAll)
 
 /**
  * Turns a request into an RSVP: gives a seat or a place on the waitlist, sends the invitation, proposes the topic, and
@@ -49,7 +49,7 @@ const confirmInTurn = batchByEvent(confirmAll)
 export async function confirmRsvp(
   actor: Actor,
   token: string,
-  answers: Confirmed,
+  answers: ConfirmInput,
   visit: LinkContext,
 ): Promise<Result<RsvpActionResult>> {
   const link = await resolveRsvpLink(db(), token)
@@ -57,33 +57,37 @@ export async function confirmRsvp(
   const { request, email, eventId } = link.value
   if (!request) return fail('conflict', 'already-confirmed', 'You’ve already confirmed this.')
   const [name, address] = [answers.name ?? request.name, currentContext()?.address ?? null]
-  return confirmInTurn(eventId, { ...visit, actor, answers, token, requestId: request.id, email, name, address })
+  return confirmBatched(eventId, { ...visit, actor, answers, token, requestId: request.id, email, name, address })
 }
 
 /** Confirms the requests of different people in this order, or returns the first refusal. */
-async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): Promise<Result<RsvpActionResult[]>> {
-  const people = await lockPeopleByEmail(tx, presses)
+async function confirmAll(
+  tx: Tx,
+  eventId: string,
+  attempts: readonly ConfirmAttempt[],
+): Promise<Result<RsvpActionResult[]>> {
+  const people = await lockPeopleByEmail(tx, attempts)
   if (people.some(({ person }) => person.removedAt)) return removedPerson()
   const seats = await lockSeats(tx, eventId)
   if (!seats) return noSuchEvent()
   const requests = await findRsvpRequests(
     tx,
-    presses.map(({ requestId }) => requestId),
+    attempts.map(({ requestId }) => requestId),
   )
   const knownIds = people.flatMap(({ person, isNew }) => (isNew ? [] : person.id))
   const rsvps = knownIds.length > 0 ? await findRsvps(tx, eventId, knownIds) : []
   const guests = []
-  for (const press of people) {
-    const request = requests.find(({ id }) => id === press.requestId)
+  for (const attempt of people) {
+    const request = requests.find(({ id }) => id === attempt.requestId)
     // The person was deleted in the meantime, so no data about them may be created.
     if (!request) return badLink()
     if (request.confirmedAt) continue
-    const { person, answers } = press
+    const { person, answers } = attempt
     const earlier = rsvps.find(({ personId, status }) => personId === person.id && status !== 'cancelled')
     // A form filled in under another name must not overwrite the choices of the guest who has the seat.
     const typed =
       earlier && isOtherName(person, request.name) ? { ...request, answers: null, subscribe: false } : request
-    guests.push({ ...guestOf(seats, typed, person.id, answers), press, request: typed, earlier })
+    guests.push({ ...guestOf(seats, typed, person.id, answers), press: attempt, request: typed, earlier })
   }
   const admitted = await admitGuests(tx, seats, guests)
   if (!admitted.ok) return admitted
@@ -95,28 +99,28 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
   )
   const sessions: NewSession[] = []
   const done = new Map<string, RsvpActionResult>()
-  for (const { press, request, earlier, isNew: first } of admitted.value) {
-    const { actor, person, email, topics, userAgent, address } = press
-    const answers = { ...press.answers, name: person.name || press.answers.name }
+  for (const { press: attempt, request, earlier, isNew: first } of admitted.value) {
+    const { actor, person, email, topics, userAgent, address } = attempt
+    const answers = { ...attempt.answers, name: person.name || attempt.answers.name }
     if (earlier) {
-      const added = answers.asPlusOne ? await changePlusOnes(tx, press.token, earlier.plusOnes + 1) : ok(null)
+      const added = answers.asPlusOne ? await changePlusOnes(tx, attempt.token, earlier.plusOnes + 1) : ok(null)
       if (!added.ok) return added
       done.set(email, { ...noSession, outcome: answers.asPlusOne ? 'plus-one' : 'unchanged' })
     }
-    const role = !press.isNew && (await hasPrivilegedRole(tx, person))
+    const role = !attempt.isNew && (await hasPrivilegedRole(tx, person))
     const hasSession = actor.kind === 'member'
-    const may = shouldConfirmSignIn({ first, requestedAt: request.createdAt, now, hasRole: role, hasSession })
-    const said = await actForGuest(tx, actor, person, answers, {
+    const shouldSignIn = shouldConfirmSignIn({ first, requestedAt: request.createdAt, now, hasRole: role, hasSession })
+    const result = await actForGuest(tx, actor, person, answers, {
       eventId,
       commandId: request.id,
       role,
-      signsIn: may,
+      signsIn: shouldSignIn,
       topics,
     })
-    if (!said.ok) return said
+    if (!result.ok) return result
     if (answers.subscribe ?? request.subscribe)
       await subscribeConfirmed(tx, { email, source: 'rsvp', askedAt: request.createdAt }, address)
-    if (!may) continue
+    if (!shouldSignIn) continue
     const id = newId()
     sessions.push({ id, personId: person.id, userAgent, bySignIn: false })
     done.set(email, { session: { id, email } })
@@ -126,7 +130,7 @@ async function confirmAll(tx: Tx, eventId: string, presses: readonly Press[]): P
 }
 
 /** The guest to admit. Choices made on the confirmation page override those from the RSVP form. */
-function guestOf({ event }: LockedSeats, request: RsvpRequest, personId: string, answers: Confirmed): Guest {
+function guestOf({ event }: LockedSeats, request: RsvpRequest, personId: string, answers: ConfirmInput): Guest {
   return {
     ...answers,
     ...(!sawQuestions(answers) && answerFields(questionsOf(event), (request.answers ?? []) as Answer[])),

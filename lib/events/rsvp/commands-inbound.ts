@@ -38,15 +38,15 @@ export async function receiveMail({ text, contentType, cut }: InboundBody): Prom
   }
   if (posted.kind === 'email' && posted.bounces.length === 0) {
     const reply = posted.calendars.map(parseCalendarReply).find(Boolean)
-    return ok(reply ? await takeReply(reply, posted.from) : 'ignored')
+    return ok(reply ? await handleCalendarReply(reply, posted.from) : 'ignored')
   }
   let done: InboundOutcome = 'ignored'
   for (const bounce of posted.bounces) if (await transaction((tx) => processBounce(tx, bounce))) done = 'bounced'
   return ok(done)
 }
 
-async function takeReply(reply: CalendarReply, from: string | null): Promise<InboundOutcome> {
-  const rsvp = await findReplied(reply.uid, reply.email)
+async function handleCalendarReply(reply: CalendarReply, from: string | null): Promise<InboundOutcome> {
+  const rsvp = await findRsvpForReply(reply.uid, reply.email)
   if (!rsvp) return 'ignored'
   // After a reply has changed the RSVP, the guest may still answer the same invitation again.
   const latest = rsvp.repliedTo !== null && rsvp.sequence === rsvp.repliedLeft ? rsvp.repliedTo : rsvp.sequence
@@ -55,7 +55,7 @@ async function takeReply(reply: CalendarReply, from: string | null): Promise<Inb
     if (reply.answer === 'declined' && rsvp.status !== 'cancelled') await askToCancel(rsvp.event, rsvp.person.email)
     return 'ignored'
   }
-  const done = await act(reply, rsvp.status, rsvpToken(rsvp))
+  const done = await applyCalendarReply(reply, rsvp.status, rsvpToken(rsvp))
   if (done === 'ignored') return done
   const repliedLeft = await readSequence(rsvp.id)
   await saveReply(rsvp.id, { repliedAt: reply.at, repliedTo: latest, repliedLeft })
@@ -63,7 +63,7 @@ async function takeReply(reply: CalendarReply, from: string | null): Promise<Inb
 }
 
 /** Cancels or restores the RSVP just as its page would, so that the guest gets the same emails. */
-async function act({ answer }: CalendarReply, status: string, link: string): Promise<InboundOutcome> {
+async function applyCalendarReply({ answer }: CalendarReply, status: string, link: string): Promise<InboundOutcome> {
   const action = answer === 'declined' ? 'cancel' : 'undo'
   if (answer === 'tentative' || (action === 'cancel') === (status === 'cancelled')) return 'noted'
   const done = await limitConcurrency(() => (action === 'cancel' ? cancelByLink(link) : undoCancelByLink(link)))
@@ -80,7 +80,7 @@ async function askToCancel(event: { id: string; overAt: Date }, to: string): Pro
 }
 
 /** Finds the RSVP of a calendar reply by the event’s UID and the guest’s address, even if the reply dropped a +tag. */
-async function findReplied(uid: string, email: string) {
+async function findRsvpForReply(uid: string, email: string) {
   const id = uid.split('@')[0] ?? ''
   const event = { OR: [{ uid }, ...(isId(id) ? [{ id, uid: null }] : [])] }
   const find = (address: Prisma.StringFilter) =>

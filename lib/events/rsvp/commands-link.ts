@@ -32,38 +32,38 @@ import { hasPrivilegedRole } from './store.ts'
 export function runRsvpLinkAction(
   actor: Actor,
   token: string,
-  act: RsvpAction,
+  input: RsvpAction,
   visit: LinkContext,
 ): Promise<Result<RsvpActionResult>> {
-  if (act.action === 'confirm') return confirmRsvp(actor, token, act, visit)
-  return limitConcurrency(() => actNow(actor, token, act, visit))
+  if (input.action === 'confirm') return confirmRsvp(actor, token, input, visit)
+  return limitConcurrency(() => runUnbatchedAction(actor, token, input, visit))
 }
 
-async function actNow(
+async function runUnbatchedAction(
   actor: Actor,
   token: string,
-  act: Exclude<RsvpAction, { action: 'confirm' }>,
+  input: Exclude<RsvpAction, { action: 'confirm' }>,
   visit: LinkContext,
 ): Promise<Result<RsvpActionResult>> {
-  if (act.action === 'change') return changeRsvp(actor, token, act, visit)
-  if (act.action === 'save')
-    return changeRsvp(actor, token, { named: act.named }, visit, (tx) => saveChoices(tx, token, act))
-  if (act.action === 'bring' || act.action === 'let-go') return answerForTopic(actor, token, act, visit)
-  return withoutSession(await changeSeat(token, act))
+  if (input.action === 'change') return changeRsvp(actor, token, input, visit)
+  if (input.action === 'save')
+    return changeRsvp(actor, token, { named: input.named }, visit, (tx) => saveChoices(tx, token, input))
+  if (input.action === 'bring' || input.action === 'let-go') return carryOverOrDropTopic(actor, token, input, visit)
+  return withoutSession(await changeSeat(token, input))
 }
 
 const withoutSession = (done: Result<null>): Result<RsvpActionResult> => (done.ok ? ok(noSession) : done)
 
 function changeSeat(
   token: string,
-  act: Extract<RsvpAction, { action: 'keep' | 'cancel' | 'undo' | 'answer' | 'accept' | 'party' | 'switch' }>,
+  input: Extract<RsvpAction, { action: 'keep' | 'cancel' | 'undo' | 'answer' | 'accept' | 'party' | 'switch' }>,
 ): Promise<Result<null>> {
-  if (act.action === 'keep') return allOrNothing((tx) => keepSeatByLink(tx, token))
-  if (act.action === 'switch') return allOrNothing((tx) => switchModeByLink(tx, token, act))
-  if (act.action === 'answer') return allOrNothing((tx) => answerQuestions(tx, token, act))
-  if (act.action === 'accept') return allOrNothing((tx) => acceptSeatOffer(tx, token))
-  if (act.action === 'party') return allOrNothing((tx) => changePlusOnes(tx, token, act.plusOnes))
-  return act.action === 'cancel' ? cancelByLink(token) : undoCancelByLink(token)
+  if (input.action === 'keep') return allOrNothing((tx) => keepSeatByLink(tx, token))
+  if (input.action === 'switch') return allOrNothing((tx) => switchModeByLink(tx, token, input))
+  if (input.action === 'answer') return allOrNothing((tx) => answerQuestions(tx, token, input))
+  if (input.action === 'accept') return allOrNothing((tx) => acceptSeatOffer(tx, token))
+  if (input.action === 'party') return allOrNothing((tx) => changePlusOnes(tx, token, input.plusOnes))
+  return input.action === 'cancel' ? cancelByLink(token) : undoCancelByLink(token)
 }
 
 /**
@@ -88,16 +88,16 @@ async function changeRsvp(
     if (person.removedAt) return removedPerson()
     const role = await hasPrivilegedRole(tx, person)
     const call = { eventId, commandId: answers.id ?? newId(), role, signsIn: false, topics }
-    const said = await actForGuest(tx, actor, person, answers, call)
-    return said.ok ? withoutSession(await also(tx)) : said
+    const result = await actForGuest(tx, actor, person, answers, call)
+    return result.ok ? withoutSession(await also(tx)) : result
   })
 }
 
 /** Answers "Still interested?": carries a topic over from an earlier board, or drops it. */
-async function answerForTopic(
+async function carryOverOrDropTopic(
   actor: Actor,
   token: string,
-  act: Extract<RsvpAction, { action: 'bring' | 'let-go' }>,
+  input: Extract<RsvpAction, { action: 'bring' | 'let-go' }>,
   { topics }: LinkContext,
 ): Promise<Result<RsvpActionResult>> {
   return allOrNothing<RsvpActionResult>(async (tx) => {
@@ -113,11 +113,11 @@ async function answerForTopic(
     const hasRoleNow = await hasPrivilegedRole(tx, person)
     if (!mayLinkActForGuest({ hasRole: hasRoleNow, hasSignedIn: person.hasSignedIn, isTheirs, signsIn: false }))
       return fail('forbidden', 'sign-in-for-that', 'Sign in first to bring back your topics.')
-    if (act.action === 'bring' && rsvp.awaitsApproval) return notApproved()
-    const from = { boardId: act.boardId, topicId: act.topicId }
+    if (input.action === 'bring' && rsvp.awaitsApproval) return notApproved()
+    const from = { boardId: input.boardId, topicId: input.topicId }
     const done =
-      act.action === 'bring'
-        ? await topics.bring(tx, { eventId, person, from, going: rsvp.status === 'going', id: act.id ?? newId() })
+      input.action === 'bring'
+        ? await topics.bring(tx, { eventId, person, from, going: rsvp.status === 'going', id: input.id ?? newId() })
         : await topics.letGo(tx, { eventId, personId: person.id, from })
     return done.ok ? ok(noSession) : done
   })

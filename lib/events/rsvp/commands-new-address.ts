@@ -16,11 +16,11 @@ export async function renewInvitations(personId: string): Promise<void> {
   await transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
     if (!person) return
-    for (const eventId of await listActiveRsvpEventIds(tx, personId)) await renew(tx, eventId, person)
+    for (const eventId of await listActiveRsvpEventIds(tx, personId)) await renewInvitation(tx, eventId, person)
   })
 }
 
-async function renew(tx: Tx, eventId: string, person: Person): Promise<void> {
+async function renewInvitation(tx: Tx, eventId: string, person: Person): Promise<void> {
   const to = person.email
   const seats = await lockSeats(tx, eventId)
   const rsvp = await findRsvp(tx, eventId, person.id)

@@ -35,7 +35,7 @@ import { cancelRsvpRow, createRsvpRequest, findRsvpLink, headOfQueue, type RsvpL
  */
 export async function requestRsvp(
   slug: string,
-  wish: AnswerFields & {
+  input: AnswerFields & {
     name: string
     email: string
     topic?: string | undefined
@@ -52,10 +52,10 @@ export async function requestRsvp(
     if (!open.ok) return open
     const inTime = checkRsvpDeadline(event, now)
     if (!inTime.ok) return inTime
-    const { name, email, topic = null, mode = null, plusOnes = 0, subscribe = false } = wish
+    const { name, email, topic = null, mode = null, plusOnes = 0, subscribe = false } = input
     const allowed = checkPlusOnes(event, plusOnes)
     if (!allowed.ok) return allowed
-    const answers = sawQuestions(wish) ? checkRsvpAnswers(questionsOf(event), wish) : ok(null)
+    const answers = sawQuestions(input) ? checkRsvpAnswers(questionsOf(event), input) : ok(null)
     if (!answers.ok) return answers
     const request = {
       eventId: event.id,
@@ -77,7 +77,7 @@ export async function requestRsvp(
 export async function rsvpAsMember(
   actor: Actor,
   eventId: string,
-  wish: OwnSeatChoices = {},
+  input: OwnSeatChoices = {},
 ): Promise<Result<'going' | 'waitlisted'>> {
   if (actor.kind !== 'member') return signInFirst()
   return limitConcurrency(() =>
@@ -85,7 +85,7 @@ export async function rsvpAsMember(
       if ((await lockPerson(tx, actor.id))?.removedAt !== null) return removedPerson()
       const seats = await store.lockSeats(tx, eventId)
       if (!seats) return noSuchEvent()
-      const done = await admitGuest(tx, seats, { ...wish, personId: actor.id, email: actor.email, rsvpId: newId() })
+      const done = await admitGuest(tx, seats, { ...input, personId: actor.id, email: actor.email, rsvpId: newId() })
       return done.ok ? ok(done.value.status) : done
     }),
   )
@@ -175,7 +175,7 @@ export async function cancelByLink(text: string): Promise<Result<null>> {
 export async function undoCancelByLink(text: string): Promise<Result<null>> {
   return transaction(async (tx) => {
     const locked = await lockRsvpByLink(tx, text)
-    return locked.ok ? undoLocked(tx, locked.value) : locked
+    return locked.ok ? undoLockedCancellation(tx, locked.value) : locked
   })
 }
 
@@ -187,7 +187,7 @@ export async function undoCancelAsMember(actor: Actor, eventId: string): Promise
       if ((await lockPerson(tx, actor.id))?.removedAt !== null) return removedPerson()
       const seats = await store.lockSeats(tx, eventId)
       const rsvp = seats && (await store.findRsvp(tx, eventId, actor.id))
-      return rsvp ? undoLocked(tx, { seats, rsvp, email: actor.email }) : noSuchEvent()
+      return rsvp ? undoLockedCancellation(tx, { seats, rsvp, email: actor.email }) : noSuchEvent()
     }),
   )
 }
@@ -197,7 +197,7 @@ export async function undoCancelAsMember(actor: Actor, eventId: string): Promise
  * waitlist, and a waitlisted guest gets their old place. Their roles are restored unless someone else took them or the
  * guest lost their seat. Refused if an organizer canceled the RSVP.
  */
-async function undoLocked(
+async function undoLockedCancellation(
   tx: Tx,
   { seats, rsvp, email }: { seats: LockedSeats; rsvp: Rsvp; email: string },
 ): Promise<Result<null>> {
@@ -206,8 +206,8 @@ async function undoLocked(
     return fail('conflict', 'canceled-by-organizer', 'An organizer canceled your RSVP, so you can’t undo this.')
   const open = checkTakesRsvps(seats.plan, seats.now)
   if (!open.ok) return open
-  const back = await checkRejoinLimit(tx, email)
-  if (!back.ok) return back
+  const rateLimit = await checkRejoinLimit(tx, email)
+  if (!rateLimit.ok) return rateLimit
   const status = statusAfterUndo(seats, rsvp)
   const sequence = status === 'going' ? nextSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence
   const atHead = status === 'waitlisted' && rsvp.cancelledFrom !== 'waitlisted'

@@ -22,12 +22,12 @@ export type GuestTopics = {
   letGo(tx: Tx, topic: { eventId: string; personId: string; from: TopicRef }): Promise<Result<unknown>>
 }
 
-const mostHeld = 3
+const maxHeldTopics = 3
 
 /** Keeps a guest's topic off the board until their RSVP is approved. The event must be locked. Idempotent. */
 export async function holdTopic(tx: Tx, { id, heldTopics }: Rsvp, title: string): Promise<Result<null>> {
   if (heldTopics.includes(title)) return ok(null)
-  if (heldTopics.length >= mostHeld)
+  if (heldTopics.length >= maxHeldTopics)
     return fail('conflict', 'too-many-topics', 'You can add more topics once your RSVP is approved.')
   await tx.rsvp.update({ where: { id }, data: { heldTopics: { push: title } } })
   return ok(null)

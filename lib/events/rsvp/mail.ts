@@ -40,24 +40,24 @@ type Kinds =
   | 'moderator-released'
 
 /** The emails that confirm a seat. They can include questions to the guest. */
-type Asking = 'rsvp-confirmed' | 'rsvp-seated'
+type SeatMailKind = 'rsvp-confirmed' | 'rsvp-seated'
 
-const regularNews =
+const regularText =
   'You asked us to count you in for every event of this series. Invitations to later ones come a week before each. You can turn that off in your settings.'
 
-const lostWords = {
+const lostSeatTexts = {
   seat: 'We’re sorry: there aren’t enough seats for everyone now, so you’re on the waitlist.',
   offer: 'We can’t hold the seat that we offered you. You’re still on the waitlist.',
 }
 
 /** The reason why a guest is on the waitlist. With plus-ones, the free seats may be too few. */
-function fullWords({ separateSeats, mode }: { separateSeats: boolean; mode: string }, plusOnes: number): string {
+function waitlistReason({ separateSeats, mode }: { separateSeats: boolean; mode: string }, plusOnes: number): string {
   if (plusOnes > 0) return `There aren’t enough free ${separateSeats ? `${mode} ` : ''}seats for your party`
   return separateSeats ? `All ${mode} seats are taken` : 'This event is full'
 }
 
 /** The templates of the emails about RSVPs and moderators, except those that confirm a seat. */
-export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
+export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
   ...roleMails,
   // The RSVP and the person are already deleted, so the payload has everything that this email needs.
   'seat-returned': async ({ eventId, sequence }, to) => {
@@ -116,18 +116,18 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
     const site = await getSite(visitor)
     const changes = before && summarizeChanges(before, event, false, site.hourCycle)
     const awaitsApproval = guestState(rsvp, rsvp.person) === 'to-approve'
-    const standing = awaitsApproval
+    const stateText = awaitsApproval
       ? 'We’ll email you once an organizer has approved your RSVP.'
       : lost
-        ? lostWords[lost]
+        ? lostSeatTexts[lost]
         : `You’re ${sequence === undefined ? 'still ' : ''}on the waitlist.`
     const news = changed
-      ? [changes?.headline ?? 'This event changed.', standing].join(' ')
+      ? [changes?.headline ?? 'This event changed.', stateText].join(' ')
       : restored
-        ? `This event is back on. ${standing}`
+        ? `This event is back on. ${stateText}`
         : awaitsApproval
           ? 'An organizer approves each RSVP to this event. We’ll email you once yours is approved.'
-          : `${fullWords(event, rsvp.plusOnes)}, so you’re on the waitlist. If a seat opens up for you, we’ll save it and email you.`
+          : `${waitlistReason(event, rsvp.plusOnes)}, so you’re on the waitlist. If a seat opens up for you, we’ll save it and email you.`
     const mail = renderMail(
       subjectOf(
         changed && lost !== 'seat'
@@ -144,7 +144,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
         ...(added ? [{ text: 'An organizer added you to this event.' }] : []),
         changed || restored ? { news: [news, ...(changes?.details ?? [])] } : { text: news },
         ...(rsvp.plusOnes > 0 ? [{ text: `You need ${1 + rsvp.plusOnes} seats together.` }] : []),
-        ...(regular ? [{ text: regularNews }] : []),
+        ...(regular ? [{ text: regularText }] : []),
         ...(note ? [{ text: note }] : []),
         await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
         { link: { label: 'View or cancel your RSVP', url: manageRsvpUrl(rsvp) } },
@@ -184,10 +184,10 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
     const site = await getSite(visitor)
     // A moderator role here was only a claim that no organizer had accepted, so it isn't mentioned.
     const roles = eventRoles.filter((role) => role !== 'moderator' && rsvp.freedRoles.includes(role))
-    const duty = roles.length > 0 ? [{ text: `You’re no longer ${rolesPhrase(roles)} at this event.` }] : []
+    const roleNote = roles.length > 0 ? [{ text: `You’re no longer ${rolesPhrase(roles)} at this event.` }] : []
     const about = await eventCard(event, site, false, guestTimeZoneOf(rsvp))
     const waited = rsvp.cancelledFrom === 'waitlisted' && !rsvp.awaitsApproval
-    const said = expired
+    const message = expired
       ? 'You didn’t accept the seat in time, so you’re off the waitlist. Still want to come? You can rejoin it.'
       : waited
         ? 'You’re off the waitlist. Changed your mind? You can rejoin it.'
@@ -200,13 +200,13 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
         ? [
             { text: `An organizer ${ended} your RSVP for this event.` },
             ...(reason ? [{ text: reason }] : []),
-            ...duty,
+            ...roleNote,
             about,
             upcomingLink(),
           ]
         : [
-            { text: said },
-            ...duty,
+            { text: message },
+            ...roleNote,
             about,
             { link: { label: waited ? 'Rejoin the waitlist' : 'Undo', url: manageRsvpUrl(rsvp) } },
           ],
@@ -216,7 +216,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, Asking>> = {
   },
 }
 
-const switchedNews = ({ mode }: { mode: string }) => [
+const switchedModeText = ({ mode }: { mode: string }) => [
   mode === 'online'
     ? 'You’re joining online now, and you gave up your in-person seat.'
     : 'You’re joining in person now, and you gave up your online seat.',
@@ -226,11 +226,11 @@ const switchedNews = ({ mode }: { mode: string }) => [
  * The emails that confirm a seat.
  * @param ask - adds questions to the guest
  */
-export function seatMails(ask?: ExtraQuestions): Pick<MailTemplates, Asking> {
+export function seatMails(ask?: ExtraQuestions): Pick<MailTemplates, SeatMailKind> {
   return {
     'rsvp-confirmed': ({ rsvpId, sequence, regular, added }, to) => {
       const saved = `${added ? 'An organizer saved you a seat' : 'Your seat is saved'}. See you there.`
-      return invitationMail(rsvpId, to, sequence, 'Your seat is saved', () => [regular ? regularNews : saved], ask)
+      return invitationMail(rsvpId, to, sequence, 'Your seat is saved', () => [regular ? regularText : saved], ask)
     },
     'rsvp-seated': ({ rsvpId, sequence, switched, approved }, to) =>
       approved
@@ -243,7 +243,7 @@ export function seatMails(ask?: ExtraQuestions): Pick<MailTemplates, Asking> {
             ask,
           )
         : switched
-          ? invitationMail(rsvpId, to, sequence, 'You switched', switchedNews, ask)
+          ? invitationMail(rsvpId, to, sequence, 'You switched', switchedModeText, ask)
           : invitationMail(rsvpId, to, sequence, 'You got a seat', () => ['A seat opened up, and it’s yours.'], ask),
   }
 }

@@ -13,11 +13,11 @@ export type UndoView = {
 
 /** The title, text and button label of the offer to undo a cancellation. */
 export function undoTexts({ from, seat, roles }: UndoView): { title: string; text: string; button: string } {
-  const duty = roles.length > 0 ? ` You’ll be ${rolesPhrase(roles)} again.` : ''
+  const roleNote = roles.length > 0 ? ` You’ll be ${rolesPhrase(roles)} again.` : ''
   if (from === 'waitlist')
     return {
       title: 'You’re off the waitlist',
-      text: `Still want to come? ${seat ? 'There’s a seat for you now.' : 'You can get your place back.'}${duty}`,
+      text: `Still want to come? ${seat ? 'There’s a seat for you now.' : 'You can get your place back.'}${roleNote}`,
       button: seat ? 'Save my seat' : 'Rejoin the waitlist',
     }
   const text =
@@ -26,5 +26,5 @@ export function undoTexts({ from, seat, roles }: UndoView): { title: string; tex
       : seat
         ? 'Changed your mind? Undo to get your seat back.'
         : 'This event is full now. Undo to get back on the waitlist.'
-  return { title: 'You canceled your RSVP', text: text + duty, button: 'Undo' }
+  return { title: 'You canceled your RSVP', text: text + roleNote, button: 'Undo' }
 }
