@@ -36,7 +36,7 @@ export async function reconcileSeats(
   if (!seats || !checkTakesRsvps(seats.plan, seats.now).ok) return
   const { event, plan, now } = seats
   const { seated, offered, expired } = planWaitlistMoves(plan, now, asking)
-  if (expired.length > 0) await endWaits(tx, idsOf(expired), now, post)
+  if (expired.length > 0) await expireOffers(tx, idsOf(expired), now, post)
   if (seated.length > 0) await giveSeats(tx, event, idsOf(seated), approved, post)
   const deadline = offerDeadline(event, now)
   if (offered.length > 0) await sendSeatOffers(tx, idsOf(offered), deadline, post)
@@ -112,7 +112,7 @@ export async function sendSeatOffers(tx: Tx, ids: readonly string[], until: Date
 }
 
 /** Removes people whose offer expired from the waitlist. Those who have another seat keep it, and get no email. */
-async function endWaits(tx: Tx, ids: readonly string[], now: Date, post: QueueMails): Promise<void> {
+async function expireOffers(tx: Tx, ids: readonly string[], now: Date, post: QueueMails): Promise<void> {
   const waiting = (await readRsvpsWithEmail(tx, ids)).filter(({ status }) => status === 'waitlisted')
   await endOffers(tx, ids, now)
   await post(

@@ -29,10 +29,10 @@ export async function listActiveRsvpEventIds(tx: Tx, personId: string): Promise<
   return rows.map(({ id }) => id)
 }
 
-type Numbered = { id: string; sequence: number }
+type RsvpSequence = { id: string; sequence: number }
 
 /** Saves the SEQUENCE of the calendar messages that are being sent. */
-export async function setSequences(tx: Tx, rsvps: readonly Numbered[]): Promise<void> {
+export async function setSequences(tx: Tx, rsvps: readonly RsvpSequence[]): Promise<void> {
   const { ids, sequences } = columnsOf(rsvps)
   await tx.$executeRaw`
     UPDATE "Rsvp" r SET "sequence" = n.sequence
@@ -40,7 +40,7 @@ export async function setSequences(tx: Tx, rsvps: readonly Numbered[]): Promise<
 }
 
 /** Moves these RSVPs from the waitlist to the seat that they want, and saves the SEQUENCE of their invitations. */
-export async function seatWaiting(tx: Tx, rsvps: readonly Numbered[]): Promise<void> {
+export async function seatWaiting(tx: Tx, rsvps: readonly RsvpSequence[]): Promise<void> {
   const { ids, sequences } = columnsOf(rsvps)
   await tx.$executeRaw`
     UPDATE "Rsvp" r SET "status" = 'going', "sequence" = n.sequence, "cancelledAt" = NULL, "cancelledFrom" = NULL,
@@ -63,7 +63,7 @@ export async function endOffers(tx: Tx, ids: readonly string[], now: Date): Prom
   await tx.rsvp.updateMany({ where, data: { offeredUntil: null, wantedMode: null } })
 }
 
-const columnsOf = (rsvps: readonly Numbered[]) => ({
+const columnsOf = (rsvps: readonly RsvpSequence[]) => ({
   ids: rsvps.map(({ id }) => id),
   sequences: rsvps.map(({ sequence }) => sequence),
 })
