@@ -39,13 +39,13 @@ type Slot = Pick<store.Occurrence, 'seriesDate' | 'status' | 'skippedFrom' | 'st
 export function missingDays(series: Series, events: readonly Slot[], now: Date): string[] {
   const known = new Map(events.map((event) => [event.seriesDate, event]))
   const missing: string[] = []
-  let there = 0
+  let aheadCount = 0
   for (const { date } of upcomingDays(series, now)) {
-    if (there === series.ahead) break
+    if (aheadCount === series.ahead) break
     const event = known.get(date)
     if (series.skipped.includes(date) || (event && (isSkippedOrCanceled(event) || event.startsAt <= now))) continue
     if (!event) missing.push(date)
-    there += 1
+    aheadCount += 1
   }
   return missing
 }

@@ -41,8 +41,8 @@ export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.Se
     if (date < today) continue
     last ??= addDays(date, checkedDays)
     if (date > last) break
-    const trouble = checkClockChange({ ...fields, date })
-    if (trouble) return trouble
+    const refusal = checkClockChange({ ...fields, date })
+    if (refusal) return refusal
   }
   const event = toEventRow({ ...fields, date: firstDate, links: [] })
   if (!event.ok) return event
@@ -91,7 +91,7 @@ export async function planSeriesChanges(
   const isMoved = series.rule !== next.rule || series.firstDate !== next.firstDate
   const moves = isMoved ? movedDays(series, next, daysIn(upcoming), [...daysIn(settled), ...series.skipped]) : null
   const moved = (day: string) => moves?.get(day) ?? day
-  const news = editedSettings(series, { ...next, ...(isMoved && { date: 'another' }) })
+  const changedSettings = editedSettings(series, { ...next, ...(isMoved && { date: 'another' }) })
   const titles = await listTitlesLike(tx, next.title)
   const plan = { ...noChanges(), skipped: series.skipped.map(moved) }
   plan.events.push(...settled.map((event) => ({ ...event, seriesDate: moved(event.seriesDate) })))
@@ -111,7 +111,7 @@ export async function planSeriesChanges(
     const { title, startsAt, endsAt, timeZone } = row.value
     const isChanged = editedSettings(event, row.value).length > 0
     if (isChanged) plan.changes.push({ event, row: row.value })
-    if (keeps.some((name) => isChanged || news.includes(name)))
+    if (keeps.some((name) => isChanged || changedSettings.includes(name)))
       plan.exceptions.push({
         id,
         title,
