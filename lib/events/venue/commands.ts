@@ -30,7 +30,7 @@ export async function saveVenue(
   if (!place || mode === 'online') return fail('conflict', 'no-place', 'This event has no place. Add one first.')
   if (input.revision !== undefined && input.place && input.place !== place)
     return editedMeanwhile(`moved this event to ${place}`, 'Save again only if this is right for that place.')
-  const photo = await readChange(place, input, upload)
+  const photo = await preparePhotoChange(place, input, upload)
   if (!photo.ok) return photo
   return transaction(async (tx) => {
     if (!(await saveVenueRow(tx, place, { directions, doorCode }, await clockTimestamp(tx), input.revision)))
@@ -63,7 +63,7 @@ export async function saveVenueFromApi(
 /** A change to a place's photo: a new picture, its removal, or only new alt text. */
 type PhotoChange = { picture: NewPicture | 'none' | 'same'; alt: string }
 
-async function readChange(
+async function preparePhotoChange(
   place: string,
   { alt = '', removePhoto }: VenueInput,
   upload: Bytes,

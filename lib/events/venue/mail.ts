@@ -35,8 +35,8 @@ export async function arrivalBlocks(
   { event, personId }: { event: Attended; personId: string },
   link: string,
 ): Promise<MailBlock[]> {
-  const way = await directionsBlocks(event)
-  if (!event.place || event.mode === 'online') return way
+  const blocks = await directionsBlocks(event)
+  if (!event.place || event.mode === 'online') return blocks
   const png = (await qrPng(env().siteUrl + paths.organizeDoor(event.id, personId))).toString('base64')
-  return [...way, { picture: { name: 'check-in', png }, link: { label: 'Your QR code for the door', url: link } }]
+  return [...blocks, { picture: { name: 'check-in', png }, link: { label: 'Your QR code for the door', url: link } }]
 }

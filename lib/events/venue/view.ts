@@ -19,10 +19,10 @@ export function placeName({ mode, place }: { mode: EventMode; place: string | nu
 }
 
 /** Splits a place label into the place's name, the separator after it, and the rest. */
-export function splitPlaceLabel(words: string, place: string | null): [name: string, joint: string, rest: string] {
+export function splitPlaceLabel(label: string, place: string | null): [name: string, joint: string, rest: string] {
   const name = place?.split(', ')[0] ?? 'Online'
-  const [, joint, rest] = (words.startsWith(name) && /^([,.] )(.+)$/s.exec(words.slice(name.length))) || []
-  return joint && rest ? [name, joint, rest] : [words, '', '']
+  const [, joint, rest] = (label.startsWith(name) && /^([,.] )(.+)$/s.exec(label.slice(name.length))) || []
+  return joint && rest ? [name, joint, rest] : [label, '', '']
 }
 
 /**
