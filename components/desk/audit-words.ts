@@ -3,7 +3,7 @@ import { isOfferState, offerStateNames } from '#lib/people/offers/view'
 
 type Act = AuditRow['act']
 
-const acts: Record<Act, string> = {
+const actionLabels: Record<Act, string> = {
   'event-created': 'created a draft',
   'event-edited': 'edited',
   'event-published': 'published',
@@ -95,9 +95,9 @@ const acts: Record<Act, string> = {
   'person-forgotten': 'erased the data of',
 }
 
-const hideables: Record<string, string> = { topic: 'a topic', line: 'a note', person: 'a name' }
+const hiddenItemLabels: Record<string, string> = { topic: 'a topic', line: 'a note', person: 'a name' }
 
-const removables: Record<string, string> = { topic: 'a topic', line: 'a note', person: 'someone' }
+const removedItemLabels: Record<string, string> = { topic: 'a topic', line: 'a note', person: 'someone' }
 
 export const auditSubjectLabels: Record<AuditSubject, string> = {
   event: 'Events',
@@ -121,16 +121,16 @@ export function auditActionLabel({ act, detail, whom }: AuditRow): string {
   if (act === 'event-edited' && detail.moved === true) return 'edited, with a new time or place,'
   if (act === 'role-changed') return detail.role === 'organizer' ? 'made an organizer' : 'made a member again'
   if (act === 'moderator-chosen' || act === 'moderator-released')
-    return `${acts[act]}: ${whom ?? (detail.personId === null ? 'someone who had not signed in yet' : 'a deleted account')}`
+    return `${actionLabels[act]}: ${whom ?? (detail.personId === null ? 'someone who had not signed in yet' : 'a deleted account')}`
   if (act === 'event-role-assigned') return `gave a role to ${whom ?? 'a deleted account'}`
   if (act === 'event-role-removed') return `took a role from ${whom ?? 'a deleted account'}`
   if (act === 'guest-added' || act === 'guest-approved' || act === 'guest-removed')
-    return `${acts[act]}: ${whom ?? 'a deleted account'}`
+    return `${actionLabels[act]}: ${whom ?? 'a deleted account'}`
   if (act === 'people-imported')
-    return `${acts[act]} (${detail.count}) and ${detail.agreed ? 'stated that they agreed' : 'asked them to confirm'}`
+    return `${actionLabels[act]} (${detail.count}) and ${detail.agreed ? 'stated that they agreed' : 'asked them to confirm'}`
   if (act === 'offer-moved' && isOfferState(detail.to)) return `moved to ${offerStateNames[detail.to]}`
-  if (act === 'words-hidden') return `hid ${hideables[String(detail.what)] ?? 'something'} on the board`
-  if (act === 'words-restored') return `unhid ${hideables[String(detail.what)] ?? 'something'} on the board`
-  if (act === 'words-removed') return `removed ${removables[String(detail.what)] ?? 'something'} from the board`
-  return Object.hasOwn(acts, act) ? acts[act] : act
+  if (act === 'words-hidden') return `hid ${hiddenItemLabels[String(detail.what)] ?? 'something'} on the board`
+  if (act === 'words-restored') return `unhid ${hiddenItemLabels[String(detail.what)] ?? 'something'} on the board`
+  if (act === 'words-removed') return `removed ${removedItemLabels[String(detail.what)] ?? 'something'} from the board`
+  return Object.hasOwn(actionLabels, act) ? actionLabels[act] : act
 }

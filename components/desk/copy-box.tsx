@@ -4,7 +4,7 @@ import { type ReactNode, useRef, useState, useSyncExternalStore } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
 
-const watchNothing = () => () => undefined
+const subscribeToNothing = () => () => undefined
 
 /** A read-only box that selects its text on focus. Has a Copy button if the browser offers the clipboard API. */
 export function CopyBox({
@@ -20,8 +20,8 @@ export function CopyBox({
 }): ReactNode {
   const box = useRef<HTMLTextAreaElement>(null)
   const [copied, setCopied] = useState<boolean | null>(null)
-  const able = useSyncExternalStore(
-    watchNothing,
+  const hasClipboard = useSyncExternalStore(
+    subscribeToNothing,
     () => Boolean(navigator.clipboard),
     () => false,
   )
@@ -46,7 +46,7 @@ export function CopyBox({
         // iPhones zoom in on a field with text below 16 px.
         className={cx('input fact pointer-coarse:text-body', short && 'min-h-0')}
       />
-      {able ? (
+      {hasClipboard ? (
         <p className="flex flex-wrap items-center gap-3">
           <Button variant="secondary" size="small" onClick={copy}>
             {button}

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { FlashMessage } from '#components/ui/said-once.tsx'
 import { newId } from '#lib/ids'
 
-const words = {
+const doneMessages = {
   created: 'Draft saved.',
   saved: 'Saved.',
   discarded: 'Changes discarded.',
@@ -71,18 +71,18 @@ const words = {
   member: 'They are no longer an organizer.',
 }
 
-export type Done = keyof typeof words
+export type Done = keyof typeof doneMessages
 
 /**
  * The success message for the action that the URL names (`?done=`). CSS hides it once a later action fails, if the page
  * has the class `group/desk`.
  */
 export function DoneNotice({ done }: { done: string | string[] | undefined }): ReactNode {
-  if (typeof done !== 'string' || !Object.hasOwn(words, done)) return null
+  if (typeof done !== 'string' || !Object.hasOwn(doneMessages, done)) return null
   return (
     <FlashMessage
       key={newId()}
-      title={words[done as Done]}
+      title={doneMessages[done as Done]}
       className="mb-8 group-has-[:is(.notice-error,[aria-invalid])]/desk:hidden"
     />
   )

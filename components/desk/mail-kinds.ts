@@ -1,6 +1,6 @@
 import type { MailKind } from '#lib/mail/kinds'
 
-const words: Record<MailKind, string> = {
+const mailKindLabels: Record<MailKind, string> = {
   'sign-in': 'Sign-in link and code',
   'report-filed': 'New report',
   'address-from': 'Confirm an email change (to the old address)',
@@ -49,5 +49,5 @@ const words: Record<MailKind, string> = {
 }
 
 export function mailKindLabel(kind: string): string {
-  return Object.hasOwn(words, kind) ? words[kind as MailKind] : kind
+  return Object.hasOwn(mailKindLabels, kind) ? mailKindLabels[kind as MailKind] : kind
 }

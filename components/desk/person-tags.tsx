@@ -18,18 +18,18 @@ export function TagsForm({
 }): ReactNode {
   const { failure, submit, field, typed } = useForm(changeTags, { scope: 'tags' })
   // Remembers the tags as first rendered: the page's other forms refresh `tags`, but not the text in this field.
-  const [opened] = useState(tags)
+  const [initialTags] = useState(tags)
   return (
     <form action={submit} className="grid max-w-[34rem] gap-4">
       <ErrorSummary failure={failure} scope="tags" />
       <input type="hidden" name="personId" value={id} />
-      <input type="hidden" name="seen" value={typed.seen ?? opened.join()} />
+      <input type="hidden" name="seen" value={typed.seen ?? initialTags.join()} />
       <TextInput
         {...field('tags')}
         label="Tags"
         hint="Separated by commas, such as: speaker, host. Only organizers see them, and the person if they download their data."
         optional
-        defaultValue={failure ? typed.tags : opened.join(', ')}
+        defaultValue={failure ? typed.tags : initialTags.join(', ')}
       />
       <div>
         <SubmitButton variant="secondary">Save tags</SubmitButton>

@@ -19,7 +19,7 @@ export function parseOpenedValues({ opened = '' }: FormValues): FormValues | nul
   }
 }
 
-const plain = (text = '') => text.replace(/\r\n?/g, '\n').trim()
+const normalizeText = (text = '') => text.replace(/\r\n?/g, '\n').trim()
 
 /**
  * Merges submitted values with what another editor saved in the meantime. A field that only the other editor changed
@@ -29,19 +29,23 @@ const plain = (text = '') => text.replace(/\r\n?/g, '\n').trim()
  * @param valueLabel - returns the label of a value, such as an option of a select, or null to show the value itself
  */
 export function mergeConcurrentEdit(
-  words: Readonly<Record<string, string>>,
+  fieldLabels: Readonly<Record<string, string>>,
   typed: FormValues,
   saved: FormValues,
-  inWords: (name: string, value: string) => string | null = () => null,
+  valueLabel: (name: string, value: string) => string | null = () => null,
 ): Conflict {
   const opened = parseOpenedValues(typed)
   const fields: Conflict['fields'] = {}
   const values: FormValues = { ...typed, revision: saved.revision ?? '', opened: serializeOpenedValues(saved) }
-  for (const [name, word] of Object.entries(words)) {
-    const [mine, theirs, base] = [plain(typed[name]), plain(saved[name]), opened && plain(opened[name])]
+  for (const [name, word] of Object.entries(fieldLabels)) {
+    const [mine, theirs, base] = [
+      normalizeText(typed[name]),
+      normalizeText(saved[name]),
+      opened && normalizeText(opened[name]),
+    ]
     if (mine === theirs || theirs === base) continue
     if (mine === base) values[name] = saved[name] ?? ''
-    else fields[name] = [`The saved ${word} is ${inWords(name, theirs) ?? quoted(theirs)}.`]
+    else fields[name] = [`The saved ${word} is ${valueLabel(name, theirs) ?? quoted(theirs)}.`]
   }
   return { fields, values }
 }
