@@ -5,14 +5,16 @@ import type { AddToCalendarLinks } from '#lib/events/calendar/queries'
 export function AddToCalendar({ links }: { links: AddToCalendarLinks }): ReactNode {
   return (
     <>
-      Add to <Out to={links.google}>Google Calendar</Out>, <Out to={links.outlook}>Outlook.com</Out>,{' '}
-      <Out to={links.microsoft365}>Microsoft 365</Out>, or <Out to={links.file}>another calendar</Out>
+      Add to <ExternalLink to={links.google}>Google Calendar</ExternalLink>,{' '}
+      <ExternalLink to={links.outlook}>Outlook.com</ExternalLink>,{' '}
+      <ExternalLink to={links.microsoft365}>Microsoft 365</ExternalLink>, or{' '}
+      <ExternalLink to={links.file}>another calendar</ExternalLink>
     </>
   )
 }
 
 /** A plain `<a>`, since the links lead to other sites or to a file. */
-function Out({ to, children }: { to: string; children: string }): ReactNode {
+function ExternalLink({ to, children }: { to: string; children: string }): ReactNode {
   return (
     <a href={to} className="text-link">
       {children}
