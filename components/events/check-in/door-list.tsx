@@ -21,7 +21,7 @@ import { useCheckIns } from './use-door.ts'
 import { WalkInForm, type WalkInStart } from './walk-in-form.tsx'
 
 /** The list shows at most this many guests. The search field finds the others. */
-const mostShown = 200
+const maxShownGuests = 200
 
 /** The guest list for check-in. A check-in shows at once, and its request is retried until it is saved. */
 export function DoorList({
@@ -45,10 +45,10 @@ export function DoorList({
         {checkInSummary(shown)}
       </p>
       {waiting > 0 || signedOut ? (
-        <Notice tone="warning" title={signedOut ? 'You’re signed out.' : unsaved(waiting)}>
+        <Notice tone="warning" title={signedOut ? 'You’re signed out.' : unsavedCheckInsText(waiting)}>
           {signedOut ? (
             <p>
-              {waiting > 0 ? `${unsaved(waiting)} ` : null}
+              {waiting > 0 ? `${unsavedCheckInsText(waiting)} ` : null}
               <TextLink href={paths.signIn(paths.organizeDoor(eventId))}>Sign in</TextLink> to go on. Nothing is lost.
             </p>
           ) : (
@@ -83,13 +83,13 @@ export function DoorList({
         <p className="text-muted">No guest found. Try a part of the name.</p>
       )}
       <ul className="grid gap-2">
-        {found.slice(0, mostShown).map((guest) => (
+        {found.slice(0, maxShownGuests).map((guest) => (
           <li key={guest.personId} className="flex items-center justify-between gap-4 border-b border-line pb-2">
             <WithAvatar name={guest.name}>
               <bdi>{guestDisplayName(guest)}</bdi>
               <span className="block font-normal text-fine text-muted">{checkInStatusText(guest)}</span>
             </WithAvatar>
-            <DoorButton
+            <CheckInButton
               guest={guest}
               isOrganizer={isOrganizer}
               onClick={() => tick({ personId: guest.personId, came: !guest.came })}
@@ -97,14 +97,14 @@ export function DoorList({
           </li>
         ))}
       </ul>
-      {found.length > mostShown ? (
-        <p className="text-muted">{found.length - mostShown} more. Type a name to find them.</p>
+      {found.length > maxShownGuests ? (
+        <p className="text-muted">{found.length - maxShownGuests} more. Type a name to find them.</p>
       ) : null}
     </div>
   )
 }
 
-function DoorButton({
+function CheckInButton({
   guest,
   isOrganizer,
   onClick,
@@ -127,6 +127,6 @@ function DoorButton({
   )
 }
 
-function unsaved(waiting: number): string {
+function unsavedCheckInsText(waiting: number): string {
   return counted(waiting, 'check-in isn’t saved yet.', 'check-ins aren’t saved yet.')
 }

@@ -9,7 +9,7 @@ import type { RsvpState } from '#lib/events/guests/rules'
 import { guestDisplayName } from '#lib/events/guests/view'
 import { peopleText } from '#lib/events/seats/view'
 
-const standing: Record<RsvpState, string> = {
+const rsvpStateTexts: Record<RsvpState, string> = {
   going: 'Has a seat.',
   waitlisted: 'On the waitlist, without a seat.',
   offered: 'Was offered a seat, and hasn’t accepted it.',
@@ -46,7 +46,7 @@ export function ScannedGuest({
         <bdi>{guestDisplayName(guest)}</bdi>
       </h2>
       <p>
-        {standing[state]}
+        {rsvpStateTexts[state]}
         {plusOnes > 0 ? ` Brings ${peopleText(plusOnes)}.` : null}
       </p>
       {came ? <Notice tone="success" title="Checked in." /> : null}

@@ -11,18 +11,18 @@ import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 
 /** How often to poll for other hosts' check-ins, and to retry unsaved ones. */
-const everyMs = 5_000
+const syncIntervalMs = 5_000
 
-function restore(key: string): PendingCheckIn[] {
+function loadQueue(key: string): PendingCheckIn[] {
   try {
-    const kept = JSON.parse(localStorage.getItem(key) ?? '[]')
-    return Array.isArray(kept) ? kept : []
+    const stored = JSON.parse(localStorage.getItem(key) ?? '[]')
+    return Array.isArray(stored) ? stored : []
   } catch {
     return []
   }
 }
 
-function keep(key: string, ticks: readonly PendingCheckIn[]): void {
+function saveQueue(key: string, ticks: readonly PendingCheckIn[]): void {
   try {
     if (ticks.length === 0) localStorage.removeItem(key)
     else localStorage.setItem(key, JSON.stringify(ticks))
@@ -34,15 +34,18 @@ function keep(key: string, ticks: readonly PendingCheckIn[]): void {
 type Problem = { code?: string; detail?: string }
 
 /** Posts a check-in. `personId` is the id that the server gave a walk-in guest, or else null. */
-async function send(eventId: string, tick: PendingCheckIn): Promise<{ answer: Response; personId: string | null }> {
+async function postCheckIn(
+  eventId: string,
+  tick: PendingCheckIn,
+): Promise<{ answer: Response; personId: string | null }> {
   const answer = await fetch('personId' in tick ? paths.api.checkIn(eventId) : paths.api.walkIns(eventId), {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(tick),
     signal: AbortSignal.timeout(10_000),
   })
-  const made = answer.ok && !('personId' in tick) ? ((await answer.json()) as { personId: string }) : null
-  return { answer, personId: made?.personId ?? null }
+  const created = answer.ok && !('personId' in tick) ? ((await answer.json()) as { personId: string }) : null
+  return { answer, personId: created?.personId ?? null }
 }
 
 type Door = {
@@ -62,21 +65,21 @@ type Door = {
  * The guest list for check-in. Check-ins are queued in localStorage until the server has saved them, so they survive a
  * lost connection or an expired session.
  */
-export function useCheckIns(eventId: string, first: readonly DoorGuest[]): Door {
+export function useCheckIns(eventId: string, initialGuests: readonly DoorGuest[]): Door {
   const key = `door ${eventId}`
-  const [guests, setGuests] = useState(first)
+  const [guests, setGuests] = useState(initialGuests)
   const [ticks, setTicks] = useState<readonly PendingCheckIn[]>([])
   const [signedOut, setSignedOut] = useState(false)
   const [refused, setRefused] = useState<string | null>(null)
   const pending = useRef<readonly PendingCheckIn[]>([])
   const busy = useRef(false)
   /** Maps the temporary ids of walk-in guests added on this page to the ids that the server gave them. */
-  const named = useRef(new Map<string, string>())
+  const serverIds = useRef(new Map<string, string>())
 
   const set = useCallback(
     (next: readonly PendingCheckIn[]) => {
       pending.current = next
-      keep(key, next)
+      saveQueue(key, next)
       setTicks(next)
     },
     [key],
@@ -88,7 +91,7 @@ export function useCheckIns(eventId: string, first: readonly DoorGuest[]): Door 
     try {
       for (let sent = pending.current[0]; sent; sent = pending.current[0]) {
         const tick = sent
-        const { answer, personId } = await send(eventId, tick)
+        const { answer, personId } = await postCheckIn(eventId, tick)
         if (answer.status >= 500 || answer.status === 429) return
         setSignedOut(answer.status === 401)
         if (answer.status === 401) return
@@ -99,7 +102,7 @@ export function useCheckIns(eventId: string, first: readonly DoorGuest[]): Door 
           if (code === 'organizers-only') return
         } else if ('personId' in tick) setGuests((all) => withPendingCheckIns(all, [tick]))
         else if (personId) {
-          named.current.set(tick.id, personId)
+          serverIds.current.set(tick.id, personId)
           setGuests((all) => withPendingCheckIns(all, [{ ...tick, id: personId }]))
         }
         set(removeSavedCheckIn(pending.current, tick, personId))
@@ -118,9 +121,9 @@ export function useCheckIns(eventId: string, first: readonly DoorGuest[]): Door 
   }, [eventId, set])
 
   useEffect(() => {
-    set(restore(key))
+    set(loadQueue(key))
     void sync()
-    const timer = setInterval(sync, everyMs)
+    const timer = setInterval(sync, syncIntervalMs)
     addEventListener('online', sync)
     return () => {
       clearInterval(timer)
@@ -138,7 +141,7 @@ export function useCheckIns(eventId: string, first: readonly DoorGuest[]): Door 
     waiting: ticks.length,
     signedOut,
     refused,
-    tick: ({ personId, came }) => queue({ personId: named.current.get(personId) ?? personId, came }),
+    tick: ({ personId, came }) => queue({ personId: serverIds.current.get(personId) ?? personId, came }),
     add: (who) => {
       const id = newId()
       queue({ id, ...who })
