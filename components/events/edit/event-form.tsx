@@ -61,7 +61,7 @@ export function EventForm({
         <>
           <CollapsibleFields
             title="Repeat"
-            summary={seriesId ? 'In a series' : repeatWords(live)}
+            summary={seriesId ? 'In a series' : repeatSummary(live)}
             open={hasError('repeat', ...seriesOptionNames)}
           >
             {id ? (
@@ -136,7 +136,7 @@ export function EventForm({
   )
 }
 
-function repeatWords(values: FormValues): string {
+function repeatSummary(values: FormValues): string {
   if (!isRepeating(values)) return 'Never'
   return values.date ? describePattern(repeatPatternOfForm(values)) : 'Choose the first date'
 }

@@ -14,7 +14,7 @@ import type { Fields } from './form-fields.ts'
 import { PictureFields } from './picture-fields.tsx'
 import { ShuffleCover } from './shuffle-cover.tsx'
 
-const hidden =
+const hiddenFieldNames =
   'id revision opened copyOf coverSeen placeSeen placeRevision coverAltWas photoAltWas directionsWas doorCodeWas'.split(
     ' ',
   )
@@ -49,7 +49,7 @@ export function EventFormLayout({
       <div className="grid gap-4">
         <UnsavedDraft {...draft} answer={state} />
         <ErrorSummary failure={state.failure} scope={field('title').scope ?? ''} />
-        {hidden.map((name) =>
+        {hiddenFieldNames.map((name) =>
           typed[name] === undefined ? null : (
             <input key={name} type="hidden" name={name} value={typed[name]} readOnly />
           ),

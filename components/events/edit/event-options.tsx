@@ -38,11 +38,11 @@ export function EventOptions({
   const rsvps = [
     live.approves === 'on' && 'with approval',
     Number(live.plusOnes) > 0 && `plus ${live.plusOnes}`,
-    deadline !== 'end' && `close ${deadlineWords(deadline).toLowerCase()}`,
+    deadline !== 'end' && `close ${deadlineLabel(deadline).toLowerCase()}`,
     live.mode === 'hybrid' && live.separateSeats === 'yes' && `${live.onlineSeats || 'unlimited'} online`,
   ]
   const isElsewhere = Boolean(typed.placeSeen) && live.place !== typed.placeSeen
-  const way = [
+  const directionParts = [
     live.directions && 'directions',
     live.doorCode && 'door code',
     Boolean(photo || typed.photoId) && 'photo',
@@ -52,7 +52,7 @@ export function EventOptions({
       <div className="group-has-[option[value=online]:checked]/event:hidden">
         <CollapsibleFields
           title="Getting there"
-          summary={isElsewhere ? 'Another place' : summaryOf(way)}
+          summary={isElsewhere ? 'Another place' : summaryOf(directionParts)}
           open={hasError('directions', 'doorCode', 'photo')}
         >
           <p className="field-hint">
@@ -119,7 +119,7 @@ export function EventOptions({
         <Choice
           {...field('rsvpHours')}
           label="RSVPs close"
-          options={deadlinesWith(typed.rsvpHours).map((hours) => [hours, deadlineWords(hours)])}
+          options={deadlineOptions(typed.rsvpHours).map((hours) => [hours, deadlineLabel(hours)])}
         />
         <Choice
           {...field('approves')}
@@ -152,9 +152,9 @@ export function EventOptions({
 const deadlines = ['end', '0', '2', '12', '24', '48', '72', '168']
 
 /** The standard RSVP deadlines, plus the saved one if an API client set a different value. */
-const deadlinesWith = (saved = 'end') => (deadlines.includes(saved) ? deadlines : [...deadlines, saved])
+const deadlineOptions = (saved = 'end') => (deadlines.includes(saved) ? deadlines : [...deadlines, saved])
 
-function deadlineWords(hours: string): string {
+function deadlineLabel(hours: string): string {
   if (hours === 'end') return 'When the event ends'
   if (hours === '0') return 'When it starts'
   const [count, unit] = +hours % 24 === 0 ? [+hours / 24, 'day'] : [+hours, 'hour']

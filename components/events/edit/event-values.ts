@@ -27,7 +27,7 @@ export function eventAndSeriesValues(saved: Shared & EventSettings): FormValues 
     mode: saved.mode,
     ...mapSettings((name) => fieldValue(saved[name])),
     ...Object.fromEntries(Object.values(wantedFields).map((name) => [name, String(saved[name] || '')])),
-    separateSeats: seatsChoice(saved.mode, saved.separateSeats),
+    separateSeats: separateSeatsValue(saved.mode, saved.separateSeats),
     rsvpHours: String(saved.rsvpHours ?? 'end'),
   }
 }
@@ -40,7 +40,8 @@ function fieldValue(value: string | number | boolean | null | undefined): string
 /**
  * The value of `separateSeats`. "yes" for an event that isn't hybrid, so it gets separate seats if it becomes hybrid.
  */
-const seatsChoice = (mode: string | undefined, separate: boolean) => (separate || mode !== 'hybrid' ? 'yes' : 'no')
+const separateSeatsValue = (mode: string | undefined, separate: boolean) =>
+  separate || mode !== 'hybrid' ? 'yes' : 'no'
 
 /** The form’s values for an event. `links` has one link per line: a label, then its URL. */
 export function eventValues(event: ManagedEvent): FormValues {
@@ -73,7 +74,7 @@ export function newEventValues(timeZone: string, last: EventView | null): FormVa
     plusOnes: String(last?.plusOnes ?? 0),
     rsvpHours: 'end',
     approves: last?.approves ? 'on' : 'off',
-    separateSeats: seatsChoice(last?.mode, last?.pools != null),
+    separateSeats: separateSeatsValue(last?.mode, last?.pools != null),
     onlineSeats: fieldValue(last?.pools?.online.capacity),
   }
 }
@@ -91,7 +92,7 @@ export const eventFieldLabels: Readonly<Record<string, string>> = {
   links: 'list of links',
 }
 
-const inWords = (name: string, value: string) => (name === 'mode' ? modeLabel(value as EventMode) : null)
+const valueLabel = (name: string, value: string) => (name === 'mode' ? modeLabel(value as EventMode) : null)
 
 /** The form's state after an edit conflict: merges in the other editor's changes, and marks the fields both changed. */
 export function stateAfterEditConflict(
@@ -104,7 +105,7 @@ export function stateAfterEditConflict(
   // These fields are saved only if this editor changed them, so only then can they conflict.
   const edited = Object.entries(extras).filter(([name]) => typed[name] !== typed[`${name}Was`])
   const { seen: _seen, ...mine } = typed
-  const { fields, values } = mergeConcurrentEdit({ ...words, ...Object.fromEntries(edited) }, mine, saved, inWords)
+  const { fields, values } = mergeConcurrentEdit({ ...words, ...Object.fromEntries(edited) }, mine, saved, valueLabel)
   for (const name of ['coverSeen', 'placeSeen', 'placeRevision']) values[name] = saved[name] ?? ''
   // The form shows the questions as rows, so rebuild the rows if the merge changed the questions.
   if (values.questions !== typed.questions) {

@@ -11,20 +11,14 @@ import type { Fields } from './form-fields.ts'
  * An event's generated cover, with a button that picks a new seed for the form to save. Without JavaScript, the button
  * is a checkbox.
  */
-export function ShuffleCover({
-  cover: table,
-  fields: { field, typed },
-}: {
-  cover: CoverSpec
-  fields: Fields
-}): ReactNode {
+export function ShuffleCover({ cover, fields: { field, typed } }: { cover: CoverSpec; fields: Fields }): ReactNode {
   const [seed, setSeed] = useState(Number(typed.coverSeed) || null)
   const hydrated = useHydrated()
   return (
     <div className="grid gap-2">
       {/* biome-ignore lint/performance/noImgElement: it is an SVG file */}
       <img
-        src={generatedCoverUrl({ ...table, seed: seed ?? table.seed })}
+        src={generatedCoverUrl({ ...cover, seed: seed ?? cover.seed })}
         {...generatedCoverSize}
         alt="The generated cover: a café table from above"
         className="h-auto w-full rounded-field"
@@ -32,7 +26,7 @@ export function ShuffleCover({
       {hydrated ? (
         <div className="flex min-h-11 items-center gap-3">
           <input type="hidden" name="coverSeed" value={seed ?? ''} readOnly />
-          <Button type="button" variant="secondary" onClick={() => setSeed(nextCoverSeed(seed ?? table.seed))}>
+          <Button type="button" variant="secondary" onClick={() => setSeed(nextCoverSeed(seed ?? cover.seed))}>
             Shuffle
           </Button>
           <p className="text-fine text-muted" role="status">
@@ -44,7 +38,7 @@ export function ShuffleCover({
           <Checkbox
             scope={field('coverSeed').scope}
             name="coverSeed"
-            value={String(seed ?? nextCoverSeed(table.seed))}
+            value={String(seed ?? nextCoverSeed(cover.seed))}
             label="Shuffle the cover"
             defaultChecked={seed !== null}
           />
