@@ -53,15 +53,15 @@ export function EventCover({
     />
   )
   const alt = upload && !decorative ? upload.alt : ''
-  const whole = upload !== null && photo === null
+  const isUncropped = upload !== null && photo === null
   return (
     <span
       className={cx('event-cover', className)}
       data-shape={shape}
-      style={upload ? undefined : { background: topOf(event) }}
+      style={upload ? undefined : { background: coverBackgroundOf(event) }}
     >
-      {whole ? image('', 'event-cover-ground') : null}
-      {image(alt, whole ? 'event-cover-whole' : 'event-cover-fill')}
+      {isUncropped ? image('', 'event-cover-ground') : null}
+      {image(alt, isUncropped ? 'event-cover-whole' : 'event-cover-fill')}
     </span>
   )
 }
@@ -71,7 +71,7 @@ export function EventCover({
  * Put it anywhere on the page outside positioned elements. It takes no space.
  */
 export function CoverTint({ event }: { event: EventWithCover }): ReactNode {
-  const background = event.cover ? `url("${event.cover.url}?size=small") center / 100% 100%` : topOf(event)
+  const background = event.cover ? `url("${event.cover.url}?size=small") center / 100% 100%` : coverBackgroundOf(event)
   return (
     <div className="cover-tint" aria-hidden="true">
       <div style={{ background }} />
@@ -79,4 +79,4 @@ export function CoverTint({ event }: { event: EventWithCover }): ReactNode {
   )
 }
 
-const topOf = ({ generatedCover: { accent, seed } }: EventWithCover) => coverColors(accent, seed).background
+const coverBackgroundOf = ({ generatedCover: { accent, seed } }: EventWithCover) => coverColors(accent, seed).background

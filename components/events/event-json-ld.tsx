@@ -4,7 +4,7 @@ import { dayOf, withOffset } from '#lib/dates'
 import { describeEvent, type EventPageView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
-const modes = {
+const attendanceModes = {
   'in-person': 'https://schema.org/OfflineEventAttendanceMode',
   online: 'https://schema.org/OnlineEventAttendanceMode',
   hybrid: 'https://schema.org/MixedEventAttendanceMode',
@@ -14,7 +14,7 @@ const modes = {
  * Splits "Corner Café, 12 Main Street" into name and address. A first part with a digit may be the street, so the
  * address keeps it.
  */
-function partsOf(place: string): { name: string; address?: string } {
+function splitPlace(place: string): { name: string; address?: string } {
   const [name = place, ...rest] = place.split(',')
   const address = /\d/.test(name) ? place : rest.join(',').trim()
   return { name, ...(address && { address }) }
@@ -31,7 +31,7 @@ export function EventJsonLd({
   community: string
 }): ReactNode {
   const online = event.mode === 'in-person' ? [] : [{ '@type': 'VirtualLocation', url }]
-  const place = event.place ? [{ '@type': 'Place', ...partsOf(event.place) }] : []
+  const place = event.place ? [{ '@type': 'Place', ...splitPlace(event.place) }] : []
   const picture = new URL(paths.eventPicture(event.slug), url).href
   const data = {
     '@context': 'https://schema.org',
@@ -45,7 +45,7 @@ export function EventJsonLd({
       : dayOf(new Date(event.startsAt), event.timeZone),
     ...(event.hasTime && { endDate: withOffset(event.endsAt, event.timeZone) }),
     eventStatus: `https://schema.org/${event.status === 'cancelled' ? 'EventCancelled' : 'EventScheduled'}`,
-    eventAttendanceMode: modes[event.mode],
+    eventAttendanceMode: attendanceModes[event.mode],
     location: [...place, ...online],
     url,
     organizer: { '@type': 'Organization', name: community },

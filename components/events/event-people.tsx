@@ -21,7 +21,7 @@ export function EventPeople({
   gathering: Pick<TopicsAndGuests, 'names' | 'faces'>
   past: boolean
 }): ReactNode {
-  const count = event.status === 'cancelled' ? '' : countOf(event, past)
+  const count = event.status === 'cancelled' ? '' : attendanceText(event, past)
   return (
     <div className="event-people">
       <HostedBy site={site} faces={faces} />
@@ -42,7 +42,7 @@ export function EventPeople({
 }
 
 /** "12 came", "12 RSVPs" if attendance wasn't counted, or "12 going". Never "0 going", which puts people off. */
-function countOf({ came, going }: EventView, past: boolean): string {
+function attendanceText({ came, going }: EventView, past: boolean): string {
   if (past && came !== null) return `${peopleText(came)} came`
   if (going === 0) return ''
   return past ? rsvpCountText(going) : `${going.toLocaleString('en-US')} going`

@@ -5,22 +5,22 @@ import { type EventView, modeLabel } from '#lib/events/view'
 import { accentShades } from '#lib/site/rules-accent'
 import type { SiteView } from '#lib/site/view'
 
-type Pictured = Pick<
+type PreviewEvent = Pick<
   EventView,
   'title' | 'status' | 'mode' | 'startsAt' | 'timeZone' | 'hasTime' | 'going' | 'came' | 'capacity'
 > &
   Partial<Pick<EventView, 'offered' | 'pools'>>
 
-type PicturedSite = Pick<SiteView, 'name' | 'hourCycle' | 'accent' | 'logoVersion'>
+type PreviewSite = Pick<SiteView, 'name' | 'hourCycle' | 'accent' | 'logoVersion'>
 
 /** The site's colors and logo version. The version is included so that a new logo invalidates the cached picture. */
-const brandOf = ({ accent, logoVersion }: PicturedSite) => {
+const brandingOf = ({ accent, logoVersion }: PreviewSite) => {
   const { fill, rim } = accentShades(accent).light
   return { accent: fill, rim, logoVersion }
 }
 
 /** The attendance text, and how many dots to draw and fill. Without a seat limit, dots are padded only up to 7. */
-function dotsOf(event: Pictured, past: boolean): Pick<LinkPreviewContent, 'count' | 'total' | 'filled'> {
+function dotsOf(event: PreviewEvent, past: boolean): Pick<LinkPreviewContent, 'count' | 'total' | 'filled'> {
   const { going, came, capacity } = event
   if (past && came !== null) return { count: `${peopleText(came)} came`, total: Math.max(came, 7), filled: came }
   if (past) return { count: going > 0 ? rsvpCountText(going) : '', total: Math.max(going, 7), filled: going }
@@ -31,7 +31,7 @@ function dotsOf(event: Pictured, past: boolean): Pick<LinkPreviewContent, 'count
 }
 
 /** The text and numbers on the preview picture of an event. */
-export function eventPicture(event: Pictured, site: PicturedSite, past: boolean): LinkPreviewContent {
+export function eventPicture(event: PreviewEvent, site: PreviewSite, past: boolean): LinkPreviewContent {
   const start = new Date(event.startsAt)
   const day = (past ? formatDay : formatUpcomingDay)(start, event.timeZone)
   const time = event.hasTime
@@ -39,7 +39,7 @@ export function eventPicture(event: Pictured, site: PicturedSite, past: boolean)
     : null
   const cancelled = event.status === 'cancelled'
   return {
-    ...brandOf(site),
+    ...brandingOf(site),
     kicker: event.title === site.name ? 'Lean Coffee' : site.name,
     title: event.title,
     fallbackTitle: day,
@@ -49,7 +49,7 @@ export function eventPicture(event: Pictured, site: PicturedSite, past: boolean)
 }
 
 /** The text and numbers on the preview picture of an event’s notes. */
-export function notesPicture(event: Pictured, site: PicturedSite, topics: readonly string[]): LinkPreviewContent {
+export function notesPicture(event: PreviewEvent, site: PreviewSite, topics: readonly string[]): LinkPreviewContent {
   const day = formatDay(new Date(event.startsAt), event.timeZone)
   return {
     ...eventPicture(event, site, true),
@@ -60,17 +60,17 @@ export function notesPicture(event: Pictured, site: PicturedSite, topics: readon
 }
 
 /** The text and numbers on the preview picture of the site, with its next event if there is one. */
-export function sitePicture(site: PicturedSite & { tagline: string }, next: Pictured | null): LinkPreviewContent {
-  const about = next && eventPicture(next, site, false)
-  const lines = about ? [`Next: ${about.lines[0]}`, about.lines[1] ?? ''] : [site.tagline]
+export function sitePicture(site: PreviewSite & { tagline: string }, next: PreviewEvent | null): LinkPreviewContent {
+  const nextPicture = next && eventPicture(next, site, false)
+  const lines = nextPicture ? [`Next: ${nextPicture.lines[0]}`, nextPicture.lines[1] ?? ''] : [site.tagline]
   return {
-    ...brandOf(site),
+    ...brandingOf(site),
     kicker: 'Lean Coffee',
     title: site.name,
     fallbackTitle: 'No agenda. You bring the questions.',
     lines,
-    count: about?.count ?? '',
-    total: about?.total ?? 7,
-    filled: about?.filled ?? 0,
+    count: nextPicture?.count ?? '',
+    total: nextPicture?.total ?? 7,
+    filled: nextPicture?.filled ?? 0,
   }
 }

@@ -4,7 +4,7 @@ import type { EventView } from '#lib/events/view'
 import { CoverTint, EventCover } from './event-cover.tsx'
 
 /** Longer titles get a smaller font, so that more of the page fits above the fold. */
-const longTitle = 44
+const longTitleLength = 44
 
 /**
  * The layout of an event's page and its invitation. On wide screens, the cover, `people` and `aside` form a side
@@ -43,7 +43,7 @@ export function EventPoster({
       />
       <header className="poster-title">
         {kicker}
-        <h1 dir="auto" className={cx('heading-tight wrap-anywhere', title.length > longTitle && 'poster-long')}>
+        <h1 dir="auto" className={cx('heading-tight wrap-anywhere', title.length > longTitleLength && 'poster-long')}>
           {title}
         </h1>
       </header>

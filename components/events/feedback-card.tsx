@@ -10,7 +10,7 @@ import type { Draft } from '#lib/http/handler/drafts'
 import type { FeedbackLink } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
 
-const values = [1, 2, 3, 4, 5]
+const ratingValues = [1, 2, 3, 4, 5]
 
 /** Asks a guest to rate the event, and offers emails about the next ones. Plain forms, which work without JavaScript. */
 export function FeedbackCard({
@@ -39,7 +39,7 @@ export function FeedbackCard({
         <form method="post" action={paths.api.feedback(token)} className="grid gap-2">
           <input type="hidden" name="action" value="rate" />
           <div className="grid grid-cols-5 gap-2">
-            {values.map((value) => (
+            {ratingValues.map((value) => (
               <SubmitButton
                 key={value}
                 name="value"

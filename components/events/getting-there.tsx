@@ -16,7 +16,7 @@ export function WhereRow({
   words: string
   map: boolean
 }): ReactNode {
-  const [name, joint, rest] = splitPlaceLabel(words, place)
+  const [name, separator, rest] = splitPlaceLabel(words, place)
   return (
     <div className="tile-row">
       <IconTile of={mode === 'online' ? Video : MapPin} />
@@ -24,7 +24,7 @@ export function WhereRow({
         <strong>
           <bdi>{name}</bdi>
         </strong>
-        <span className="sr-only">{joint}</span>
+        <span className="sr-only">{separator}</span>
         <span>
           <bdi className="me-1 empty:hidden">{rest}</bdi>{' '}
           {place && map ? (

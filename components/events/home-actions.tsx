@@ -10,7 +10,7 @@ export const homeRsvpFormId = 'save-a-seat'
 
 /** "January 14", for buttons and headings. */
 export const shortEventDay = ({ startsAt, timeZone }: EventView) => formatShortDay(new Date(startsAt), timeZone)
-const toForm = ({ slug }: EventView) => `${paths.event(slug)}#rsvp`
+const rsvpFormUrl = ({ slug }: EventView) => `${paths.event(slug)}#rsvp`
 
 /** The buttons of the next event, depending on the visitor’s RSVP and the free seats. */
 export function HomeActions({
@@ -27,14 +27,14 @@ export function HomeActions({
   form: boolean
 }): ReactNode {
   const free = later.find((event) => !isFull(event))
-  if (isActiveRsvp(state)) return <ButtonLink href={toForm(next)}>View my RSVP</ButtonLink>
-  if (next.moderates || next.rsvpsClosed) return <ButtonLink href={toForm(next)}>Event details</ButtonLink>
-  const way = form ? { href: `#${homeRsvpFormId}`, plain: true } : { href: toForm(next) }
-  if (!isFull(next)) return <ButtonLink {...way}>{next.approves ? 'Ask for a seat' : 'Save a seat'}</ButtonLink>
+  if (isActiveRsvp(state)) return <ButtonLink href={rsvpFormUrl(next)}>View my RSVP</ButtonLink>
+  if (next.moderates || next.rsvpsClosed) return <ButtonLink href={rsvpFormUrl(next)}>Event details</ButtonLink>
+  const linkProps = form ? { href: `#${homeRsvpFormId}`, plain: true } : { href: rsvpFormUrl(next) }
+  if (!isFull(next)) return <ButtonLink {...linkProps}>{next.approves ? 'Ask for a seat' : 'Save a seat'}</ButtonLink>
   return (
     <>
-      {free ? <ButtonLink href={toForm(free)}>Save a seat for {shortEventDay(free)}</ButtonLink> : null}
-      <ButtonLink {...way} variant={free ? 'secondary' : 'primary'}>
+      {free ? <ButtonLink href={rsvpFormUrl(free)}>Save a seat for {shortEventDay(free)}</ButtonLink> : null}
+      <ButtonLink {...linkProps} variant={free ? 'secondary' : 'primary'}>
         Join the waitlist for {shortEventDay(next)}
       </ButtonLink>
     </>

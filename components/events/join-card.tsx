@@ -39,7 +39,7 @@ export function JoinCard({
     return (
       <Card as="section" className="grid gap-5">
         <Notice tone={barrier === 'event-canceled' ? 'warning' : 'info'} title={joinBarrierMessages[barrier]} />
-        <Next token={token} link={link} now={now} />
+        <CannotJoinActions token={token} link={link} now={now} />
       </Card>
     )
   return (
@@ -64,7 +64,7 @@ export function JoinCard({
 }
 
 /** The next step for a guest who cannot join now. */
-function Next({ token, link, now }: { token: string; link: JoinView; now: Date }): ReactNode {
+function CannotJoinActions({ token, link, now }: { token: string; link: JoinView; now: Date }): ReactNode {
   const { barrier, slug, opensAt, timeZone, readerZone, hasAddress, hasNotes } = link
   if (barrier === 'early')
     return (

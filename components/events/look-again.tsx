@@ -4,7 +4,7 @@ import { useRouter } from 'next/navigation'
 import { type ReactNode, useEffect } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 
-const everyMs = 15_000
+const refreshIntervalMs = 15_000
 
 /**
  * Refreshes the page every 15 seconds once `wait` has passed. Also renders a reload link, which works without
@@ -17,7 +17,7 @@ export function AutoRefresh({ href, wait }: { href: string; wait: number }): Rea
     const due = performance.now() + wait
     const timer = setInterval(() => {
       if (performance.now() >= due) router.refresh()
-    }, everyMs)
+    }, refreshIntervalMs)
     return () => clearInterval(timer)
   }, [router, wait])
   return (

@@ -12,7 +12,7 @@ export function Seats({ event }: { event: PoolView & { pools: Pools | null } }):
   const { pools } = event
   if (!pools && event.capacity === null) return null
   // Explain the waitlist only if seats are full or someone is waiting.
-  const waits = (pools ? Object.values(pools) : [event]).some((seats) => isFull(seats) || seats.waiting > 0)
+  const hasWaitlist = (pools ? Object.values(pools) : [event]).some((seats) => isFull(seats) || seats.waiting > 0)
   return (
     <>
       <div className="fact grid gap-1 text-muted">
@@ -22,7 +22,7 @@ export function Seats({ event }: { event: PoolView & { pools: Pools | null } }):
           <PoolSeats seats={event} name="" />
         )}
       </div>
-      {waits ? <p className="basis-full text-fine text-muted">{waitlistExplanation}</p> : null}
+      {hasWaitlist ? <p className="basis-full text-fine text-muted">{waitlistExplanation}</p> : null}
     </>
   )
 }

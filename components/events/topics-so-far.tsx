@@ -37,31 +37,31 @@ export function TopicsSoFar({
   const over = past || stage === 'closed'
   if (topics.length === 0 && over) return null
   const earlier = proposing && !over ? waiting.slice(0, Math.max(0, Math.min(most, 6) - topics.length)) : []
-  const way = stage === 'running' ? null : <BoardLink slug={slug} board={board} variant="secondary" />
+  const boardLink = stage === 'running' ? null : <BoardLink slug={slug} board={board} variant="secondary" />
   if (topics.length + earlier.length === 0)
     return (
       <Section title={title}>
-        <EmptyState action={way} className="py-4!">
-          {secret > 0 ? secretWords(secret) : 'No topics yet. Propose the first one.'}
+        <EmptyState action={boardLink} className="py-4!">
+          {secret > 0 ? hiddenTopicsText(secret) : 'No topics yet. Propose the first one.'}
         </EmptyState>
       </Section>
     )
   const remarks = [
     topics.length > most ? `${counted(topics.length - most, 'more topic')} on the board.` : '',
-    topics.length === 0 && secret > 0 ? secretWords(secret) : '',
+    topics.length === 0 && secret > 0 ? hiddenTopicsText(secret) : '',
     earlier.length > 0 ? 'Bring back a topic that we didn’t get to, or add your own.' : '',
   ]
   return (
     <Section title={title}>
       <TopicNotes topics={topics.slice(0, most)} waiting={earlier} />
       <p className="mt-5 flex flex-wrap items-center gap-x-5 gap-y-3 text-muted">
-        {way}
+        {boardLink}
         <span className="fact">{remarks.filter(Boolean).join(' ')}</span>
       </p>
     </Section>
   )
 }
 
-function secretWords(secret: number): string {
+function hiddenTopicsText(secret: number): string {
   return `${counted(secret, 'topic')} so far. You’ll see ${secret === 1 ? 'it' : 'them'} when voting starts.`
 }

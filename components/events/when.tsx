@@ -12,7 +12,7 @@ import {
   timeForReader,
 } from '#lib/date-format'
 
-type Timed = { startsAt: string; endsAt: string; timeZone: string; hasTime: boolean }
+type EventTimes = { startsAt: string; endsAt: string; timeZone: string; hasTime: boolean }
 
 /**
  * An event’s time, in its own time zone and in the reader’s.
@@ -23,7 +23,7 @@ export function When({
   past = false,
   readerZone = null,
 }: {
-  event: Timed
+  event: EventTimes
   past?: boolean
   readerZone?: string | null
 }): ReactNode {
@@ -38,7 +38,7 @@ export function When({
       {hasTime ? null : <span className="block text-muted">Time not recorded</span>}
       {past || !hasTime ? null : (
         <span className="block text-muted">
-          <ForReader event={event} zone={readerZone} />
+          <ReaderTime event={event} zone={readerZone} />
         </span>
       )}
     </>
@@ -55,7 +55,7 @@ export function WhenRow({
   readerZone,
   children,
 }: {
-  event: Timed
+  event: EventTimes
   past?: boolean
   readerZone: string | null
   children?: ReactNode
@@ -76,7 +76,7 @@ export function WhenRow({
         </span>
         {past || !hasTime ? null : (
           <small>
-            <ForReader event={event} zone={readerZone} />
+            <ReaderTime event={event} zone={readerZone} />
           </small>
         )}
       </p>
@@ -84,7 +84,7 @@ export function WhenRow({
   )
 }
 
-function ForReader({ event, zone }: { event: Timed; zone: string | null }): ReactNode {
+function ReaderTime({ event, zone }: { event: EventTimes; zone: string | null }): ReactNode {
   const { startsAt, endsAt, timeZone } = event
   if (zone)
     return (
