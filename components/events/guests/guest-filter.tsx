@@ -12,7 +12,7 @@ import {
 } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
 
-const shownWords = (past: boolean): Record<GuestListFilter, string> => ({
+const filterLabels = (past: boolean): Record<GuestListFilter, string> => ({
   ...guestStateLabels,
   all: 'All',
   going: past ? 'Had a seat' : 'Going',
@@ -20,8 +20,8 @@ const shownWords = (past: boolean): Record<GuestListFilter, string> => ({
   came: past ? 'Came' : 'Here',
   absent: past ? 'No-shows' : 'Not here yet',
 })
-const alwaysShown: readonly GuestListFilter[] = ['all', 'going', 'waitlisted', 'cancelled']
-const sortWords: Record<GuestSort, string> = { order: 'By status', name: 'By name', latest: 'Latest first' }
+const alwaysShownFilters: readonly GuestListFilter[] = ['all', 'going', 'waitlisted', 'cancelled']
+const sortLabels: Record<GuestSort, string> = { order: 'By status', name: 'By name', latest: 'Latest first' }
 
 /** Searches, filters and sorts the guest list. Plain forms and links, which work without JavaScript. */
 export function GuestFilter({
@@ -38,7 +38,7 @@ export function GuestFilter({
   /** Whether the viewer sees email addresses. */
   addresses: boolean
 }): ReactNode {
-  const words = shownWords(past)
+  const words = filterLabels(past)
   const kept = { show: show === 'all' ? '' : show, sort: sort === 'order' ? '' : sort }
   const href = (change: Partial<Record<'q' | 'show' | 'sort', string>>) =>
     paths.organizeGuests(eventId, { q, ...kept, ...change })
@@ -56,7 +56,7 @@ export function GuestFilter({
       <FilterLinks
         label="Show"
         links={guestListFilters
-          .filter((each) => each === show || counts[each] > 0 || alwaysShown.includes(each))
+          .filter((each) => each === show || counts[each] > 0 || alwaysShownFilters.includes(each))
           .map((each) => ({
             label: words[each],
             href: href({ show: each === 'all' ? '' : each }),
@@ -67,7 +67,7 @@ export function GuestFilter({
       <FilterLinks
         label="Sort"
         links={guestSorts.map((each) => ({
-          label: sortWords[each],
+          label: sortLabels[each],
           href: href({ sort: each === 'order' ? '' : each }),
           current: each === sort,
         }))}

@@ -2,28 +2,28 @@ import { createElement, type ReactNode } from 'react'
 import { counted } from '#lib/wording'
 
 /** How many names the summary shows. The rest are collapsed. */
-const mostShown = 2
+const maxShownNames = 2
 
-const list = new Intl.ListFormat('en-US')
+const listFormat = new Intl.ListFormat('en-US')
 
 /** The guests who chose to show their names, and how many others are going: "Ana, Bo, and 12 others are going." */
 export function GuestNames({ names, going }: { names: readonly string[]; going: number }): ReactNode {
-  const shown = names.slice(0, mostShown)
+  const shown = names.slice(0, maxShownNames)
   // `going` may be below the number of names if a guest canceled between the two queries. Plus-ones count as others.
   const others = Math.max(going, names.length) - shown.length
   const rest = others === 0 ? [] : [counted(others, 'other')]
   const sentence = (
     <>
-      {inLine([...shown, ...rest])} {shown.length + others === 1 ? 'is' : 'are'} going.
+      {joinNames([...shown, ...rest])} {shown.length + others === 1 ? 'is' : 'are'} going.
     </>
   )
-  if (names.length <= mostShown) return <span className="wrap-anywhere">{sentence}</span>
+  if (names.length <= maxShownNames) return <span className="wrap-anywhere">{sentence}</span>
   return (
     <details className="fold fold-head">
       <summary className="text-[length:inherit] wrap-anywhere">
         <span>{sentence}</span>
       </summary>
-      <p className="wrap-anywhere">{inLine(names)}</p>
+      <p className="wrap-anywhere">{joinNames(names)}</p>
     </details>
   )
 }
@@ -32,8 +32,8 @@ export function GuestNames({ names, going }: { names: readonly string[]; going: 
  * Joins names as a list, each in a `<bdi>` to isolate its text direction. The children are spread to avoid keys, since
  * names can repeat.
  */
-function inLine(names: readonly string[]): ReactNode {
-  const parts = list.formatToParts(names)
+function joinNames(names: readonly string[]): ReactNode {
+  const parts = listFormat.formatToParts(names)
   return createElement(
     'span',
     null,

@@ -44,7 +44,7 @@ export function GuestTable({
   const { search: q, show, sort, page } = wish
   const numbered = show === 'waitlisted' && sort === 'order' && !q
   const separate = found.guests.some(({ mode }) => mode !== null)
-  const inCompany = found.guests.some(({ plusOnes }) => plusOnes > 0)
+  const hasPlusOnes = found.guests.some(({ plusOnes }) => plusOnes > 0)
   return (
     <Table
       caption={caption(found, wish)}
@@ -56,7 +56,7 @@ export function GuestTable({
         ...(addresses ? [{ label: 'Email' }] : []),
         { label: 'Status' },
         ...(separate ? [{ label: 'Joins' }] : []),
-        ...(inCompany ? [{ label: 'Brings' }] : []),
+        ...(hasPlusOnes ? [{ label: 'Brings' }] : []),
         { label: 'RSVP’d' },
         ...(seat ? [{ label: 'Change', hideLabel: true }] : []),
       ]}
@@ -88,7 +88,7 @@ export function GuestTable({
                 </span>,
               ]
             : []),
-          ...(inCompany ? [guest.plusOnes === 0 ? '' : peopleText(guest.plusOnes)] : []),
+          ...(hasPlusOnes ? [guest.plusOnes === 0 ? '' : peopleText(guest.plusOnes)] : []),
           <OrganizeTime key="asked" at={guest.askedAt} zone={zone} />,
           !isActiveRsvp(guest.state) ? null : (
             <span key="change" className="flex flex-wrap items-center gap-3">
