@@ -33,7 +33,7 @@ export function AnnouncePrompt({
         <p className="text-fine text-muted">You’ll see the email first.</p>
       </div>
     )
-  const said =
+  const statusText =
     standing?.state !== 'sent'
       ? 'There are no subscribers to invite.'
       : standing.finished
@@ -47,7 +47,7 @@ export function AnnouncePrompt({
       ) : null}
       {standing ? (
         <p className="text-fine text-muted">
-          {said}{' '}
+          {statusText}{' '}
           <TextLink href={paths.organizePost(eventId)} className="whitespace-nowrap">
             Post it on LinkedIn
           </TextLink>

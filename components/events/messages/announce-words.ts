@@ -8,13 +8,13 @@ export function subscriberCountText(count: number, which?: 'new'): string {
 }
 
 /** A sentence about the status of an event's invitation to subscribers. */
-export function announcementStatusText(standing: AnnouncementState, timeZone: string): string {
-  if (standing.state === 'closed') return standing.reason
-  if (standing.state === 'sent')
-    return standing.finished
-      ? `This event was emailed to ${subscriberCountText(standing.mailed)}.`
+export function announcementStatusText(announcement: AnnouncementState, timeZone: string): string {
+  if (announcement.state === 'closed') return announcement.reason
+  if (announcement.state === 'sent')
+    return announcement.finished
+      ? `This event was emailed to ${subscriberCountText(announcement.mailed)}.`
       : 'We’re emailing subscribers about this event now.'
-  if (standing.recipients === 0) return 'There’s no one to email yet.'
-  if (!standing.sendsAt) return 'Not announced yet.'
-  return `We’ll invite subscribers ${standing.sendsAt > new Date() ? `on ${formatDay(standing.sendsAt, timeZone)}` : 'in a few minutes'}.`
+  if (announcement.recipients === 0) return 'There’s no one to email yet.'
+  if (!announcement.sendsAt) return 'Not announced yet.'
+  return `We’ll invite subscribers ${announcement.sendsAt > new Date() ? `on ${formatDay(announcement.sendsAt, timeZone)}` : 'in a few minutes'}.`
 }

@@ -36,7 +36,7 @@ export function MessageEditor({
           <MessageForm
             who={who}
             action={write}
-            values={valuesOf(message, ids)}
+            values={messageFormValues(message, ids)}
             counts={message.counts}
             tags={message.tags}
             isNew={!saved}
@@ -70,7 +70,7 @@ export function MessageEditor({
   )
 }
 
-function valuesOf({ saved, when }: MessageView, ids: { id: string; eventId: string }): FormValues {
+function messageFormValues({ saved, when }: MessageView, ids: { id: string; eventId: string }): FormValues {
   const chosen = Object.fromEntries(
     (saved?.audience ?? [ids.eventId ? 'going' : 'subscribers']).map((each) => [each, 'on']),
   )

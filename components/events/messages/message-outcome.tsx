@@ -6,7 +6,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { MessageView } from '#lib/events/messages/queries'
 import { paths } from '#lib/paths'
 
-const words = {
+const deliveryStatusLabels = {
   sent: 'Sent',
   waiting: 'Waiting',
   retrying: 'Trying again',
@@ -48,7 +48,7 @@ export function MessageOutcome({
             <TextLink key="to" href={paths.organizeMailFate(row.id)}>
               <span className="wrap-anywhere">{row.recipient}</span>
             </TextLink>,
-            words[row.fate],
+            deliveryStatusLabels[row.fate],
             row.reason ? (
               <span key="reason" className="wrap-anywhere">
                 {row.reason}

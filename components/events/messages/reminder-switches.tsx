@@ -9,7 +9,7 @@ import type { ReminderView } from '#lib/events/reminders/queries'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
 
-const words = {
+const reminderTexts = {
   week: { title: 'A week before', text: 'Reminds guests of the event and its topics.' },
   day: { title: 'A day before', text: 'Asks “Still coming?”, so people who can’t make it release their seat.' },
   hour: { title: 'An hour before', text: 'Has the button to join online, or the ticket for the door.' },
@@ -18,7 +18,7 @@ const words = {
     text: 'Thanks guests when you publish the notes, and asks for a rating.',
   },
 }
-const order = Object.keys(words)
+const order = Object.keys(reminderTexts)
 
 /** Lists the reminders, each with an on/off button. The buttons apply to `event`, or without it to all events. */
 export function ReminderSwitches({
@@ -36,7 +36,7 @@ export function ReminderSwitches({
         .toSorted((one, other) => order.indexOf(one.reminder) - order.indexOf(other.reminder))
         .map((view) => {
           const { reminder, on, offForSite } = view
-          const { title, text } = words[reminder]
+          const { title, text } = reminderTexts[reminder]
           return (
             <li key={reminder}>
               <ActionForm
@@ -48,7 +48,7 @@ export function ReminderSwitches({
                 <div className="max-w-[30rem]">
                   <h3 className="font-semibold">{title}</h3>
                   <p className="text-muted">{text}</p>
-                  {event ? <p className="text-fine text-muted">{standing(view, event.timeZone)}</p> : null}
+                  {event ? <p className="text-fine text-muted">{reminderStatusText(view, event.timeZone)}</p> : null}
                 </div>
                 {event && offForSite ? (
                   <TextLink href={paths.organizeSettings()}>Off for all events</TextLink>
@@ -66,7 +66,7 @@ export function ReminderSwitches({
   )
 }
 
-function standing({ at, over, sent, on, offForSite }: ReminderView, timeZone: string): ReactNode {
+function reminderStatusText({ at, over, sent, on, offForSite }: ReminderView, timeZone: string): ReactNode {
   if (sent > 0) return `Sent to ${counted(sent, 'guest')}.`
   if (!on || offForSite) return 'Off.'
   if (!at) return 'Goes out with the notes.'
