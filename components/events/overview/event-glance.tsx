@@ -34,7 +34,7 @@ export function EventStatusLine({
       </span>
       {!seats ? null : event.separateSeats ? (
         seatModes.map((mode) => (
-          <PoolGlance
+          <SeatsTaken
             key={mode}
             name={`${modeNames[mode]}: `}
             capacity={mode === 'online' ? event.onlineSeats : event.capacity}
@@ -43,14 +43,14 @@ export function EventStatusLine({
           />
         ))
       ) : (
-        <PoolGlance capacity={event.capacity} going={countSeatedPeople(parties)} past={past} />
+        <SeatsTaken capacity={event.capacity} going={countSeatedPeople(parties)} past={past} />
       )}
       {toApprove > 0 ? <Badge tone="now">{toApprove} to approve</Badge> : null}
     </span>
   )
 }
 
-function PoolGlance({
+function SeatsTaken({
   name = '',
   capacity,
   going,

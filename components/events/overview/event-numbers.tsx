@@ -6,12 +6,12 @@ import { counted } from '#lib/wording'
 
 type Figure = [label: string, value: ReactNode]
 
-const small = (words: string) => <span className="font-normal font-text text-body text-muted">{words}</span>
+const mutedText = (words: string) => <span className="font-normal font-text text-body text-muted">{words}</span>
 
-const taken = ({ going, capacity }: { going: number; capacity: number | null }) => (
+const seatsTakenValue = ({ going, capacity }: { going: number; capacity: number | null }) => (
   <>
     {going}
-    {capacity === null ? null : small(` of ${capacity}`)}
+    {capacity === null ? null : mutedText(` of ${capacity}`)}
   </>
 )
 
@@ -32,10 +32,10 @@ export function EventNumbers({
 }): ReactNode {
   const { going, waiting, pools, came } = event
   const seats: Figure[] = pools
-    ? seatModes.map((mode) => [`going ${modeLabel(mode)}`, taken(pools[mode])])
-    : [['going', taken(event)]]
+    ? seatModes.map((mode) => [`going ${modeLabel(mode)}`, seatsTakenValue(pools[mode])])
+    : [['going', seatsTakenValue(event)]]
   const figures: Figure[] = past
-    ? [['had a seat', going], ['came', came ?? small('not counted')], rated(ratings)]
+    ? [['had a seat', going], ['came', came ?? mutedText('not counted')], ratingFigure(ratings)]
     : [...seats, ['waitlist', waiting], [topics === 1 ? 'topic' : 'topics', topics]]
   if (invited !== null) figures.unshift(['invited', invited])
   return (
@@ -50,9 +50,11 @@ export function EventNumbers({
   )
 }
 
-function rated(ratings: Ratings | null): Figure {
-  if (!ratings) return ['rating', small('none yet')]
+function ratingFigure(ratings: Ratings | null): Figure {
+  if (!ratings) return ['rating', mutedText('none yet')]
   const average = averageRatingOf(ratings)
   const given = counted(ratings.count, 'rating')
-  return average === null ? [`${given} so far`, small(`needs ${MIN_RATINGS}`)] : [`from ${given}`, average.toFixed(1)]
+  return average === null
+    ? [`${given} so far`, mutedText(`needs ${MIN_RATINGS}`)]
+    : [`from ${given}`, average.toFixed(1)]
 }

@@ -46,7 +46,7 @@ export function EventStatusNotice({
   if (event.status === 'draft')
     return (
       <>
-        {linkless ? <NoLinkYet event={event} /> : null}
+        {linkless ? <MissingJoinLinkNotice event={event} /> : null}
         <Notice tone="info" title="This is a draft. Only organizers see it." className="mb-5">
           <ActionForm action={acts.publish} fields={fields} className="grid justify-items-start gap-3">
             <p>Once it’s published, it shows on the site and people can RSVP.</p>
@@ -60,7 +60,7 @@ export function EventStatusNotice({
         </Notice>
       </>
     )
-  if (event.status === 'published' && linkless) return <NoLinkYet event={event} />
+  if (event.status === 'published' && linkless) return <MissingJoinLinkNotice event={event} />
   if (event.status !== 'cancelled') return null
   return (
     <Notice tone="warning" title="This event is canceled." className="mb-5">
@@ -75,7 +75,7 @@ export function EventStatusNotice({
 }
 
 /** Warns that the guests' personal links won't work until the event has a link to join. */
-function NoLinkYet({ event }: { event: ManagedEvent }): ReactNode {
+function MissingJoinLinkNotice({ event }: { event: ManagedEvent }): ReactNode {
   return (
     <Notice tone="warning" title="There’s no link to join yet." className="mb-5">
       <div className="grid justify-items-start gap-3">

@@ -34,8 +34,8 @@ export function EventSummary({
   const mode = event.mode as Parameters<typeof modeLabel>[0]
   const online = mode !== 'in-person' && !past
   const { going } = countExpectedGuests(parties)
-  const along = countSeatedPeople(parties) - going
-  const ways = [
+  const plusOnes = countSeatedPeople(parties) - going
+  const links = [
     { label: 'Event page', icon: Globe, href: paths.event(slug) },
     { label: 'Board', icon: StickyNote, href: paths.board(slug) },
     ...(edits ? [{ label: 'Copy event', icon: Copy, href: paths.organizeEventCopy(id) }] : []),
@@ -55,7 +55,7 @@ export function EventSummary({
         <Facts
           items={[
             ...(names.length > 0 ? [{ label: 'Guests', value: guests }] : []),
-            ...(along > 0 && !past ? [{ label: 'They bring', value: peopleText(along) }] : []),
+            ...(plusOnes > 0 && !past ? [{ label: 'They bring', value: peopleText(plusOnes) }] : []),
             ...(unconfirmed > 0 && !past ? [{ label: 'Not confirmed yet', value: peopleText(unconfirmed) }] : []),
             {
               label: 'Moderators',
@@ -97,7 +97,7 @@ export function EventSummary({
           <CopyBox label="Link to the event" text={url} button="Copy link" short />
         ) : null}
         <ul className="mt-2 divide-y divide-line">
-          {ways.map(({ label, icon, href }) => (
+          {links.map(({ label, icon, href }) => (
             <li key={label}>
               <TextLink href={href} className="title-link flex items-center gap-3 py-2.5 font-semibold">
                 <Icon of={icon} size={18} />

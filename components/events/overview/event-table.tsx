@@ -58,8 +58,8 @@ export function EventTable({
               <span className="block text-fine text-muted">Not announced</span>
             ) : null}
           </span>,
-          <Coming key="coming" event={event} toApprove={toApprove?.get(event.id) ?? 0} />,
-          <WayOn key="way" event={event} now={now} />,
+          <RsvpCounts key="coming" event={event} toApprove={toApprove?.get(event.id) ?? 0} />,
+          <ShortcutLink key="way" event={event} now={now} />,
         ],
       }))}
     />
@@ -97,7 +97,7 @@ function When({ event: { startsAt, timeZone, hasTime } }: { event: EventView }):
   )
 }
 
-function Coming({
+function RsvpCounts({
   event: { id, going, capacity, waiting },
   toApprove,
 }: {
@@ -120,7 +120,7 @@ function Coming({
 /**
  * A link to the page that organizers most likely need now: Edit, Board or Notes. The title leads to the other pages.
  */
-function WayOn({ event, now }: { event: EventView; now: Date }): ReactNode {
+function ShortcutLink({ event, now }: { event: EventView; now: Date }): ReactNode {
   const { id, slug, status, overAt, title } = event
   if (status === 'cancelled') return null
   const [label, href] =

@@ -6,13 +6,13 @@ import { formatTimestamp } from '#lib/date-format'
 import type { Turnout } from '#lib/notes/turnout'
 import { EventName } from './event-table.tsx'
 
-const parts = [
+const barSegments = [
   ['returning', 'returning'],
   ['first', 'first time'],
   ['unknown', 'not known'],
 ] as const
 
-const none = (
+const unknownCell = (
   <span className="text-muted">
     <span aria-hidden="true">–</span>
     <span className="sr-only">not known</span>
@@ -28,7 +28,7 @@ export function TurnoutTable({ events, children }: { events: readonly Turnout[];
       <div className="mb-4 flex flex-wrap items-baseline justify-between gap-x-6 gap-y-1">
         <h2 className="text-lead">Who comes, and who comes back</h2>
         <p aria-hidden="true" className="fact flex gap-4 text-muted">
-          {parts.map(([part, words]) => (
+          {barSegments.map(([part, words]) => (
             <span key={part} className="flex items-center gap-1.5">
               <span className="turnout-part size-3" data-part={part} />
               {words}
@@ -51,15 +51,15 @@ export function TurnoutTable({ events, children }: { events: readonly Turnout[];
               {formatTimestamp(new Date(event.startsAt), event.timeZone, null)}
             </EventName>,
             event.came ? <Bar key="bar" came={event.came} people={people} most={most} /> : null,
-            event.going || none,
+            event.going || unknownCell,
             event.came ?? (
               <span key="came" className="fact whitespace-nowrap text-muted">
                 not counted
               </span>
             ),
-            people?.first ?? none,
-            topics ?? none,
-            rating?.toFixed(1) ?? none,
+            people?.first ?? unknownCell,
+            topics ?? unknownCell,
+            rating?.toFixed(1) ?? unknownCell,
           ],
         }))}
       />
@@ -87,7 +87,7 @@ export function TurnoutTable({ events, children }: { events: readonly Turnout[];
 function Bar({ came, people, most }: { came: number; people: Turnout['people']; most: number }): ReactNode {
   const { returning = 0, first = 0 } = people ?? {}
   const counts = { returning, first, unknown: came - returning - first }
-  const shown = parts.filter(([part]) => counts[part] > 0)
+  const shown = barSegments.filter(([part]) => counts[part] > 0)
   const label = shown.map(([part, words]) => `${counts[part]} ${words}`).join(', ')
   return (
     <span
