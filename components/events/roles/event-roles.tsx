@@ -34,13 +34,18 @@ export function EventRoles({
         <ul className="border-line border-t">
           {people.map((person) => (
             <Row key={`${person.role} ${person.personId}`} name={guestDisplayName(person)} detail={detailOf(person)}>
-              {actions ? <Acts eventId={eventId} person={person} actions={actions} /> : null}
+              {actions ? <RoleButtons eventId={eventId} person={person} actions={actions} /> : null}
             </Row>
           ))}
           {invited.map((email) => (
             <Row key={email} name={email} detail="Becomes a moderator when they first sign in">
               {actions ? (
-                <Remove action={actions.uninvite} fields={{ id: eventId, email }} name={email} duty="moderator" />
+                <RemoveRoleButton
+                  action={actions.uninvite}
+                  fields={{ id: eventId, email }}
+                  name={email}
+                  duty="moderator"
+                />
               ) : null}
             </Row>
           ))}
@@ -82,7 +87,7 @@ function Row({ name, detail, children }: { name: string; detail: string; childre
   )
 }
 
-function Acts({
+function RoleButtons({
   eventId,
   person,
   actions,
@@ -105,7 +110,7 @@ function Acts({
           </SubmitButton>
         </ActionForm>
       ) : null}
-      <Remove
+      <RemoveRoleButton
         action={actions.remove}
         fields={{ id: eventId, personId, role, claimed: waits ? 'on' : 'off' }}
         name={guestDisplayName(person)}
@@ -116,7 +121,7 @@ function Acts({
   )
 }
 
-function Remove({
+function RemoveRoleButton({
   action,
   fields,
   name,
@@ -131,21 +136,21 @@ function Remove({
   waits?: boolean
 }): ReactNode {
   const { one } = roleNames[duty]
-  const act = waits ? 'Decline' : 'Remove'
+  const verb = waits ? 'Decline' : 'Remove'
   return (
     <ActionForm action={action} fields={fields} className="grid gap-2">
       <ConfirmButton
         variant="secondary"
         size="small"
-        question={`${act} ${name} as a ${one.toLowerCase()}?`}
+        question={`${verb} ${name} as a ${one.toLowerCase()}?`}
         text={
           duty === 'moderator' && !waits
             ? 'They can no longer run this event’s board or see its guests.'
             : `We’ll email them that they don’t need to ${roleWords[duty].act}. If they have a seat, they keep it.`
         }
-        yes={`${act} ${one.toLowerCase()}`}
+        yes={`${verb} ${one.toLowerCase()}`}
       >
-        {act} <span className="sr-only">{name}</span>
+        {verb} <span className="sr-only">{name}</span>
       </ConfirmButton>
     </ActionForm>
   )

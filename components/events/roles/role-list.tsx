@@ -35,18 +35,18 @@ export function RoleList({
             <div className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3">
               <div className="min-w-0 flex-[1_1_12rem]">
                 <p className="font-semibold">{roleNames[view.role].one}</p>
-                <p className="text-muted wrap-anywhere">{about(view)}</p>
+                <p className="text-muted wrap-anywhere">{roleDescription(view)}</p>
               </div>
               {faces ? <Avatars names={view.names} most={3} /> : null}
               {acts && view.open > 0 && !view.mine ? (
-                <ActionForm action={acts.claim} fields={fieldsOf(event, view)} className={form}>
+                <ActionForm action={acts.claim} fields={hiddenFieldsOf(event, view)} className={formClass}>
                   <SubmitButton variant="secondary" size="small">
                     {roleWords[view.role].button}
                   </SubmitButton>
                 </ActionForm>
               ) : null}
             </div>
-            {acts && view.mine ? <Mine event={event} view={view} mine={view.mine} acts={acts} over={over} /> : null}
+            {acts && view.mine ? <OwnRole event={event} view={view} mine={view.mine} acts={acts} over={over} /> : null}
           </li>
         ))}
       </ul>
@@ -61,16 +61,16 @@ export function RoleList({
   )
 }
 
-const form = 'grid justify-items-start gap-3'
+const formClass = 'grid justify-items-start gap-3'
 
-const fieldsOf = (event: { id: string; slug: string }, { role }: RoleView) => ({
+const hiddenFieldsOf = (event: { id: string; slug: string }, { role }: RoleView) => ({
   eventId: event.id,
   slug: event.slug,
   role,
 })
 
 /** The names of the role's holders. If there are none to show, a description of the role. */
-function about({ role, names, open, mine }: RoleView): ReactNode {
+function roleDescription({ role, names, open, mine }: RoleView): ReactNode {
   const more = open > 0 ? `${open} more needed.` : ''
   if (names.length > 0)
     return (
@@ -82,7 +82,7 @@ function about({ role, names, open, mine }: RoleView): ReactNode {
   return open > 0 || mine ? `${roleWords[role].about}${open > 1 ? ` We need ${open}.` : ''}` : null
 }
 
-function Mine({
+function OwnRole({
   event,
   view,
   mine,
@@ -95,10 +95,10 @@ function Mine({
   acts: RoleActions
   over: boolean
 }): ReactNode {
-  const fields = fieldsOf(event, view)
+  const fields = hiddenFieldsOf(event, view)
   // A host can help without an organizer's approval, and needs it only to see the guest list.
-  const hosts = view.role === 'host'
-  const unaccepted = mine.waits && !hosts
+  const isHost = view.role === 'host'
+  const unaccepted = mine.waits && !isHost
   return (
     <div className="grid gap-3">
       {unaccepted ? (
@@ -111,9 +111,9 @@ function Mine({
           </span>
         </p>
       )}
-      {hosts && mine.waits && !over ? <p>Once an organizer accepts, you can also check guests in.</p> : null}
+      {isHost && mine.waits && !over ? <p>Once an organizer accepts, you can also check guests in.</p> : null}
       <div className="flex flex-wrap gap-3">
-        {hosts && !mine.waits ? (
+        {isHost && !mine.waits ? (
           <ButtonLink href={paths.organizeDoor(event.id)} size="small">
             Check guests in
           </ButtonLink>
@@ -124,14 +124,18 @@ function Mine({
           </ButtonLink>
         ) : null}
         {unaccepted ? null : (
-          <ActionForm action={acts.showName} fields={{ ...fields, named: mine.agreed ? 'off' : 'on' }} className={form}>
+          <ActionForm
+            action={acts.showName}
+            fields={{ ...fields, named: mine.agreed ? 'off' : 'on' }}
+            className={formClass}
+          >
             <SubmitButton variant="secondary" size="small">
               {mine.agreed ? 'Hide my name' : 'Show my name'}
             </SubmitButton>
           </ActionForm>
         )}
         {over ? null : (
-          <ActionForm action={acts.giveBack} fields={fields} className={form}>
+          <ActionForm action={acts.giveBack} fields={fields} className={formClass}>
             <SubmitButton variant="secondary" size="small">
               {unaccepted ? 'Take it back' : 'Give it back'}{' '}
               <span className="sr-only">({roleNames[view.role].one.toLowerCase()})</span>
