@@ -16,7 +16,7 @@ import { QuestionFields } from './question-fields.tsx'
 import { ZoneField } from './zone-field.tsx'
 
 /** The text that says what Confirm will do, given the choices from the RSVP form. */
-function confirmWords(event: EventPageView, mode: string | null, plusOnes: number): string {
+function confirmExplanation(event: EventPageView, mode: string | null, plusOnes: number): string {
   if (event.approves) return 'Confirm to finish. We’ll email you once an organizer has approved your RSVP.'
   if (isFull(event))
     return 'This event is full. Confirm to join the waitlist, and we’ll email you if a seat opens up for you.'
@@ -113,7 +113,11 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
       <ZoneField />
       <p>
         {isNew
-          ? confirmWords(link.event, draft?.values.mode ?? link.mode, Number(draft?.values.plusOnes ?? link.plusOnes))
+          ? confirmExplanation(
+              link.event,
+              draft?.values.mode ?? link.mode,
+              Number(draft?.values.plusOnes ?? link.plusOnes),
+            )
           : 'Confirm to add these details to your RSVP.'}
         {link.first && !signedInAs ? ' This also signs you in, so you can vote.' : null}
       </p>

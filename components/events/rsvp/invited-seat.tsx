@@ -3,7 +3,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { InvitationView } from '#lib/events/announcements/view'
 import { paths } from '#lib/paths'
 
-const words = {
+const statusTexts = {
   going: { title: 'Your seat is saved.', text: 'Check your email for the details, and a link to change or cancel.' },
   waitlisted: { title: 'You’re on the waitlist.', text: 'If a seat opens up for you, we’ll email you.' },
   'to-approve': { title: 'We got your RSVP.', text: 'An organizer still has to approve it. We’ll email you.' },
@@ -16,8 +16,8 @@ const words = {
 /** The status of an RSVP, for a guest who is identified only by their invitation link. */
 export function InvitedRsvpStatus({ state }: { state: NonNullable<InvitationView['state']> }): ReactNode {
   return (
-    <Notice tone={state === 'going' ? 'success' : 'info'} title={words[state].title}>
-      {words[state].text}
+    <Notice tone={state === 'going' ? 'success' : 'info'} title={statusTexts[state].title}>
+      {statusTexts[state].text}
     </Notice>
   )
 }

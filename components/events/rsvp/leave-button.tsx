@@ -4,19 +4,19 @@ import type { GuestState } from '#lib/events/guests/rules'
 import type { EventRole } from '#lib/events/roles/rules'
 import { rolesPhrase } from '#lib/events/roles/view'
 
-const seat = {
+const seatDialog = {
   question: 'Give up your seat?',
   text: 'It can go to the next person on the waitlist right away, so you may not get it back.',
   yes: 'Give up my seat',
   no: 'Keep my seat',
 }
-const waitlist = {
+const waitlistDialog = {
   question: 'Leave the waitlist?',
   text: 'You’ll lose your place in line.',
   yes: 'Leave the waitlist',
   no: 'Stay on it',
 }
-const request = {
+const requestDialog = {
   question: 'Withdraw your RSVP?',
   text: 'You can ask again later.',
   yes: 'Withdraw my RSVP',
@@ -28,10 +28,11 @@ const request = {
  * @param props.roles - the event roles that the guest also gives up
  */
 export function LeaveButton({ state, roles }: { state: GuestState; roles: readonly EventRole[] }): ReactNode {
-  const { question, text, yes, no } = state === 'going' ? seat : state === 'to-approve' ? request : waitlist
-  const duty = roles.length > 0 ? ` You also give up ${rolesPhrase(roles)}, so we can ask someone else.` : ''
+  const { question, text, yes, no } =
+    state === 'going' ? seatDialog : state === 'to-approve' ? requestDialog : waitlistDialog
+  const rolesWarning = roles.length > 0 ? ` You also give up ${rolesPhrase(roles)}, so we can ask someone else.` : ''
   return (
-    <ConfirmButton variant="quiet" wide question={question} text={text + duty} yes={yes} no={no}>
+    <ConfirmButton variant="quiet" wide question={question} text={text + rolesWarning} yes={yes} no={no}>
       I can’t make it
     </ConfirmButton>
   )

@@ -53,12 +53,12 @@ function QuestionField({
 }): ReactNode {
   const { text, choices, required = false } = question
   // The rejected submission may have had this question at a different position.
-  const sentIn = questionSlots.find((each) => hasWording(question, draft?.values[`question${each}`]))
+  const submittedSlot = questionSlots.find((each) => hasWording(question, draft?.values[`question${each}`]))
   const field = {
     ...{ scope, name: `answer${slot}`, label: <bdi>{text}</bdi>, optional: !required, required },
     hint: saved && saved.question !== text ? `When you answered, this read “${saved.question}”` : undefined,
-    defaultValue: (sentIn && draft?.values[`answer${sentIn}`]) ?? saved?.answer ?? '',
-    errors: sentIn && draft?.failure.fields?.[`answer${sentIn}`],
+    defaultValue: (submittedSlot && draft?.values[`answer${submittedSlot}`]) ?? saved?.answer ?? '',
+    errors: submittedSlot && draft?.failure.fields?.[`answer${submittedSlot}`],
   }
   // Keep the guest's saved answer as an option even if it was removed, or saving the form would lose it.
   const options = saved && !choices.includes(saved.answer) ? [...choices, saved.answer] : choices

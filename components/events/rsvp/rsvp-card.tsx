@@ -63,15 +63,15 @@ export function rsvpCardState({ event, past, member, remembered }: RsvpCardProps
   // With approval, being full doesn't matter yet: an organizer decides before anyone goes on the waitlist.
   const full = isFull(event) && !event.approves
   const state = event.mine?.state ?? remembered?.state
-  const answered = isActiveRsvp(state)
+  const hasRsvp = isActiveRsvp(state)
   // Moderators need no seat, so they are not offered the waitlist.
   const undo = event.moderates && !member?.undo?.seat ? null : (member?.undo ?? null)
   const upcoming = event.status === 'published' && !past
-  const open = upcoming && (answered || undo !== null || !event.rsvpsClosed)
+  const open = upcoming && (hasRsvp || undo !== null || !event.rsvpsClosed)
   const title = (): string => {
     if (event.status !== 'published') return event.status === 'draft' ? 'Draft' : 'Canceled'
     if (!open) return upcoming ? 'RSVPs are closed' : 'This event is over'
-    if (answered)
+    if (hasRsvp)
       return state === 'going'
         ? 'You’re going'
         : state === 'to-approve'
@@ -81,7 +81,7 @@ export function rsvpCardState({ event, past, member, remembered }: RsvpCardProps
     if (event.moderates) return 'You moderate this event'
     return full ? 'Join the waitlist' : event.approves ? 'Ask for a seat' : 'Save a seat'
   }
-  return { full, undo, upcoming, open, title: title(), isNew: open && !answered && !undo && !event.moderates }
+  return { full, undo, upcoming, open, title: title(), isNew: open && !hasRsvp && !undo && !event.moderates }
 }
 
 /** The RSVP card on an event’s page: the seats, and either the RSVP form or the viewer’s RSVP. */
@@ -89,7 +89,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
   const { event, past } = props
   const { full, undo, upcoming, open, title } = rsvpCardState(props)
   // Guests without an account may need their link after the deadline, too.
-  const asks = props.member === null && upcoming
+  const canResendLink = props.member === null && upcoming
   return (
     <Card as="section" tone={open ? 'act' : 'plain'} id="rsvp" aria-labelledby="rsvp-title" className="scroll-mt-6">
       <div className="mb-4 flex flex-wrap items-center justify-between gap-x-6 gap-y-2">
@@ -99,23 +99,23 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
         {/* Moderators need no seat. */}
         {upcoming && !event.moderates ? <Seats event={event} /> : null}
       </div>
-      {asks && props.sent === 'link' ? (
+      {canResendLink && props.sent === 'link' ? (
         <MailSent mailbox={props.mailbox} again={`${paths.event(event.slug)}#rsvp`}>
           If you have an RSVP with this address, we’ve sent you its link.
         </MailSent>
       ) : open ? (
-        <Answer {...props} full={full} undo={undo} />
+        <RsvpCardBody {...props} full={full} undo={undo} />
       ) : (
-        <Closed event={event} over={past} />
+        <RsvpsClosed event={event} over={past} />
       )}
-      {asks && props.sent === null ? (
+      {canResendLink && props.sent === null ? (
         <ResendRsvpLink slug={event.slug} draft={props.againDraft} known={props.remembered !== null} />
       ) : null}
     </Card>
   )
 }
 
-function Answer({
+function RsvpCardBody({
   board,
   event,
   member,
@@ -161,13 +161,13 @@ function Answer({
       {undo ? (
         <Undo event={event} undo={undo} act={member.acts.undo} />
       ) : (
-        <MemberAnswer event={event} member={member} full={full} draft={draft} />
+        <MemberRsvp event={event} member={member} full={full} draft={draft} />
       )}
     </div>
   )
 }
 
-function MemberAnswer({
+function MemberRsvp({
   event,
   member: { name, acts, subscribed, link, roles },
   full,
@@ -179,7 +179,7 @@ function MemberAnswer({
   draft: Draft | null
 }): ReactNode {
   const { mine } = event
-  if (event.moderates && !isActiveRsvp(mine?.state)) return <Moderating event={event} acts={acts} full={full} />
+  if (event.moderates && !isActiveRsvp(mine?.state)) return <ModeratorRsvp event={event} acts={acts} full={full} />
   if (mine && isActiveRsvp(mine.state))
     return (
       <form action={acts.cancel} className="grid gap-4">
@@ -269,7 +269,7 @@ function Undo({
 }
 
 /** Moderators need no seat, so they are not offered the waitlist if the event is full. */
-function Moderating({
+function ModeratorRsvp({
   event,
   acts,
   full,
@@ -299,12 +299,12 @@ function Moderating({
   )
 }
 
-function Closed({ event, over }: { event: EventPageView; over: boolean }): ReactNode {
+function RsvpsClosed({ event, over }: { event: EventPageView; over: boolean }): ReactNode {
   if (event.status === 'cancelled')
     return (
       <div className="grid justify-items-start gap-4">
         <p>This event won’t take place.</p>
-        <NextOnes />
+        <UpcomingEventsLink />
       </div>
     )
   if (event.status === 'draft') return <p>Only organizers can see this page. Publish it so people can RSVP.</p>
@@ -312,7 +312,7 @@ function Closed({ event, over }: { event: EventPageView; over: boolean }): React
     return (
       <div className="grid justify-items-start gap-4">
         <p>The deadline has passed. Maybe you can make it next time.</p>
-        <NextOnes />
+        <UpcomingEventsLink />
       </div>
     )
   return (
@@ -320,13 +320,13 @@ function Closed({ event, over }: { event: EventPageView; over: boolean }): React
       <p>{event.hasNotes ? 'Missed it? Read what we talked about.' : missingNotesText(event, new Date())}</p>
       <p className="flex flex-wrap gap-3">
         {event.hasNotes ? <ButtonLink href={paths.notes(event.slug)}>Read the notes</ButtonLink> : null}
-        <NextOnes />
+        <UpcomingEventsLink />
       </p>
     </div>
   )
 }
 
-function NextOnes(): ReactNode {
+function UpcomingEventsLink(): ReactNode {
   return (
     <ButtonLink href={paths.events()} variant="secondary">
       See upcoming events

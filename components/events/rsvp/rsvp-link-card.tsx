@@ -71,7 +71,7 @@ export function RsvpLinkCard(props: RsvpLinkCardProps): ReactNode {
       ) : link.state === 'unconfirmed' ? (
         <ConfirmRsvp {...props} />
       ) : isActiveRsvp(link.state) ? (
-        <Manage {...props} />
+        <ManageRsvp {...props} />
       ) : (
         <Undo {...props} />
       )}
@@ -79,7 +79,7 @@ export function RsvpLinkCard(props: RsvpLinkCardProps): ReactNode {
   )
 }
 
-function Manage(props: RsvpLinkCardProps): ReactNode {
+function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
   const { token, link, done, changing, joinUrl, ticket } = props
   if (changing && link.speaks)
     return (
@@ -104,7 +104,9 @@ function Manage(props: RsvpLinkCardProps): ReactNode {
   const isSaved = done !== null && ['save', 'change', 'party', 'answer', 'plus-one'].includes(done)
   return (
     <>
-      {link.event.mine?.offeredUntil ? <Offer token={token} event={link.event} readerZone={props.readerZone} /> : null}
+      {link.event.mine?.offeredUntil ? (
+        <SeatOffer token={token} event={link.event} readerZone={props.readerZone} />
+      ) : null}
       {declines ? leave : null}
       {asksStillComing ? (
         <StillComing token={token} roles={link.roles} othersWait={pool.waiting > 0} />
@@ -147,7 +149,7 @@ function Manage(props: RsvpLinkCardProps): ReactNode {
           {...((asksStillComing || joinUrl || link.event.mine?.offeredUntil) && { variant: 'secondary' })}
         />
       )}
-      {ticket ? <DoorCode address={ticket} /> : null}
+      {ticket ? <CheckInQrCode address={ticket} /> : null}
       <details
         className="fold"
         open={props.draft !== null || done === 'save' || done === 'switch' || done === 'plus-one'}
@@ -155,7 +157,7 @@ function Manage(props: RsvpLinkCardProps): ReactNode {
         <summary>Change my RSVP</summary>
         <div className="mt-3 grid gap-5">
           <SeatSwitch token={token} event={link.event} />
-          <Choices {...props} />
+          <RsvpDetailsForm {...props} />
           {link.speaks ? (
             <ButtonLink href={`${paths.rsvp(token)}?change=1`} variant="secondary" wide>
               Change name or add a topic
@@ -171,7 +173,7 @@ function Manage(props: RsvpLinkCardProps): ReactNode {
 }
 
 /** The form to accept a seat that is held for a waitlisted guest until a deadline. */
-function Offer({
+function SeatOffer({
   token,
   event: { mine, timeZone },
   readerZone,
@@ -194,16 +196,20 @@ function Offer({
 }
 
 /** All editable RSVP details in one form, so that saving one doesn't discard changes to another. */
-function Choices({ token, link, draft }: RsvpLinkCardProps): ReactNode {
+function RsvpDetailsForm({ token, link, draft }: RsvpLinkCardProps): ReactNode {
   const { plusOnes, questions, mine } = link.event
-  const along = mine?.plusOnes ?? 0
+  const currentPlusOnes = mine?.plusOnes ?? 0
   // A guest keeps their plus-ones, even if the organizer lowers the limit.
-  const most = Math.max(plusOnes, along)
+  const most = Math.max(plusOnes, currentPlusOnes)
   if (most === 0 && questions.length === 0 && !link.speaks) return null
   const named = draft?.values.named
   return (
     <RsvpActionForm token={token} action="save">
-      <PlusOnesField most={most} chosen={draft?.values.plusOnes ?? along} errors={draft?.failure.fields?.plusOnes} />
+      <PlusOnesField
+        most={most}
+        chosen={draft?.values.plusOnes ?? currentPlusOnes}
+        errors={draft?.failure.fields?.plusOnes}
+      />
       <QuestionFields questions={questions} answers={mine?.answers} draft={draft} />
       {link.speaks ? <ShowNameCheckbox checked={named ? named !== 'off' : link.named} /> : null}
       <SubmitButton variant="secondary" wide>
@@ -231,7 +237,7 @@ function Undo({ token, link: { undo, state } }: RsvpLinkCardProps): ReactNode {
 }
 
 /** The QR code that a host scans at the door with any phone camera. */
-function DoorCode({ address }: { address: string }): ReactNode {
+function CheckInQrCode({ address }: { address: string }): ReactNode {
   return (
     <section aria-labelledby="door-code" className="ticket-stub grid justify-items-center gap-2 text-center">
       <h2 id="door-code" className="font-semibold">

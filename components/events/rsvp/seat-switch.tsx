@@ -24,16 +24,17 @@ export function SeatSwitch({ token, event }: { token: string; event: EventPageVi
         button={`Stay ${modeLabel(mode)}`}
       />
     )
-  const has = seated ? `You’re joining ${modeLabel(mode)}.` : `You’re waiting for an ${mode} seat.`
+  const currentSeatText = seated ? `You’re joining ${modeLabel(mode)}.` : `You’re waiting for an ${mode} seat.`
   const full = isFull(pools[other]) || pools[other].waiting > 0
-  if (!full) return <Switch token={token} mode={other} text={has} button={`Switch to ${modeLabel(other)}`} />
-  const kept = seated ? 'You’d keep your seat until you get one.' : 'You’d go to the end of that waitlist.'
+  if (!full)
+    return <Switch token={token} mode={other} text={currentSeatText} button={`Switch to ${modeLabel(other)}`} />
+  const consequenceText = seated ? 'You’d keep your seat until you get one.' : 'You’d go to the end of that waitlist.'
   return (
     <Switch
       token={token}
       mode={other}
       wait
-      text={`${has} All ${other} seats are taken. ${kept}`}
+      text={`${currentSeatText} All ${other} seats are taken. ${consequenceText}`}
       button={`Join the ${other} waitlist`}
     />
   )

@@ -26,10 +26,10 @@ export function StillComing({
         {roles.length > 0 ? ` You’d also give up ${rolesPhrase(roles)}.` : null}
       </p>
       <div className="grid gap-3 sm:grid-cols-2">
-        <Answer token={token} action="keep">
+        <AnswerForm token={token} action="keep">
           <SubmitButton wide>Keep my seat</SubmitButton>
-        </Answer>
-        <Answer token={token} action="cancel">
+        </AnswerForm>
+        <AnswerForm token={token} action="cancel">
           {othersWait ? (
             <ConfirmButton
               wide
@@ -46,13 +46,13 @@ export function StillComing({
               Release my seat
             </SubmitButton>
           )}
-        </Answer>
+        </AnswerForm>
       </div>
     </div>
   )
 }
 
-function Answer({ token, action, children }: { token: string; action: string; children: ReactNode }): ReactNode {
+function AnswerForm({ token, action, children }: { token: string; action: string; children: ReactNode }): ReactNode {
   return (
     <form method="post" action={paths.api.rsvp(token)}>
       <input type="hidden" name="action" value={action} />
