@@ -59,7 +59,7 @@ export function SeriesDates({
             </Badge>
           ),
           date.event?.going ?? '',
-          <Change key="change" seriesId={seriesId} date={date} skip={skip} restore={restore} />,
+          <DateAction key="change" seriesId={seriesId} date={date} skip={skip} restore={restore} />,
         ],
       }))}
     />
@@ -91,7 +91,7 @@ function Name({ date: { event, skippedEvent, timeZone } }: { date: SeriesDate })
   )
 }
 
-function Change({
+function DateAction({
   seriesId,
   date: { date, event },
   skip,

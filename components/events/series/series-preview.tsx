@@ -36,7 +36,7 @@ export function SeriesPreview({
       </ol>
       {goesOn ? <p>More dates follow.</p> : null}
       <div className="mt-2 grid gap-1 empty:hidden">
-        {effects(plan).map((sentence) => (
+        {effectSentences(plan).map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}
         {exceptions.map(({ id, title, startsAt, timeZone: zone, ownSettings }) => (
@@ -65,17 +65,17 @@ export function SeriesPreview({
   )
 }
 
-const spelledOut = (count: number, one: string, more: string) => (count === 1 ? one : `${count} ${more}`)
+const countPhrase = (count: number, one: string, more: string) => (count === 1 ? one : `${count} ${more}`)
 
 /** One sentence for each effect on the existing events. */
-function effects({ changed, removed, kept, emails, confirmation }: SeriesPlan): string[] {
+function effectSentences({ changed, removed, kept, emails, confirmation }: SeriesPlan): string[] {
   const sent =
-    emails > 0 ? ` We’ll send ${spelledOut(emails, 'one email', 'emails')} about it.` : ' No one gets an email.'
+    emails > 0 ? ` We’ll send ${countPhrase(emails, 'one email', 'emails')} about it.` : ' No one gets an email.'
   return [
     // If people were invited, the number of emails depends on the form's checkboxes, so it is left out.
-    changed > 0 && `${spelledOut(changed, 'One event changes', 'events change')}.${confirmation.invited ? '' : sent}`,
-    removed > 0 && `${spelledOut(removed, 'One event without RSVPs goes', 'events without RSVPs go')} away.`,
+    changed > 0 && `${countPhrase(changed, 'One event changes', 'events change')}.${confirmation.invited ? '' : sent}`,
+    removed > 0 && `${countPhrase(removed, 'One event without RSVPs goes', 'events without RSVPs go')} away.`,
     kept > 0 &&
-      `${spelledOut(kept, 'One event keeps its date and time', 'events keep their dates and times')}, because of RSVPs, invitations, or your own edits. Cancel ${kept === 1 ? 'it if it' : 'them if they'} shouldn’t happen, or use End series.`,
+      `${countPhrase(kept, 'One event keeps its date and time', 'events keep their dates and times')}, because of RSVPs, invitations, or your own edits. Cancel ${kept === 1 ? 'it if it' : 'them if they'} shouldn’t happen, or use End series.`,
   ].filter((sentence) => sentence !== false)
 }
