@@ -12,7 +12,7 @@ import { isInNotes, type MissingItem, textOfMissingItem, withMissingItems } from
 import { counted, withAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 
-const kinds = {
+const kindLabels = {
   topic: 'Topic',
   note: 'Note',
   takeaway: 'Takeaway',
@@ -25,14 +25,14 @@ const kindOf = ({ line }: MissingItem) => line?.kind ?? 'topic'
 
 /** "2 topics and 1 decision". */
 function summaryOf(offers: readonly MissingItem[]): string {
-  const counts = Object.keys(kinds).map(
+  const counts = Object.keys(kindLabels).map(
     (kind) => [offers.filter((offer) => kindOf(offer) === kind).length, kind] as const,
   )
   return withAnd(counts.filter(([count]) => count > 0).map(([count, kind]) => counted(count, kind)))
 }
 
 /** A longer list starts collapsed, since editors may have left its items out on purpose. */
-const mostUnfolded = 4
+const maxExpandedItems = 4
 
 /**
  * Lists the board's items that the saved notes lack, with buttons that insert them into the editor. Added rows stay, so
@@ -40,14 +40,14 @@ const mostUnfolded = 4
  */
 export function MissingBoardItems({ offers, typed }: { offers: readonly MissingItem[]; typed: FormValues }): ReactNode {
   const [markdown, setMarkdown] = useState(typed.markdown ?? '')
-  const place = useFormData<HTMLDivElement>(typed, (data) => setMarkdown(String(data.get('markdown'))))
+  const containerRef = useFormData<HTMLDivElement>(typed, (data) => setMarkdown(String(data.get('markdown'))))
   const text = useDeferredValue(markdown)
   const missing = useMemo(() => {
     const has = isInNotes(text)
     return new Set(offers.filter((offer) => !has(offer)))
   }, [offers, text])
   const add = (wanted: readonly MissingItem[]) => {
-    const field = place.current?.closest('form')?.querySelector<HTMLTextAreaElement>('[name="markdown"]')
+    const field = containerRef.current?.closest('form')?.querySelector<HTMLTextAreaElement>('[name="markdown"]')
     if (!field) return
     const has = isInNotes(field.value)
     const fresh = wanted.filter((offer) => !has(offer))
@@ -55,7 +55,7 @@ export function MissingBoardItems({ offers, typed }: { offers: readonly MissingI
   }
   return (
     <Card as="section" aria-labelledby="board-offers" size="small" className="grid gap-1">
-      <div ref={place} className="flex items-start justify-between gap-4">
+      <div ref={containerRef} className="flex items-start justify-between gap-4">
         <div>
           <h2 id="board-offers" className="font-semibold text-base">
             More from the board
@@ -68,7 +68,7 @@ export function MissingBoardItems({ offers, typed }: { offers: readonly MissingI
         </div>
         <AddButton label="Add all" variant="secondary" isAdded={missing.size === 0} onClick={() => add(offers)} />
       </div>
-      <details className="fold" open={offers.length <= mostUnfolded} suppressHydrationWarning>
+      <details className="fold" open={offers.length <= maxExpandedItems} suppressHydrationWarning>
         <summary>Choose what to add</summary>
         <ul className="divide-y divide-line">
           {offers.map((offer, at) => (
@@ -87,7 +87,7 @@ function Row({ offer, isAdded, onAdd }: { offer: MissingItem; isAdded: boolean; 
     <li className="flex items-center justify-between gap-4 py-2">
       <div className="min-w-0 wrap-anywhere">
         <p className="text-fine text-muted">
-          {kinds[kindOf(offer)]}
+          {kindLabels[kindOf(offer)]}
           {offer.line ? (
             <>
               {' · '}

@@ -37,8 +37,8 @@ export function NotesWorkspace({
   isOver?: boolean
 }): ReactNode {
   const { event, notes, board, missing, mayPublish } = desk
-  if (!notes) return <NotBegun desk={desk} begin={begin} />
-  if (!mayPublish && notes.status === 'published') return <Published unsaved={history.resumed?.markdown} />
+  if (!notes) return <NotesNotStarted desk={desk} begin={begin} />
+  if (!mayPublish && notes.status === 'published') return <PublishedNotice unsaved={history.resumed?.markdown} />
   return (
     <NotesForm
       {...{ who, notes, board, missing, history, record, mayPublish }}
@@ -54,7 +54,7 @@ export function NotesWorkspace({
 }
 
 /** The notice for editors who can't save because the notes are published. They can still copy their unsaved text. */
-function Published({ unsaved }: { unsaved: string | undefined }): ReactNode {
+function PublishedNotice({ unsaved }: { unsaved: string | undefined }): ReactNode {
   return (
     <div className="grid gap-6">
       <Notice title="These notes are published.">
@@ -94,7 +94,7 @@ function Recipients({
   )
 }
 
-function NotBegun({ desk, begin }: { desk: NotesForEditor; begin: FormAction }): ReactNode {
+function NotesNotStarted({ desk, begin }: { desk: NotesForEditor; begin: FormAction }): ReactNode {
   const { event, board, notYet } = desk
   if (notYet) return <EmptyState>{notYet}</EmptyState>
   const words =

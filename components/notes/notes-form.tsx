@@ -23,7 +23,7 @@ import { BoardPrivacyFields } from './record-fields.tsx'
 
 const scope = 'notes'
 
-function cameHint({ extras }: NonNullable<NotesForEditor['notes']>, came: number | null): string | undefined {
+function attendanceHint({ extras }: NonNullable<NotesForEditor['notes']>, came: number | null): string | undefined {
   return came !== null && extras.came === null ? `If it’s empty, we use our own count: ${came}.` : undefined
 }
 
@@ -109,7 +109,7 @@ export function NotesForm({
           optional
           inputMode="numeric"
           autoComplete="off"
-          hint={cameHint(notes, came)}
+          hint={attendanceHint(notes, came)}
         />
       </div>
       <div className="grid gap-5">

@@ -7,8 +7,8 @@ import { formatDay } from '#lib/date-format'
 import type { NotesListItem } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 
-const mostTopics = 4
-const onFirstScreen = 3
+const maxShownTopics = 4
+const cardsAboveFold = 3
 
 /** Notes as cards, each with its first photo or its event's cover, and its topics. */
 export function NotesList({ notes }: { notes: readonly NotesListItem[] }): ReactNode {
@@ -16,7 +16,7 @@ export function NotesList({ notes }: { notes: readonly NotesListItem[] }): React
     <ul className="grid grid-cols-1 gap-5 sm:grid-cols-2 lg:grid-cols-3">
       {notes.map(({ slug, title, startsAt, timeZone, topics, excerpt, covered, photo }, at) => (
         <Card key={slug} as="li" className="card-linked p-2.5">
-          <EventCover event={covered} photo={photo} shape="card" lazy={at >= onFirstScreen} className="aspect-video" />
+          <EventCover event={covered} photo={photo} shape="card" lazy={at >= cardsAboveFold} className="aspect-video" />
           <div className="p-3 wrap-anywhere">
             <p className="fact text-muted">
               <time dateTime={startsAt}>{formatDay(new Date(startsAt), timeZone)}</time>
@@ -38,7 +38,7 @@ export function NotesList({ notes }: { notes: readonly NotesListItem[] }): React
 }
 
 function Topics({ topics }: { topics: readonly string[] }): ReactNode {
-  const shown = topics.length > mostTopics ? topics.slice(0, mostTopics - 1) : topics
+  const shown = topics.length > maxShownTopics ? topics.slice(0, maxShownTopics - 1) : topics
   return (
     <ul className="grid list-disc gap-1 ps-4 marker:text-rim">
       {shown.map((topic, at) => (

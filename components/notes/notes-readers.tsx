@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react'
 
-type Standing = { isPublished: boolean; mayPublish: boolean; eventIsDraft: boolean }
+type PublishState = { isPublished: boolean; mayPublish: boolean; eventIsDraft: boolean }
 
 /** Says beside the buttons who can read these notes. */
-export function NotesReaders(standing: Standing): ReactNode {
-  return <p className="font-semibold">{readersOf(standing)}</p>
+export function NotesReaders(publishState: PublishState): ReactNode {
+  return <p className="font-semibold">{readersOf(publishState)}</p>
 }
 
-function readersOf({ isPublished, mayPublish, eventIsDraft }: Standing): string {
+function readersOf({ isPublished, mayPublish, eventIsDraft }: PublishState): string {
   const readers = 'everyone on the web can read these notes and see their photos.'
   if (eventIsDraft) return `Once these notes and their event are published, ${readers}`
   if (isPublished) return `Right now, ${readers}`

@@ -27,12 +27,12 @@ type Text = { tree: Root; known: LibraryItemsByHref }
 const rootOf = (children: Element[]): Root => ({ type: 'root', children })
 
 /** How many levels to shift a text's headings so that the top level becomes h2. */
-const shiftOf = (tree: Root) => 2 - topHeadingLevel(tree)
+const headingShiftOf = (tree: Root) => 2 - topHeadingLevel(tree)
 
 /** The text of notes: takeaways first, then a card for each topic. With `next`, topics from a board can be proposed again. */
 export function NotesText({ tree, known, next }: Text & { next: NextBoard | null }): ReactNode {
   const { chapters, ...summary } = outlineOf(tree, known)
-  const shift = shiftOf(tree)
+  const shift = headingShiftOf(tree)
   const hasTopics = chapters.some(({ topic }) => topic)
   return (
     <>
@@ -73,7 +73,7 @@ export function TopicText({ tree, known }: Text): ReactNode {
   return (
     <Card className="notes-parts">
       <TopicFacts {...facts} />
-      <Parts parts={parts} shift={shiftOf(tree)} />
+      <Parts parts={parts} shift={headingShiftOf(tree)} />
       {parts.length === 0 ? <p className="text-muted">No one wrote anything down about this topic.</p> : null}
     </Card>
   )
@@ -83,7 +83,7 @@ function Takeaways({ lead, digest }: Omit<Outline, 'chapters'>): ReactNode {
   if (lead.length > 0)
     return (
       <Card as="section" tone="remember">
-        <Markdown tree={rootOf(lead)} shift={shiftOf(rootOf(lead))} className="entry notes-label" />
+        <Markdown tree={rootOf(lead)} shift={headingShiftOf(rootOf(lead))} className="entry notes-label" />
       </Card>
     )
   if (digest.length === 0) return null
@@ -132,13 +132,13 @@ function Parts({ parts, shift }: { parts: readonly ShownPart[]; shift: number })
     if (part.kind === 'entries') return <Entries key={key} entries={part.entries} />
     const { kind, blocks, isTitled } = part
     const text = { tree: rootOf(blocks), shift }
-    const look = cx('entry', isTitled && 'notes-label')
+    const classes = cx('entry', isTitled && 'notes-label')
     if (kind === 'text' || kind === 'question' || kind === 'unreached')
-      return <Markdown key={key} {...text} className={cx(look, `notes-${kind}`)} />
+      return <Markdown key={key} {...text} className={cx(classes, `notes-${kind}`)} />
     return (
       <div key={key} className={`notes-callout notes-${kind}`}>
         <Icon of={icons[kind]} size={18} />
-        <Markdown {...text} className={look} />
+        <Markdown {...text} className={classes} />
       </div>
     )
   })
@@ -150,15 +150,15 @@ function Entries({ entries }: { entries: readonly LinkedLibraryItem[] }): ReactN
       {entries.map(({ item, href, said }, at) => {
         // Keep an internal link as typed, since it may point to a section of the item. The date of the last mention is
         // hidden: for a single mention, it is the date of these notes.
-        const isOurs = href.startsWith('/')
+        const isInternal = href.startsWith('/')
         return (
           <EntryRow
             // biome-ignore lint/suspicious/noArrayIndexKey: a link can be repeated, and the order does not change
             key={at}
             kind={item.kind}
             title={item.title}
-            href={isOurs ? href : itemPath(item)}
-            facts={<ItemFacts item={{ ...item, lastMentionDay: null }} url={isOurs ? item.url : href} />}
+            href={isInternal ? href : itemPath(item)}
+            facts={<ItemFacts item={{ ...item, lastMentionDay: null }} url={isInternal ? item.url : href} />}
           >
             {said}
           </EntryRow>

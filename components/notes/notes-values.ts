@@ -15,9 +15,9 @@ export function notesValues({ markdown, revision, extras }: NonNullable<NotesFor
   }
 }
 
-const words = { recordingUrl: 'link to the recording', slidesUrl: 'link to the slides', came: 'number who came' }
+const fieldLabels = { recordingUrl: 'link to the recording', slidesUrl: 'link to the slides', came: 'number who came' }
 
 /** Merges the submitted notes form with what another editor saved in the meantime. */
 export function notesConflict(typed: FormValues, saved: FormValues): Conflict {
-  return mergeConcurrentEdit(words, typed, saved)
+  return mergeConcurrentEdit(fieldLabels, typed, saved)
 }

@@ -11,13 +11,13 @@ import type { OpenAction } from '#lib/notes/actions/schema'
 import { paths } from '#lib/paths'
 
 /** A list with more actions than this starts collapsed. */
-const fewActions = 3
+const maxExpandedActions = 3
 
 /** Open action items from earlier events. If `checkOff` is given, each has a Done button. */
 export function OpenActions({
   actions,
   checkOff,
-  folded = actions.length > fewActions,
+  folded = actions.length > maxExpandedActions,
   className,
 }: {
   actions: readonly OpenAction[]
@@ -32,7 +32,11 @@ export function OpenActions({
       <ul className="grid max-w-3xl gap-3 pt-2 pb-2">
         {actions.map((action) => (
           <li key={`${action.event.id} ${action.text}`}>
-            {checkOff ? <ActionForm action={action} checkOff={checkOff} /> : <Words action={action} done={false} />}
+            {checkOff ? (
+              <CheckOffForm action={action} checkOff={checkOff} />
+            ) : (
+              <ActionText action={action} done={false} />
+            )}
           </li>
         ))}
       </ul>
@@ -40,7 +44,7 @@ export function OpenActions({
   )
 }
 
-function ActionForm({ action, checkOff }: { action: OpenAction; checkOff: FormAction }): ReactNode {
+function CheckOffForm({ action, checkOff }: { action: OpenAction; checkOff: FormAction }): ReactNode {
   const { failure, submit, typed } = useForm(checkOff)
   // Without JavaScript, the list is rendered again and React may give this form another row's result, so compare the
   // text.
@@ -53,7 +57,7 @@ function ActionForm({ action, checkOff }: { action: OpenAction; checkOff: FormAc
       <input type="hidden" name="text" value={action.text} />
       <input type="hidden" name="done" value={String(!done)} />
       <div className="flex items-start justify-between gap-4">
-        <Words action={action} done={done} />
+        <ActionText action={action} done={done} />
         <SubmitButton variant="secondary" size="small" className="shrink-0" aria-label={`${label}: ${action.text}`}>
           {label}
         </SubmitButton>
@@ -62,7 +66,7 @@ function ActionForm({ action, checkOff }: { action: OpenAction; checkOff: FormAc
   )
 }
 
-function Words({ action: { text, event }, done }: { action: OpenAction; done: boolean }): ReactNode {
+function ActionText({ action: { text, event }, done }: { action: OpenAction; done: boolean }): ReactNode {
   return (
     <div className="min-w-0 wrap-anywhere">
       <p dir="auto">{done ? <s className="text-muted">{text}</s> : text}</p>

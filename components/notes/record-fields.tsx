@@ -24,14 +24,14 @@ export function BoardPrivacyFields({
   isPublished: boolean
   mayPublish: boolean
 }): ReactNode {
-  const sent = typed.chathamHouseWas !== undefined
-  const first = {
-    notesHidden: sent ? typed.notesHidden === 'on' : record.notesHidden || !isPublished,
-    chathamHouse: sent ? typed.chathamHouse === 'on' : record.chathamHouse,
+  const wasSubmitted = typed.chathamHouseWas !== undefined
+  const initial = {
+    notesHidden: wasSubmitted ? typed.notesHidden === 'on' : record.notesHidden || !isPublished,
+    chathamHouse: wasSubmitted ? typed.chathamHouse === 'on' : record.chathamHouse,
   }
-  const [willBeHidden, setWillBeHidden] = useState(first.notesHidden)
+  const [willBeHidden, setWillBeHidden] = useState(initial.notesHidden)
   const fields = useFormData<HTMLFieldSetElement>(typed, (data) => setWillBeHidden(data.has('notesHidden')))
-  const was = (name: keyof typeof first) => (
+  const previousValueInput = (name: keyof typeof initial) => (
     <input type="hidden" name={`${name}Was`} value={typed[`${name}Was`] ?? String(record[name])} readOnly />
   )
   return (
@@ -39,33 +39,33 @@ export function BoardPrivacyFields({
       <legend className="field-label mb-2">On the board</legend>
       {record.hasNotes && mayPublish ? (
         <>
-          {was('notesHidden')}
+          {previousValueInput('notesHidden')}
           <Checkbox
-            key={String(first.notesHidden)}
+            key={String(initial.notesHidden)}
             scope={scope}
             {...notesHiddenCheckbox}
-            defaultChecked={first.notesHidden}
-            hint={boardWords(record.notesHidden, willBeHidden, isPublished)}
+            defaultChecked={initial.notesHidden}
+            hint={notesHiddenHint(record.notesHidden, willBeHidden, isPublished)}
           />
         </>
       ) : record.hasNotes ? (
         <p className="text-muted">
-          {record.notesHidden ? `${notesHiddenCheckbox.label}.` : boardWords(false, false, false)}
+          {record.notesHidden ? `${notesHiddenCheckbox.label}.` : notesHiddenHint(false, false, false)}
         </p>
       ) : null}
-      {was('chathamHouse')}
+      {previousValueInput('chathamHouse')}
       <Checkbox
-        key={`rule ${first.chathamHouse}`}
+        key={`rule ${initial.chathamHouse}`}
         scope={scope}
         {...chathamHouseCheckbox}
-        defaultChecked={first.chathamHouse}
+        defaultChecked={initial.chathamHouse}
         hint="The board shows no names beside what was said, and we point out names in these notes."
       />
     </fieldset>
   )
 }
 
-function boardWords(isHidden: boolean, willBeHidden: boolean, isPublished: boolean): string {
+function notesHiddenHint(isHidden: boolean, willBeHidden: boolean, isPublished: boolean): string {
   if (!willBeHidden) return 'Anyone can read the board’s notes, including what you edit out here.'
   const until = isHidden ? '' : ` This applies once you ${isPublished ? 'save' : 'publish'}.`
   return `${notesHiddenCheckbox.hint} Topics stay public.${until}`

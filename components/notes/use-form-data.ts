@@ -2,9 +2,12 @@ import { type RefObject, useEffect, useEffectEvent, useRef } from 'react'
 import type { FormValues } from '#components/desk/form-state.ts'
 
 /** Returns a ref for an element inside a form. Calls `onChange` with the form's data on mount and after each change. */
-export function useFormData<E extends Element>(typed: FormValues, take: (data: FormData) => void): RefObject<E | null> {
+export function useFormData<E extends Element>(
+  typed: FormValues,
+  onChange: (data: FormData) => void,
+): RefObject<E | null> {
   const inside = useRef<E>(null)
-  const read = useEffectEvent((form: HTMLFormElement) => take(new FormData(form)))
+  const read = useEffectEvent((form: HTMLFormElement) => onChange(new FormData(form)))
   useEffect(() => {
     const form = inside.current?.closest('form')
     if (!form) return
