@@ -13,7 +13,7 @@ type Link = {
 
 /** The page that confirms a change of email address. Both the old and the new address get a link to it. */
 export function ConfirmEmailChange({ link, token }: { link: Link; token: string }): ReactNode {
-  const { title, lead } = wordsOf(link)
+  const { title, lead } = headerTextOf(link)
   return (
     <>
       <PageHeader title={title} lead={lead} />
@@ -36,7 +36,7 @@ export function ConfirmEmailChange({ link, token }: { link: Link; token: string 
   )
 }
 
-function wordsOf({ side, state, newEmail, oldEmail }: Link): { title: string; lead: ReactNode } {
+function headerTextOf({ side, state, newEmail, oldEmail }: Link): { title: string; lead: ReactNode } {
   const address = <strong className="wrap-anywhere">{newEmail}</strong>
   switch (state) {
     case 'open':
