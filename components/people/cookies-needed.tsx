@@ -3,12 +3,12 @@
 import { type ReactNode, useSyncExternalStore } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 
-const watchNothing = () => () => undefined
+const subscribeToNothing = () => () => undefined
 
 /** A warning for browsers that block cookies, since signing in needs them. */
 export function CookiesNeeded(): ReactNode {
   const blocked = useSyncExternalStore(
-    watchNothing,
+    subscribeToNothing,
     () => !navigator.cookieEnabled,
     () => false,
   )

@@ -18,12 +18,12 @@ type Rsvp = {
   off: boolean
 }
 
-const ownNames = { ...guestStateLabels, going: 'You’re going', 'to-approve': 'Waiting for approval' }
+const ownStateLabels = { ...guestStateLabels, going: 'You’re going', 'to-approve': 'Waiting for approval' }
 const toneOf = (state: RsvpState) => (state === 'going' ? 'yes' : 'quiet')
 
 /** A person’s RSVPs to upcoming events. `own` is true in their own settings, and false on the organizers' page. */
 export function MyRsvps({ rsvps, own }: { rsvps: readonly Rsvp[]; own: boolean }): ReactNode {
-  if (rsvps.length === 0) return <NothingYet own={own} />
+  if (rsvps.length === 0) return <NoRsvps own={own} />
   return (
     <ul className="border-line border-t">
       {rsvps.map((rsvp) => (
@@ -44,7 +44,7 @@ export function MyRsvps({ rsvps, own }: { rsvps: readonly Rsvp[]; own: boolean }
           {rsvp.off ? (
             <Badge tone="no">Event canceled</Badge>
           ) : (
-            <Badge tone={toneOf(rsvp.state)}>{(own ? ownNames : guestStateLabels)[rsvp.state]}</Badge>
+            <Badge tone={toneOf(rsvp.state)}>{(own ? ownStateLabels : guestStateLabels)[rsvp.state]}</Badge>
           )}
         </li>
       ))}
@@ -52,7 +52,7 @@ export function MyRsvps({ rsvps, own }: { rsvps: readonly Rsvp[]; own: boolean }
   )
 }
 
-function NothingYet({ own }: { own: boolean }): ReactNode {
+function NoRsvps({ own }: { own: boolean }): ReactNode {
   if (!own) return <p className="text-muted">No upcoming RSVPs.</p>
   const action = (
     <ButtonLink href={paths.events()} variant="secondary">
