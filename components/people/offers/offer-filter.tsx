@@ -8,7 +8,7 @@ import type { OfferListQuery } from '#lib/people/offers/schema'
 import { type OfferPage, offerStateNames, offerStates } from '#lib/people/offers/view'
 import { offerFilters } from '#lib/people/offers/view-forms'
 
-const kinds = { all: 'All', volunteer: 'Volunteers', speaker: 'Talks', learn: 'Talks wanted', host: 'Rooms' }
+const kindLabels = { all: 'All', volunteer: 'Volunteers', speaker: 'Talks', learn: 'Talks wanted', host: 'Rooms' }
 
 /** Filters the list of offers. Plain links and a plain form, which work without JavaScript. */
 export function OfferFilter({
@@ -24,7 +24,7 @@ export function OfferFilter({
   return (
     <details className="fold mb-4" open={wish.state !== 'new' || wish.kind !== 'all'}>
       <summary className="mb-2">
-        Filter: {offerStateNames[wish.state]}, {kinds[wish.kind].toLowerCase()}
+        Filter: {offerStateNames[wish.state]}, {kindLabels[wish.kind].toLowerCase()}
       </summary>
       <FilterLinks
         label="Where they stand"
@@ -38,7 +38,7 @@ export function OfferFilter({
       <FilterLinks
         label="What they offer"
         links={offerFilters.map((kind) => ({
-          label: kinds[kind],
+          label: kindLabels[kind],
           href: paths.organizeOffers({ state: wish.state === 'new' ? '' : wish.state, kind }),
           current: kind === wish.kind,
         }))}

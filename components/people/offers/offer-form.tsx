@@ -27,42 +27,42 @@ export function OfferForm({
 }): ReactNode {
   const { fields, button } = offerFormFor(kind, { side })
   // Ignore rejected input that came from the form for another kind of offer.
-  const kept = draft?.values.kind === kind ? draft : null
-  const tie = (name: string) => ({
+  const ownDraft = draft?.values.kind === kind ? draft : null
+  const fieldProps = (name: string) => ({
     scope: 'offer',
     name,
-    defaultValue: kept?.values[name] ?? (name === 'topic' ? topic : undefined),
-    errors: kept?.failure.fields?.[name],
+    defaultValue: ownDraft?.values[name] ?? (name === 'topic' ? topic : undefined),
+    errors: ownDraft?.failure.fields?.[name],
   })
-  const asked = (field: OfferField) => <Asked key={field.name} field={field} tie={tie(field.name)} />
+  const renderField = (field: OfferField) => <OfferInput key={field.name} field={field} tie={fieldProps(field.name)} />
   const folded = kind === 'host' ? fields.filter(({ optional }) => optional) : []
   return (
     <form method="post" action={paths.api.offers()} className="grid gap-6">
-      <FormErrors failure={kept?.failure} scope="offer" />
+      <FormErrors failure={ownDraft?.failure} scope="offer" />
       <input type="hidden" name="kind" value={kind} />
       {side ? <input type="hidden" name="side" value={side} /> : null}
-      {fields.filter((field) => !folded.includes(field)).map(asked)}
+      {fields.filter((field) => !folded.includes(field)).map(renderField)}
       {folded.length > 0 ? (
-        <CollapsibleFields title="Access, dates, and equipment" summary="Optional" open={kept !== null}>
-          {folded.map(asked)}
+        <CollapsibleFields title="Access, dates, and equipment" summary="Optional" open={ownDraft !== null}>
+          {folded.map(renderField)}
         </CollapsibleFields>
       ) : null}
       <TextInput
-        {...tie('name')}
+        {...fieldProps('name')}
         label="Your name"
         autoComplete="name"
         maxLength={60}
         required
-        defaultValue={kept?.values.name ?? own?.name}
+        defaultValue={ownDraft?.values.name ?? own?.name}
       />
       <TextInput
-        {...tie('email')}
+        {...fieldProps('email')}
         type="email"
         label="Email"
         hint={own ? undefined : 'So we can answer. We’ll email you a link to confirm.'}
         autoComplete="email"
         required
-        defaultValue={kept?.values.email ?? own?.email}
+        defaultValue={ownDraft?.values.email ?? own?.email}
       />
       <div className="flex flex-wrap items-center gap-x-6 gap-y-3">
         <SubmitButton>{button}</SubmitButton>
@@ -76,15 +76,15 @@ export function OfferForm({
   )
 }
 
-type Tie = { scope: string; name: string; defaultValue: string | undefined; errors: string[] | undefined }
+type FieldState = { scope: string; name: string; defaultValue: string | undefined; errors: string[] | undefined }
 
-function Asked({ field, tie }: { field: OfferField; tie: Tie }): ReactNode {
+function OfferInput({ field, tie: fieldProps }: { field: OfferField; tie: FieldState }): ReactNode {
   const { label, hint, long, count, day, checkbox: tick, optional = false, max } = field
   if (tick) {
-    const { defaultValue, ...same } = tie
+    const { defaultValue, ...same } = fieldProps
     return <Checkbox {...same} label={label} hint={hint} defaultChecked={defaultValue !== undefined} />
   }
-  const shared = { ...tie, label, hint, optional, required: !optional, maxLength: max }
+  const shared = { ...fieldProps, label, hint, optional, required: !optional, maxLength: max }
   if (day) return <TextInput {...shared} type="date" min="1900-01-01" max="2999-12-31" />
   if (long) return <TextArea {...shared} rows={4} />
   return <TextInput {...shared} autoComplete="off" {...(count && { inputMode: 'numeric' as const })} />

@@ -37,7 +37,7 @@ export function OfferStateButtons({
   )
 }
 
-const next: Partial<Record<OfferState, OfferState>> = { new: 'talking', talking: 'planned', planned: 'done' }
+const nextStates: Partial<Record<OfferState, OfferState>> = { new: 'talking', talking: 'planned', planned: 'done' }
 
 /**
  * A button that moves a listed offer to its next state. `shown` holds the list's filters, which the action preserves.
@@ -51,7 +51,7 @@ export function NextOfferStateButton({
   shown: Record<string, string>
   action: FormAction
 }): ReactNode {
-  const to = next[state]
+  const to = nextStates[state]
   if (!to) return null
   return (
     <ActionForm action={action} fields={{ ...shown, id, state: to, shown: state, seenState: state }}>

@@ -32,8 +32,8 @@ export function TalkMatches({
             className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3 border-line border-b py-4"
           >
             <div className="grid min-w-0 gap-1">
-              <Side talk={learn}>wants to learn</Side>
-              <Side talk={explain}>can explain</Side>
+              <MatchedPerson talk={learn}>wants to learn</MatchedPerson>
+              <MatchedPerson talk={explain}>can explain</MatchedPerson>
             </div>
             {introducedAt ? (
               <p className="text-fine text-muted">
@@ -57,7 +57,7 @@ export function TalkMatches({
   )
 }
 
-function Side({ talk: { id, name, topic }, children }: { talk: MatchedTalk; children: string }): ReactNode {
+function MatchedPerson({ talk: { id, name, topic }, children }: { talk: MatchedTalk; children: string }): ReactNode {
   return (
     <p className="wrap-anywhere">
       <bdi>{name}</bdi> {children}{' '}

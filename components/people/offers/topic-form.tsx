@@ -8,7 +8,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
-const places = {
+const textsByKind = {
   topic: {
     title: 'On “Get involved”',
     label: 'Topic',
@@ -31,7 +31,7 @@ export function TopicForm({
   action,
 }: {
   id: string
-  kind: keyof typeof places
+  kind: keyof typeof textsByKind
   /** Whether the topic can be published now. If not, the form shows only after an error. */
   isOpen: boolean
   topic: string
@@ -44,7 +44,7 @@ export function TopicForm({
     defaults: ({ values }) => ({ topic: published ?? topic, ...values }),
   })
   if (!isOpen && !failure) return null
-  const { title, label, hint } = places[kind]
+  const { title, label, hint } = textsByKind[kind]
   return (
     <Section title={title}>
       <form action={submit} className="grid max-w-[36rem] gap-4">
