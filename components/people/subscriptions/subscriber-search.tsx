@@ -5,7 +5,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { paths } from '#lib/paths'
 import { type SubscriberFilter, type SubscribersQuery, subscriberFilters } from '#lib/people/subscriptions/view'
 
-const words: Record<SubscriberFilter, string> = { subscribed: 'Subscribed', ended: 'Unsubscribed' }
+const filterLabels: Record<SubscriberFilter, string> = { subscribed: 'Subscribed', ended: 'Unsubscribed' }
 
 /** Searches subscribers by part of a name or email address. A plain form, which works without JavaScript. */
 export function SubscriberSearch({
@@ -16,7 +16,7 @@ export function SubscriberSearch({
   counts: Record<SubscriberFilter, number>
 }): ReactNode {
   const links = subscriberFilters.map((each) => ({
-    label: words[each],
+    label: filterLabels[each],
     href: paths.organizeSubscribers({ q: search, show: each === 'subscribed' ? '' : each }),
     current: each === show,
     count: counts[each],

@@ -22,18 +22,18 @@ export function UnsubscribeCard({
     <Card tone="act" as="section" className="grid gap-5">
       <FormErrors failure={failure} />
       {link.state === 'subscribed' ? (
-        <Act token={token} action="unsubscribe" label="Unsubscribe">
+        <SubscriptionActionForm token={token} action="unsubscribe" label="Unsubscribe">
           <p>
             We email <strong className="wrap-anywhere">{link.email}</strong> when we announce an event. Want us to stop?
           </p>
-        </Act>
+        </SubscriptionActionForm>
       ) : (
         <>
           <Notice tone="success" title="You’re unsubscribed.">
             We won’t email you about new events. Emails about your own RSVPs still reach you.
           </Notice>
           {link.state === 'ended' && link.undo ? (
-            <Act token={token} action="undo" label="Undo" />
+            <SubscriptionActionForm token={token} action="undo" label="Undo" />
           ) : (
             <ButtonLink href={paths.subscribe()} variant="secondary" wide>
               Sign up again
@@ -45,7 +45,7 @@ export function UnsubscribeCard({
   )
 }
 
-function Act({
+function SubscriptionActionForm({
   token,
   action,
   label,
