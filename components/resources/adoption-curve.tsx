@@ -10,7 +10,7 @@ import { TagLinks } from './tag-links.tsx'
  * SVG points for one stage's part of the bell curve, in a 100 by 100 box. A stage is one standard deviation wide, and
  * the third ends at the peak.
  */
-function bellOver(stage: number): string {
+function bellCurvePoints(stage: number): string {
   const points = Array.from({ length: 11 }, (_, step) => {
     const deviations = stage - 3 + step / 10
     return `${step * 10},${(98 - 94 * Math.exp(-(deviations ** 2) / 2)).toFixed(1)}`
@@ -19,8 +19,16 @@ function bellOver(stage: number): string {
 }
 
 /** One stage's part of the bell curve, stretched to its box. `upright` rotates it, so that it runs down the page. */
-function Slice({ at, upright = false, className }: { at: number; upright?: boolean; className: string }): ReactNode {
-  const line = bellOver(at)
+function CurveSlice({
+  at,
+  upright = false,
+  className,
+}: {
+  at: number
+  upright?: boolean
+  className: string
+}): ReactNode {
+  const line = bellCurvePoints(at)
   return (
     <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true" className={className}>
       <g transform={upright ? 'matrix(0 1 -1 0 100 0)' : undefined}>
@@ -47,8 +55,8 @@ export function AdoptionCurve({ tags }: { tags: readonly TagItem[] }): ReactNode
               <p className="text-fine text-muted">{curveStages[stage].who}</p>
             </div>
             <div className="flex items-end md:relative md:p-3">
-              <Slice at={at} upright className="absolute top-0 left-0 h-full w-20 fill-rim-soft md:hidden" />
-              <Slice at={at} className="absolute inset-0 size-full fill-rim-soft max-md:hidden" />
+              <CurveSlice at={at} upright className="absolute top-0 left-0 h-full w-20 fill-rim-soft md:hidden" />
+              <CurveSlice at={at} className="absolute inset-0 size-full fill-rim-soft max-md:hidden" />
               <TagLinks tags={here} className="relative [&_.chip]:border-line [&_.chip]:bg-surface" />
             </div>
           </li>
@@ -84,7 +92,7 @@ export function AdoptionStage({ stage }: { stage: CurveStage | null }): ReactNod
     <div className="max-w-72">
       <div className="mb-3 grid grid-cols-5">
         {stageOrder.map((each, at) => (
-          <Slice key={each} at={at} className={cx('h-20 w-full', each === stage ? 'fill-rim' : 'fill-rim-soft')} />
+          <CurveSlice key={each} at={at} className={cx('h-20 w-full', each === stage ? 'fill-rim' : 'fill-rim-soft')} />
         ))}
       </div>
       <p className="font-semibold">{curveStages[stage].name}</p>

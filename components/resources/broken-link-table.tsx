@@ -5,7 +5,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { BrokenLink } from '#lib/resources/mentions/view'
 
-const places = {
+const sourceKinds = {
   notes: { name: 'Notes', editor: paths.organizeNotes },
   page: { name: 'Page', editor: paths.organizeEntry },
   event: { name: 'Event', editor: paths.organizeEdit },
@@ -20,8 +20,8 @@ export function BrokenLinkTable({ links }: { links: readonly BrokenLink[] }): Re
       <bdi key="name" className="wrap-anywhere">
         {name.startsWith('/') ? name : `[[${name}]]`}
       </bdi>,
-      <TextLink key="place" href={places[kind].editor(id)} className="wrap-anywhere">
-        {places[kind].name}: <bdi>{title}</bdi>
+      <TextLink key="place" href={sourceKinds[kind].editor(id)} className="wrap-anywhere">
+        {sourceKinds[kind].name}: <bdi>{title}</bdi>
       </TextLink>,
     ],
   }))

@@ -5,7 +5,7 @@ import { Markdown } from '#components/ui/markdown.tsx'
 type Heading = 'h2' | 'h3' | 'h4'
 
 /** Creates a heading component that has an anchor link to itself. */
-function anchored(Tag: Heading) {
+function createAnchoredHeading(Tag: Heading) {
   return function AnchoredHeading({ id, children }: ComponentProps<Heading>): ReactNode {
     if (!id?.startsWith('s-')) return <Tag id={id}>{children}</Tag>
     return (
@@ -19,7 +19,7 @@ function anchored(Tag: Heading) {
   }
 }
 
-const headings = { h2: anchored('h2'), h3: anchored('h3'), h4: anchored('h4') }
+const headings = { h2: createAnchoredHeading('h2'), h3: createAnchoredHeading('h3'), h4: createAnchoredHeading('h4') }
 
 /** The text of an entry, with links to its headings. */
 export function EntryText({ tree }: { tree: Root }): ReactNode {

@@ -35,7 +35,7 @@ export function ItemFacts({ item, url = item.url }: { item: LibraryItem; url?: s
   const author = item.author && `\u2068${item.author}\u2069`
   return (
     <>
-      {[itemKindName(item), author, item.year, length, mentioned(item)].filter(Boolean).join(' · ')}
+      {[itemKindName(item), author, item.year, length, mentionsText(item)].filter(Boolean).join(' · ')}
       {url ? (
         <>
           {' · '}
@@ -49,7 +49,7 @@ export function ItemFacts({ item, url = item.url }: { item: LibraryItem; url?: s
   )
 }
 
-function mentioned({ mentionCount, lastMentionDay }: LibraryItem): string | null {
+function mentionsText({ mentionCount, lastMentionDay }: LibraryItem): string | null {
   if (mentionCount > 1) return `Mentioned ${mentionCount === 2 ? 'twice' : `${mentionCount} times`}`
   return lastMentionDay && `Mentioned in ${formatMonth(new Date(lastMentionDay), 'UTC')}`
 }

@@ -27,12 +27,12 @@ export function newEntryValues(today: string): FormValues {
 
 export function resourceValues(resource: SavedResource): FormValues {
   const { id, title, url, kind, author, year, line, tags } = resource
-  const said = { id, revision: String(resource.revision), title, kind, line, tags: tags.join(', ') }
+  const textFields = { id, revision: String(resource.revision), title, kind, line, tags: tags.join(', ') }
   const otherNames = resource.otherNames.join('\n')
-  return { ...said, otherNames, url: url ?? '', author: author ?? '', year: year === null ? '' : String(year) }
+  return { ...textFields, otherNames, url: url ?? '', author: author ?? '', year: year === null ? '' : String(year) }
 }
 
-const words = {
+const fieldLabels = {
   title: 'title',
   otherNames: 'list of other names',
   url: 'web address',
@@ -49,5 +49,5 @@ const words = {
 
 /** Merges a submitted resource or entry form with what another editor saved in the meantime. */
 export function libraryConflict(typed: FormValues, saved: FormValues): Conflict {
-  return mergeConcurrentEdit(words, typed, saved)
+  return mergeConcurrentEdit(fieldLabels, typed, saved)
 }

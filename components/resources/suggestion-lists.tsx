@@ -10,7 +10,7 @@ import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
 import type { Suggestion } from '#lib/resources/suggestions/view'
 import { resourceKinds } from '#lib/resources/view'
 
-const rows = 'border-line border-t'
+const listClass = 'border-line border-t'
 
 function Row({
   title,
@@ -56,7 +56,7 @@ function Dismiss({ url, decline }: { url: string; decline: FormAction }): ReactN
 /** A member's own suggestions. */
 export function OwnSuggestions({ suggestions }: { suggestions: readonly Suggestion[] }): ReactNode {
   return (
-    <ul className={rows}>
+    <ul className={listClass}>
       {suggestions.map(({ id, title, url }) => (
         <Row key={id} title={title} url={url} />
       ))}
@@ -75,7 +75,7 @@ export function SuggestionList({
   decline: FormAction
 }): ReactNode {
   return (
-    <ul className={rows}>
+    <ul className={listClass}>
       {suggestions.map(({ id, title, url, kind, author, year, line, tags, by }) => (
         <Row
           key={id}
@@ -113,7 +113,7 @@ export function SuggestionList({
 /** Links in published notes that are not in the library. */
 export function NotesLinks({ links, decline }: { links: readonly LinkNotInLibrary[]; decline: FormAction }): ReactNode {
   return (
-    <ul className={rows}>
+    <ul className={listClass}>
       {links.map(({ url, label, said, topic, event }) => (
         <Row
           key={url}
