@@ -14,7 +14,7 @@ import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { currentZoneName } from '#lib/date-format'
 
 const scope = 'welcome'
-const watchNothing = () => () => undefined
+const subscribeToNothing = () => () => undefined
 const browserZone = () => currentZoneName(Intl.DateTimeFormat().resolvedOptions().timeZone)
 
 /** The setup form for a new community. With a `backupFolder`, it warns that the sample community will be replaced. */
@@ -31,20 +31,20 @@ export function WelcomeForm({
   backupFolder: string | null
   zones: readonly Suggestion[]
 }): ReactNode {
-  const timeZone = useSyncExternalStore(watchNothing, browserZone, () => '')
+  const timeZone = useSyncExternalStore(subscribeToNothing, browserZone, () => '')
   const { failure, submit, field, typed } = useForm(action, {
     scope,
     defaults: ({ values }) => ({ name, timeZone, ...values }),
   })
   // Submits manually: React resets a form after its action, which would drop the chosen logo if another field is
   // invalid.
-  const submitAndKeep = (event: FormEvent<HTMLFormElement>) => {
+  const submitWithoutReset = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
     const form = new FormData(event.currentTarget)
     startTransition(() => submit(form))
   }
   return (
-    <form action={submit} onSubmit={submitAndKeep} className="grid gap-5">
+    <form action={submit} onSubmit={submitWithoutReset} className="grid gap-5">
       <ErrorSummary failure={failure} scope={scope} />
       <TextInput {...field('name')} label="Community name" autoComplete="off" required />
       <TextInput
