@@ -25,8 +25,8 @@ export function BoardRuleFields({
     const { defaultValue: _, ...rest } = field(name)
     return { ...rest, defaultChecked: values[name] === 'on' }
   }
-  const folded = ['romanVoteSeconds', 'noThumbLimit', 'admission', ...boardCheckboxes.map(({ name }) => name)]
-  const wrong = folded.some((name) => field(name).errors?.length)
+  const collapsedFields = ['romanVoteSeconds', 'noThumbLimit', 'admission', ...boardCheckboxes.map(({ name }) => name)]
+  const hasCollapsedError = collapsedFields.some((name) => field(name).errors?.length)
   return (
     <>
       <div className="grid items-start gap-5 sm:grid-cols-3">
@@ -34,7 +34,7 @@ export function BoardRuleFields({
         <TextInput {...input('ladder')} label="Minutes per topic" hint="Like 5 or 7:30" />
         <TextInput {...input('extensions')} label="Minutes per extension" hint="One, or several in order: 3, 2" />
       </div>
-      <details key={`more ${wrong}`} className="fold" open={wrong}>
+      <details key={`more ${hasCollapsedError}`} className="fold" open={hasCollapsedError}>
         <summary>More options</summary>
         <div className="grid gap-4 pt-3">
           <Select key={values.admission} {...input('admission')} label="Who can join">

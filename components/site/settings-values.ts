@@ -12,7 +12,7 @@ export const settingsCheckboxNames = ['noThumbLimit', ...boardCheckboxes.map(({ 
 
 export const hourCycleLabels: Record<HourCycle, string> = { h12: '6:00 PM', h23: '18:00' }
 
-const words: Record<string, string> = {
+const fieldLabels: Record<string, string> = {
   name: 'name',
   headline: 'headline',
   hosts: '“Hosted by”',
@@ -42,7 +42,7 @@ const words: Record<string, string> = {
 
 /** Merges the submitted settings form with what another organizer saved in the meantime. */
 export function settingsConflict(typed: FormValues, saved: FormValues): Conflict {
-  return mergeConcurrentEdit(words, typed, saved, (name, value) => {
+  return mergeConcurrentEdit(fieldLabels, typed, saved, (name, value) => {
     if (name === 'hourCycle') return hourCycleLabels[value as HourCycle]
     if (name === 'admission') return `“${admissionLabels[value as Admission]}”`
     return settingsCheckboxNames.some((box) => box === name) ? (value === 'on' ? 'yes' : 'no') : null

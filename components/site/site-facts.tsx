@@ -8,7 +8,7 @@ import type { SiteView } from '#lib/site/view'
 import { counted, withAnd } from '#lib/wording'
 import { HostedBy } from './hosted-by.tsx'
 
-function duration(seconds: number): string {
+function formatSeconds(seconds: number): string {
   if (seconds % 60 !== 0) return `${seconds} seconds`
   return seconds === 60 ? '1 minute' : `${seconds / 60} minutes`
 }
@@ -22,8 +22,8 @@ export function SiteFacts({ site }: { site: SiteView }): ReactNode {
     { icon: CircleDot, name: counted(votesEach, 'vote'), text: 'per person' },
     {
       icon: Coffee,
-      name: `${duration(first)} per topic`,
-      text: more.length > 0 ? `then extensions of ${withAnd(more.map(duration))}` : '',
+      name: `${formatSeconds(first)} per topic`,
+      text: more.length > 0 ? `then extensions of ${withAnd(more.map(formatSeconds))}` : '',
     },
   ]
   return (
