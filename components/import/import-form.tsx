@@ -17,7 +17,7 @@ import { encodeFiles, sendImport, type Upload } from './send-import.ts'
 const focus = (element: HTMLElement | null) => element?.focus()
 
 /** The upload and report on screen. `asked` also has the questions from earlier previews of the same upload. */
-type Shown = { upload: Upload; report: Report; asked: Report['questions']; imported: boolean }
+type ShownReport = { upload: Upload; report: Report; asked: Report['questions']; imported: boolean }
 
 /** Takes files or a pasted list, previews them, and imports them. People become guests of the event, or else subscribers. */
 export function ImportForm({
@@ -33,13 +33,13 @@ export function ImportForm({
   zones: string[]
 }): ReactNode {
   const [options, setOptions] = useState<ImportOptions>({ eventId })
-  const [shown, setShown] = useState<Shown | null>(null)
+  const [shown, setShown] = useState<ShownReport | null>(null)
   const [failure, setFailure] = useState<Failure | null>(null)
   const [busy, setBusy] = useState<'preview' | 'import' | null>(null)
   const [progress, setProgress] = useState<Progress | null>(null)
   const request = useRef<AbortController>(null)
   useEffect(() => () => request.current?.abort(), [])
-  const keep = (part: ImportOptions) => setOptions((before) => ({ ...before, ...part }))
+  const updateOptions = (part: ImportOptions) => setOptions((before) => ({ ...before, ...part }))
 
   async function send(upload: Upload, next: ImportOptions, step: 'preview' | 'import') {
     request.current?.abort()
@@ -55,7 +55,7 @@ export function ImportForm({
     setFailure(answer.ok ? null : answer.failure)
     if (!answer.ok) return
     const { questions } = answer.value
-    if (questions.some(({ name }) => name === 'timeZone')) keep({ timeZone })
+    if (questions.some(({ name }) => name === 'timeZone')) updateOptions({ timeZone })
     const asked = [...(shown?.upload === upload ? shown.asked : []), ...questions]
     setShown({ upload, report: answer.value, asked, imported: step === 'import' })
   }
@@ -81,7 +81,7 @@ export function ImportForm({
       </div>
     )
 
-  function previewOf({ upload, report, asked }: Shown): ReactNode {
+  function previewOf({ upload, report, asked }: ShownReport): ReactNode {
     const onChange = (part: ImportOptions) => send(upload, { ...options, ...part }, 'preview')
     const fields = { report, options, onChange }
     const isPeople = report.items.length === 0
@@ -101,12 +101,12 @@ export function ImportForm({
             We found {isPeople ? peopleCount(report.found.people) : addedInWords(report.added) || 'nothing new'}
           </h2>
           {isPeople ? (
-            <PeoplePreview {...fields} errors={failure?.fields} separateSeats={separateSeats} onText={keep} />
+            <PeoplePreview {...fields} errors={failure?.fields} separateSeats={separateSeats} onText={updateOptions} />
           ) : (
             <>
               <ImportQuestionFields {...fields} asked={asked} zones={zones} />
               <div className="grid gap-2">
-                <NewItems report={report} skip={options.skip} onSkip={(skip) => keep({ skip })} />
+                <NewItems report={report} skip={options.skip} onSkip={(skip) => updateOptions({ skip })} />
                 <Remarks report={report} />
                 <GuessFields {...fields} />
               </div>

@@ -41,7 +41,7 @@ export function FoldedList({
   )
 }
 
-function About({ item }: { item: ReportItem }): ReactNode {
+function ItemDetails({ item }: { item: ReportItem }): ReactNode {
   return (
     <span className="block text-muted">
       {[item.detail, item.note].filter(Boolean).join(' · ')}
@@ -51,7 +51,7 @@ function About({ item }: { item: ReportItem }): ReactNode {
 }
 
 /** A collapsible preview of an item's texts. Its Markdown is parsed only on opening, as a list can have hundreds. */
-function Texts({ item: { title, texts = [] } }: { item: ReportItem }): ReactNode {
+function ItemPreview({ item: { title, texts = [] } }: { item: ReportItem }): ReactNode {
   const [isOpen, setOpen] = useState(false)
   if (texts.length === 0) return null
   return (
@@ -72,7 +72,7 @@ function Texts({ item: { title, texts = [] } }: { item: ReportItem }): ReactNode
   )
 }
 
-function Choice({
+function ItemCheckbox({
   label,
   checked,
   onChange,
@@ -89,10 +89,10 @@ function Choice({
         <input type="checkbox" checked={checked} onChange={onChange} />
         <span className="min-w-0">
           <bdi className="font-semibold">{label}</bdi>
-          {item ? <About item={item} /> : null}
+          {item ? <ItemDetails item={item} /> : null}
         </span>
       </label>
-      {item ? <Texts item={item} /> : null}
+      {item ? <ItemPreview item={item} /> : null}
     </li>
   )
 }
@@ -131,14 +131,14 @@ export function NewItems({
         open={kinds.length === 1}
       >
         {all > 1 ? (
-          <Choice
+          <ItemCheckbox
             label="All"
             checked={chosen[kind] === all}
             onChange={() => onSkip(chosen[kind] === all ? [...others, kind] : others)}
           />
         ) : null}
         {items.map((item) => (
-          <Choice
+          <ItemCheckbox
             key={item.key}
             label={item.title}
             checked={isIn(item.key)}
@@ -171,7 +171,7 @@ export function Remarks({ report: { items, counts, problems } }: { report: Repor
               .map(({ item, at }) => (
                 <li key={at}>
                   <bdi className="font-semibold">{item.title}</bdi>
-                  <About item={item} />
+                  <ItemDetails item={item} />
                 </li>
               ))}
           </FoldedList>
