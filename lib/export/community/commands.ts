@@ -14,7 +14,7 @@ import { inSnapshot } from './store.ts'
 import { readme, type SaveFile } from './view.ts'
 import { streamZip } from './zip.ts'
 
-const record = (actor: Actor | null) =>
+const recordExport = (actor: Actor | null) =>
   transaction((tx) => recordAuditEntry(tx, actor, { act: 'community-exported', subject: 'site' }))
 
 /** The whole community as a ZIP file, for organizers. */
@@ -22,7 +22,7 @@ export async function exportAsZip(actor: Actor): Promise<Result<{ name: string; 
   if (actor.kind === 'visitor') return signInFirst()
   if (!isOrganizer(actor)) return organizersOnly('export the community')
   const community = slugFrom((await getSite(actor)).name, 40) || 'community'
-  await record(actor)
+  await recordExport(actor)
   const name = `${community}-${new Date().toISOString().slice(0, 10)}.zip`
   return ok({ name, body: NodeStream.from(streamZip(writeExportFiles)) as ReadableStream })
 }
@@ -32,7 +32,7 @@ export async function exportToFolder(folder: string, signal?: AbortSignal): Prom
   const saved = await saveFolder(folder, writeExportFiles, signal)
   // A failed audit entry must not fail a complete export, which may be how data is rescued from a full disk.
   if (saved.ok)
-    await record(null).catch((error: unknown) => {
+    await recordExport(null).catch((error: unknown) => {
       if (!isOutage(error)) throw error
       log().warn('the export is missing from the audit log, because the database can’t write')
     })

@@ -5,9 +5,9 @@ import { fail, ok, type Result } from '#lib/result'
 import type { SaveFile } from './view.ts'
 
 /** The temporary subfolder that holds the files until the export is complete. */
-const unfinished = '.unfinished-export'
+const stagingFolder = '.unfinished-export'
 /** Files that don't count when checking that a folder is empty: ours, and those that operating systems create. */
-const litter = [unfinished, '.DS_Store', 'Thumbs.db', 'desktop.ini', 'lost+found']
+const ignoredFiles = [stagingFolder, '.DS_Store', 'Thumbs.db', 'desktop.ini', 'lost+found']
 
 const refuse = (message: string) => fail('conflict', 'folder-unusable', message)
 
@@ -22,23 +22,25 @@ export async function saveFolder(
 ): Promise<Result<number>> {
   try {
     await mkdir(folder, { recursive: true })
-    if ((await readdir(folder)).some((name) => !litter.includes(name)))
+    if ((await readdir(folder)).some((name) => !ignoredFiles.includes(name)))
       return refuse(`${folder} is not empty. Name a new or empty folder, so that nothing is overwritten.`)
-    const draft = join(folder, unfinished)
+    const draft = join(folder, stagingFolder)
     const owner = await readFile(join(draft, 'owner'), 'utf8').catch(() => null)
     if (owner && isSignatureAlive(owner))
       return refuse(`Another export is writing to ${folder}. Wait for it, or name another folder.`)
     await rm(draft, { recursive: true, force: true })
     await mkdir(draft, { mode: 0o700 })
-    return ok(await fill(folder, draft, write, signal).finally(() => rm(draft, { recursive: true, force: true })))
+    return ok(
+      await writeAndMove(folder, draft, write, signal).finally(() => rm(draft, { recursive: true, force: true })),
+    )
   } catch (error) {
-    const advice = adviceOn((error as NodeJS.ErrnoException).code, folder)
+    const advice = fileErrorMessage((error as NodeJS.ErrnoException).code, folder)
     if (advice) return refuse(advice)
     throw error
   }
 }
 
-async function fill(
+async function writeAndMove(
   folder: string,
   draft: string,
   write: (save: SaveFile) => Promise<void>,
@@ -59,7 +61,7 @@ async function fill(
   return count
 }
 
-function adviceOn(code: string | undefined, folder: string): string | null {
+function fileErrorMessage(code: string | undefined, folder: string): string | null {
   if (code === 'ENOSPC' || code === 'EDQUOT')
     return `There is no room left in ${folder}, so nothing was exported. Make room, or name a folder on another disk.`
   if (code === 'EACCES' || code === 'EPERM' || code === 'EROFS')

@@ -12,37 +12,39 @@ import { markdownOf } from './view-markdown.ts'
 import { fileNameOf, type StaticPage, staticEventPage, staticLibraryPage } from './view-pages.ts'
 import { peopleCsv, rsvpsCsv, subscriptionsCsv } from './view-spreadsheets.ts'
 
-const pretty = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`
+const prettyJson = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`
 
 /** The files of private/: everything as JSON, people as CSV too, and drafts as Markdown too. */
 export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const site = await store.readSiteRecord(tx)
   const logo = await readLogo(tx)
-  yield { path: 'site.json', content: pretty(site && { ...site, logo: logo && logoFile(logo.type) }) }
+  yield { path: 'site.json', content: prettyJson(site && { ...site, logo: logo && logoFile(logo.type) }) }
   if (logo) yield { path: logoFile(logo.type), content: logo.bytes }
-  yield* lists(tx)
+  yield* listFiles(tx)
   yield { path: 'people.csv', content: streamBatches(store.listPeople(tx), peopleCsv) }
   yield { path: 'subscribers.csv', content: streamBatches(store.listRecords(tx, 'subscribers'), subscriptionsCsv) }
   yield { path: 'rsvps.csv', content: streamBatches(store.listRsvps(tx), rsvpsCsv) }
   for await (const batch of listEvents(tx, 'drafts', attendanceCount))
-    yield* batch.map((event) => draft(`event-${fileNameOf(event)}`, staticEventPage(event, site?.hourCycle ?? 'h12')))
+    yield* batch.map((event) =>
+      draftFile(`event-${fileNameOf(event)}`, staticEventPage(event, site?.hourCycle ?? 'h12')),
+    )
   for await (const batch of listPages(tx, 'drafts'))
-    yield* batch.map((page) => draft(`page-${fileNameOf(page)}`, staticLibraryPage(page)))
+    yield* batch.map((page) => draftFile(`page-${fileNameOf(page)}`, staticLibraryPage(page)))
   // The manifest comes last, so that an incomplete export can't be imported.
-  yield { path: manifestFile, content: pretty(manifest) }
+  yield { path: manifestFile, content: prettyJson(manifest) }
 }
 
-function draft(name: string, sheet: StaticPage): ExportFile {
+function draftFile(name: string, sheet: StaticPage): ExportFile {
   return { path: `drafts/${name}.md`, content: markdownOf({ ...sheet, path: `drafts/${name}` }) }
 }
 
 /** Yields the JSON lists and the pictures they use. A stored picture that no list refers to is left out. */
-async function* lists(tx: Tx): AsyncGenerator<ExportFile> {
+async function* listFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const unused = new Map((await Array.fromAsync(store.listRecords(tx, 'pictures'))).flat().map((one) => [one.id, one]))
   const all = [...unused.values()]
   async function* linesOf(name: ListName): AsyncGenerator<string[]> {
     for await (const batch of store.listRecords(tx, name, attendanceNeedingBoard)) {
-      const lines = batch.map((record) => JSON.stringify(finished(record)))
+      const lines = batch.map((record) => JSON.stringify(completeRecord(record)))
       for (const [id] of lines.join().matchAll(/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g)) unused.delete(id)
       yield lines
     }
@@ -61,7 +63,7 @@ async function* lists(tx: Tx): AsyncGenerator<ExportFile> {
  * Completes a record from SQL: fills in an event's default UID, and strips hidden comments that an import would
  * publish.
  */
-function finished({ shown, ...found }: store.RecordRow<ListName>): object {
+function completeRecord({ shown, ...found }: store.RecordRow<ListName>): object {
   const record: Record<string, unknown> = found
   if (record.uid === null) record.uid = `${record.id}@${calendarHost()}`
   if (shown) record[shown.field] = withoutHiddenComments({ markdown: String(record[shown.field]), tree: shown.tree })

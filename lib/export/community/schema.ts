@@ -22,16 +22,16 @@ import { emailAddress as email, id, storable, storableUrl as url } from '#lib/te
 export const manifest = { format: 'quorum-export', version: 1 } as const
 export const manifestFile = 'quorum.json'
 
-const words = storable(600)
+const shortText = storable(600)
 const text = storable(200_000)
-const list = z.array(words).max(1000)
+const list = z.array(shortText).max(1000)
 const flag = z.boolean()
 const count = z.int32().min(0)
 // Allows years up to 3999, since an event in 2999, the last year that forms accept, can end in the next year.
 const instant = z.iso.datetime({ offset: true }).regex(/^[1-3]/)
 const day = z.iso.date().regex(/^[12]/)
 const time = z.iso.time({ precision: -1 })
-const timeZone = words.refine(isTimeZone, 'We don’t know this time zone.')
+const timeZone = shortText.refine(isTimeZone, 'We don’t know this time zone.')
 const status = z.enum(['draft', 'published'])
 const rsvpStatus = z.enum(['going', 'waitlisted', 'cancelled'])
 /** A text's bindings: maps each normalized `[[name]]` to the id of its target. */
@@ -39,20 +39,20 @@ const boundLinks = z.record(storable(600), id).default({})
 const seatMode = z.enum(seatModes).nullable()
 
 /** The event settings that every export has. Settings added since get their initial value if an export lacks them. */
-const firstSettings = [
+const requiredSettings = [
   ...['place', 'joinUrl', 'joinDetails', 'capacity', 'separateSeats', 'onlineSeats', 'plusOnes', 'rsvpHours'],
   ...['approves', 'questions', 'wantedModerators', 'wantedNoteTakers', 'wantedHosts', 'wantedSpeakers'],
 ]
 
 const settings = mapSettings((name) => {
   const { stored, initial }: { stored: z.ZodType; initial: unknown } = eventSettings[name]
-  return firstSettings.includes(name) ? stored : stored.default(initial)
+  return requiredSettings.includes(name) ? stored : stored.default(initial)
 }) as EachSetting<'stored'>
 
 /** What an event and a series have in common. */
-const gathering = {
+const eventAndSeriesFields = {
   id,
-  title: words,
+  title: shortText,
   summary: text,
   mode: z.enum(eventModes),
   timeZone,
@@ -74,19 +74,19 @@ const question = z.object({
 
 /** The community's settings. `logo` is the name of a file beside site.json. */
 export const siteRecord = z.object({
-  name: words.min(1),
-  headline: words,
-  hosts: words,
-  accent: words.regex(/^#[\da-f]{6}$/).nullable(),
-  tagline: words,
-  frequency: words,
+  name: shortText.min(1),
+  headline: shortText,
+  hosts: shortText,
+  accent: shortText.regex(/^#[\da-f]{6}$/).nullable(),
+  tagline: shortText,
+  frequency: shortText,
   timeZone,
   hourCycle: z.enum(['h12', 'h23']),
   contactEmail: email.nullable(),
   topics: list,
   ...boardRules.shape,
   mutedReminders: list,
-  logo: words.regex(/^logo\.[a-z]+$/).nullable(),
+  logo: shortText.regex(/^logo\.[a-z]+$/).nullable(),
 })
 export type SiteRecord = z.output<typeof siteRecord>
 
@@ -95,7 +95,7 @@ export const records = {
   texts: z.object({ key: z.enum(siteTextKeys), markdown: text, boundLinks }),
   people: z.object({
     email,
-    name: words,
+    name: shortText,
     role: z.enum(['member', 'organizer']),
     timeZone: timeZone.nullable(),
     tags: list,
@@ -108,12 +108,12 @@ export const records = {
   subscribers: z.object({
     id,
     email,
-    name: words.nullable(),
-    source: words,
-    importedFrom: words.nullable(),
+    name: shortText.nullable(),
+    source: shortText,
+    importedFrom: shortText.nullable(),
     askedAt: instant,
     confirmedAt: instant,
-    confirmedFrom: words.nullable(),
+    confirmedFrom: shortText.nullable(),
     endedAt: instant.nullable(),
     undeliverable: flag,
     formerIds: z.array(id),
@@ -123,15 +123,15 @@ export const records = {
   'retired-emails': z.object({ hash: z.hash('sha256'), key: id, retiredAt: instant }),
   bounces: z.object({ email, reason: text, createdAt: instant }),
   venues: z.object({
-    place: words,
+    place: shortText,
     directions: text,
     doorCode: text.nullable(),
     photoId: id.nullable(),
     photoAlt: text,
   }),
   series: z.object({
-    ...gathering,
-    rule: words.regex(
+    ...eventAndSeriesFields,
+    rule: shortText.regex(
       /^FREQ=(?:WEEKLY;(?:INTERVAL=2;)?BYDAY=|MONTHLY;BYDAY=(?:[1-4]|-1))(?:MO|TU|WE|TH|FR|SA|SU)(?:;UNTIL=\d{8})?$/,
     ),
     firstDate: day,
@@ -144,7 +144,7 @@ export const records = {
   }),
   regulars: z.object({ seriesId: id, email, createdAt: instant }),
   events: z.object({
-    ...gathering,
+    ...eventAndSeriesFields,
     slug: storedSlug,
     formerSlugs: z.array(storedSlug),
     coverSeed: count.max(largestSeed).default(0),
@@ -156,15 +156,15 @@ export const records = {
     endsAt: instant,
     questionList: z.array(question),
     links: z.array(z.object({ label: storable(maxLinksLength), url })),
-    uid: words.regex(/^[!-~]+$/),
+    uid: shortText.regex(/^[!-~]+$/),
     sequence: count,
     cancelReason: text.nullable(),
     cancelledAs: z
       .object({
-        title: words,
+        title: shortText,
         mode: z.enum(eventModes),
         separateSeats: flag,
-        place: words.nullable(),
+        place: shortText.nullable(),
         timeZone,
         startsAt: instant,
         endsAt: instant,
@@ -188,9 +188,9 @@ export const records = {
     markdown: text,
     boundLinks,
     /** The ids and slugs of the topics in the notes, which links can be bound to. */
-    topics: z.array(z.object({ id, title: text, slug: words, formerSlugs: z.array(storedSlug) })).default([]),
+    topics: z.array(z.object({ id, title: text, slug: shortText, formerSlugs: z.array(storedSlug) })).default([]),
     fromBoard: flag,
-    photos: z.array(z.object({ url: words.regex(storedPictureUrl), alt: text, width: count, height: count })),
+    photos: z.array(z.object({ url: shortText.regex(storedPictureUrl), alt: text, width: count, height: count })),
     recordingUrl: url.nullable(),
     slidesUrl: url.nullable(),
     came: count.nullable(),
@@ -211,7 +211,7 @@ export const records = {
     answers: z.array(z.object({ question: text, answer: text })),
     named: flag,
     timeZone: timeZone.nullable(),
-    importedFrom: words.nullable(),
+    importedFrom: shortText.nullable(),
     createdAt: instant,
     queuedAt: instant,
     offeredUntil: instant.nullable(),
@@ -219,14 +219,14 @@ export const records = {
     cancelledFrom: rsvpStatus.nullable(),
     cameAt: instant.nullable(),
     cameOnline: flag,
-    seatedFrom: words.nullable(),
-    doorName: words.nullable(),
+    seatedFrom: shortText.nullable(),
+    doorName: shortText.nullable(),
     sequence: z.int32().min(-1),
     generation: count,
     invitationDue: flag,
     thankedAt: instant.nullable(),
   }),
-  'walk-ins': z.object({ id, eventId: id, name: words, cameAt: instant }),
+  'walk-ins': z.object({ id, eventId: id, name: shortText, cameAt: instant }),
   moderators: z.object({ eventId: id, email, named: flag }),
   roles: z.object({ eventId: id, email, role: z.enum(eventRoles), named: flag, accepted: flag, createdAt: instant }),
   boards: z.object({
@@ -244,7 +244,7 @@ export const records = {
     eventId: id,
     id,
     position: count,
-    title: words,
+    title: shortText,
     details: text,
     status: z.enum(['open', 'discussed', 'parked', 'merged']),
     votes: count.max(100_000),
@@ -275,11 +275,11 @@ export const records = {
   resources: z.object({
     id,
     slug: storedSlug,
-    title: words,
-    otherNames: z.array(words).default([]),
+    title: shortText,
+    otherNames: z.array(shortText).default([]),
     url: url.nullable(),
     kind: z.enum(kindOrder),
-    author: words.nullable(),
+    author: shortText.nullable(),
     year: count.nullable(),
     line: text,
     tags: list,
@@ -294,10 +294,10 @@ export const records = {
     slug: storedSlug,
     kind: z.enum(Object.keys(entryKinds) as EntryKind[]),
     status,
-    title: words,
+    title: shortText,
     formerTitles: list,
     description: text,
-    author: words.nullable(),
+    author: shortText.nullable(),
     day,
     /** The day that an import assigned to a page without a date. */
     placeholderDay: day.nullable().default(null),
@@ -310,7 +310,7 @@ export const records = {
     updatedAt: instant,
     publishedAt: instant.nullable(),
   }),
-  tags: z.object({ name: words, definition: text, source: url.nullable(), stage: z.enum(stageOrder).nullable() }),
+  tags: z.object({ name: shortText, definition: text, source: url.nullable(), stage: z.enum(stageOrder).nullable() }),
   'declined-links': z.object({ url, declinedAt: instant }),
   pictures: z.object({ id, width: count.min(1), height: count.min(1) }),
 }

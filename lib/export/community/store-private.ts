@@ -7,11 +7,11 @@ import { inBatches } from './store.ts'
 import type { PersonRow, RsvpRow } from './view-spreadsheets.ts'
 
 /** How to query a list from its SQL table `t`. `fields` has the SQL for fields that are not plain columns of `t`. */
-type Source = { order: string; rest?: string; fields?: Record<string, string>; tree?: [text: string, tree: string] }
+type ListQuery = { order: string; rest?: string; fields?: Record<string, string>; tree?: [text: string, tree: string] }
 
 // Sort in byte order, which is the same in every database.
 const byEmail = '"email" COLLATE "C"'
-const ofPerson = (order: string, fields: Source['fields'] = {}): Source => ({
+const ofPerson = (order: string, fields: ListQuery['fields'] = {}): ListQuery => ({
   order: `${order}, p.${byEmail}`,
   rest: 'JOIN "Person" p ON p."id" = t."personId"',
   fields: { email: 'p."email"', ...fields },
@@ -24,8 +24,8 @@ const isShown = (name: string) => `NOT EXISTS (SELECT FROM "Topic" gone WHERE go
   AND gone."id" IN (${name}."id", ${name}."mergedInto") AND (gone."hidden" OR gone."status" = 'removed'))`
 
 // The SQL version of `votesAreHidden`: votes that organizers can't see on the board yet are not exported.
-const isSecret = `(b."votesHidden" AND (b."stage" = 'running' AND b."voting" OR b."sealed" AND b."phase" IN ('collecting', 'voting')))`
-const votes = `CASE WHEN ${isSecret} OR t."status" = 'merged' THEN 0 ELSE t."paperVotes"
+const votesAreHiddenSql = `(b."votesHidden" AND (b."stage" = 'running' AND b."voting" OR b."sealed" AND b."phase" IN ('collecting', 'voting')))`
+const votes = `CASE WHEN ${votesAreHiddenSql} OR t."status" = 'merged' THEN 0 ELSE t."paperVotes"
   + (SELECT coalesce(sum(v."votes"), 0) FROM "Vote" v WHERE v."boardId" = t."boardId" AND v."topicId" = t."id") END`
 
 const boundLinks = (kind: string, id: string) => `(SELECT coalesce(jsonb_object_agg(b."key", b."targetId"), '{}')
@@ -38,7 +38,7 @@ const keysOfRank = (rank: number) =>
 // As on the mailing list, the account's name takes precedence over the subscription's.
 const subscriberName = `coalesce((SELECT nullif(p."name", '') FROM "Person" p WHERE p."email" = t."email"), t."name")`
 
-const sources: Record<ListName, Source> = {
+const listQueries: Record<ListName, ListQuery> = {
   texts: {
     order: '"key"',
     rest: `WHERE "markdown" <> ''`,
@@ -91,7 +91,7 @@ const sources: Record<ListName, Source> = {
       status: `CASE t."status" WHEN 'discussing' THEN 'discussed' ELSE t."status" END`,
       // Voters are not exported, so they could cast their early votes again. Export those votes as `interest`.
       votes: `CASE b."stage" WHEN 'before' THEN 0 ELSE ${votes} END`,
-      interest: `t."interest" - CASE WHEN ${isSecret} THEN t."sealedInterest" ELSE 0 END
+      interest: `t."interest" - CASE WHEN ${votesAreHiddenSql} THEN t."sealedInterest" ELSE 0 END
         + CASE b."stage" WHEN 'before' THEN ${votes} ELSE 0 END`,
     },
   },
@@ -126,9 +126,9 @@ export function listRecords<Name extends ListName>(
   name: Name,
   came = Prisma.sql`NULL`,
 ): AsyncGenerator<RecordRow<Name>[]> {
-  const { order, rest = '', tree } = sources[name]
-  const fields: Source['fields'] = {
-    ...sources[name].fields,
+  const { order, rest = '', tree } = listQueries[name]
+  const fields: ListQuery['fields'] = {
+    ...listQueries[name].fields,
     ...(name === 'boards' && { came: `(SELECT ${came.sql} FROM "Event" e WHERE e."id" = t."id")` }),
   }
   const columns = Object.keys(records[name].shape).map((field) => `${fields[field] ?? `t."${field}"`} AS "${field}"`)

@@ -13,7 +13,7 @@ export type PageLayout = { name: string; logo: string | null; smallPrint: readon
 /** `up` is the relative path to the top folder. `files` maps the path of each internal link to its exported file. */
 type Context = { up: string; files: ReadonlyMap<string, string> }
 
-const policy = "default-src 'none'; img-src 'self' file:; style-src 'self' file:"
+const contentSecurityPolicy = "default-src 'none'; img-src 'self' file:; style-src 'self' file:"
 
 /** The path of an internal link; null for links to other sites or within the page. */
 export function internalPathOf(link: Element): string | null {
@@ -39,7 +39,7 @@ export function htmlOf(sheet: StaticPage, frame: PageLayout, files: Context['fil
   const head = h('head', [
     h('meta', { charset: 'utf-8' }),
     h('meta', { name: 'viewport', content: 'width=device-width, initial-scale=1' }),
-    h('meta', { httpEquiv: 'content-security-policy', content: policy }),
+    h('meta', { httpEquiv: 'content-security-policy', content: contentSecurityPolicy }),
     h('title', title === frame.name ? title : `${title} · ${frame.name}`),
     h('link', { rel: 'stylesheet', href: `${up}style.css` }),
   ])
@@ -85,7 +85,7 @@ function contentOf(section: Section, context: Context): ElementContent[] {
   if ('pictures' in section) return section.pictures.map((picture) => pictureOf(picture, context.up))
   const { tree } = section.text
   const shift = (section.heading ? 3 : 2) - topLevelOf(tree)
-  return tree.children.flatMap((node) => adapted(node, shift, context))
+  return tree.children.flatMap((node) => adaptNode(node, shift, context))
 }
 
 function pictureOf({ id, alt }: Picture, up: string): Element {
@@ -106,9 +106,9 @@ const levelOf = (node: RootContent) =>
 const topLevelOf = ({ children }: Root) => Math.min(6, ...children.flatMap((node) => levelOf(node) ?? []))
 
 /** Adapts a node for the static site: demotes its headings, and points its links and pictures at exported files. */
-function adapted(node: RootContent, shift: number, context: Context): ElementContent[] {
+function adaptNode(node: RootContent, shift: number, context: Context): ElementContent[] {
   if (node.type !== 'element') return node.type === 'text' ? [node] : []
-  const children = node.children.flatMap((child) => adapted(child, shift, context))
+  const children = node.children.flatMap((child) => adaptNode(child, shift, context))
   const level = levelOf(node)
   if (level !== null) return [{ ...node, tagName: `h${Math.max(2, Math.min(6, level + shift))}`, children }]
   if (node.tagName === 'img') return picturesOf(node).map((picture) => pictureOf(picture, context.up))

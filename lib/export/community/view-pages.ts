@@ -66,16 +66,16 @@ const joined = (...parts: (string | number | null | false)[]) => parts.filter(Bo
 export const dayInWords = (day: string): string => formatDay(new Date(`${day}T00:00:00Z`), 'UTC')
 const linkTo = ({ label, url }: { label: string; url: string | null }): Item => ({ title: label, url })
 
-const itemsPerSheet = 250
+const itemsPerPage = 250
 
 /** Splits a long list into pages, with links to the next and previous page. */
-function inParts<Row>(
+function paginate<Row>(
   path: string,
   title: string,
   rows: readonly Row[],
   sectionsOf: (rows: Row[]) => Section[],
 ): StaticPage[] {
-  const length = Math.max(1, Math.ceil(rows.length / itemsPerSheet))
+  const length = Math.max(1, Math.ceil(rows.length / itemsPerPage))
   const pathOf = (at: number) => (at === 0 ? path : `${path}-${at + 1}`)
   return Array.from({ length }, (_, at) => {
     const items = [
@@ -86,7 +86,7 @@ function inParts<Row>(
       path: pathOf(at),
       title,
       lead: length > 1 ? `Page ${at + 1} of ${length}` : rows.length > 0 ? '' : 'Nothing here yet.',
-      sections: [...sectionsOf(rows.slice(at * itemsPerSheet, (at + 1) * itemsPerSheet)), { heading: 'More', items }],
+      sections: [...sectionsOf(rows.slice(at * itemsPerPage, (at + 1) * itemsPerPage)), { heading: 'More', items }],
     }
   })
 }
@@ -136,7 +136,7 @@ export function staticLegalPages(texts: SiteTexts): StaticPage[] {
 
 /** All events by year. */
 export function staticEventLists(events: readonly EventItem[]): StaticPage[] {
-  return inParts('events', 'Events', events, (some) =>
+  return paginate('events', 'Events', events, (some) =>
     [...Map.groupBy(some, ({ date }) => date.slice(0, 4))].map(([heading, ofYear]) => ({
       heading,
       items: ofYear.map(eventItem),
@@ -216,20 +216,22 @@ export function staticLibraryLists(
   resources: readonly ResourceRow[],
   tags: readonly TagRow[],
 ): StaticPage[] {
-  const shelf = <Row>(name: string, title: string, rows: readonly Row[], itemOf: (row: Row) => Item) => {
+  const category = <Row>(name: string, title: string, rows: readonly Row[], itemOf: (row: Row) => Item) => {
     if (rows.length === 0) return []
     const path = `library/${name}`
-    const sheets = inParts(path, title, rows, (some) => [{ items: some.map(itemOf) }])
+    const sheets = paginate(path, title, rows, (some) => [{ items: some.map(itemOf) }])
     return [{ item: { title, path, facts: rows.length.toLocaleString('en-US') }, sheets }]
   }
   const byKind = Map.groupBy(resources, ({ kind }) => kind)
-  const shelves = [
-    ...shelf('pages', 'Our pages', pages, pageItem),
-    ...kindOrder.flatMap((kind) => shelf(`${kind}s`, resourceKinds[kind].many, byKind.get(kind) ?? [], resourceItem)),
-    ...shelf('tags', 'Tags', tags, tagItem),
+  const categories = [
+    ...category('pages', 'Our pages', pages, pageItem),
+    ...kindOrder.flatMap((kind) =>
+      category(`${kind}s`, resourceKinds[kind].many, byKind.get(kind) ?? [], resourceItem),
+    ),
+    ...category('tags', 'Tags', tags, tagItem),
   ]
-  const items = shelves.map(({ item }) => item)
-  return [...inParts('library', 'Library', items, () => [{ items }]), ...shelves.flatMap(({ sheets }) => sheets)]
+  const items = categories.map(({ item }) => item)
+  return [...paginate('library', 'Library', items, () => [{ items }]), ...categories.flatMap(({ sheets }) => sheets)]
 }
 
 /** The sections that have something to show. */

@@ -21,7 +21,7 @@ export type RsvpRow = Pick<RecordOf<'events'>, 'title' | 'date' | 'slug'> &
   }
 
 const dateOf = (instant: string | null) => (instant === null ? null : new Date(instant))
-const cellOf = (instant: string | null) => instant && spreadsheetTime(new Date(instant))
+const timeCellOf = (instant: string | null) => instant && spreadsheetTime(new Date(instant))
 
 function stateOf({ removedAt, unsubscribed, bounced }: PersonRow): string {
   if (removedAt) return 'blocked'
@@ -35,7 +35,7 @@ export function peopleCsv(people: readonly PersonRow[]): string {
     ...person,
     state: stateOf(person),
     tags: person.tags.join(', '),
-    'joined at (UTC)': cellOf(person.createdAt),
+    'joined at (UTC)': timeCellOf(person.createdAt),
   }))
   return toSpreadsheet(rows, ['email', 'name', 'state', 'role', 'tags', 'joined at (UTC)'])
 }
@@ -69,8 +69,8 @@ export function rsvpsCsv(rsvps: readonly RsvpRow[]): string {
       ],
     joins: rsvp.mode,
     brings: rsvp.plusOnes,
-    'RSVP’d at (UTC)': cellOf(rsvp.createdAt),
-    'checked in at (UTC)': cellOf(rsvp.cameAt),
+    'RSVP’d at (UTC)': timeCellOf(rsvp.createdAt),
+    'checked in at (UTC)': timeCellOf(rsvp.cameAt),
     answers: rsvp.answers.map(({ question, answer }) => `${question} ${answer}`).join('\n'),
   }))
   return toSpreadsheet(rows, rsvpColumns)

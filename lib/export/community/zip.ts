@@ -11,17 +11,17 @@ import type { SaveFile } from './view.ts'
 export async function* streamZip(write: (save: SaveFile) => Promise<void>): AsyncGenerator<Buffer> {
   const zip = new ZipFile()
   const output = zip.outputStream as PassThrough
-  const left = new AbortController()
-  output.once('close', () => left.abort())
+  const disconnect = new AbortController()
+  output.once('close', () => disconnect.abort())
   zip.on('error', (error) => output.destroy(error))
   write(async ({ path, content }) => {
     const source = Readable.from(content instanceof Uint8Array ? [content] : content, { objectMode: false })
     zip.addReadStream(source, path, { compress: !path.endsWith('.webp') })
-    await finished(source, { signal: left.signal }).finally(() => source.destroy())
+    await finished(source, { signal: disconnect.signal }).finally(() => source.destroy())
   }).then(
     () => zip.end(),
     (error: Error) => {
-      if (!left.signal.aborted) log().error({ err: error }, 'an export failed')
+      if (!disconnect.signal.aborted) log().error({ err: error }, 'an export failed')
       output.destroy(error)
     },
   )
