@@ -43,7 +43,7 @@ export async function getGuestsFile(
   eventId: string,
   columns: GuestColumns = 'all',
 ): Promise<Result<{ name: string; text: string }>> {
-  const list = await getList(actor, eventId)
+  const list = await getGuestListWithWalkIns(actor, eventId)
   return list.ok
     ? ok({ name: `guests-${list.value.slug}.csv`, text: toSpreadsheet(...guestTable(list.value, columns)) })
     : list
@@ -55,7 +55,7 @@ export async function getGuestsWorkbook(
   eventId: string,
   columns: GuestColumns,
 ): Promise<Result<{ name: string; bytes: Buffer }>> {
-  const list = await getList(actor, eventId)
+  const list = await getGuestListWithWalkIns(actor, eventId)
   if (!list.ok) return list
   return ok({
     name: `guests-${list.value.slug}.xlsx`,
@@ -63,7 +63,7 @@ export async function getGuestsWorkbook(
   })
 }
 
-async function getList(actor: Actor, eventId: string): Promise<Result<GuestList & { slug: string }>> {
+async function getGuestListWithWalkIns(actor: Actor, eventId: string): Promise<Result<GuestList & { slug: string }>> {
   if (actor.kind === 'member' && !maySeeAddresses(actor)) return organizersOnly('manage events')
   const all = await getAllGuests(actor, eventId)
   return all.ok ? ok({ ...all.value, walkIns: await getWalkIns(actor, eventId) }) : all

@@ -7,12 +7,12 @@ import { type DraftTopic, draftMarkdown } from '#lib/notes/rules'
 import { toSpreadsheet } from './rules-csv.ts'
 import type { BoardCopy, TopicCopy } from './schema.ts'
 
-type Seen = Pick<BoardView, 'stage' | 'phase' | 'settings' | 'topics' | 'lines' | 'closing' | 'people'> & {
+type VisibleBoard = Pick<BoardView, 'stage' | 'phase' | 'settings' | 'topics' | 'lines' | 'closing' | 'people'> & {
   me: Pick<Me, 'topics' | 'votes' | 'secrets'> | null
 }
 
 /** The exported copy of a board. Hidden content is left out even for moderators, because files are passed on. */
-export function boardCopyOf(seen: Seen, event: BoardCopy['event']): BoardCopy {
+export function boardCopyOf(seen: VisibleBoard, event: BoardCopy['event']): BoardCopy {
   const names = new Map(
     seen.people.map((person) => [person.id, maskIfHidden(person, person.hidden === true, false).name]),
   )
@@ -40,7 +40,7 @@ export function boardCopyOf(seen: Seen, event: BoardCopy['event']): BoardCopy {
   return { event, phase: seen.phase, topics, ...(closing && { closing }) }
 }
 
-function topicCopy(topic: TopicView, me: Seen['me']): Omit<TopicCopy, 'proposedBy' | 'introducedBy' | 'lines'> {
+function topicCopy(topic: TopicView, me: VisibleBoard['me']): Omit<TopicCopy, 'proposedBy' | 'introducedBy' | 'lines'> {
   const { id, title, details, anonymous, votes, status, discussedOrder, spentMs, continued } = topic
   return {
     title,
