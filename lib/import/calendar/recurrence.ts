@@ -4,14 +4,14 @@ import { monthlyPatternOf, type Pattern, recurrenceRuleOf } from '#lib/events/se
 import { yieldIfBusy } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
 
-class Endless extends Error {}
+class EndlessRuleError extends Error {}
 
 /** Limits the search steps, because ical.js searches forever for a day that never comes, such as February 30. */
 class BoundedIterator extends ical.RecurIterator {
   steps = 0
 
   override check_contracting_rules(): boolean {
-    if (++this.steps > 1500) throw new Endless()
+    if (++this.steps > 1500) throw new EndlessRuleError()
     return super.check_contracting_rules()
   }
 }
@@ -45,7 +45,7 @@ export async function expandRecurrence(
       await yieldIfBusy()
     }
   } catch (error) {
-    if (!(error instanceof Endless)) return 'has a rule for repeating that we can’t read'
+    if (!(error instanceof EndlessRuleError)) return 'has a rule for repeating that we can’t read'
   }
   return { days: [...days], goesOn: false }
 }

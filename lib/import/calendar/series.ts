@@ -62,13 +62,13 @@ export async function readRepeating(
     const change = changed.get(id) ?? changed.get(moment.date)
     changed.delete(id)
     changed.delete(moment.date)
-    const isOff = excluded.has(id) || excluded.has(moment.date)
+    const isExcluded = excluded.has(id) || excluded.has(moment.date)
     slots.push({
       planned,
-      actual: change ? eventBuilder(change, zones, reading)(change.start, planned.key) : isOff ? null : planned,
+      actual: change ? eventBuilder(change, zones, reading)(change.start, planned.key) : isExcluded ? null : planned,
     })
   }
-  const strays = [...changed.values()].map((change) =>
+  const unmatchedChanges = [...changed.values()].map((change) =>
     eventBuilder(change, zones, reading)(change.start, `${key}:${change.start.date}`),
   )
 
@@ -81,13 +81,13 @@ export async function readRepeating(
   if (!series) {
     if (goesOn)
       reading.warn(line, `A series can’t repeat like “${title}”, so we made events up to ${dateInWords(horizon)}.`)
-    return [...slots.flatMap(({ actual }) => actual ?? []), ...strays]
+    return [...slots.flatMap(({ actual }) => actual ?? []), ...unmatchedChanges]
   }
   const later = new Set(upcoming.filter(({ planned, actual }) => actual === planned).slice(seriesAhead))
   const events = slots
     .filter((slot) => !later.has(slot))
     .flatMap(({ planned, actual }) => (actual ? { ...actual, series: { key: series.key, date: planned.date } } : []))
-  return [series, ...events, ...strays]
+  return [series, ...events, ...unmatchedChanges]
 }
 
 function seriesOf(upcoming: readonly Slot[], key: string, until: string | null): PlannedSeries | null {
