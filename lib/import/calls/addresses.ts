@@ -1,9 +1,9 @@
 /** Matches meeting URLs of the big video call services, and any URL that carries a passcode. */
-const sureCall =
+const knownCallUrl =
   /^https?:\/\/(?:[\w-]+\.)*(?:zoom(?:gov)?\.(?:us|com)\/(?:j|my|w|s|u|wc|skype|meetings)|meet\.google\.com|tel\.meet|teams\.(?:microsoft|live)\.com|meet\.jit\.si|8x8\.vc|(?<!(?:www|blog|help)\.)(?:whereby|webex|gotomeeting)\.com|gotomeet\.me|join\.skype\.com|chime\.aws|facetime\.apple\.com)\/[^\s]|[?&#](?:pwd|pass(?:code|word)|pin)=/i
 
 /** Matches typical host names and room paths of Jitsi, BigBlueButton, Nextcloud Talk and the like. */
-const room =
+const likelyRoomUrl =
   /^https?:\/\/(?:[\w-]+\.)*(?:meet(?:ing)?s?|jitsi|bbb|bigbluebutton|greenlight|visio|vc|call|webconf)\d*(?:-[\w-]+)?\.[\w-]+\.|\/(?:b|rooms)\/\w{3}(?:-\w{3}){2}|\/call\/\w{6,12}$/i
 
 const publicHost =
@@ -12,17 +12,17 @@ const publicPath =
   /^\/$|\/(?:maps?|events?|blog|posts?|articles?|guides?|news|downloads?|docs|wiki|20\d\d\/\d\d)(?:\/|$)|\.(?:html?|php|aspx|pdf|pptx?|md|png|jpe?g|gif|webp|mp4|zip)$/i
 
 /**
- * `call`: certainly a video call. `room`: looks like one. `public`: a page that anyone may see. `unknown`: anything
+ * `call`: certainly a video call. `likelyRoomUrl`: looks like one. `public`: a page that anyone may see. `unknown`: anything
  * else.
  */
 export type UrlKind = 'call' | 'room' | 'public' | 'unknown'
 
 /** Classifies a URL by itself. For an `unknown` one, the caller decides from the surrounding text. */
 export function classifyUrl(url: string): UrlKind {
-  if (sureCall.test(url)) return 'call'
+  if (knownCallUrl.test(url)) return 'call'
   const { hostname, pathname = '/', search, hash } = URL.parse(url) ?? {}
   if (!hostname || publicHost.test(hostname)) return 'public'
-  if (room.test(url) && pathname !== '/' && !pathname.startsWith('/events')) return 'room'
+  if (likelyRoomUrl.test(url) && pathname !== '/' && !pathname.startsWith('/events')) return 'room'
   if (publicPath.test(pathname) && (pathname !== '/' || !(search || hash))) return 'public'
   return 'unknown'
 }

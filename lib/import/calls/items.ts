@@ -8,7 +8,7 @@ import { classifyUrl } from './addresses.ts'
 import { type CallClues, type CallFinding, isCall, rememberSecrets, removeCallDetails } from './lines.ts'
 
 /** Removes video call details from the fields of one item, and collects them in `findings`. */
-class Search {
+class CallExtractor {
   readonly findings: CallFinding[] = []
   readonly clues: CallClues
 
@@ -40,7 +40,7 @@ class Search {
 }
 
 /** The context of the search. `secrets` are the call details found so far in the item's file. */
-type Setting = { secrets: Set<string>; now: Date; mode: EventMode | undefined }
+type CallContext = { secrets: Set<string>; now: Date; mode: EventMode | undefined }
 
 /**
  * Removes the links, phone numbers and passcodes of video calls from the items' public fields, and reports that in
@@ -48,27 +48,27 @@ type Setting = { secrets: Set<string>; now: Date; mode: EventMode | undefined }
  */
 export async function extractCallDetails(
   items: readonly Item[],
-  site: Omit<Setting, 'secrets'>,
+  site: Omit<CallContext, 'secrets'>,
   problems: Problem[],
 ): Promise<void> {
   for (const [file, own] of Map.groupBy(items, (item) => item.file)) {
     const setting = { ...site, secrets: new Set<string>() }
-    const said = new Set<string>()
+    const reported = new Set<string>()
     for (const item of own) {
       await yieldIfBusy()
-      const remark = takeCall(item, setting)
+      const remark = extractFromItem(item, setting)
       // All dates of a recurring event come from one line of the file, so report each remark once.
-      if (!remark || said.has(`${item.line} ${remark.message}`)) continue
-      said.add(`${item.line} ${remark.message}`)
+      if (!remark || reported.has(`${item.line} ${remark.message}`)) continue
+      reported.add(`${item.line} ${remark.message}`)
       const message = `“${item.title.slice(0, 60).toWellFormed()}”: ${remark.message}`
       problems.push({ ...remark, file, line: item.line, message })
     }
   }
 }
 
-function takeCall(item: Item, setting: Setting): Remark | null {
-  const search = new Search({ secrets: setting.secrets, hasCall: false })
-  if (item.kind === 'event' || item.kind === 'series') return keepForGuests(item, search, setting)
+function extractFromItem(item: Item, setting: CallContext): Remark | null {
+  const search = new CallExtractor({ secrets: setting.secrets, hasCall: false })
+  if (item.kind === 'event' || item.kind === 'series') return moveCallToGuestFields(item, search, setting)
   if (
     item.kind === 'resource' &&
     item.url &&
@@ -77,18 +77,18 @@ function takeCall(item: Item, setting: Setting): Remark | null {
     item.status ??= 'suggested'
     return { message: 'This may be the link to a call, so it goes to Suggestions.' }
   }
-  const changes = changesOf(item, search)
+  const changes = fieldsWithoutCall(item, search)
   const [first] = search.findings
   if (!first) return null
   if (item.kind === 'entry' && !search.findings.some(({ isSure }) => isSure)) {
     item.status = 'draft'
-    return { message: `It becomes a draft, since this may be the way into a call: ${quoted(search.findings)}` }
+    return { message: `It becomes a draft, since this may be the way into a call: ${quoteFindings(search.findings)}` }
   }
   Object.assign(item, changes)
-  return { message: `We left out what looks like the way into a call: ${quoted(search.findings)}` }
+  return { message: `We left out what looks like the way into a call: ${quoteFindings(search.findings)}` }
 }
 
-function changesOf(item: Exclude<Item, PlannedEvent | PlannedSeries>, search: Search): Partial<Item> {
+function fieldsWithoutCall(item: Exclude<Item, PlannedEvent | PlannedSeries>, search: CallExtractor): Partial<Item> {
   const title = () => search.line(item.title) || 'Call'
   switch (item.kind) {
     case 'text':
@@ -110,10 +110,10 @@ function changesOf(item: Exclude<Item, PlannedEvent | PlannedSeries>, search: Se
   }
 }
 
-function keepForGuests(
+function moveCallToGuestFields(
   item: PlannedEvent | PlannedSeries,
-  search: Search,
-  { secrets, now, mode }: Setting,
+  search: CallExtractor,
+  { secrets, now, mode }: CallContext,
 ): Remark | null {
   const { clues, findings } = search
   const given = item.joinUrl && {
@@ -151,19 +151,19 @@ function keepForGuests(
   if (all.some(isCall) || modeIn(place ?? '') === 'online')
     item.mode = where || item.mode === 'hybrid' ? 'hybrid' : 'online'
   // An event without a call has no guests-only field, so the passcode is dropped.
-  else if (!isOnline) return { message: `We left out what looks like a passcode: ${quoted(findings)}` }
+  else if (!isOnline) return { message: `We left out what looks like a passcode: ${quoteFindings(findings)}` }
   item.joinDetails = [...new Set([item.joinDetails, ...findings.map(({ text }) => text)])]
     .filter((text) => text && text !== joinUrl)
     .join('\n')
   const unsure = all.filter(({ isSure }) => !isSure)
   const message =
     unsure.length > 0
-      ? `This may be the way into a call, so only guests see it: ${quoted(unsure)}`
+      ? `This may be the way into a call, so only guests see it: ${quoteFindings(unsure)}`
       : 'Only guests see the link and the passcode of its call.'
   return { message, code: 'guests-only' }
 }
 
-function quoted(findings: readonly CallFinding[]): string {
+function quoteFindings(findings: readonly CallFinding[]): string {
   const texts = [...new Set(findings.map(({ text }) => text))]
   const shown = texts.slice(0, 3).map((text) => `“${text.slice(0, 200).toWellFormed()}”`)
   return shown.join(', ') + (texts.length > 3 ? `, and ${texts.length - 3} more.` : '')

@@ -18,8 +18,8 @@ export type CallClues = {
   lacksLink?: boolean
 }
 
-const edge = String.raw`(?<![\p{sc=Latin}\p{sc=Cyrillic}])`
-const codeWord = `${edge}(?:pass(?:code|word|wort|phrase)|pwd?|pin|access code|(?:meeting|conference|webinar)[ -](?:id|number|code)|kenn(?:code|wort)|zugangscode|code secret|code d['’]accès|mot de passe|id de (?:la )?r[ée]uni\\p{L}+|contraseña|código de acc?ess?o|codice d(?:i |['’])accesso|senha|wachtwoord|hasło|kod dostępu|heslo|[şs]ifre(?:si)?|parola|geçiş kodu|lösenord(?:et)?|passord(?:et)?|adgangskoden?|salasana|jelszó|合言葉|пароль|код доступа|密[码碼]|パス(?:コード|ワード)|암호|비밀번호)`
+const wordStart = String.raw`(?<![\p{sc=Latin}\p{sc=Cyrillic}])`
+const codeWord = `${wordStart}(?:pass(?:code|word|wort|phrase)|pwd?|pin|access code|(?:meeting|conference|webinar)[ -](?:id|number|code)|kenn(?:code|wort)|zugangscode|code secret|code d['’]accès|mot de passe|id de (?:la )?r[ée]uni\\p{L}+|contraseña|código de acc?ess?o|codice d(?:i |['’])accesso|senha|wachtwoord|hasło|kod dostępu|heslo|[şs]ifre(?:si)?|parola|geçiş kodu|lösenord(?:et)?|passord(?:et)?|adgangskoden?|salasana|jelszó|合言葉|пароль|код доступа|密[码碼]|パス(?:コード|ワード)|암호|비밀번호)`
 const namedCode = new RegExp(String.raw`${codeWord}\s*[:：=#]\s*(?:\d[\d -]{3,}|\S+\s*$)`, 'iu')
 const mentionedCode = new RegExp(
   [
@@ -50,7 +50,7 @@ const dateOrAmount =
   /^(?:\d{1,2}[:.h]\d\d|\d{1,4}[./-]\d{1,2}[./-]\d{1,4}|(?:19|20)\d\d$|\d{1,3}\p{L}{0,3}$|\p{Sc}|.*\p{Sc}$)/u
 
 /** A passcode belongs to a call if it is at most this many lines away. */
-const reach = 3
+const maxLineDistance = 3
 
 type Sentence = { written: string; text: string; urls: string[]; line: Line; finding?: CallFinding }
 /**
@@ -65,7 +65,8 @@ export function removeCallDetails(markdown: string, clues: CallClues): { rest: s
   const known = { ...clues }
   const [rows, codeRows] = [new Set<number>(), new Set<number>()]
   const isNear = (near: Set<number>, { row }: Line) =>
-    near.size > 0 && Array.from({ length: 2 * reach + 1 }).some((_, at) => near.has(row + at - reach))
+    near.size > 0 &&
+    Array.from({ length: 2 * maxLineDistance + 1 }).some((_, at) => near.has(row + at - maxLineDistance))
   const belowLinks = new Set(
     sentences.filter(({ urls }) => urls.some((url) => classifyUrl(url) === 'unknown')).map(({ line }) => line.row + 1),
   )
@@ -73,8 +74,8 @@ export function removeCallDetails(markdown: string, clues: CallClues): { rest: s
   for (const order of [sentences, sentences.toReversed(), sentences]) {
     for (const sentence of order.filter(({ finding, text }) => !finding && text)) {
       const { line } = sentence
-      const finding = sentence.urls.length > 0 ? linkIn(sentence, known, isNear(codeRows, line)) : undefined
-      const found = finding ?? codeIn(sentence, known, isNear(rows, line), belowLinks.has(line.row))
+      const finding = sentence.urls.length > 0 ? findCallLink(sentence, known, isNear(codeRows, line)) : undefined
+      const found = finding ?? findPasscode(sentence, known, isNear(rows, line), belowLinks.has(line.row))
       if (!found) continue
       sentence.finding = found
       rows.add(line.row)
@@ -97,7 +98,7 @@ export function removeCallDetails(markdown: string, clues: CallClues): { rest: s
     if (isLabel && next?.finding && isBelow && !sentence.line.start.includes('#'))
       sentence.finding ??= { text, isSure: next.finding.isSure }
   }
-  return { rest: restOf(lines), findings: sentences.flatMap(({ finding }) => finding ?? []) }
+  return { rest: textWithoutFindings(lines), findings: sentences.flatMap(({ finding }) => finding ?? []) }
 }
 
 /** Whether a finding shows that there is a call. A password alone doesn't: it may be for the Wi-Fi. */
@@ -115,7 +116,7 @@ export function rememberSecrets({ text, url, isSure }: CallFinding, secrets: Set
   for (const code of codes) secrets.add(code)
 }
 
-function linkIn({ text, urls, line }: Sentence, clues: CallClues, isNearCode: boolean): CallFinding | undefined {
+function findCallLink({ text, urls, line }: Sentence, clues: CallClues, isNearCode: boolean): CallFinding | undefined {
   const sure = urls.find((url) => classifyUrl(url) === 'call')
   if (sure) return { text, url: sure, isSure: true }
   const words = withoutAddresses(text)
@@ -133,7 +134,7 @@ function linkIn({ text, urls, line }: Sentence, clues: CallClues, isNearCode: bo
   return url ? { text, url, isSure: false } : undefined
 }
 
-function codeIn(
+function findPasscode(
   { text, urls, line }: Sentence,
   clues: CallClues,
   isNearCall: boolean,
@@ -169,11 +170,11 @@ function linesOf(markdown: string): Line[] {
     const start = isFence ? whole : (/^(?:[ \t>]|(?:[-*+]|\d+[.)]|#+|\[[ x]\]) )*/.exec(whole)?.[0] ?? '')
     // A heading with a URL starts no section: it may be the call's link, turned into a heading because a list follows.
     const beginsSection = start.includes('#') && !/https?:/.test(whole)
-    if (whole.length > start.length) row += beginsSection ? reach + 1 : 1
+    if (whole.length > start.length) row += beginsSection ? maxLineDistance + 1 : 1
     isTop &&= row < 15 && !beginsSection
     const line: Line = { at, start, sentences: [], row, isCode, isTop }
     for (const written of sentencesOf(whole.slice(start.length))) {
-      const text = plain(written)
+      const text = toPlainText(written)
       line.sentences.push({ written, text, urls: findUrls(text).map(({ url }) => url), line })
     }
     return line
@@ -194,7 +195,7 @@ function sentencesOf(line: string): string[] {
 }
 
 /** Converts Markdown to the plain text that guests will read. A table row becomes "label: value". */
-function plain(markdown: string): string {
+function toPlainText(markdown: string): string {
   return markdown
     .replace(/!?\[([^[\]]{0,500})\]\(<?((?:[^\s()<>]|\([^\s()]*\)){1,2000})>?(?: "[^"]*")?\)/g, '$1 $2 ')
     .replace(/<((?:https?|tel):[^\s<>]{1,2000})>|(?<=\w)(?=https?:)/g, ' $1 ')
@@ -204,7 +205,7 @@ function plain(markdown: string): string {
     .trim()
 }
 
-function restOf(lines: readonly Line[]): string {
+function textWithoutFindings(lines: readonly Line[]): string {
   const kept: string[] = []
   for (const [at, { start, sentences }] of lines.entries()) {
     const open = sentences.filter(({ finding }) => !finding)
