@@ -20,7 +20,7 @@ import { formatOrigin, type Progress, type Report } from './view.ts'
 type OnProgress = (progress: Progress) => void
 
 const timeout = 30 * 60_000
-const notYours = () => organizersOnly('import')
+const notAnOrganizer = () => organizersOnly('import')
 
 /**
  * Imports an uploaded file or archive, as `importSource` does.
@@ -33,7 +33,7 @@ export async function importFile(
   onProgress?: OnProgress,
   clientLeft?: AbortSignal,
 ): Promise<Result<Report>> {
-  if (actor && !isOrganizer(actor)) return notYours()
+  if (actor && !isOrganizer(actor)) return notAnOrganizer()
   const work = async () => {
     const source = await openUpload(file.name, file.bytes)
     return source.ok ? importSource(actor, source.value, options, onProgress) : source
@@ -51,25 +51,25 @@ export async function importSource(
   options: ImportOptions,
   onProgress: OnProgress = () => {},
 ): Promise<Result<Report>> {
-  if (actor && !isOrganizer(actor)) return notYours()
+  if (actor && !isOrganizer(actor)) return notAnOrganizer()
   const site = { now: await clockTimestamp(db()), timeZone: (await readSite(db()))?.timeZone ?? 'UTC' }
   const read = await readPlan(source, options, site, onProgress)
   if (!read.ok) return read
   const plan = read.value
-  const ready = options.dryRun ? ok(null) : plan.people ? checkConsent(options) : judgeAnswers(plan)
+  const ready = options.dryRun ? ok(null) : plan.people ? checkConsent(options) : checkImportedAnswers(plan)
   if (!ready.ok) return ready
   const work = async (tx: Tx): Promise<Result<Report>> => {
     if (!options.dryRun) await beginImport(tx)
-    const compared = await apply(tx, plan, { ...options, siteZone: site.timeZone }, onProgress)
+    const compared = await applyPlan(tx, plan, { ...options, siteZone: site.timeZone }, onProgress)
     if (!compared.ok) return compared
     const report = reportOf(plan, compared.value)
-    if (!options.dryRun && report.counts.new > 0) await record(tx, actor, plan, options, report.counts.new)
+    if (!options.dryRun && report.counts.new > 0) await recordImport(tx, actor, plan, options, report.counts.new)
     return ok(report)
   }
   return catchUnreadable(() => allOrNothing(work, { timeout }))
 }
 
-function judgeAnswers({ questions }: Plan): Result<null> {
+function checkImportedAnswers({ questions }: Plan): Result<null> {
   if (questions.length === 0) return ok(null)
   const fields = Object.fromEntries(
     questions.map((question) => [question.name, [`${formatOrigin(question)}: ${question.message}`]]),
@@ -77,7 +77,7 @@ function judgeAnswers({ questions }: Plan): Result<null> {
   return fail('invalid', 'answer-needed', Object.values(fields).flat().join(' '), { fields })
 }
 
-async function apply(
+async function applyPlan(
   tx: Tx,
   plan: Plan,
   options: ImportOptions & { siteZone: string },
@@ -89,7 +89,7 @@ async function apply(
   return entries.ok ? ok({ entries: entries.value }) : entries
 }
 
-function record(
+function recordImport(
   tx: Tx,
   actor: Actor | null,
   plan: Plan,

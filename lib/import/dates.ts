@@ -148,14 +148,14 @@ export function resolveDate(
   return reading.dayFirst ? dayFirst : monthFirst
 }
 
-const stamp = /(?:T(\d\d:\d\d)|(\d\d:\d\d)(?=:))(?::\d\d(?:\.\d+)?)? ?(Z|[+-]\d\d:?\d\d)(?!\w)/
+const isoTimestamp = /(?:T(\d\d:\d\d)|(\d\d:\d\d)(?=:))(?::\d\d(?:\.\d+)?)? ?(Z|[+-]\d\d:?\d\d)(?!\w)/
 
 /** The first time or time range in a line. `offset` is its UTC offset, if it names a zone. */
 export function findTimes(
   line: string,
   date: string,
 ): { text: string; start: string; end?: string; offset?: string } | null {
-  const [stamped, time, timeWithSeconds, offset] = stamp.exec(line) ?? []
+  const [stamped, time, timeWithSeconds, offset] = isoTimestamp.exec(line) ?? []
   if (stamped && offset)
     return { text: stamped, start: time ?? timeWithSeconds ?? '', offset: offset.replace('Z', '+00:00') }
   if (!/\d:\d\d|\d ?[ap]\.?m\b|\d ?Uhr/i.test(line)) return null
@@ -167,17 +167,17 @@ export function findTimes(
   const { casual } = /Uhr/i.test(text) ? chrono.de : chrono.en
   const found = casual.parse(text, new Date(`${date}T12:00Z`)).find(({ start }) => start.isCertain('hour'))
   if (!found) return null
-  const clock = (at: chrono.ParsedComponents) => clockOf(Number(at.get('hour')) * 60 + Number(at.get('minute')))
+  const clock = (at: chrono.ParsedComponents) => formatMinutes(Number(at.get('hour')) * 60 + Number(at.get('minute')))
   const minutes = found.start.isCertain('timezoneOffset') ? found.start.get('timezoneOffset') : null
   return {
     text: found.text,
     start: clock(found.start),
     ...(found.end?.isCertain('hour') && { end: clock(found.end) }),
-    ...(minutes !== null && { offset: (minutes < 0 ? '-' : '+') + clockOf(Math.abs(minutes)) }),
+    ...(minutes !== null && { offset: (minutes < 0 ? '-' : '+') + formatMinutes(Math.abs(minutes)) }),
   }
 }
 
-const clockOf = (minutes: number) => new Date(minutes * 60_000).toISOString().slice(11, 16)
+const formatMinutes = (minutes: number) => new Date(minutes * 60_000).toISOString().slice(11, 16)
 
 /** Combines a day with the times found in `text`, converted to the import's time zone. */
 export function eventTimeOf(date: string, text: string, line: number | null, reading: ReaderContext): EventTime {

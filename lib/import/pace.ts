@@ -5,8 +5,8 @@ import { fail, type Result } from '#lib/result'
 /**
  * The longest time that an import blocks the event loop. It is short because a vote takes several turns of the loop.
  */
-const longestMs = 4
-let since = 0
+const maxBusyMs = 4
+let busySince = 0
 
 const signals = new AsyncLocalStorage<AbortSignal>()
 
@@ -16,9 +16,9 @@ const signals = new AsyncLocalStorage<AbortSignal>()
  */
 export async function yieldIfBusy(): Promise<void> {
   signals.getStore()?.throwIfAborted()
-  if (performance.now() - since < longestMs) return
+  if (performance.now() - busySince < maxBusyMs) return
   await pause()
-  since = performance.now()
+  busySince = performance.now()
 }
 
 /** Runs the work of a preview. Once the signal is aborted, the work ends at its next `yieldIfBusy`. */

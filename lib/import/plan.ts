@@ -42,7 +42,7 @@ export function readPlan(
     if (source.files.some(({ path }) => officePart.test(path)))
       return refusalAt({ file: source.name ?? '', line: null, message: otherFormat })
     const [only] = source.files.length === 1 ? source.files : []
-    if (only && (await isPeople(only, source, options))) {
+    if (only && (await isPeopleList(only, source, options))) {
       const read = await readPeople(await only.read(), options)
       if (!read.ok) return read
       const problems = read.value.warnings.map((message) => ({ file: only.path, line: null, message }))
@@ -76,7 +76,11 @@ const officePart = /^(?:mimetype|Index\/Document\.iwa)$/
  * Whether a file is a list of people: a table that doesn't list links, or plain text that has many email addresses or
  * no file extension.
  */
-async function isPeople({ path, read }: SourceFile, source: Source, { consent, as }: ImportOptions): Promise<boolean> {
+async function isPeopleList(
+  { path, read }: SourceFile,
+  source: Source,
+  { consent, as }: ImportOptions,
+): Promise<boolean> {
   const isTable = /\.(?:csv|tsv|xlsx?)$/i.test(path)
   if (!isTable && (source.name !== null || as?.length)) return false
   const text = decodeText((await read()).subarray(0, 65_536)) ?? ''

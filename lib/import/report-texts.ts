@@ -8,7 +8,7 @@ import type { ReportText } from './view.ts'
 
 /** The character budget for full texts in one report. Beyond it, only the beginning of each text is included. */
 const mostCharacters = 2_000_000
-const beginning = 600
+const excerptLength = 600
 
 /** Returns a function that lists an item's texts for the preview. All its calls share one report's character budget. */
 export function textLister(): (item: Item) => ReportText[] {
@@ -21,9 +21,9 @@ export function textLister(): (item: Item) => ReportText[] {
         (_, _alt, path: string) => `*Picture: ${escapeMarkdown(decode(path))}*`,
       )
       left -= markdown.length
-      return left >= 0 || markdown.length <= beginning
+      return left >= 0 || markdown.length <= excerptLength
         ? { label, markdown, kind }
-        : { label: `${label} (the beginning)`, markdown: `${clipped(markdown, beginning)}…`, kind }
+        : { label: `${label} (the beginning)`, markdown: `${clipped(markdown, excerptLength)}…`, kind }
     })
 }
 

@@ -26,14 +26,14 @@ export type Comparison = {
 export function reportOf(plan: Plan, compared: Comparison = {}): Report {
   const planned: readonly Verdict<Item | ExportRow>[] = plan.exported?.verdicts ?? plan.verdicts
   const { entries = plan.people?.entries ?? [], verdicts = planned, boards = [] } = compared
-  const having = (outcome: string) => entries.filter((entry) => entry.outcome === outcome)
+  const entriesWith = (outcome: string) => entries.filter((entry) => entry.outcome === outcome)
   const found = (kind: ItemKind) =>
     planned.filter(({ item, outcome }) => item.kind === kind && outcome === 'new').map(({ item }) => item)
   const groups = Map.groupBy(verdicts, ({ item, outcome }) => `${item.kind} ${outcome}`)
   const group = (kind: ItemKind, outcome: string) => groups.get(`${kind} ${outcome}`) ?? []
   const file = plan.source.files[0]?.path ?? ''
-  const holding = plan.problems.filter((problem) => !compared.withdrawn?.has(problem))
-  const problems = [...holding, ...(compared.problems ?? plan.exported?.remarks ?? [])]
+  const applicable = plan.problems.filter((problem) => !compared.withdrawn?.has(problem))
+  const problems = [...applicable, ...(compared.problems ?? plan.exported?.remarks ?? [])]
   const textsOf = textLister()
   const more = problems.length - mostProblems
   return {
@@ -51,7 +51,7 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
       ...(more > 0
         ? [{ file: plan.source.name ?? file, line: null, message: `We left ${more} more remarks out of this list.` }]
         : []),
-      ...having('unusable').map(({ line, note }) => ({ file, line, message: note })),
+      ...entriesWith('unusable').map(({ line, note }) => ({ file, line, message: note })),
     ],
     questions: plan.questions,
     items: itemKinds
@@ -70,11 +70,11 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
     counts: Object.fromEntries(
       outcomes.map((outcome) => [
         outcome,
-        itemKinds.reduce((sum, kind) => sum + group(kind, outcome).length, having(outcome).length),
+        itemKinds.reduce((sum, kind) => sum + group(kind, outcome).length, entriesWith(outcome).length),
       ]),
     ) as Report['counts'],
     rows: outcomes
-      .flatMap((outcome) => having(outcome).slice(0, maxListedRows))
+      .flatMap((outcome) => entriesWith(outcome).slice(0, maxListedRows))
       .map(({ line, email, name, outcome, note }) => ({ line, email, name, outcome, note })),
   }
 }
