@@ -34,7 +34,7 @@ export async function importCommunity(
   onProgress: OnProgress,
 ): Promise<Result<{ verdicts: ExportPlan['verdicts']; problems: Problem[] }>> {
   if (!dryRun) await store.lockPeopleAgainstDeletion(tx, [...emailsIn(whole.lists)])
-  const retired = await retiredSince(tx, whole.lists)
+  const retired = await findRetiredEmails(tx, whole.lists)
   const community = { ...whole, lists: withoutPeople(whole.lists, retired) }
   const problems = peopleRemarksOf(community.lists, retired.size, file)
   const known = await findKnown(tx, community)
@@ -45,7 +45,7 @@ export async function importCommunity(
   const isNew = (key: string) => !unwanted.has(key)
   const added = [...community.rows.map(({ key }) => key), community.peopleKey].filter(isNew)
   if (dryRun || added.length === 0) return ok({ verdicts, problems })
-  const written = await write(tx, community, isNew, onProgress)
+  const written = await writeCommunity(tx, community, isNew, onProgress)
   if (!written.ok) return written
   await recordImported(tx, added)
   return ok({ verdicts, problems })
@@ -55,19 +55,19 @@ export async function importCommunity(
  * The export's email addresses that were deleted or changed on this site. A retirement that the export also records
  * doesn't count: that person had signed up again.
  */
-async function retiredSince(tx: Tx, lists: Lists): Promise<Set<string>> {
+async function findRetiredEmails(tx: Tx, lists: Lists): Promise<Set<string>> {
   const before = new Map(lists['retired-emails'].map(({ hash, retiredAt }) => [hash, new Date(retiredAt)]))
   const retired = await findRetired(tx, [...emailsIn(lists)])
   return new Set(retired.filter(({ hash, retiredAt }) => retiredAt > (before.get(hash) ?? 0)).map(({ email }) => email))
 }
 
-async function write(
+async function writeCommunity(
   tx: Tx,
   community: CommunityPlan,
   isNew: (key: string) => boolean,
   onProgress: OnProgress,
 ): Promise<Result<null>> {
-  const lists = chosen(community.lists, isNew)
+  const lists = onlyNewRecords(community.lists, isNew)
   const total = community.pictures.length + lists.pages.length + lists.events.length + lists.notes.length
   let done = 0
   const advance = (count: number) => {
@@ -126,7 +126,7 @@ async function findKnown(tx: Tx, { rows, peopleKey, lists }: CommunityPlan): Pro
  * Filters the lists to new records. RSVPs, notes and other child records are imported only with a new event or series,
  * so existing ones keep their seats and edits.
  */
-function chosen(lists: Lists, isNew: (key: string) => boolean): Lists {
+function onlyNewRecords(lists: Lists, isNew: (key: string) => boolean): Lists {
   const ofNewEvents = <Row extends { eventId: string }>(rows: Row[]) =>
     rows.filter(({ eventId: id }) => isNew(keyOf.event({ id })))
   const hasNewTopic = (eventId: string, id: string | null) => id === null || isNew(keyOf.topic({ eventId, id }))

@@ -10,7 +10,7 @@ import type { CommunityPlan } from './view.ts'
 type Picture = { bytes: Bytes; type: PictureType }
 
 /** Reads and validates an exported picture. It is not re-encoded, which would lose quality with each import. */
-async function readStored(file: SourceFile, only?: PictureType): Promise<Result<Picture>> {
+async function readExportedPicture(file: SourceFile, only?: PictureType): Promise<Result<Picture>> {
   const bytes = Uint8Array.from(await file.read())
   const type = pictureTypeOf(bytes)
   const opened = await convertPicture(bytes, 'picture', ({ upright }) => upright().resize(8).raw().toBuffer())
@@ -20,7 +20,7 @@ async function readStored(file: SourceFile, only?: PictureType): Promise<Result<
 
 /** The logo of an export; null if it has none. */
 export async function readLogoFile(file: SourceFile | null): Promise<Result<Picture | null>> {
-  return file ? readStored(file) : ok(null)
+  return file ? readExportedPicture(file) : ok(null)
 }
 
 /** Stores pictures under their exported ids, which texts refer to. Unused ones are cleaned up later. */
@@ -32,9 +32,9 @@ export async function writePictures(
   for (const { id, width, height, ...files } of pictures) {
     advance(1)
     if (await hasPicture(tx, id)) continue
-    const large = await readStored(files.large, 'image/webp')
+    const large = await readExportedPicture(files.large, 'image/webp')
     if (!large.ok) return large
-    const small = await readStored(files.small, 'image/webp')
+    const small = await readExportedPicture(files.small, 'image/webp')
     if (!small.ok) return small
     await createPicture(tx, { width, height, large: large.value.bytes, small: small.value.bytes }, id)
   }

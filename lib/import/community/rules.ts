@@ -77,7 +77,7 @@ export function peopleRemarksOf(lists: Lists, retired: number, file: string): Pr
 }
 
 /** The unique keys of each list. The fields of a compound key are separated by spaces. */
-const unique: [ListName, string][] = [
+const uniqueKeys: [ListName, string][] = [
   ['people', 'email'],
   ['subscribers', 'email'],
   ['subscribers', 'id'],
@@ -100,7 +100,7 @@ const unique: [ListName, string][] = [
 ]
 
 /** The foreign keys: `fields` in the lists `from` must match the fields `by` of a record in the list `to`. */
-const references: [from: ListName[], fields: string, to: ListName, by: string][] = [
+const foreignKeys: [from: ListName[], fields: string, to: ListName, by: string][] = [
   [['series', 'events'], 'coverId', 'pictures', 'id'],
   [['venues'], 'photoId', 'pictures', 'id'],
   [['events', 'regulars'], 'seriesId', 'series', 'id'],
@@ -119,12 +119,12 @@ export function findIntegrityError(lists: Lists): { list: ListName; at: number; 
       return values.includes(null) ? null : values.join(' ')
     })
   const last = (fields: string) => fields.split(' ').at(-1)
-  for (const [list, fields] of unique) {
+  for (const [list, fields] of uniqueKeys) {
     const seen = new Set<string>()
     const at = valuesOf(list, fields).findIndex((value) => value !== null && seen.size === seen.add(value).size)
     if (at >= 0) return { list, at, cause: `An earlier record has the same “${last(fields)}”.` }
   }
-  for (const [from, fields, to, by] of references) {
+  for (const [from, fields, to, by] of foreignKeys) {
     const known = new Set([null, ...valuesOf(to, by)])
     for (const list of from) {
       const at = valuesOf(list, fields).findIndex((value) => !known.has(value))

@@ -10,7 +10,7 @@ export function renderExportedText(markdown: string, kind: SiteTextKey | 'page' 
   return { markdown, tree: rendered.ok ? rendered.value.tree : h(null, h('pre', markdown)) }
 }
 
-const step = 50
+const batchSize = 50
 
 /** Converts records to rows in batches. Rendering is slow, so it yields to other requests after each record. */
 export async function* toRowBatches<From, To>(
@@ -18,9 +18,9 @@ export async function* toRowBatches<From, To>(
   rowOf: (record: From) => To,
   advance: (count: number) => void,
 ): AsyncGenerator<To[]> {
-  for (let at = 0; at < records.length; at += step) {
+  for (let at = 0; at < records.length; at += batchSize) {
     const rows: To[] = []
-    for (const record of records.slice(at, at + step)) {
+    for (const record of records.slice(at, at + batchSize)) {
       rows.push(rowOf(record))
       await yieldIfBusy()
     }
