@@ -25,14 +25,14 @@ import { checkSuggestions, resourceRow, writeResources } from './resources.ts'
 import { compareTexts, writeTexts } from './texts.ts'
 import { unwrapOrAbort, type WriteContext } from './writing.ts'
 
-type Of<K extends ItemKind> = Extract<Item, { kind: K }>
+type ItemOf<K extends ItemKind> = Extract<Item, { kind: K }>
 
 const batchSize = 2000
 
 /** The verdicts on the items of one kind that are still to be imported. */
-function fresh<K extends ItemKind>(verdicts: readonly Verdict[], kind: K): Verdict<Of<K>>[] {
+function newOfKind<K extends ItemKind>(verdicts: readonly Verdict[], kind: K): Verdict<ItemOf<K>>[] {
   return verdicts.filter(
-    (verdict): verdict is Verdict<Of<K>> => verdict.outcome === 'new' && verdict.item.kind === kind,
+    (verdict): verdict is Verdict<ItemOf<K>> => verdict.outcome === 'new' && verdict.item.kind === kind,
   )
 }
 
@@ -40,7 +40,7 @@ function fresh<K extends ItemKind>(verdicts: readonly Verdict[], kind: K): Verdi
  * The key that records an item as imported. It includes a text's content and a resource's status, so that a later
  * import can still bring a different text or publish a suggested link.
  */
-function memoryOf(item: Item): string {
+function importedKeyOf(item: Item): string {
   if (item.kind === 'text') return `${item.key}:${item.text}`
   return item.kind === 'resource' && item.status ? `${item.key}:suggested` : item.key
 }
@@ -56,15 +56,15 @@ export async function importItems(
   // Work on a copy, since the transaction may be retried and needs the unchanged plan.
   const verdicts = plan.verdicts.map((verdict) => ({ ...verdict, item: { ...verdict.item } }))
   const problems: Problem[] = []
-  const places = await compare(tx, verdicts, problems)
+  const places = await compareWithSite(tx, verdicts, problems)
   const withdrawn = remarksOnUnusedCalls(plan, places)
-  const boards = fresh(verdicts, 'topic').length > 0 ? await store.listBoards(tx, eventId) : []
+  const boards = newOfKind(verdicts, 'topic').length > 0 ? await store.listBoards(tx, eventId) : []
   const [board] = boards
-  if (fresh(verdicts, 'topic').length > 0 && eventId && board?.id !== eventId) return noSuchEvent()
-  const withoutBoard = board ? [] : fresh(verdicts, 'topic')
+  if (newOfKind(verdicts, 'topic').length > 0 && eventId && board?.id !== eventId) return noSuchEvent()
+  const withoutBoard = board ? [] : newOfKind(verdicts, 'topic')
   for (const verdict of withoutBoard) Object.assign(verdict, { outcome: 'unusable', note: noBoard })
   if (dryRun) {
-    await compareTexts(tx, fresh(verdicts, 'text'), options.replaceTexts ?? false)
+    await compareTexts(tx, newOfKind(verdicts, 'text'), options.replaceTexts ?? false)
     return ok({ verdicts, boards, problems, withdrawn })
   }
   const [unplaced] = withoutBoard
@@ -76,27 +76,27 @@ export async function importItems(
   const total = verdicts.filter(({ outcome }) => outcome === 'new').length
   let done = 0
   const advance = async (count: number) => {
-    const isNews = Math.floor(done / 50) !== Math.floor((done + count) / 50)
+    const shouldReport = Math.floor(done / 50) !== Math.floor((done + count) / 50)
     done += count
-    if (isNews) onProgress({ done, total })
+    if (shouldReport) onProgress({ done, total })
     await yieldIfBusy()
   }
 
   // Resources come first, so that links in texts can be bound to them.
-  const resources = fresh(verdicts, 'resource')
+  const resources = newOfKind(verdicts, 'resource')
   for (let at = 0; at < resources.length; at += batchSize) {
     const batch = resources.slice(at, at + batchSize)
     await writeResources(tx, batch)
     await advance(batch.length)
   }
-  for (const { item } of fresh(verdicts, 'entry')) {
+  for (const { item } of newOfKind(verdicts, 'entry')) {
     await savePictures(item)
     await writeEntry(writing, item, options.siteZone)
     await advance(1)
   }
   await fillInTagDefinitions(
     tx,
-    fresh(verdicts, 'tag').map(({ item: { title, definition, source, stage } }) => ({
+    newOfKind(verdicts, 'tag').map(({ item: { title, definition, source, stage } }) => ({
       name: title,
       definition,
       source,
@@ -109,19 +109,19 @@ export async function importItems(
   })
 
   // The site and the board come last, since their locks block other requests.
-  if (fresh(verdicts, 'text').length > 0) {
+  if (newOfKind(verdicts, 'text').length > 0) {
     await lockSite(tx)
-    await compareTexts(tx, fresh(verdicts, 'text'), options.replaceTexts ?? false)
+    await compareTexts(tx, newOfKind(verdicts, 'text'), options.replaceTexts ?? false)
   }
   const keys = verdicts
     .filter(({ outcome }) => outcome === 'new' || outcome === 'known')
-    .map(({ item }) => memoryOf(item))
-  const texts = fresh(verdicts, 'text').map(({ item }) => item)
+    .map(({ item }) => importedKeyOf(item))
+  const texts = newOfKind(verdicts, 'text').map(({ item }) => item)
   for (const item of texts) await savePictures(item)
   if (texts.length > 0) await writeTexts(writing, texts)
   await store.recordImported(tx, keys)
   if (board) {
-    const topics = fresh(verdicts, 'topic').map(({ item: { title, details, votes } }) => ({
+    const topics = newOfKind(verdicts, 'topic').map(({ item: { title, details, votes } }) => ({
       title,
       details,
       interest: votes,
@@ -143,15 +143,15 @@ function remarksOnUnusedCalls({ verdicts, problems }: Plan, places: EventTargets
 }
 
 /** Marks items as `known` if they were imported before or the site already has them, and matches events. */
-async function compare(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]): Promise<EventTargets> {
+async function compareWithSite(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]): Promise<EventTargets> {
   const imported = await store.readImported(
     tx,
-    verdicts.map(({ item }) => memoryOf(item)),
+    verdicts.map(({ item }) => importedKeyOf(item)),
   )
   const { series, entries } = await store.listTitles(tx)
   for (const verdict of verdicts)
-    if (verdict.outcome === 'new' && imported.has(memoryOf(verdict.item))) verdict.outcome = 'known'
-  for (const verdict of fresh(verdicts, 'series')) {
+    if (verdict.outcome === 'new' && imported.has(importedKeyOf(verdict.item))) verdict.outcome = 'known'
+  for (const verdict of newOfKind(verdicts, 'series')) {
     const { title, pattern, startTime } = verdict.item
     const isSame = (own: (typeof series)[number]) =>
       own.title === title && own.startTime === startTime && patternOf(own.rule).weekday === pattern.weekday
@@ -163,16 +163,16 @@ async function compare(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]
       item.kind === 'series' && outcome === 'known' ? [[item.key, item.from]] : [],
     ),
   )
-  for (const verdict of fresh(verdicts, 'event')) {
+  for (const verdict of newOfKind(verdicts, 'event')) {
     const { key = '', date = '' } = verdict.item.series ?? {}
     if (date >= (ownSeries.get(key) ?? '9999')) verdict.outcome = 'known'
   }
   const pages = new Set(entries.flatMap(({ kind, title, day }) => [`${kind}:${title}:${day}`, `${kind}:${title}:`]))
-  for (const verdict of fresh(verdicts, 'entry')) {
+  for (const verdict of newOfKind(verdicts, 'entry')) {
     const { type, title, day = '' } = verdict.item
     if (pages.has(`${type}:${title}:${day}`)) verdict.outcome = 'known'
   }
-  const resources = fresh(verdicts, 'resource')
+  const resources = newOfKind(verdicts, 'resource')
   for (let at = 0; at < resources.length; at += batchSize) {
     const batch = resources.slice(at, at + batchSize)
     const found = await findResources(
@@ -181,8 +181,8 @@ async function compare(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]
     )
     for (const [index, verdict] of batch.entries()) if (found[index]) verdict.outcome = 'known'
   }
-  checkSuggestions(fresh(verdicts, 'resource'))
-  return matchEventsWithSite(tx, fresh(verdicts, 'event'), problems)
+  checkSuggestions(newOfKind(verdicts, 'resource'))
+  return matchEventsWithSite(tx, newOfKind(verdicts, 'event'), problems)
 }
 
 async function writeEntry({ tx, now, draft }: WriteContext, entry: PlannedEntry, siteZone: string): Promise<void> {
@@ -205,7 +205,7 @@ async function writeEvents(
     ({ key }) => key,
   )
   const seriesIds = new Map<string, string>()
-  for (const { item } of fresh(verdicts, 'series'))
+  for (const { item } of newOfKind(verdicts, 'series'))
     seriesIds.set(
       item.key,
       await writeSeries(

@@ -2,24 +2,24 @@ import { dayOf } from '#lib/dates'
 import type { FrontMatter } from '#lib/import/markdown/front-matter'
 import type { Item, PlannedEvent, Problem } from '#lib/import/model'
 
-const no = /^(?:false|no|off|0)$/i
-const yes = /^(?:true|yes|on|1|public|everyone|all|\d{4}-.*|.*\b\d{4})$/i
-const hides =
+const falseValue = /^(?:false|no|off|0)$/i
+const trueValue = /^(?:true|yes|on|1|public|everyone|all|\d{4}-.*|.*\b\d{4})$/i
+const privateKey =
   /^(?:(?:is[_-]?)?(?:draft|private|hidden|unlisted|confidential|secret|internal)|password|entwurf|privat|bozza|borrador|brouillon|rascunho|szkic)$/
-const shows = /^(?:(?:is[_-]?|dg-)?(?:publish(?:ed)?|public|shared?|listed|visible)|visibility|access)$/
-const finished =
+const publicKey = /^(?:(?:is[_-]?|dg-)?(?:publish(?:ed)?|public|shared?|listed|visible)|visibility|access)$/
+const publishedStatus =
   /^(?:publish(?:ed)?|public|live|final|done|complete[d]?|approved|confirmed|scheduled|upcoming|past|cancell?ed)$/i
 const privateFolder = /(?:^|\/)(_?(?:drafts?|private|internal|confidential))\//i
 
-const stampWord = '(?:draft|private?|confiden[tc]i[ae]l|internal|entwurf|vertraulich|brouillon|borrador|bozza)'
+const markerWord = '(?:draft|private?|confiden[tc]i[ae]l|internal|entwurf|vertraulich|brouillon|borrador|bozza)'
 
 /**
  * Matches a marker such as "DRAFT", "[Private]" or "Confidential: do not share" in a name, title, tag or first line.
  */
-const stamp = new RegExp(
+const privateMarker = new RegExp(
   [
-    String.raw`^\W{0,9}(?:(?:status|visibility|access): )?${stampWord}(?:\W{0,9}$|:| \p{Pd} |(?: use)? only\b)`,
-    String.raw`[([]${stampWord}[)\]]`,
+    String.raw`^\W{0,9}(?:(?:status|visibility|access): )?${markerWord}(?:\W{0,9}$|:| \p{Pd} |(?: use)? only\b)`,
+    String.raw`[([]${markerWord}[)\]]`,
     String.raw`\b(?:do(?: not|n['’]t) (?:share|publish|distribute)|not for (?:publication|distribution))\W{0,9}$`,
   ].join('|'),
   'iu',
@@ -33,24 +33,29 @@ export const isPrivateName = (name: string): boolean => /^(?:private?|confidenti
  * counts as private. Deletes the visibility keys from `data`.
  */
 export function takePrivateReason(data: FrontMatter, firstLines: readonly string[], now: Date): string | null {
-  const says = (test: (key: string, value: string) => boolean) =>
+  const findEntry = (test: (key: string, value: string) => boolean) =>
     [...data].find(([key, { values }]) => values.some((value) => test(key, value)))
-  const isPublished = says((key, value) => shows.test(key) && yes.test(value))
+  const isPublished = findEntry((key, value) => publicKey.test(key) && trueValue.test(value))
   const [key, reason] =
-    says((key, value) => (hides.test(key) && !no.test(value)) || (shows.test(key) && !yes.test(value))) ??
+    findEntry(
+      (key, value) =>
+        (privateKey.test(key) && !falseValue.test(value)) || (publicKey.test(key) && !trueValue.test(value)),
+    ) ??
     // Hugo's settings for not publishing a page.
-    says(
+    findEntry(
       (key, value) =>
         (/^(?:_?build|render)$/.test(key) && value === 'never') || (key === 'publishdate' && new Date(value) > now),
     ) ??
-    says(
-      (key, value) => key === 'status' && !finished.test(value) && (!isPublished || hides.test(value.toLowerCase())),
+    findEntry(
+      (key, value) =>
+        key === 'status' && !publishedStatus.test(value) && (!isPublished || privateKey.test(value.toLowerCase())),
     ) ??
     []
   for (const [name, { values }] of data)
-    if (hides.test(name) || shows.test(name) || (name === 'status' && /^publi/i.test(values.join()))) data.delete(name)
+    if (privateKey.test(name) || publicKey.test(name) || (name === 'status' && /^publi/i.test(values.join())))
+      data.delete(name)
   const stamped = [...(data.get('title')?.values ?? []), ...(data.get('tags')?.values ?? []), ...firstLines].find(
-    (text) => stamp.test(text),
+    (text) => privateMarker.test(text),
   )
   if (!reason) return stamped ? `says “${stamped.slice(0, 60).toWellFormed()}”` : null
   return key === 'password' ? 'has a password' : `says “${reason.name}: ${reason.values.join(', ').slice(0, 60)}”`
@@ -85,7 +90,7 @@ export function unpublishPrivateItems(
       if (item.kind === 'event' || item.kind === 'entry' || item.kind === 'resource') item.status = 'draft'
       else leftOut.add(item)
   }
-  for (const item of items) if (item.kind === 'event') holdAddresses(item, problems)
+  for (const item of items) if (item.kind === 'event') draftIfListsEmails(item, problems)
   return leftOut
 }
 
@@ -93,7 +98,7 @@ export function unpublishPrivateItems(
  * Makes an event a draft if its notes have several email addresses, as minutes often list the attendees'. A single
  * address is more likely a contact.
  */
-function holdAddresses(event: PlannedEvent, problems: Problem[]): void {
+function draftIfListsEmails(event: PlannedEvent, problems: Problem[]): void {
   if (event.status || !event.notes?.includes('@')) return
   const words = event.notes.toLowerCase().split(/mailto:|[\s,;<>()[\]]/)
   const { size } = new Set(words.flatMap((word) => /^[\w.+-]{1,64}@[\w-]{1,63}(?=\.[a-z]{2})/.exec(word) ?? []))

@@ -42,7 +42,7 @@ export async function matchEventsWithSite(
     ({ date }) => date,
   )
   const waiting = await countOpenNotesRequests(tx)
-  const places: EventTargets = new Map()
+  const targets: EventTargets = new Map()
   const added: KnownEvent[] = []
   const { calendar = [], others = [] } = Object.groupBy(verdicts, ({ item }) =>
     item.fromCalendar ? 'calendar' : 'others',
@@ -59,15 +59,15 @@ export async function matchEventsWithSite(
       (only?.hasNotes && item.notes ? undefined : only)
     if (!same) {
       const id = newId()
-      places.set(item, { id, exists: false })
+      targets.set(item, { id, exists: false })
       added.push({ id, title, date, startTime, isCancelled: item.status === 'cancelled', hasNotes: false })
     } else if (item.notes && !same.hasNotes) {
       same.hasNotes = true
-      places.set(item, { id: same.id, exists: true })
+      targets.set(item, { id: same.id, exists: true })
       const asked = waiting.get(same.id)
       const advice = asked ? ` To email them to the ${asked} who asked, save them in Organize.` : ''
       verdict.note = `Its notes go to “${same.title}”${item.status === 'draft' ? ', as a draft' : ''}.${advice}`
-      const rest = takeAllButNotes(item)
+      const rest = stripAllButNotes(item)
       const message = `“${same.title}” gets only the notes, so we left out ${rest}.`
       if (rest) problems.push({ file: item.file, line: item.line, message })
     } else Object.assign(verdict, { outcome: 'known', note: `“${same.title}” is on this day.` })
@@ -75,39 +75,39 @@ export async function matchEventsWithSite(
   calendar.forEach(place)
   for (const event of added) byDay.set(event.date, [...(byDay.get(event.date) ?? []), event])
   others.forEach(place)
-  await holdNotes(tx, places, byDay, problems)
-  return places
+  await markConfidentialNotes(tx, targets, byDay, problems)
+  return targets
 }
 
 /**
  * Marks notes that must stay drafts, and reports why. The notes of a new event are also checked against the other
  * events of that day, since they may be about one that already has notes.
  */
-async function holdNotes(
+async function markConfidentialNotes(
   tx: Tx,
-  places: EventTargets,
+  targets: EventTargets,
   byDay: Map<string, KnownEvent[]>,
   problems: Problem[],
 ): Promise<void> {
-  const noted = [...places].flatMap(([item, { id, exists: isThere }]) => {
+  const noted = [...targets].flatMap(([item, { id, exists: isThere }]) => {
     const others = isThere ? [] : (byDay.get(item.date) ?? [])
     return item.notes ? { item, notes: item.notes, ids: [id, ...others.map((event) => event.id)] } : []
   })
   const read = await readConfidentiality(tx, [...new Set(noted.flatMap(({ ids }) => ids))])
   const events = Map.groupBy(read, ({ id }) => id)
   for (const { item, notes, ids } of noted) {
-    const judged = checkMayPublish(
+    const checked = checkMayPublish(
       notes,
       ids.flatMap((id) => events.get(id) ?? []),
     )
-    if (judged.ok) continue
+    if (checked.ok) continue
     item.notesHeld = true
-    problems.push({ file: item.file, line: item.line, message: judged.failure.message })
+    problems.push({ file: item.file, line: item.line, message: checked.failure.message })
   }
 }
 
 /** Removes an event's description, links and call details, and lists them for a message; empty if there were none. */
-function takeAllButNotes(event: PlannedEvent): string {
+function stripAllButNotes(event: PlannedEvent): string {
   const { summary, links, joinUrl, joinDetails = '' } = event
   Object.assign(event, { summary: '', links: [], joinUrl: undefined, joinDetails: undefined })
   const lines = [...links.map(({ url }) => url), joinUrl, ...joinDetails.split('\n')].filter(Boolean)
@@ -149,14 +149,14 @@ export async function writeSeries(
  */
 export async function writeEventsAndNotes(
   writing: WriteContext,
-  places: EventTargets,
+  targets: EventTargets,
   seriesIds: ReadonlyMap<string, string>,
   before: (event: PlannedEvent) => Promise<void>,
 ): Promise<void> {
-  if (places.size === 0) return
+  if (targets.size === 0) return
   const { tx } = writing
   const slugOf = await createSlugGenerator(tx)
-  await writeInBatches([...places], {
+  await writeInBatches([...targets], {
     lengthOf: ([{ summary, notes = '' }]) => summary.length + notes.length,
     async prepare([planned, { id, exists: isThere }]) {
       await before(planned)

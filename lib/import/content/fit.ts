@@ -7,13 +7,13 @@ import { isTooSlowToParse } from '#lib/markdown/limits'
 import { clipped, hasVisibleText, prose, tagLimits, webAddress } from '#lib/text'
 
 /** Thrown for an item that can't be brought within the site's limits. */
-class Unfit extends Error {}
+class UnusableItemError extends Error {}
 
 const anyText = prose('The text', Number.POSITIVE_INFINITY)
-const cleaned = (text: string) => (text ? anyText.parse(text.toWellFormed().replace(/[^\P{Cc}\n\t]/gu, ' ')) : '')
+const cleanText = (text: string) => (text ? anyText.parse(text.toWellFormed().replace(/[^\P{Cc}\n\t]/gu, ' ')) : '')
 
 /** Brings an item's fields within the limits of the site's forms, so that organizers can edit it later. */
-class Fitting {
+class ItemFitter {
   readonly changes: string[] = []
 
   cut(text: string, what: string, most: number): string {
@@ -23,11 +23,11 @@ class Fitting {
   }
 
   line(text: string, what: string, most: number): string {
-    return this.cut(cleaned(text.slice(0, 10 * most)).replace(/\s+/g, ' '), what, most)
+    return this.cut(cleanText(text.slice(0, 10 * most)).replace(/\s+/g, ' '), what, most)
   }
 
   description(text: string): string {
-    const whole = cleaned(text.slice(0, 3000)).replace(/\s+/g, ' ')
+    const whole = cleanText(text.slice(0, 3000)).replace(/\s+/g, ' ')
     if (whole.length <= 300) return whole
     const start = leadingSentences(whole)
     this.changes.push(`A description has room for 300 characters, so we left out “${whole.slice(start.length).trim()}”`)
@@ -39,15 +39,18 @@ class Fitting {
   }
 
   title(text: string, most: number): string {
-    if (!hasVisibleText(text)) throw new Unfit('It has no title.')
+    if (!hasVisibleText(text)) throw new UnusableItemError('It has no title.')
     return this.line(text, 'title', most)
   }
 
   markdown(text: string, most: number = limits.text): string {
     if (text.length > most)
-      throw new Unfit(`It has more than ${most.toLocaleString('en-US')} characters. Split it, and import the parts.`)
-    if (isTooSlowToParse(text)) throw new Unfit('It has too many nested brackets, quotes, lists, or emphasis.')
-    return cleaned(text)
+      throw new UnusableItemError(
+        `It has more than ${most.toLocaleString('en-US')} characters. Split it, and import the parts.`,
+      )
+    if (isTooSlowToParse(text))
+      throw new UnusableItemError('It has too many nested brackets, quotes, lists, or emphasis.')
+    return cleanText(text)
   }
 
   url(text: string): string | undefined {
@@ -60,7 +63,7 @@ class Fitting {
   tags(written: readonly string[]): string[] {
     const all = written
       .map((tag) =>
-        cleaned(tag)
+        cleanText(tag)
           .replace(/[\s,]+/g, ' ')
           .trim(),
       )
@@ -73,20 +76,20 @@ class Fitting {
     return tags
   }
 
-  gathering<T extends EventDetails & { title: string }>(item: T): T {
+  eventOrSeries<T extends EventDetails & { title: string }>(item: T): T {
     return {
       ...item,
       title: this.title(item.title, 120),
       summary: this.markdown(this.cut(item.summary, 'description', limits.summary)),
       place: this.optional(item.place, 'place', 200),
       joinUrl: item.joinUrl && this.url(item.joinUrl),
-      joinDetails: this.cut(cleaned(item.joinDetails ?? ''), 'details for joining', 1000),
+      joinDetails: this.cut(cleanText(item.joinDetails ?? ''), 'details for joining', 1000),
     }
   }
 
   event(written: PlannedEvent, now: Date): PlannedEvent {
-    const event = this.gathering(written)
-    if (!isDate(event.date)) throw new Unfit('Its date is too far away.')
+    const event = this.eventOrSeries(written)
+    if (!isDate(event.date)) throw new UnusableItemError('Its date is too far away.')
     if (event.startTime && (!event.endTime || event.endTime === event.startTime)) {
       event.endTime = `${String((Number(event.startTime.slice(0, 2)) + 1) % 24).padStart(2, '0')}${event.startTime.slice(2)}`
       this.changes.push('It has no end, so we made it an hour long.')
@@ -117,10 +120,10 @@ class Fitting {
       case 'event':
         return this.event(item, now)
       case 'series':
-        return this.gathering(item)
+        return this.eventOrSeries(item)
       case 'resource': {
         const url = item.url && this.url(item.url)
-        if (item.url && !url) throw new Unfit(this.changes.pop())
+        if (item.url && !url) throw new UnusableItemError(this.changes.pop())
         const [description, author] = [this.description(item.description), this.optional(item.author, 'author', 120)]
         return { ...item, title: this.title(item.title, 200), url, description, author, tags: this.tags(item.tags) }
       }
@@ -142,11 +145,11 @@ class Fitting {
       }
       case 'tag': {
         const [title] = this.tags([item.title])
-        if (!title) throw new Unfit(this.changes.pop())
+        if (!title) throw new UnusableItemError(this.changes.pop())
         return {
           ...item,
           title,
-          definition: cleaned(item.definition),
+          definition: cleanText(item.definition),
           source: (item.source && this.url(item.source)) ?? null,
         }
       }
@@ -165,11 +168,11 @@ class Fitting {
 
 /** Brings an item within the site's limits and lists the changes, or returns why that is impossible. */
 export function fitToSiteLimits(item: Item, now: Date): { item: Item; changes: string[] } | { unfit: string } {
-  const fitting = new Fitting()
+  const fitting = new ItemFitter()
   try {
     return { item: fitting.item(item, now), changes: fitting.changes }
   } catch (error) {
-    if (error instanceof Unfit) return { unfit: error.message }
+    if (error instanceof UnusableItemError) return { unfit: error.message }
     throw error
   }
 }

@@ -9,7 +9,7 @@ const board = { ours: 'board', path: paths.events() }
 const page = { ours: 'events page', path: paths.events() }
 
 /** The services that a community may have used before this site, matched by host and path. */
-const tools: readonly Tool[] = [
+const oldTools: readonly Tool[] = [
   { address: /^(?:forms\.gle|docs\.google\.com\/forms|goo\.gl\/forms)\//, name: 'Google Form', ...form },
   {
     address: /^(?:[\w-]+\.)*(?:typeform\.com|tally\.so|forms\.office\.com|eepurl\.com|list-manage\.com)\//,
@@ -22,7 +22,7 @@ const tools: readonly Tool[] = [
   { address: /^(?:[\w-]+\.)*eventbrite\.[a-z.]+\//, name: 'Eventbrite page', ...page },
 ]
 
-const toolAt = (url: string) => tools.find(({ address }) => address.test(url.replace(/^https?:\/\/(?:www\.)?/i, '')))
+const toolAt = (url: string) => oldTools.find(({ address }) => address.test(url.replace(/^https?:\/\/(?:www\.)?/i, '')))
 const link =
   /(?<!!)\[([^[\]\n]{1,300})\]\(<?(https?:[^\s()<>]+)>?(?: "[^"\n]*")?\)|<?(https?:\/\/[^\s<>()[\]]*[^\s<>()[\].,;:!?*_\\])>?/g
 const namesTool = /google|typeform|trello|luma|lu\.ma|meetup\.com|on meetup|eventbrite|^https?:/i
@@ -30,23 +30,23 @@ const namesTool = /google|typeform|trello|luma|lu\.ma|meetup\.com|on meetup|even
 /**
  * The site texts that tell people how to take part. Other texts, such as the credits, may link to other communities.
  */
-const invites = /^(?:about|format|call)$/
+const participationFields = /^(?:about|format|call)$/
 
 /** Reports links to a form, board or event page that this site replaces. With `replaces`, also changes them. */
 export function findOldLinks(items: readonly Item[], replaces: boolean, now: Date): Problem[] {
   return items.flatMap((item) => {
     const messages =
-      item.kind === 'text' && invites.test(item.field)
-        ? inText(item, replaces)
+      item.kind === 'text' && participationFields.test(item.field)
+        ? checkTextLinks(item, replaces)
         : item.kind === 'event'
-          ? inEvent(item, replaces, now)
+          ? checkEventLinks(item, replaces, now)
           : []
     const code = !replaces && { code: 'old-link' as const }
     return [...new Set(messages)].map((message) => ({ file: item.file, line: item.line, message, ...code }))
   })
 }
 
-function inText(item: PlannedText, replaces: boolean): string[] {
+function checkTextLinks(item: PlannedText, replaces: boolean): string[] {
   const messages: string[] = []
   const changed = item.text.replace(link, (all, words = '', target?: string, bare?: string) => {
     const url = target ?? bare ?? ''
@@ -69,7 +69,7 @@ function inText(item: PlannedText, replaces: boolean): string[] {
  * Reports or removes an event's links to old event pages. Past calendar events are skipped: they all have one, and it
  * is harmless.
  */
-function inEvent(event: PlannedEvent, replaces: boolean, now: Date): string[] {
+function checkEventLinks(event: PlannedEvent, replaces: boolean, now: Date): string[] {
   if (event.fromCalendar && event.date < dayOf(now, event.timeZone)) return []
   const old = event.links.flatMap(({ url }) => {
     const tool = toolAt(url)

@@ -35,7 +35,7 @@ export type Content = {
 }
 
 /** Matches repository files, such as a license or a template, that are not about the community. */
-const aboutRepository =
+const repositoryFile =
   /(?:^|\/)(?:(?:contributing|licen[cs]e|copying|changelog|\w*[-_]?template)\.\w+|(?:package|package-lock|tsconfig)\.json|robots\.txt)$|(?:^|\/)_?(?:templates|layouts|includes)\//i
 
 /** Whether `file` is `path` itself or inside that folder. An empty `path` matches every file. */
@@ -67,7 +67,7 @@ export async function readContent(
   for (const [at, { file, text }] of texts.entries()) {
     await yieldIfBusy()
     if (at % 100 === 99) onProgress({ done: at, total: texts.length, reading: true })
-    const said = content.problems.length
+    const problemsBefore = content.problems.length
     const asked = new Set<Question['name']>()
     const reading: ReaderContext = {
       ...{ file, root: source.name ?? '', now: site.now, dayFirst, timeZone: zone ?? site.timeZone },
@@ -93,7 +93,7 @@ export async function readContent(
         chosen,
       )) ?? {}
     if (as) content.files.push({ file, as })
-    if (items.length === 0 && content.problems.length === said)
+    if (items.length === 0 && content.problems.length === problemsBefore)
       reading.warn(null, 'We found nothing to import in this file.')
     for (const item of items) {
       content.items.push(item)
@@ -114,7 +114,7 @@ const onlyOne = <T>(values: ReadonlySet<T>) => (values.size === 1 ? [...values][
 /** Decodes the readable files and reports the others. Also collects the date orders and time zones that they use. */
 async function loadTexts(source: Source, { problems, pictures }: Content) {
   const wanted = source.files.filter(({ path: file, size }) => {
-    const message = source.name === null ? null : reasonAgainst(file, size, source)
+    const message = source.name === null ? null : skipReasonOf(file, size, source)
     if (message) problems.push({ file, line: null, message })
     return message === null
   })
@@ -146,11 +146,11 @@ async function loadTexts(source: Source, { problems, pictures }: Content) {
 }
 
 /** Why a file in a folder is skipped; null if it is read. Empty for a picture, which a text may use. */
-function reasonAgainst(file: string, size: number, { vaults }: Source): string | null {
+function skipReasonOf(file: string, size: number, { vaults }: Source): string | null {
   if (pictureFile.test(file)) return ''
   if (/\.xlsx$/i.test(file)) return 'If this is a list of people, import it by itself, and say whether they agreed.'
   if (!hasKnownExtension(file)) return 'We don’t read this kind of file, so we left it out.'
-  if (aboutRepository.test(file) && !vaults.some((vault) => isWithin(file, vault)))
+  if (repositoryFile.test(file) && !vaults.some((vault) => isWithin(file, vault)))
     return 'This seems to be about the files, not the community. To import it, choose it by itself.'
   return size > mostBytes ? tooManyBytes : null
 }

@@ -1,17 +1,17 @@
 import type { PlannedEvent } from '#lib/import/model'
 
-const aboutText =
+const documentWords =
   /(?<!\p{L})(?:(?:meeting )?(?:agenda|minutes|notes)|recap|tagesordnung|protokoll)(?: (?:of|for|from))?(?!\p{L})/giu
 
 /** A title, normalized for comparison and without words like "Agenda" or "Minutes". Empty for a placeholder. */
 const subjectOf = ({ title, hasPlaceholderTitle }: PlannedEvent) =>
   (hasPlaceholderTitle ? '' : title)
-    .replace(aboutText, '')
+    .replace(documentWords, '')
     .replace(/[^\p{L}\p{N}]/gu, '')
     .toLowerCase()
 
 /** Whether two files of one day can be about the same meeting, such as its agenda and its minutes. */
-function agree(one: PlannedEvent, other: PlannedEvent): boolean {
+function mayBeSameMeeting(one: PlannedEvent, other: PlannedEvent): boolean {
   const [a, b] = [subjectOf(one), subjectOf(other)]
   const isPair = !one.notes !== !other.notes
   const sameTime = !one.startTime || !other.startTime || one.startTime === other.startTime
@@ -19,18 +19,19 @@ function agree(one: PlannedEvent, other: PlannedEvent): boolean {
 }
 
 /** A day with more events than this is not searched for matches. */
-const mostOfDay = 20
+const maxEventsPerDay = 20
 
 /** Gives events the same key if they are about the same meeting. One that matches several meetings keeps its own. */
 export function matchMeetings(events: readonly PlannedEvent[]): void {
   const texts = events.filter(({ fromCalendar }) => !fromCalendar)
   for (const ofDay of Map.groupBy(texts, ({ date }) => date).values()) {
-    if (ofDay.length > mostOfDay) continue
+    if (ofDay.length > maxEventsPerDay) continue
     for (const [at, event] of ofDay.entries()) {
-      const same = ofDay.filter((other) => agree(event, other) || other === event)
+      const same = ofDay.filter((other) => mayBeSameMeeting(event, other) || other === event)
       const first = same.find((other) => ofDay.indexOf(other) < at)
-      const isClear = (some: PlannedEvent) => ofDay.every((other) => same.includes(other) || !agree(some, other))
-      if (first && isClear(first) && same.every((other) => other === first || agree(first, other)))
+      const isClear = (some: PlannedEvent) =>
+        ofDay.every((other) => same.includes(other) || !mayBeSameMeeting(some, other))
+      if (first && isClear(first) && same.every((other) => other === first || mayBeSameMeeting(first, other)))
         event.key = first.key
     }
   }

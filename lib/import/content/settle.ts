@@ -54,22 +54,22 @@ export async function decideOutcomes(
       const first = firsts.get(item.key)
       if (first?.kind === 'text' && item.kind === 'text' && first.text !== item.text)
         return { item, outcome: 'excluded', note: `We took this text from ${formatOrigin(first)}.` }
-      if (first) join(first, item)
+      if (first) mergeDuplicate(first, item)
       else firsts.set(item.key, item)
       return first
         ? { item, outcome: 'repeated', note: `Same as ${formatOrigin(first)}` }
         : { item, outcome: 'new', note: '' }
     })
   for (const problem of findOldLinks([...firsts.values()], options.replaceLinks ?? false, now)) problems.push(problem)
-  const unsaid = [...firsts.values()]
+  const withoutMode = [...firsts.values()]
     .filter((item) => item.kind === 'event' || item.kind === 'series')
     .filter(({ mode }) => !mode)
-  for (const event of unsaid) event.mode = options.mode ?? 'in-person'
-  if (unsaid[0] && !options.mode) {
-    const which = unsaid.length === 1 ? 'this event was' : `this event and ${unsaid.length - 1} more were`
+  for (const event of withoutMode) event.mode = options.mode ?? 'in-person'
+  if (withoutMode[0] && !options.mode) {
+    const which = withoutMode.length === 1 ? 'this event was' : `this event and ${withoutMode.length - 1} more were`
     problems.push({
-      file: unsaid[0].file,
-      line: unsaid[0].line,
+      file: withoutMode[0].file,
+      line: withoutMode[0].line,
       message: `Nothing says whether ${which} online. We chose in person.`,
     })
   }
@@ -90,7 +90,7 @@ export async function decideOutcomes(
 }
 
 /** Merges a duplicate's additional details into the first item. */
-function join(first: Item, again: Item): void {
+function mergeDuplicate(first: Item, again: Item): void {
   const both = (one = '', other = '') =>
     one.length > 100_000 || one.includes(other) ? one : `${one}\n\n${other}`.trim()
   if (first.kind === 'resource' && again.kind === 'resource' && (first.status || !again.status)) {

@@ -6,7 +6,7 @@ import { defaultSite, siteTextKind } from '#lib/site/view'
 import { defaultSiteTexts } from '#lib/site/view-default-texts'
 import { unwrapOrAbort, type WriteContext } from './writing.ts'
 
-const words = (text: string) => text.replace(/\s+/g, ' ').trim()
+const collapseSpaces = (text: string) => text.replace(/\s+/g, ' ').trim()
 
 /** Excludes the texts that the site has already customized, unless the organizer wants them replaced. */
 export async function compareTexts(
@@ -18,9 +18,9 @@ export async function compareTexts(
   for (const verdict of verdicts) {
     const { field, text } = verdict.item
     const isSetting = field === 'name' || field === 'frequency' || field === 'topics'
-    const own = words(isSetting ? [site?.[field] ?? ''].flat().join('\n') : texts[field].markdown)
-    const isOwn = own !== '' && (isSetting || own !== words(defaultSiteTexts[field]))
-    if (own === words(text)) verdict.outcome = 'known'
+    const own = collapseSpaces(isSetting ? [site?.[field] ?? ''].flat().join('\n') : texts[field].markdown)
+    const isOwn = own !== '' && (isSetting || own !== collapseSpaces(defaultSiteTexts[field]))
+    if (own === collapseSpaces(text)) verdict.outcome = 'known'
     else if (isOwn && replaces) verdict.note = 'Replaces yours.'
     else if (isOwn)
       Object.assign(verdict, { outcome: 'excluded', note: 'You have your own, so we keep it.', siteHasOwn: true })

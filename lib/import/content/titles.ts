@@ -7,7 +7,7 @@ import { clipped } from '#lib/text'
 
 /** Gives each page a key and a unique title, since `[[links]]` refer to pages by title. */
 export function assignUniqueTitles(pages: readonly PlannedEntry[]): void {
-  const ways = [
+  const suffixChoices = [
     // Study notes get the suffix, so that a page on the same subject keeps the plain title.
     (page: PlannedEntry) => (page.type === 'study-notes' ? entryKinds[page.type].toLowerCase() : ''),
     (page: PlannedEntry) => page.file.split('/').at(-2) ?? '',
@@ -17,11 +17,19 @@ export function assignUniqueTitles(pages: readonly PlannedEntry[]): void {
   for (const same of Map.groupBy(pages, ({ title }) => title.toLowerCase()).values()) {
     const copies = Map.groupBy(same, ({ markdown }) => markdown)
     const different = [...copies.values()].flatMap(([first]) => first ?? [])
-    const way =
-      different.length > 1 ? ways.find((one) => new Set(different.map(one)).size === different.length) : undefined
+    const suffixOf =
+      different.length > 1
+        ? suffixChoices.find((one) => new Set(different.map(one)).size === different.length)
+        : undefined
     for (const page of same) {
-      const suffix = way?.(copies.get(page.markdown)?.[0] ?? page) ?? ''
-      page.key = ['entry', page.type, page.title.toLowerCase(), page.day ?? '', way === ways[0] ? '' : suffix].join(':')
+      const suffix = suffixOf?.(copies.get(page.markdown)?.[0] ?? page) ?? ''
+      page.key = [
+        'entry',
+        page.type,
+        page.title.toLowerCase(),
+        page.day ?? '',
+        suffixOf === suffixChoices[0] ? '' : suffix,
+      ].join(':')
       if (suffix) page.title = `${clipped(page.title, 80)} (${suffix.slice(-35)})`
     }
   }
