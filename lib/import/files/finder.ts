@@ -1,7 +1,7 @@
 import { posix } from 'node:path'
 
 /** Extensions to try, since site generators and notes apps omit or change them in links. */
-const endings = ['', '.md', '.markdown', '.txt', '/README.md', '/index.md']
+const extensions = ['', '.md', '.markdown', '.txt', '/README.md', '/index.md']
 
 /**
  * Returns a function that resolves a link to a file: relative to the linking file, to the root, or, as Obsidian does,
@@ -18,7 +18,7 @@ export function fileFinder(paths: readonly string[]): (target: string, from: str
     const wanted = target.normalize().replace(/\.html?$|\/$/, '')
     if (!wanted) return null
     const among = (files: Map<string, string>, folder: string) =>
-      endings.map((ending) => files.get(posix.join(folder, wanted + ending).toLowerCase())).find(Boolean)
+      extensions.map((ending) => files.get(posix.join(folder, wanted + ending).toLowerCase())).find(Boolean)
     return among(whole, posix.dirname(from)) ?? among(whole, '.') ?? among(byEnd, '.') ?? null
   }
 }

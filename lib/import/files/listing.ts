@@ -3,7 +3,7 @@ import { limits, megabytes } from '#lib/import/view'
 import { UnreadableError } from './refusal.ts'
 
 /** Matches hidden, temporary and generated files, which are ignored. */
-const litter = /(?:^|\/)(?:\.|~\$|(?:__MACOSX|node_modules|_site|Thumbs\.db|desktop\.ini)(?:\/|$))/i
+const ignoredPath = /(?:^|\/)(?:\.|~\$|(?:__MACOSX|node_modules|_site|Thumbs\.db|desktop\.ini)(?:\/|$))/i
 
 /** Collects the files of a folder or an archive, within the limits. */
 export class FileListing {
@@ -21,7 +21,7 @@ export class FileListing {
   wants(path: string): boolean {
     const vault = /^(?!__MACOSX)(.*\/)?\.obsidian(?:\/|$)/.exec(path)
     if (vault) this.#vaults.add((vault[1] ?? '').normalize())
-    return !litter.test(path)
+    return !ignoredPath.test(path)
   }
 
   add({ path, size, read }: SourceFile): void {

@@ -27,21 +27,21 @@ export function openUpload(name: string, bytes: Buffer): Promise<Result<Source>>
 export function openPath(path: string): Promise<Result<Source>> {
   const name = basename(path)
   return catchUnreadable(async () => {
-    const stats = await stat(path).catch(denied(path))
+    const stats = await stat(path).catch(throwUnreadable(path))
     if (stats.isDirectory()) {
       const listing = new FileListing(name)
       await listFolder(path, '', listing)
       return ok(listing.source(false))
     }
-    const archive = stats.isFile() && isArchive(name, await startOf(path)) && (await openZip(name, path))
+    const archive = stats.isFile() && isArchive(name, await readFirstBytes(path)) && (await openZip(name, path))
     if (archive) return ok(archive)
     // Cache the bytes, since a pipe can be read only once.
     let bytes: Promise<Buffer> | undefined
-    return oneFile(name, stats.size, () => (bytes ??= readFile(path).catch(denied(name))))
+    return oneFile(name, stats.size, () => (bytes ??= readFile(path).catch(throwUnreadable(name))))
   })
 }
 
-const denied = (file: string) => (error: NodeJS.ErrnoException) => {
+const throwUnreadable = (file: string) => (error: NodeJS.ErrnoException) => {
   const isMissing = error.code === 'ENOENT'
   throw new UnreadableError(
     file,
@@ -49,21 +49,23 @@ const denied = (file: string) => (error: NodeJS.ErrnoException) => {
   )
 }
 
-async function startOf(path: string): Promise<Buffer> {
-  const file = await open(path).catch(denied(path))
+async function readFirstBytes(path: string): Promise<Buffer> {
+  const file = await open(path).catch(throwUnreadable(path))
   return (await file.read(Buffer.alloc(4)).finally(() => file.close())).buffer
 }
 
 async function listFolder(root: string, folder: string, listing: FileListing): Promise<void> {
-  for (const entry of await readdir(join(root, folder), { withFileTypes: true }).catch(denied(folder || root))) {
+  for (const entry of await readdir(join(root, folder), { withFileTypes: true }).catch(
+    throwUnreadable(folder || root),
+  )) {
     const path = folder + entry.name
     const full = join(root, path)
     if (!listing.wants(path)) continue
     if (entry.isSymbolicLink()) listing.skipLink(path)
     else if (entry.isDirectory()) await listFolder(root, `${path}/`, listing)
     else if (entry.isFile()) {
-      const { size } = await stat(full).catch(denied(path))
-      listing.add({ path, size, read: () => readFile(full).catch(denied(path)) })
+      const { size } = await stat(full).catch(throwUnreadable(path))
+      listing.add({ path, size, read: () => readFile(full).catch(throwUnreadable(path)) })
     }
   }
 }
