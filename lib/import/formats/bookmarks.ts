@@ -9,22 +9,28 @@ import { resourceOf } from './resource.ts'
 export const bookmarksStart =
   /^(?:<\?xml[^>]*>\s*)?<!DOCTYPE NETSCAPE-Bookmark|^<[\s\S]*<title>\s*(?:Pocket Export|Instapaper: Export)/i
 
-const deepest = 20
+const maxDepth = 20
 const chunkSize = 64 * 1024
 
-type Words = { text: string }
-type Bookmark = { line: number; attributes: Record<string, string>; folders: string[]; title: Words; note: Words }
+type TextBuffer = { text: string }
+type Bookmark = {
+  line: number
+  attributes: Record<string, string>
+  folders: string[]
+  title: TextBuffer
+  note: TextBuffer
+}
 
 /** Reads the links in a bookmarks file. The folders that contain a link become its tags. */
 export async function readBookmarks(text: string, { file }: ReaderContext): Promise<PlannedResource[]> {
   const bookmarks: Bookmark[] = []
   const folders: string[] = []
-  let heading: Words = { text: '' }
+  let heading: TextBuffer = { text: '' }
   /**
    * `into` collects the current text, and `noted` the text after a `<DD>`. The format leaves most tags unclosed, so the
    * next tag ends a text.
    */
-  let [into, noted]: (Words | undefined)[] = []
+  let [into, noted]: (TextBuffer | undefined)[] = []
   let [line, seen] = [1, 0]
   const parser = new Parser({
     onopentag(name, attributes) {
@@ -37,7 +43,7 @@ export async function readBookmarks(text: string, { file }: ReaderContext): Prom
       line += text.slice(seen, parser.startIndex).split('\n').length - 1
       seen = parser.startIndex
       ;[into, noted] = [{ text: '' }, { text: '' }]
-      bookmarks.push({ line, attributes, folders: folders.slice(0, deepest), title: into, note: noted })
+      bookmarks.push({ line, attributes, folders: folders.slice(0, maxDepth), title: into, note: noted })
     },
     ontext(words) {
       if (into) into.text += words

@@ -10,13 +10,13 @@ import { readMarkdown } from './markdown.ts'
 import { readTrello } from './trello.ts'
 
 /** `as` is the kind that a text was read as, which the organizer can override. */
-type Read = { items: Item[]; as?: TextKind }
+type ReadResult = { items: Item[]; as?: TextKind }
 
 type Format = {
-  endings?: RegExp
+  extensions?: RegExp
   /** Matches the start of the content. It takes precedence over the extension, since file names often mislead. */
   start?: RegExp
-  read: (text: string, reading: ReaderContext, chosen?: TextKind) => Promise<Read>
+  read: (text: string, reading: ReaderContext, chosen?: TextKind) => Promise<ReadResult>
 }
 
 /** Matches a text file without an extension, except names like CNAME and Makefile, and scripts. */
@@ -24,38 +24,41 @@ export const noExtension = /(?:^|\/)(?:README|(?![A-Z_-]+$|\w+file$)(?<!(?:^|\/)
 
 const formats: readonly Format[] = [
   {
-    endings: /\.(?:ics|ical|ifb)$/i,
+    extensions: /\.(?:ics|ical|ifb)$/i,
     start: /^BEGIN:VCALENDAR/i,
     read: async (text, reading) => ({ items: await readCalendar(text, reading) }),
   },
   {
-    endings: /\.opml$/i,
+    extensions: /\.opml$/i,
     start: /^(?:<\?xml[^>]*>\s*)?(?:<!--[^>]*>\s*)?<opml/i,
     read: async (text, reading) => ({ items: await readOpml(text, reading) }),
   },
-  { endings: /\.json$/i, start: /^(?:\{\s*"|\[\s*(?:\{|"https?:))/, read: readJson },
+  { extensions: /\.json$/i, start: /^(?:\{\s*"|\[\s*(?:\{|"https?:))/, read: readJson },
   { start: bookmarksStart, read: async (text, reading) => ({ items: await readBookmarks(text, reading) }) },
   {
-    endings: /\.[ct]sv$/i,
+    extensions: /\.[ct]sv$/i,
     read: async (text, reading, chosen) => ({ items: await readLinkTable(text, reading, chosen === 'links') }),
   },
-  { endings: htmlFile, start: htmlStart, read: readText },
-  { endings: textFile, read: readText },
-  { endings: noExtension, read: readText },
+  { extensions: htmlFile, start: htmlStart, read: readText },
+  { extensions: textFile, read: readText },
+  { extensions: noExtension, read: readText },
 ]
 
 /** Whether a file's extension is that of a format we can read. */
 export function hasKnownExtension(path: string): boolean {
-  return /\.xml$/i.test(path) || formats.some(({ endings }) => endings?.test(path))
+  return /\.xml$/i.test(path) || formats.some(({ extensions: endings }) => endings?.test(path))
 }
 
 /** The format of a text; undefined if it has none that we read. */
 export function formatOf(path: string, text: string): Format | undefined {
   const beginning = text.slice(0, 2000).trimStart()
-  return formats.find(({ start }) => start?.test(beginning)) ?? formats.find(({ endings }) => endings?.test(path))
+  return (
+    formats.find(({ start }) => start?.test(beginning)) ??
+    formats.find(({ extensions: endings }) => endings?.test(path))
+  )
 }
 
-async function readJson(text: string, reading: ReaderContext): Promise<Read> {
+async function readJson(text: string, reading: ReaderContext): Promise<ReadResult> {
   let json: unknown
   try {
     json = JSON.parse(text)
@@ -78,7 +81,7 @@ function lineOfError(text: string, message: string): number | null {
   return message.includes('end of JSON') ? lineAt(text.length) : null
 }
 
-async function readText(text: string, reading: ReaderContext, chosen?: TextKind): Promise<Read> {
+async function readText(text: string, reading: ReaderContext, chosen?: TextKind): Promise<ReadResult> {
   const most = isHtmlPage(reading.file, text) ? limits.htmlBytes : limits.markdownBytes
   if (text.length <= most) return readMarkdown(text, reading, chosen)
   reading.warn(null, `This text is over ${megabytes(most)}. Split it, and import each part.`)

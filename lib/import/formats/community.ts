@@ -10,10 +10,10 @@ import { meetingOfLine, meetingOfSection } from './meeting.ts'
 import type { Meetings } from './meeting-dates.ts'
 import { resourceKindOfHeading } from './resource.ts'
 
-type Part = Exclude<PlannedText['field'], 'name'> | 'events' | 'resources'
+type SitePart = Exclude<PlannedText['field'], 'name'> | 'events' | 'resources'
 
 /** Maps headings and file names to parts of the site. The first match wins. */
-const parts: readonly [RegExp, Part][] = [
+const parts: readonly [RegExp, SitePart][] = [
   [/^(?:code of )?conduct$|^coc$/i, 'conduct'],
   [/^privacy(?: policy)?$/i, 'privacy'],
   [/^(?:imprint|impressum|legal notice)$/i, 'imprint'],
@@ -34,7 +34,7 @@ const parts: readonly [RegExp, Part][] = [
 ]
 
 /** The part of a community's site that a heading or file name refers to; undefined if none. */
-export function sitePartOf(title: string): Part | undefined {
+export function sitePartOf(title: string): SitePart | undefined {
   const words = trimmedTextOf([
     {
       text: title
@@ -55,18 +55,23 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
   const { file } = reading
   const items: Item[] = []
   const texts = new Map<PlannedText['field'], RootContent[]>()
-  const setting = (field: PlannedText['field'], text: string, line: number) =>
+  const addText = (field: PlannedText['field'], text: string, line: number) =>
     items.push({ kind: 'text', key: `text:${field}`, file, line, title: textLabels[field], field, text })
 
   const ofFile = sitePartOf(baseNameOf(file))
   const [top] = root.children
   const isName = !ofFile && top !== undefined && !sitePartOf(top.title) && !findDate(top.title)
   const name = isName ? top.title : ofFile ? '' : (takeFrontMatter(data, 'title')?.text ?? '')
-  if (name) setting('name', name, top?.line ?? 1)
+  if (name) addText('name', name, top?.line ?? 1)
   const community = name || 'Meetup'
 
   /** Extracts events, resources and topics from a block, and returns what remains as site text. */
-  const sift = (block: RootContent, before: RootContent | undefined, section: Section, part: Part): RootContent[] => {
+  const extractItems = (
+    block: RootContent,
+    before: RootContent | undefined,
+    section: Section,
+    part: SitePart,
+  ): RootContent[] => {
     const lines = linesIn(block, document)
     if (lines.length > 0 && lines.every(isInternalLinkLine)) {
       const missing = lines
@@ -93,29 +98,31 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
       return part === 'resources' && listed.length === lines.length ? [] : [block]
     }
     if (block.type !== 'list' || !listsTopics(block, before ? textOf(before) : section.title)) return [block]
-    setting('topics', block.children.map(textOf).join('\n'), lineOf(block))
+    addText('topics', block.children.map(textOf).join('\n'), lineOf(block))
     return []
   }
 
-  const read = (section: Section, outer: Part): void => {
+  const read = (section: Section, outer: SitePart): void => {
     // Don't interpret the subsections of a legal text: a code of conduct has headings about many things.
     const isWhole = /^(?:conduct|privacy|imprint)$/.test(outer)
-    const said = isWhole ? undefined : dated.get(section)
+    const dateLine = isWhole ? undefined : dated.get(section)
     // A date in the body doesn't turn the whole README, or a part such as About, into an event.
     const isPart = () =>
       (section === top && isName) || (outer !== 'events' && (sitePartOf(section.title) ?? 'events') !== 'events')
     const event =
-      said && (said.line === section.line || !isPart()) && meetingOfSection(section, said, document, community)
+      dateLine &&
+      (dateLine.line === section.line || !isPart()) &&
+      meetingOfSection(section, dateLine, document, community)
     if (event) return void items.push(event)
     const named = isWhole ? undefined : sitePartOf(section.title)
     const part = named ?? outer
     const often = part === 'frequency' && howOften.exec(section.blocks.map(textOf).join(' '))?.[0]
-    if (often) setting('frequency', often.toLowerCase(), section.line)
-    const sifted = section.blocks.map((block, at) => sift(block, section.blocks[at - 1], section, part))
+    if (often) addText('frequency', often.toLowerCase(), section.line)
+    const remaining = section.blocks.map((block, at) => extractItems(block, section.blocks[at - 1], section, part))
     // Drop the sentence that introduces an extracted list.
     const introduces = (at: number) =>
-      sifted[at + 1]?.length === 0 && /[:,]$/.test(sifted[at]?.map(textOf).join('').trim() ?? '')
-    const kept = sifted.flatMap((blocks, at) => (introduces(at) ? [] : blocks))
+      remaining[at + 1]?.length === 0 && /[:,]$/.test(remaining[at]?.map(textOf).join('').trim() ?? '')
+    const kept = remaining.flatMap((blocks, at) => (introduces(at) ? [] : blocks))
     const field = part === 'events' || part === 'resources' || part === 'frequency' ? 'about' : part
     const all = texts.get(field) ?? []
     // Drop the heading that only names the text, since the site's page has its own.
@@ -128,7 +135,7 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
 
   for (const [field, blocks] of texts) {
     const text = toSiteMarkdown(blocks, document, field === 'conduct' ? 'article' : 'text')
-    if (text && blocks[0]) setting(field, text, lineOf(blocks[0]))
+    if (text && blocks[0]) addText(field, text, lineOf(blocks[0]))
   }
   return items
 }

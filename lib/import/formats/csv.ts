@@ -40,14 +40,14 @@ export async function readCsv(text: string, isKey = looksLikeAddress): Promise<R
       .toArray()
   } catch (error) {
     if (!(error instanceof CsvError)) throw error
-    if (rows.length <= maxRowsRead) return openQuote(lastLine + 1)
+    if (rows.length <= maxRowsRead) return unclosedQuote(lastLine + 1)
   }
   if (rows.length > maxRowsRead) return tooLong()
   const broken = rows.find((row) => holdsOtherRows(row, delimiter))
-  return broken ? openQuote(broken.line) : ok(rows)
+  return broken ? unclosedQuote(broken.line) : ok(rows)
 }
 
-const openQuote = (line: number) =>
+const unclosedQuote = (line: number) =>
   unreadable(`A quotation mark in line ${line} is never closed. Delete it and try again.`)
 
 /** Detects the delimiter: the one that yields the most key cells, or else the most frequent one. */

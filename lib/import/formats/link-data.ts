@@ -4,10 +4,10 @@ import { yieldIfBusy } from '#lib/import/pace'
 import { linkOf, warnOfOtherFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
 
-const deepest = 20
+const maxDepth = 20
 const chunkSize = 64 * 1024
 
-const container = /^(?:items|links|children|entries|data|results|resources|bookmarks|roots)$/i
+const containerKey = /^(?:items|links|children|entries|data|results|resources|bookmarks|roots)$/i
 
 /** Reads the links in an OPML outline, such as a feed reader's export. A link's parent outlines become its tags. */
 export async function readOpml(text: string, { file, warn }: ReaderContext): Promise<PlannedResource[]> {
@@ -21,7 +21,7 @@ export async function readOpml(text: string, { file, warn }: ReaderContext): Pro
         line += text.slice(seen, parser.startIndex).split('\n').length - 1
         seen = parser.startIndex
         const address = htmlurl || url || xmlurl
-        const tags = [...open.slice(0, deepest).map((outline) => outline.title), ...category.split(/[,/]/)]
+        const tags = [...open.slice(0, maxDepth).map((outline) => outline.title), ...category.split(/[,/]/)]
         open.push({ title: address ? '' : title, line, before: resources.length })
         if (address)
           resources.push(
@@ -57,7 +57,7 @@ export async function readLinkJson(json: unknown, { file, warn }: ReaderContext)
     await yieldIfBusy()
     if (typeof value === 'string' && /^https?:\/\/\S+$/.test(value))
       resources.push(resourceOf({ file, line: null, title: '', url: value, tags: groups }))
-    if (typeof value !== 'object' || value === null || depth > deepest) return
+    if (typeof value !== 'object' || value === null || depth > maxDepth) return
     if (Array.isArray(value)) {
       for (const item of value) await visit(item, groups, depth + 1)
       return
@@ -68,12 +68,12 @@ export async function readLinkJson(json: unknown, { file, warn }: ReaderContext)
     const parts = Object.entries(value).filter(([, inner]) => typeof inner === 'object')
     const before = resources.length
     // An object with a URL and a list of children is a collection, not a link.
-    if (url && !parts.some(([name]) => container.test(name))) {
+    if (url && !parts.some(([name]) => containerKey.test(name))) {
       resources.push(resourceOf({ ...link, file, line: null, tags: [...groups, ...link.tags] }))
       for (const name of fields.keys()) used.add(name)
     } else
       for (const [name, inner] of parts)
-        await visit(inner, [...groups, title || (container.test(name) ? '' : name)], depth + 1)
+        await visit(inner, [...groups, title || (containerKey.test(name) ? '' : name)], depth + 1)
     if (title && depth > 0 && resources.length === before)
       warn(null, `“${title}” has no web address, so we left it out.`)
   }

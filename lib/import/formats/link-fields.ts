@@ -20,7 +20,7 @@ const known = new Set(Object.values(linkFields).flat())
 export function linkOf(fields: ReadonlyMap<string, unknown>): Omit<ListedLink, 'file' | 'line'> {
   const texts = (wanted: readonly string[]) =>
     wanted.flatMap((name) => fields.get(name)).filter((text): text is string => typeof text === 'string' && text !== '')
-  const says = (answer: RegExp, wanted: readonly string[]) =>
+  const anyMatches = (answer: RegExp, wanted: readonly string[]) =>
     wanted.some((name) => answer.test(String(fields.get(name) ?? '')))
   const addresses = texts(linkFields.url)
   const [named = ''] = texts(linkFields.title)
@@ -28,8 +28,8 @@ export function linkOf(fields: ReadonlyMap<string, unknown>): Omit<ListedLink, '
   const isPinboard = !named && fields.has('extended')
   const [title = '', description] = [...(isPinboard ? [] : [named]), ...texts(linkFields.description)]
   const isPrivate =
-    says(/^(?!(?:no?|false|0)$)./i, linkFields.private) ||
-    says(/^(?:no?|false|0|private|hidden|unlisted)$/i, linkFields.public)
+    anyMatches(/^(?!(?:no?|false|0)$)./i, linkFields.private) ||
+    anyMatches(/^(?:no?|false|0|private|hidden|unlisted)$/i, linkFields.public)
   return {
     title,
     url: addresses.find((text) => /^https?:/i.test(text)) ?? addresses[0],

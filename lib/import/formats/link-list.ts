@@ -5,7 +5,7 @@ import { yieldIfBusy } from '#lib/import/pace'
 import { resourceKindOfHeading } from './resource.ts'
 
 /** Matches headings of sections about the list itself, such as its contents or license. */
-const housekeeping = /^(?:(?:table of )?contents|index|contribut.*|licen[cs]e|footnotes)$/i
+const metaHeading = /^(?:(?:table of )?contents|index|contribut.*|licen[cs]e|footnotes)$/i
 
 /** How many blocks are sampled to detect a list of links. */
 const sampleSize = 60
@@ -13,7 +13,7 @@ const sampleSize = 60
 /** Whether most of a text is list items with links. */
 export function isLinkList(document: Document): boolean {
   const lines = sectionsIn(document.root)
-    .filter(({ title }) => !housekeeping.test(title))
+    .filter(({ title }) => !metaHeading.test(title))
     .flatMap(({ blocks }) => blocks)
     .slice(0, sampleSize)
     .flatMap((block) => linesIn(block, document))
@@ -42,7 +42,7 @@ export async function readLinkList(document: Document): Promise<PlannedResource[
         (one) => !isInternalLinkLine(one) && trimmedTextOf(one.runs),
       )) {
         const [first] = line.runs
-        const isEntry = line.listed && !menus.has(block) && !housekeeping.test(heading)
+        const isEntry = line.listed && !menus.has(block) && !metaHeading.test(heading)
         if (isEntry && !hasLink(line) && first?.url === '')
           warn(line.line, `“${first.text}” has no web address, so we left it out.`)
         else if (isEntry && (hasLink(line) || resourceKindOfHeading(heading) === 'book'))

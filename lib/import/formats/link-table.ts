@@ -9,11 +9,12 @@ const isUrl = (cell = '') => /^(?:https?:\/\/|www\.)[^\s"]+$/i.test(cell)
 const hasEmail = ({ cells }: Row) => cells.some((cell) => looksLikeAddress(cell) && !isUrl(cell))
 
 /** Matches headers of a member list, which can have profile URLs and no email addresses. */
-const aboutPeople = /\b(?:e-?mail|members?|guests?|attendees?|profile|rsvp|phone|linkedin|(?:first|last|full) ?name)\b/i
+const peopleHeader =
+  /\b(?:e-?mail|members?|guests?|attendees?|profile|rsvp|phone|linkedin|(?:first|last|full) ?name)\b/i
 const profile = /\/(?:members?|users?|profiles?|in)\/[^/]+\/?$/
 
 /** Matches text with letters, except a single lowercase word such as "unread". */
-const likeTitle = /^(?![a-z_]+$).*\p{L}{2}/u
+const titlePattern = /^(?![a-z_]+$).*\p{L}{2}/u
 
 /** How many characters are sampled to detect a table of links. */
 const sampleSize = 65_536
@@ -43,13 +44,13 @@ function tableOf(all: readonly Row[]): Table | null {
   const url = maxBy(columns, (column) => urlsIn(column).length * (isNamed(column) ? 10 : 1)) ?? 0
   if (urlsIn(url).length < sample.length / (isNamed(url) ? 10 : 2)) return null
   const isOfPeople =
-    names.some((name) => aboutPeople.test(name)) ||
+    names.some((name) => peopleHeader.test(name)) ||
     sample.filter(hasEmail).length > sample.length / 4 ||
     urlsIn(url).every((address) => profile.test(address))
   const known = Object.values(linkFields).flat()
   const isWorded = (column: number) =>
     !known.includes(names[column] ?? '') &&
-    sample.some(({ cells }) => likeTitle.test(cells[column] ?? '') && !isUrl(cells[column]))
+    sample.some(({ cells }) => titlePattern.test(cells[column] ?? '') && !isUrl(cells[column]))
   const title = names.some((name) => linkFields.title.includes(name))
     ? -1
     : columns.find((column) => column !== url && isWorded(column))

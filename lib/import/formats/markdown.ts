@@ -30,7 +30,7 @@ function guessKind(document: Document, { dated }: Meetings): TextKind {
   if (values('type', 'layout', 'category', 'categories').some((word) => /^(?:event|meetup|meeting)s?$/i.test(word)))
     return 'notes'
   if (isTopicPage(document)) return 'topic'
-  const dates = [dateOfFile(document), ...dated.values()].map((said) => said?.written)
+  const dates = [dateOfFile(document), ...dated.values()].map((dateLine) => dateLine?.written)
   // Dates without a day don't prove a meeting: blogs and link lists are also organized by month.
   const onlyMonths = dates.every((date) => !date || date.onlyMonth)
   const goesByMonth = onlyMonths && (blogFolder.test(file) || isLinkList(document))
@@ -61,7 +61,7 @@ function guessKind(document: Document, { dated }: Meetings): TextKind {
 
 /** Reads a text as meeting notes. Notes without a date can't be an event, so they become a page. */
 async function readNotes(document: Document, meetings: Meetings): Promise<Item[]> {
-  const hasDay = (said?: DateLine | null) => Boolean(said && !said.written.onlyMonth)
+  const hasDay = (dateLine?: DateLine | null) => Boolean(dateLine && !dateLine.written.onlyMonth)
   const isInSection = meetings.dated.values().some(hasDay) && dateOfFile(document)?.written.onlyMonth
   if (meetings.dated.size >= 2 || isInSection) return readMeetings(document, meetings)
   const event = readMeeting(document)

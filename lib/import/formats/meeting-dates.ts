@@ -76,9 +76,9 @@ function firstDated(
   candidates: readonly (SourceLine | undefined)[],
   find: (text: string) => FoundDate | null,
 ): DateLine | null {
-  for (const said of candidates) {
-    const written = said && find(said.text)
-    if (written) return { text: said.text, line: said.line, written }
+  for (const candidate of candidates) {
+    const written = candidate && find(candidate.text)
+    if (written) return { text: candidate.text, line: candidate.line, written }
   }
   return null
 }
@@ -117,11 +117,11 @@ export function dateOfFile({ data, blocks, reading }: Document): DateLine | null
 }
 
 /** The context for a date without a year: a year mentioned above it, or else the date of the previous meeting. */
-type Above = { year?: number | undefined; date?: string | undefined }
+type DateContext = { year?: number | undefined; date?: string | undefined }
 
 const halfYear = 183 * 86_400_000
 
-function dayBelow(text: string, { year, date }: Above): FoundDate | null {
+function findDayInContext(text: string, { year, date }: DateContext): FoundDate | null {
   if (year || !date) return year ? findDay(text, year) : null
   const isNear = (written: FoundDate | null) =>
     Math.abs(Date.parse(written?.dates[0] ?? '') - Date.parse(date)) <= halfYear
@@ -135,10 +135,10 @@ function isOnlyDate({ text, written }: DateLine): boolean {
 }
 
 /** A section's own date: in its heading, in a labeled line, or alone in its first line. */
-function dateOfSection({ title, line, blocks }: Section, above: Above): DateLine | null {
+function dateOfSection({ title, line, blocks }: Section, above: DateContext): DateLine | null {
   const heading = { text: title, line }
   const { date, time } = factsIn(blocks)
-  const withDay = (text: string) => findDate(text) ?? dayBelow(text, above)
+  const withDay = (text: string) => findDate(text) ?? findDayInContext(text, above)
   const first = firstDated(openingLinesOf(blocks).slice(0, 1), withDay)
   const listsDates = () =>
     blocks.some((block) => /^(?:list|table)$/.test(block.type) && textOf(block).split('\n', 2).some(withDay))
@@ -146,7 +146,7 @@ function dateOfSection({ title, line, blocks }: Section, above: Above): DateLine
     firstDated([heading], findDate) ??
     firstDated([date, time], findLabeledDate) ??
     (first && isOnlyDate(first) ? first : null) ??
-    firstDated([heading, date], (text) => dayBelow(text, above))
+    firstDated([heading, date], (text) => findDayInContext(text, above))
   const month = day
     ? null
     : (firstDated([heading], (text) => monthOfName(text, above.year)) ?? firstDated([date], findMonth))
@@ -171,11 +171,11 @@ export async function findMeetings(document: Document): Promise<Meetings> {
   const { years, within }: Omit<Meetings, 'dated'> = { years: new Map(), within: new Map() }
   const onlyYear = (text: string) => (/^\P{L}{4,8}$/u.test(text.trim()) ? findYear(text) : undefined)
 
-  const walk = async (section: Section, own: DateLine | null, above: Above): Promise<[Section, DateLine][]> => {
+  const walk = async (section: Section, own: DateLine | null, above: DateContext): Promise<[Section, DateLine][]> => {
     await yieldIfBusy()
     const year = (own?.written.onlyMonth === undefined && own ? undefined : findYear(section.title)) ?? above.year
     years.set(section, year)
-    const inner: Above = { year, date: own?.written.dates[0] }
+    const inner: DateContext = { year, date: own?.written.dates[0] }
     const below: [Section, DateLine][] = []
     let before = section.blocks.at(-1)
     for (const child of section.children) {

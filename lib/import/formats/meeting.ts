@@ -41,25 +41,25 @@ import {
   weekday,
 } from './meeting-dates.ts'
 
-const saysNothing =
+const genericTitle =
   /^(?:(?:meeting |session )?(?:notes?|minutes|agenda)|readme|index|topics|events?|meetings?|\P{L}*)$/iu
-const saysNotes = /(?<![a-z])(?:notes|minutes|recap|protokoll)(?![a-z])/i
-const saysAgenda = /(?<![a-z])(?:agendas?|tagesordnung)(?![a-z])/i
+const notesWord = /(?<![a-z])(?:notes|minutes|recap|protokoll)(?![a-z])/i
+const agendaWord = /(?<![a-z])(?:agendas?|tagesordnung)(?![a-z])/i
 
 /** Whether a title is one that any meeting could have, such as "Meeting notes". */
-export const isGenericTitle = (title: string): boolean => saysNothing.test(title)
+export const isGenericTitle = (title: string): boolean => genericTitle.test(title)
 
 /** Whether a file is the announcement of an event, rather than its notes. */
-function announces({ data, reading, root }: Document, hasPlace: boolean): boolean {
+function isAnnouncementFile({ data, reading, root }: Document, hasPlace: boolean): boolean {
   const [top] = root.children
   // Notes often begin with the section "Agenda".
   const heading = root.children.length === 1 && !/^agenda$/i.test(top?.title ?? '') ? top?.title : ''
   const names = [baseNameOf(reading.file), `${data.get('title')?.values.join(' ') ?? ''} ${heading}`]
   // The most specific name decides, since a folder of notes can hold agendas.
-  const telling = [...names, ...reading.file.split('/').toReversed()].find(
-    (name) => saysNotes.test(name) || saysAgenda.test(name),
+  const decidingName = [...names, ...reading.file.split('/').toReversed()].find(
+    (name) => notesWord.test(name) || agendaWord.test(name),
   )
-  if (telling) return !saysNotes.test(telling)
+  if (decidingName) return !notesWord.test(decidingName)
   const kinds = ['type', 'layout', 'category', 'categories'].flatMap((name) => data.get(name)?.values ?? [])
   const isEvent = [...kinds, ...reading.file.split('/')].some((name) => /^_?(?:event|meetup)s?$/i.test(name))
   return isEvent && hasPlace && data.has('title')
@@ -68,18 +68,18 @@ function announces({ data, reading, root }: Document, hasPlace: boolean): boolea
 /** Reads a file about one meeting; null if it has no date. */
 export function readMeeting(document: Document): PlannedEvent | null {
   const { data, blocks, reading, root } = document
-  const said = dateOfFile(document)
+  const found = dateOfFile(document)
   const inPath = findDateInPath(`${reading.root}/${reading.file}`)
-  const date = said && resolveDate(said.written, said.line, reading, inPath)
+  const date = found && resolveDate(found.written, found.line, reading, inPath)
   if (!date) return null
-  if (said.line !== null && said.line === factsIn(blocks).created?.line)
+  if (found.line !== null && found.line === factsIn(blocks).created?.line)
     reading.warn(
-      said.line,
+      found.line,
       'We found only the day on which this page was created, and took it for the day of the meeting.',
     )
   if (inPath && !inPath.dates.includes(date))
     reading.warn(
-      said.line,
+      found.line,
       `The text says ${dateInWords(date)}, and the name says ${inPath.text}. We went by the text.`,
     )
   takeFrontMatter(data, 'event_date', 'start', 'when')
@@ -88,12 +88,12 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const end = takeFrontMatter(data, 'end_time', 'endtime', 'end')
   const time = takeFrontMatter(data, 'time', 'start_time', 'starttime') ?? inText.time
   const facts = {
-    date: said,
+    date: found,
     time,
     place: takeFrontMatter(data, 'location', 'venue', 'place', 'where') ?? inText.place,
   }
 
-  const isAnnouncement = announces(document, facts.place !== undefined)
+  const isAnnouncement = isAnnouncementFile(document, facts.place !== undefined)
 
   const [first] = openingLinesOf(blocks)
   const isHeading = first?.block.type === 'heading'
@@ -102,19 +102,19 @@ export function readMeeting(document: Document): PlannedEvent | null {
     first &&
     (isOnlyTop ||
       ((!inText.date || isHeading) &&
-        (first.text.includes(said.written.text) || (isHeading && meetingWords.test(first.text)))))
+        (first.text.includes(found.written.text) || (isHeading && meetingWords.test(first.text)))))
   const named = takeFrontMatter(data, 'title', 'name')?.text
   const usesFirst = isTitle && (!named || named === first.text)
   // If each meeting has its own folder with a README, the folder's name is the title.
   const folder = /^(?:readme|index)$/i.test(baseNameOf(reading.file)) ? reading.file.split('/').at(-2) : undefined
   const fromName = (folder ?? baseNameOf(reading.file))
-    .replace(said.written.text, '')
+    .replace(found.written.text, '')
     .replace(inPath?.text ?? '', '')
     .replace(/[-_]+/g, ' ')
   const titled = titleOf(
     named ?? (usesFirst ? first.text : fromName.replace(/\p{L}/u, (letter) => letter.toUpperCase())),
     date,
-    said.written,
+    found.written,
   )
 
   const isLabel = isOnlyTop && isGenericTitle(first.text)
@@ -122,8 +122,8 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const event = eventOf(document, {
     ...titled,
     date,
-    line: said.line,
-    onlyMonth: said.written.onlyMonth,
+    line: found.line,
+    onlyMonth: found.written.onlyMonth,
     facts,
     blocks: rest,
     isAnnouncement,
@@ -157,9 +157,9 @@ const labelOf = (name: string) =>
  * Strips the date and time from a title. If only generic words remain, generates a title from the date.
  * @param community - the name to put before a leading number, as in "03 Live Meet"
  */
-function titleOf(text: string, date: string, said: FoundDate, community = ''): Title {
+function titleOf(text: string, date: string, found: FoundDate, community = ''): Title {
   const name = community || 'Meetup'
-  const written = findDate(text)?.text ?? (text.includes(said.text) && said.text)
+  const written = findDate(text)?.text ?? (text.includes(found.text) && found.text)
   const rest = written ? text.replace(written, ' ') : text
   const bare = written ? rest.replace(findTimes(rest, date)?.text ?? '', ' ').replace(weekday, ' ') : rest
   const closed = trimmedTextOf([{ text: bare.replace(/\([\s,]*\)|\[\s*\]/g, ' ') }])
@@ -168,13 +168,13 @@ function titleOf(text: string, date: string, said: FoundDate, community = ''): T
   const title = trimmedTextOf([{ text: closed.replace(/(?:(?:^| )(?:on|of|for|from|in|at|@|am|vom))+$/i, '') }])
   const [, number, words] = /^#?(\d{1,3})\b[.:)\s\p{Pd}]*(.*)/u.exec(title) ?? []
   if (number && (community || !words)) return { title: `${name} #${number}${words ? `: ${words}` : ''}` }
-  const when = said.onlyMonth ? `in ${monthInWords(date)}` : `on ${dateInWords(date)}`
+  const when = found.onlyMonth ? `in ${monthInWords(date)}` : `on ${dateInWords(date)}`
   return isGenericTitle(title) ? { title: `${name} ${when}`, hasPlaceholderTitle: name === 'Meetup' } : { title }
 }
 
 type Title = Pick<PlannedEvent, 'title' | 'hasPlaceholderTitle'>
 
-type Draft = Title & {
+type EventParts = Title & {
   date: string
   line: number | null
   onlyMonth?: true | undefined
@@ -188,7 +188,7 @@ type Draft = Title & {
 
 function eventOf(
   document: Document,
-  { title, hasPlaceholderTitle, date, line, onlyMonth, facts, blocks, isAnnouncement, without }: Draft,
+  { title, hasPlaceholderTitle, date, line, onlyMonth, facts, blocks, isAnnouncement, without }: EventParts,
 ): PlannedEvent {
   const { reading } = document
   const when = eventTimeOf(date, facts.time?.text ?? facts.date?.text ?? '', facts.time?.line ?? line, reading)
@@ -206,7 +206,7 @@ function eventOf(
   // Drop those links, and generic labels of collapsible sections such as "Meeting Notes".
   const text = blocks.filter(
     (block) =>
-      !linked.get(block) && !(block.type === 'paragraph' && block.data?.isSummary && saysNothing.test(textOf(block))),
+      !linked.get(block) && !(block.type === 'paragraph' && block.data?.isSummary && genericTitle.test(textOf(block))),
   )
   const written = toSiteMarkdown(text, document, 'text')
   const whole = without
@@ -245,7 +245,7 @@ function onlyLinkIn(block: RootContent, document: Document): Link | null {
 }
 
 /** Matches labels of lists that are not discussion topics, such as the agenda or the attendees. */
-const overview = /^(?:(?:all|proposed|other) topics|topics|agenda|attendees|participants|present|epiphanies)$/i
+const nonTopicLabel = /^(?:(?:all|proposed|other) topics|topics|agenda|attendees|participants|present|epiphanies)$/i
 
 /** In notes without headings, turns each line right above a list into the heading of a topic. */
 function withHeadings(notes: string): string {
@@ -258,7 +258,7 @@ function withHeadings(notes: string): string {
         .replace(/:$/, '')
       if (line.endsWith('.') || (line.endsWith(':') && line.length > 60) || (all.endsWith('\n\n') && line.length > 100))
         return all
-      return `\n${overview.test(title) ? `**${title}**` : `## ${title}`}\n\n`
+      return `\n${nonTopicLabel.test(title) ? `**${title}**` : `## ${title}`}\n\n`
     }),
   )
     .replace(/\n{3,}/g, '\n\n')
@@ -268,11 +268,11 @@ function withHeadings(notes: string): string {
 /** The meeting that a dated section describes; null if its date is invalid. */
 export function meetingOfSection(
   section: Section,
-  said: DateLine,
+  found: DateLine,
   document: Document,
   community = '',
 ): PlannedEvent | null {
-  const date = resolveDate(said.written, said.line, document.reading)
+  const date = resolveDate(found.written, found.line, document.reading)
   if (!date) return null
   // Drop trailing horizontal rules, which only separate this meeting from the next.
   const all = blocksIn(section)
@@ -280,11 +280,11 @@ export function meetingOfSection(
   const facts = factsIn(section.blocks)
   const hasTime = facts.date && findTimes(facts.date.text, date)
   const event = eventOf(document, {
-    ...titleOf(section.title, date, said.written, community),
+    ...titleOf(section.title, date, found.written, community),
     date,
     line: section.line,
-    onlyMonth: said.written.onlyMonth,
-    facts: { ...facts, date: hasTime ? facts.date : said },
+    onlyMonth: found.written.onlyMonth,
+    facts: { ...facts, date: hasTime ? facts.date : found },
     blocks,
     isAnnouncement: community !== '' && blocks.every(({ type }) => type === 'paragraph'),
   })
@@ -326,8 +326,8 @@ export async function readMeetings(
   section = document.root,
 ): Promise<PlannedEvent[]> {
   await yieldIfBusy()
-  const said = meetings.dated.get(section)
-  const event = said && meetingOfSection(section, said, document)
+  const found = meetings.dated.get(section)
+  const event = found && meetingOfSection(section, found, document)
   if (event) return [event]
   const text = section.blocks.find((block) => /\p{L}/u.test(textOf(block)))
   if (text) document.reading.warn(lineOf(text), 'This text is under no date, so we left it out.')

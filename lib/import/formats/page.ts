@@ -90,11 +90,12 @@ function titleOfFile(file: string, lead: string): string {
 }
 
 function dayOfPage({ data, reading }: Document): string | undefined {
-  const said = takeFrontMatter(data, 'date', 'pubdate', 'publishdate', 'published_at', 'created')
+  const dateField = takeFrontMatter(data, 'date', 'pubdate', 'publishdate', 'published_at', 'created')
   const inPath = findDateInPath(reading.file)
-  const written = said ? findLabeledDate(said.text) : inPath
-  if (said && !written) reading.warn(said.line, `We can’t read the date “${said.text}”. Write it as 2024-03-02.`)
-  return (written && resolveDate(written, said?.line ?? null, reading, inPath)) ?? undefined
+  const written = dateField ? findLabeledDate(dateField.text) : inPath
+  if (dateField && !written)
+    reading.warn(dateField.line, `We can’t read the date “${dateField.text}”. Write it as 2024-03-02.`)
+  return (written && resolveDate(written, dateField?.line ?? null, reading, inPath)) ?? undefined
 }
 
 function tagsIn(data: FrontMatter, inVault: boolean): string[] {

@@ -30,7 +30,7 @@ export function findExport(paths: readonly string[]): string | null {
 }
 
 /** Thrown at the first defect in an export, since a partial import of a community is useless. */
-class Damage extends Error {
+class DamagedExportError extends Error {
   readonly origin: Origin
   constructor(origin: Origin, cause: string) {
     super(cause)
@@ -45,11 +45,11 @@ export async function readExport(files: readonly SourceFile[], root: string): Pr
   try {
     return await readCommunity((name) => {
       const file = byPath.get(folder + name) ?? emptyList(folder, name)
-      if (!file) throw new Damage({ file: folder + name, line: null }, 'This file is missing.')
+      if (!file) throw new DamagedExportError({ file: folder + name, line: null }, 'This file is missing.')
       return file
     })
   } catch (error) {
-    if (error instanceof Damage)
+    if (error instanceof DamagedExportError)
       return refusalAt({ ...error.origin, message: `${error.message} Export the community again.` })
     throw error
   }
@@ -81,7 +81,7 @@ async function readCommunity(fileOf: (name: string) => SourceFile): Promise<Resu
     line: name === 'site' ? null : (read.get(name)?.lineOf(at) ?? null),
   })
   const flaw = findIntegrityError(lists)
-  if (flaw) throw new Damage(originOf(flaw.list, flaw.at), flaw.cause)
+  if (flaw) throw new DamagedExportError(originOf(flaw.list, flaw.at), flaw.cause)
   const pictures = lists.pictures.map(({ id, ...size }) => {
     return { id, ...size, large: fileOf(pictureFile(id)), small: fileOf(pictureFile(id, 'small')) }
   })
@@ -104,36 +104,37 @@ async function readJson(file: SourceFile): Promise<{ text: string; value: unknow
     return { text, value: JSON.parse(text) }
   } catch (error) {
     const line = Number(/\(line (\d+)/.exec(String(error))?.[1]) || null
-    throw new Damage({ file: file.path, line }, 'This file is damaged or cut off.')
+    throw new DamagedExportError({ file: file.path, line }, 'This file is damaged or cut off.')
   }
 }
 
-function checked<Schema extends z.ZodType>(schema: Schema, value: unknown, origin: Origin): z.output<Schema> {
+function validate<Schema extends z.ZodType>(schema: Schema, value: unknown, origin: Origin): z.output<Schema> {
   const { success, data, error } = schema.safeParse(value)
   if (success) return data
   const { path = [], message = '' } = error.issues[0] ?? {}
-  throw new Damage(
+  throw new DamagedExportError(
     origin,
     `${path.length > 0 ? `“${path.join('.')}”` : 'This'} is not valid (${message.replace(/\.$/, '')}).`,
   )
 }
 
 async function readOne<Schema extends z.ZodType>(file: SourceFile, schema: Schema): Promise<z.output<Schema>> {
-  return checked(schema, (await readJson(file)).value, { file: file.path, line: null })
+  return validate(schema, (await readJson(file)).value, { file: file.path, line: null })
 }
 
 type List = { records: unknown[]; lineOf: (at: number) => number | null }
 
 async function readList(file: SourceFile, schema: z.ZodType): Promise<List> {
   const { text, value } = await readJson(file)
-  if (!Array.isArray(value)) throw new Damage({ file: file.path, line: null }, 'This file must hold a list.')
+  if (!Array.isArray(value))
+    throw new DamagedExportError({ file: file.path, line: null }, 'This file must hold a list.')
   // Each record is on its own line, unless the file was reformatted.
   const hasLines = text.trimEnd().split('\n').length === value.length + 2
   const lineOf = (at: number) => (hasLines ? at + 2 : null)
   const list: unknown[] = []
   for (const [at, record] of value.entries()) {
     await yieldIfBusy()
-    list.push(checked(schema, record, { file: file.path, line: lineOf(at) }))
+    list.push(validate(schema, record, { file: file.path, line: lineOf(at) }))
   }
   return { records: list, lineOf }
 }

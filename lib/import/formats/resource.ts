@@ -14,7 +14,7 @@ const kinds: readonly [RegExp, ResourceKind][] = [
 ]
 
 /** Matches generic headings and default bookmark folders, which are useless as tags. */
-const vague =
+const genericTag =
   /^(?:(?:useful |other |more |miscellaneous )?(?:links|resources|references|reading|bookmarks)|(?:bookmarks?|favou?rites)[ _](?:bar|menu|toolbar)|(?:mobile|unsorted) bookmarks|favou?rites|toolbar|unfiled|unsorted|unread|archive|imported|misc\w*|others?|general|by \w+|.*\?)$/i
 
 const person = String.raw`\p{Lu}[\p{L}.'’-]*(?: \p{Lu}[\p{L}.'’-]*){1,2}`
@@ -35,7 +35,7 @@ export type ListedLink = Origin & {
 }
 
 /** Generic link words, such as "click here", that don't name their target. */
-const pointers = new Set(
+const genericLinkWords = new Set(
   `a an the this that these my our it its one of for to and on at here there link links url source sources see click read watch
   more also original full official related another other example examples diagram picture image page site website home homepage
   index blog post article paper pdf video talk slides recording demo code repo docs documentation details info download untitled new tab
@@ -45,10 +45,10 @@ const pointers = new Set(
 const isAddress = (title: string) => /^(?:https?:\/\/|www\.)\S+$/i.test(title)
 
 /** Whether a title is meaningless without the text around it. */
-function isWeak(title: string): boolean {
+function isMeaningless(title: string): boolean {
   // A number alone is a footnote mark. Next to a word, a number makes the title specific.
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
-  return isAddress(title) || /^\W*\d\d?\W*$/.test(title) || words.every((word) => pointers.has(word))
+  return isAddress(title) || /^\W*\d\d?\W*$/.test(title) || words.every((word) => genericLinkWords.has(word))
 }
 
 /** A title from the hyphenated words at the end of a URL, or else the shortened URL. */
@@ -78,11 +78,11 @@ export function resourceOf({ title: written, description = '', tags, ...listed }
     kind: 'resource',
     key: `resource:${listed.url ?? `${type}:${title.toLowerCase()}`}`,
     title,
-    status: listed.status ?? (listed.url && isWeak(named) ? 'suggested' : undefined),
+    status: listed.status ?? (listed.url && isMeaningless(named) ? 'suggested' : undefined),
     type,
     author: listed.author ?? author,
     year: year ? Number(year) : listed.year,
     description,
-    tags: tags.filter((tag) => !resourceKindOfHeading(tag) && !vague.test(tag)),
+    tags: tags.filter((tag) => !resourceKindOfHeading(tag) && !genericTag.test(tag)),
   }
 }

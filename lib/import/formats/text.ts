@@ -7,7 +7,7 @@ const windowsCharacters = windows.decode(Uint8Array.from({ length: 256 }, (_, by
 export function decodeText(bytes: Buffer): string | null {
   const text = decode(bytes).replace(/\r{1,2}\n?/g, (end) => (end === '\r\r' ? '\n\n' : '\n'))
   // Concatenated files have byte order marks in the middle, and DOS programs end a file with Ctrl-Z.
-  return text.includes('\0') ? null : repair(text).replaceAll('\uFEFF', '').replaceAll('\x1A', '')
+  return text.includes('\0') ? null : repairMojibake(text).replaceAll('\uFEFF', '').replaceAll('\x1A', '')
 }
 
 function decode(bytes: Buffer): string {
@@ -27,7 +27,7 @@ function decode(bytes: Buffer): string {
 }
 
 /** Restores UTF-8 that was read as Windows-1252, such as "JosÃ©". */
-function repair(text: string): string {
+function repairMojibake(text: string): string {
   return text.replace(/[\xC2-\xF4][\x80-\u2122]{1,200}/g, (run) => {
     const codes = [...run].map((character) => windowsCharacters.indexOf(character))
     const bytes = Buffer.from(codes)

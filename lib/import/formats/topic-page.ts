@@ -46,9 +46,10 @@ export function readTopicPage(document: Document): Item[] {
     if (kind) part = kind
     else if (place !== undefined || part === 'curve') {
       part = 'curve'
-      const said = place ?? text
-      stage ??= stageOrder.find((one) => said.toLowerCase().replace(' ', '-').startsWith(one.replace(/s$/, ''))) ?? null
-      if (said && !stage) warn(line.line, `“${said}” isn’t a place on the adoption curve, so we left it out.`)
+      const stageText = place ?? text
+      stage ??=
+        stageOrder.find((one) => stageText.toLowerCase().replace(' ', '-').startsWith(one.replace(/s$/, ''))) ?? null
+      if (stageText && !stage) warn(line.line, `“${stageText}” isn’t a place on the adoption curve, so we left it out.`)
     } else if (part === 'definition') {
       if (url && /^source\b/i.test(text)) source = url
       else definition.push(whole)

@@ -64,17 +64,20 @@ export async function readTrello(json: unknown, reading: ReaderContext): Promise
       continue
     }
     const steps = inOrder(checklists.get(card.id) ?? []).flatMap(({ checkItems }) => inOrder(checkItems))
-    const said = comments.get(card.id) ?? []
+    const cardComments = comments.get(card.id) ?? []
     // An export has only the board's last 1,000 actions.
-    if (card.badges.comments > said.length)
-      warn(null, `Trello’s export lacks ${card.badges.comments - said.length} of the comments on “${card.name}”.`)
+    if (card.badges.comments > cardComments.length)
+      warn(
+        null,
+        `Trello’s export lacks ${card.badges.comments - cardComments.length} of the comments on “${card.name}”.`,
+      )
     if (card.attachments.some(({ isUpload }) => isUpload))
       warn(null, `The files of “${card.name}” stay at Trello, where their links may need a sign-in.`)
     const labels = card.labels.flatMap(({ name }) => name || [])
     const details = [
       fieldToSiteMarkdown(card.desc.slice(0, 20_000), null, reading),
       steps.map(({ name, state }) => `- [${state === 'complete' ? 'x' : ' '}] ${name}`).join('\n'),
-      ...said
+      ...cardComments
         .slice(0, 100)
         .map(({ data }) => fieldToSiteMarkdown(data?.text.slice(0, 20_000) ?? '', null, reading).replace(/^/gm, '> ')),
       card.attachments.map(({ name, url }) => `- ${linkTo(name || url, url)}`).join('\n'),
