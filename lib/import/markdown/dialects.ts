@@ -54,12 +54,12 @@ export function toStandardMarkdown(text: string, reading: ReaderContext): string
 }
 
 /** Matches the template tags with which Jekyll and Hugo link to their own files. */
-const ownAddress =
+const internalLinkTag =
   /\{\{ ?["']([^"'\n]{1,300})["'] ?\| ?(?:relative_url|absolute_url|prepend: ?site\.\w+) ?\}\}|\{%-? ?(?:post_url|link) (\S{1,300}) ?-?%\}|\{\{[<%] ?(?:rel)?ref "([^"\n]{1,300})" ?[>%]\}\}|\{\{ ?site\.(?:base)?url ?\}\}/g
 
 /** Removes a site generator's template tags. A tag that stands for a URL is replaced with that URL. */
 export function withoutTemplateTags(written: string, firstLine: number, reading: ReaderContext): string {
-  const text = written.replace(ownAddress, '$1$2$3')
+  const text = written.replace(internalLinkTag, '$1$2$3')
   let [line, seen] = [firstLine, 0]
   return text.replace(templateTag, (tag, at: number) => {
     line += text.slice(seen, at).split('\n').length - 1

@@ -47,18 +47,18 @@ export async function parseDocument(
   partOf: (title: string) => string | undefined = () => undefined,
 ): Promise<Document> {
   const isHtml = isHtmlPage(reading.file, text)
-  const { data, body: written } = splitFrontMatter(shownIn(text, reading, isHtml), reading)
+  const { data, body: written } = splitFrontMatter(stripHiddenComments(text, reading, isHtml), reading)
   const urls = new Map<string, string>()
   const body = isHtml
     ? withoutTemplateTags(written, 1, reading)
     : withoutDefinitions(toStandardMarkdown(written, reading), urls)
   const blocks = isHtml ? blocksOfPage(body, reading) : []
-  const isNeeded = needOfPieces(partOf)
-  for (const piece of isHtml ? [] : piecesOf(body)) {
+  const isNeeded = pieceFilter(partOf)
+  for (const piece of isHtml ? [] : splitIntoPieces(body)) {
     await yieldIfBusy()
     const isWhole = isNeeded(piece)
     if (!isWhole) blocks.push(asCodeBlock(piece))
-    for (const block of parseMarkdown(isWhole ? piece : linksOf(piece), { urls, warn: reading.warn }))
+    for (const block of parseMarkdown(isWhole ? piece : onlyLinkLines(piece), { urls, warn: reading.warn }))
       blocks.push(block)
   }
   // Notion lists a page's properties below its title.
@@ -82,11 +82,11 @@ export async function parseDocument(
 /** Parses a short text embedded in another file, such as a description in a calendar. */
 export function parseField(text: string, reading: ReaderContext): RootContent[] {
   const urls = new Map<string, string>()
-  const body = withoutDefinitions(shownIn(text, reading, false), urls)
+  const body = withoutDefinitions(stripHiddenComments(text, reading, false), urls)
   return parseMarkdown({ text: body, line: 1 }, { urls, warn: reading.warn })
 }
 
-function shownIn(text: string, { warn }: ReaderContext, isHtml: boolean): string {
+function stripHiddenComments(text: string, { warn }: ReaderContext, isHtml: boolean): string {
   const { shown, lines } = withoutHidden(text, isHtml)
   if (lines[0]) warn(lines[0], `We left out a hidden comment${lines[1] ? `, and ${lines.length - 1} more` : ''}.`)
   // Replace no-break spaces, which web pages also put after # and -. Drop a single trailing space, which means nothing.
@@ -119,7 +119,7 @@ function blocksOfPage(html: string, reading: ReaderContext): RootContent[] {
  * Returns a test for whether the next piece must be parsed in full. A text far over the length limit is refused anyway,
  * so past that point only links or the start of another text can yield an item.
  */
-function needOfPieces(partOf: (title: string) => string | undefined): (piece: Piece) => boolean {
+function pieceFilter(partOf: (title: string) => string | undefined): (piece: Piece) => boolean {
   let [length, inList] = [0, false]
   return ({ text }) => {
     const wasInList = inList
@@ -144,7 +144,7 @@ function isMostlyLinks(text: string): boolean {
 }
 
 /** Reduces a piece to its lines with links, their continuation lines, and the headings above them. */
-function linksOf({ text, line }: Piece): Piece {
+function onlyLinkLines({ text, line }: Piece): Piece {
   const lines = text.split('\n')
   const hasLinks = linkLine.test(text)
   const lastHeading = lines.findLastIndex((one) => one.startsWith('#'))
@@ -158,7 +158,7 @@ function linksOf({ text, line }: Piece): Piece {
 }
 
 /** Splits a text into pieces before a heading, bullet or paragraph, but never inside code. */
-function* piecesOf(body: string): Generator<Piece> {
+function* splitIntoPieces(body: string): Generator<Piece> {
   let [start, startLine, offset, fence, wasEmpty, inPre] = [0, 1, 0, '', false, false]
   for (const [at, line] of body.split('\n').entries()) {
     const beginsBlock = wasEmpty ? /^(?!\s)/.test(line) : /^(?:#+|[*+-]|\d+\.)\s/.test(line)

@@ -69,13 +69,13 @@ export function takeFrontMatter(
 }
 
 /** Matches keys that only configure a site generator or a notes app. */
-const technical =
+const technicalKey =
   /^(?:layout|template|type|categor(?:y|ies)|permalink|slug|id|weight|order|toc|comments|lang(?:uage)?|cssclass(?:es)?|lastmod|updated|modified|(?:twitter|og|seo|nav|sidebar|redirect)[_:-].*)$/
 
 /** The unused front matter as a Markdown list, without technical keys. */
 export function unusedFrontMatterList(data: FrontMatter): string {
   return [...data]
-    .filter(([key]) => !technical.test(key))
+    .filter(([key]) => !technicalKey.test(key))
     .map(([, { name, values }]) => `- **${name.replaceAll('_', ' ')}:** ${values.join(', ').replace(/\s+/g, ' ')}`)
     .join('\n')
 }

@@ -15,7 +15,7 @@ const otherTags =
   template time title tt u var video wbr`.split(/\s+/)
 const known = new Set([...blockTags, ...otherTags])
 
-const deepest = 200
+const maxDepth = 200
 
 /** The name of the HTML tag that a text begins with; undefined if it is no known tag, such as `<String>`. */
 export function leadingTagOf(text: string): string | undefined {
@@ -102,14 +102,14 @@ function isTooNested(html: string): boolean {
   let depth = 0
   const counter = new Parser({
     onopentagname() {
-      if (++depth > deepest) counter.pause()
+      if (++depth > maxDepth) counter.pause()
     },
     onclosetag() {
-      if (depth <= deepest) depth--
+      if (depth <= maxDepth) depth--
     },
   })
   counter.write(html)
-  return depth > deepest
+  return depth > maxDepth
 }
 
 const elementsIn = ({ children }: Element): Element[] =>

@@ -7,12 +7,12 @@ import { type Document, lineOf, textOf } from './document.ts'
 import { externalUrlOf } from './tidy.ts'
 
 /** A span of text and the URL it links to. The URL is empty if the link has none or points to an imported file. */
-type Run = { text: string; url?: string; target?: string }
+type TextSpan = { text: string; url?: string; target?: string }
 
 /** A list item, table row or line that may describe a resource. `under` has the texts of its parent list items. */
-export type Line = { line: number; runs: Run[]; under: string[]; listed: boolean }
+export type Line = { line: number; runs: TextSpan[]; under: string[]; listed: boolean }
 
-function runsOf(node: Nodes, document: Document): Run[] {
+function runsOf(node: Nodes, document: Document): TextSpan[] {
   const target = node.type === 'link' ? node.url : undefined
   if (target !== undefined) {
     const [text, url] = [textOf(node).trim(), externalUrlOf(target)]
@@ -40,7 +40,7 @@ export function linesIn(node: RootContent, document: Document, under: string[] =
       return { line: lineOf(row), runs, under, listed: true }
     })
   if (node.type !== 'paragraph') return []
-  const lines: Run[][] = [[]]
+  const lines: TextSpan[][] = [[]]
   for (const run of runsOf(node, document))
     for (const [at, text] of (run.url === undefined ? run.text.split('\n') : [run.text]).entries()) {
       if (at > 0) lines.push([])
@@ -53,14 +53,14 @@ export function linesIn(node: RootContent, document: Document, under: string[] =
 
 /** Whether a line begins with a link, or has a bare URL. */
 function isOnlyLink({ runs }: Pick<Line, 'runs'>): boolean {
-  return runs.some(({ text, url }, at) => url && (isBare(text) || trimmedTextOf(runs.slice(0, at)) === ''))
+  return runs.some(({ text, url }, at) => url && (isBareUrl(text) || trimmedTextOf(runs.slice(0, at)) === ''))
 }
 
 export const hasLink = ({ runs }: Pick<Line, 'runs'>): boolean => runs.some(({ url }) => url)
-const isBare = (text: string) => /^(?:https?:\/\/|www\.)\S+$/.test(text)
+const isBareUrl = (text: string) => /^(?:https?:\/\/|www\.)\S+$/.test(text)
 
 /** The text of these spans, without leading and trailing dashes and colons. */
-export function trimmedTextOf(runs: readonly Run[]): string {
+export function trimmedTextOf(runs: readonly TextSpan[]): string {
   const text = runs
     .map((run) => run.text)
     .join('')
@@ -72,11 +72,11 @@ export function trimmedTextOf(runs: readonly Run[]): string {
 /** Whether a line only links within its own file or to other files, as a table of contents does. */
 export function isInternalLinkLine({ runs }: Line): boolean {
   const links = runs.filter(({ target }) => target !== undefined)
-  const isInner = ({ target = '' }: Run) => target !== '' && !externalUrlOf(target)
+  const isInner = ({ target = '' }: TextSpan) => target !== '' && !externalUrlOf(target)
   return links.length > 0 && links.every(isInner) && trimmedTextOf(runs.filter((run) => !links.includes(run))) === ''
 }
 
-type Surrounding = {
+type LineContext = {
   tags: string[]
   type?: ResourceKind | undefined
   /** Whether the line also stays in a text, so that it was not written as a title and a description. */
@@ -84,7 +84,7 @@ type Surrounding = {
 }
 
 /** Builds the resource that a line describes. Without a link, the line's text is the title. */
-export function resourceIn(line: Line, { reading }: Document, { tags, type, inText }: Surrounding): PlannedResource {
+export function resourceIn(line: Line, { reading }: Document, { tags, type, inText }: LineContext): PlannedResource {
   const { title, description, url, isAround } = partsOf(line, type)
   const common = { file: reading.file, line: line.line, type, title, url, tags: [...tags, ...line.under] }
   if (inText) {
@@ -119,9 +119,9 @@ function partsOf({ runs }: Line, type: ResourceKind | undefined): Parts {
   // Spell out the URLs of further links, since a description is plain text.
   const spelled = runs
     .slice(at + 1)
-    .map((run) => (run.url && !isBare(run.text) ? { text: `${run.text} (${run.url})` } : run))
+    .map((run) => (run.url && !isBareUrl(run.text) ? { text: `${run.text} (${run.url})` } : run))
   const [lead, after] = [trimmedTextOf(before), trimmedTextOf(spelled).replace(/^\(([^()]*)\)$/, '$1')]
-  if (isBare(link.text)) return { url, title: lead || after, description: lead && after }
+  if (isBareUrl(link.text)) return { url, title: lead || after, description: lead && after }
   // The text before the colon is the title, as in "Two generals: [a video](…)".
   if (type && /:\s*$/.test(before.at(-1)?.text ?? '')) return { url, title: lead, description: link.text }
   if (!lead) return { url, title: link.text, description: after }

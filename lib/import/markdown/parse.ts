@@ -35,7 +35,7 @@ function tooNested(piece: Piece, { warn }: Context): RootContent[] {
 }
 
 /** Shifts the nodes' line numbers to those of the file. A node without a position gets that of the previous node. */
-function placed(blocks: RootContent[], first: number): RootContent[] {
+function withFileLines(blocks: RootContent[], first: number): RootContent[] {
   let before = { line: first, column: 1 }
   for (const node of blocks.flatMap(nodesIn)) {
     const { start, end } = node.position ?? {}
@@ -48,7 +48,7 @@ function placed(blocks: RootContent[], first: number): RootContent[] {
 /** Parses HTML into Markdown blocks. */
 export function parseHtml(piece: Piece, context: Context): RootContent[] {
   const blocks = blocksOfHtml(piece.text)
-  return blocks ? placed(blocks, piece.line).flatMap(tidied) : tooNested(piece, context)
+  return blocks ? withFileLines(blocks, piece.line).flatMap(cleanUpNode) : tooNested(piece, context)
 }
 
 /** Parses Markdown into blocks that have no HTML and no references. */
@@ -57,13 +57,15 @@ export function parseMarkdown(piece: Piece, context: Context): RootContent[] {
   if (text.length > longestPiece || isTooSlowToParse(text)) return tooNested(piece, context)
   // Append placeholder definitions, since the parser sees a reference as a link only if the same piece defines it.
   const labels = [...text.matchAll(/\[([^[\]\n]{1,200})\]/g)].map(([, label = '']) => labelOf(label))
-  const borrowed = [...new Set(labels)].filter((label) => context.urls.has(label)).map((label) => `\n\n[${label}]: #`)
-  let blocks = parser.parse(text + borrowed.join('')).children.filter((node) => startOf(node) < text.length)
+  const placeholders = [...new Set(labels)]
+    .filter((label) => context.urls.has(label))
+    .map((label) => `\n\n[${label}]: #`)
+  let blocks = parser.parse(text + placeholders.join('')).children.filter((node) => startOf(node) < text.length)
   // Remove the placeholder definitions from an unclosed code or HTML block at the end.
   const last = blocks.at(-1)
-  if (last && 'value' in last && borrowed.length > 0) last.value = last.value.replace(borrowed.join(''), '')
-  blocks = blocksOf(placed(blocks, line), text, context)
-  return blocks.flatMap(tidied)
+  if (last && 'value' in last && placeholders.length > 0) last.value = last.value.replace(placeholders.join(''), '')
+  blocks = blocksOf(withFileLines(blocks, line), text, context)
+  return blocks.flatMap(cleanUpNode)
 }
 
 const startOf = (node: RootContent) => node.position?.start.offset ?? 0
@@ -98,7 +100,7 @@ function blocksOf(nodes: readonly RootContent[], text: string, context: Context)
     }
     if (!('children' in node)) return [node]
     if (!holdsInline(node)) return [withChildren(node, blocksOf(node.children, text, context))]
-    const words = wordsOf(node.children, text, context)
+    const words = resolveInline(node.children, text, context)
     if (node.type !== 'paragraph') return [withChildren(node, flattenToInline(words))]
     // Tags within a paragraph can make lists and other blocks.
     const blocks: RootContent[] = []
@@ -122,7 +124,7 @@ function htmlBlock({ text, line }: Piece, context: Context): RootContent[] {
   if (!leadingTagOf(text))
     return depth < 2
       ? parseMarkdown({ text: `\\${text.trimStart()}`, line }, inner)
-      : placed([{ type: 'paragraph', children: [textNode(text)] }], line)
+      : withFileLines([{ type: 'paragraph', children: [textNode(text)] }], line)
   // Notion and many authors write Markdown right below such tags.
   const tags = depth < 2 ? wrappers.exec(text)?.[0] : undefined
   if (!tags) return parseHtml({ text, line }, context)
@@ -130,26 +132,32 @@ function htmlBlock({ text, line }: Piece, context: Context): RootContent[] {
   return [...parseHtml({ text: tags, line }, context), ...parseMarkdown(rest, inner)]
 }
 
-function wordsOf(nodes: readonly RootContent[], text: string, context: Context): RootContent[] {
+function resolveInline(nodes: readonly RootContent[], text: string, context: Context): RootContent[] {
   const words = nodes.flatMap((node, at): RootContent[] => {
     if (node.type === 'linkReference' || node.type === 'imageReference') {
       const [url, { position }] = [context.urls.get(labelOf(node.identifier)), node]
       if (url === undefined) return [textNode(sourceOf(node, text))]
       if (node.type === 'imageReference') return [{ type: 'image', url, alt: node.alt, position }]
-      return wordsOf([withChildren<Link>({ type: 'link', url, position, children: [] }, node.children)], text, context)
+      return resolveInline(
+        [withChildren<Link>({ type: 'link', url, position, children: [] }, node.children)],
+        text,
+        context,
+      )
     }
     // Code such as `handlers[i](event)` is not a link.
     if (node.type === 'link' && /^\w+$/.test(node.url) && /\w/.test(text.charAt(startOf(node) - 1)))
       return [textNode(sourceOf(node, text))]
     if (node.type === 'link' && node.url.endsWith(textOf(node)) && /^[hw]/i.test(sourceOf(node, text)))
-      return [wholeAddress(node, nodes[at + 1])]
-    return ['children' in node ? withChildren(node, flattenToInline(wordsOf(node.children, text, context))) : node]
+      return [repairBareUrl(node, nodes[at + 1])]
+    return [
+      'children' in node ? withChildren(node, flattenToInline(resolveInline(node.children, text, context))) : node,
+    ]
   })
   return joinTexts(convertInlineHtml(words))
 }
 
 /** Repairs a bare URL, in which the parser keeps backslash escapes and drops trailing underscores. */
-function wholeAddress(link: Link, next: RootContent | undefined): Link {
+function repairBareUrl(link: Link, next: RootContent | undefined): Link {
   const end = (next?.type === 'text' && /^_+(?![^\s.,)])/.exec(next.value)?.[0]) || ''
   if (next?.type === 'text') next.value = next.value.slice(end.length)
   const whole = (text: string) => (text + end).replace(/\\(?=[!-/:-@[-`{-~]|$)/g, '').replaceAll('&amp;', '&')
@@ -157,9 +165,9 @@ function wholeAddress(link: Link, next: RootContent | undefined): Link {
 }
 
 /** Removes empty nodes, links within links, and spaces around line breaks. */
-function tidied(node: RootContent): RootContent[] {
+function cleanUpNode(node: RootContent): RootContent[] {
   if (!('children' in node)) return [node]
-  let children = joinTexts(node.children.flatMap(tidied))
+  let children = joinTexts(node.children.flatMap(cleanUpNode))
   if (node.type === 'link')
     children = children.flatMap((child): RootContent[] => (child.type === 'link' ? child.children : [child]))
   if (node.type === 'heading' || node.type === 'tableCell')

@@ -39,7 +39,7 @@ export function toSiteMarkdown(
   for (const [at, block] of blocks.entries()) {
     const before = blocks[at - 1]
     const leveled = block.type === 'heading' ? { ...block, depth: Math.min(6, block.depth - top + 2) as 2 } : block
-    const text = rewritten(leveled, { reading, style }, 1).map(writeBlock).join('\n\n')
+    const text = rewriteNode(leveled, { reading, style }, 1).map(writeBlock).join('\n\n')
     // Rejoin a long list that was parsed in pieces.
     const goesOn = block.type === 'list' && before?.type === 'list' && before.ordered === block.ordered
     if (text.trim()) markdown += (goesOn ? '\n' : '\n\n') + text
@@ -54,17 +54,17 @@ export function fieldToSiteMarkdown(text: string, line: number | null, outer: Re
   return toSiteMarkdown(parseField(text, reading), { reading }, 'field')
 }
 
-function rewritten(node: RootContent, context: Context, outerLine: number): RootContent[] {
+function rewriteNode(node: RootContent, context: Context, outerLine: number): RootContent[] {
   const line = node.position ? lineOf(node) : outerLine
   const keepsLines = context.style === 'text' || context.style === 'field'
   if (node.type === 'image') return pictureOf(node, line, context)
-  if (node.type === 'text') return wordsOf(node.value, line, context)
+  if (node.type === 'text') return splitTextNode(node.value, line, context)
   if (node.type === 'break' && keepsLines) return [textNode('\n')]
   if (!('children' in node)) return [node]
   const isWrapped = node.type === 'paragraph' && context.style === 'text'
   const inner = node.type === 'link' ? { ...context, inLink: true } : context
-  const all = isWrapped ? unwrapped(node.children) : node.children
-  const children = joinTexts(all.flatMap((child) => rewritten(child, inner, line)))
+  const all = isWrapped ? joinWrappedLines(node.children) : node.children
+  const children = joinTexts(all.flatMap((child) => rewriteNode(child, inner, line)))
   if (node.type === 'link') return linkOf(withChildren(node, children), line, context)
   if (!holdsInline(node)) return [withChildren(node, children)]
   const words = trimmed(children)
@@ -73,8 +73,8 @@ function rewritten(node: RootContent, context: Context, outerLine: number): Root
 
 /** Trims the spaces and line breaks that a removed picture left among inline nodes. */
 function trimmed(nodes: readonly RootContent[]): RootContent[] {
-  const says = (node: RootContent) => node.type !== 'break' && (node.type !== 'text' || node.value.trim() !== '')
-  const words = nodes.slice(Math.max(0, nodes.findIndex(says)), nodes.findLastIndex(says) + 1)
+  const hasContent = (node: RootContent) => node.type !== 'break' && (node.type !== 'text' || node.value.trim() !== '')
+  const words = nodes.slice(Math.max(0, nodes.findIndex(hasContent)), nodes.findLastIndex(hasContent) + 1)
   return words.map((node, at) => {
     if (node.type !== 'text') return node
     const [before, after] = [words[at - 1]?.type ?? 'break', words[at + 1]?.type ?? 'break']
@@ -149,7 +149,7 @@ export const wikiLink = /(!?)\[\[([^[\]|\n]{1,300}?)(?:(\\?\|)([^[\]\n]{0,300}))
 /** Matches what needs its own node in a text: a `[[link]]`, a footnote mark, a URL, or a line break. */
 const special = new RegExp(String.raw`${wikiLink.source}|\[\^[\w-]{1,50}\]|https?://[^\s<>"]+|\n`, 'g')
 
-function wordsOf(text: string, firstLine: number, context: Context): RootContent[] {
+function splitTextNode(text: string, firstLine: number, context: Context): RootContent[] {
   // Google Docs leaves a stray `**` around copied text.
   if (text === '**') return []
   const nodes: RootContent[] = []
@@ -185,7 +185,7 @@ function wikiLinkOf(target: string, words: string, embeds: boolean, line: number
 }
 
 /** Joins the lines of a paragraph that an editor wrapped in the middle of a sentence. */
-function unwrapped(nodes: readonly RootContent[]): RootContent[] {
+function joinWrappedLines(nodes: readonly RootContent[]): RootContent[] {
   const lines = nodes.map(textOf).join('').split('\n')
   // A link's URL makes its source line longer than its visible text.
   const hasLinks = nodes.some((node) => node.type === 'link' && !node.url.endsWith(textOf(node)))

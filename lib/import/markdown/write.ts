@@ -31,7 +31,7 @@ const writer = unified()
 
 /** Writes a block as Markdown with as few escapes as possible, so that it is easy to edit. */
 export function writeBlock(block: RootContent): string {
-  return plainest(writer.stringify({ type: 'root', children: [block] }).trimEnd())
+  return dropNeedlessEscapes(writer.stringify({ type: 'root', children: [block] }).trimEnd())
 }
 
 const escaped = /\\([!-/:-@[-`{-~])/g
@@ -41,7 +41,7 @@ const meaningOf = (markdown: string) =>
   JSON.stringify(parseStoredMarkdown(markdown), (key, value) => (key === 'position' ? undefined : value))
 
 /** Removes the escapes that don't change how the site parses the text. remark escapes anything that could be markup. */
-function plainest(markdown: string): string {
+function dropNeedlessEscapes(markdown: string): string {
   const barest = withBareAddresses(markdown).replace(escaped, '$1')
   if (barest === markdown || isTooSlowToParse(barest) || isTooSlowToParse(markdown)) return markdown
   const meaning = meaningOf(markdown)
