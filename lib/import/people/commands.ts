@@ -27,12 +27,12 @@ export async function importPeople(
   const standings = await store.readSkipReasons(tx, emails, eventId, consent === 'ask')
   for (const { email } of await store.findRetired(tx, await store.withoutAccount(tx, emails)))
     if (!standings.has(email)) standings.set(email, 'retired')
-  const judged = listed.map((entry) => classifyEntry(entry, standings.get(entry.email), target, consent === 'ask'))
-  const entries = free === undefined ? judged : assignSeats(judged, free)
+  const checked = listed.map((entry) => classifyEntry(entry, standings.get(entry.email), target, consent === 'ask'))
+  const entries = free === undefined ? checked : assignSeats(checked, free)
   const added = dryRun ? [] : entries.filter(isNew)
   for (let at = 0; at < added.length; at += mailBatchSize) {
     const batch = added.slice(at, at + mailBatchSize)
-    await write(tx, batch, options, mode)
+    await writeBatch(tx, batch, options, mode)
     onProgress({ done: at + batch.length, total: added.length })
   }
   return ok(entries)
@@ -67,7 +67,7 @@ async function destinationOf(tx: Tx, options: ImportOptions): Promise<Result<Des
   })
 }
 
-async function write(tx: Tx, people: PersonEntry[], options: ImportOptions, mode: string | null): Promise<void> {
+async function writeBatch(tx: Tx, people: PersonEntry[], options: ImportOptions, mode: string | null): Promise<void> {
   const { eventId = null, consent, source = '', message = '' } = options
   if (consent === 'agreed')
     return eventId ? store.addGuests(tx, people, source, eventId, mode) : store.addSubscribers(tx, people, source)

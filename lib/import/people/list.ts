@@ -19,10 +19,10 @@ export type PeopleList = { headers: string[]; columns: Columns; statusColumns: S
 /** With `eventId`, the list is a guest list. Otherwise it is a list of subscribers. */
 export type ListOptions = Pick<ImportOptions, 'columns' | 'meanings' | 'eventId'>
 
-type Said = Pick<PersonEntry, 'status' | 'note'>
-type Written = Mailbox & Said & { line: number }
+type RowStatus = Pick<PersonEntry, 'status' | 'note'>
+type ListedPerson = Mailbox & RowStatus & { line: number }
 
-const nothingSaid: Said = { status: 'yes', note: '' }
+const defaultStatus: RowStatus = { status: 'yes', note: '' }
 const mostColumns = 500
 
 /** Reads the people in a table. Columns that the organizer chose override the guessed ones. */
@@ -43,16 +43,16 @@ export async function listFromTable(all: readonly Row[], options: ListOptions): 
   const emailTitle = titles[columns.email - 1]
   const rows = below.filter(({ cells }) => !emailTitle || cells[columns.email - 1] !== emailTitle)
   const unread = [columns.email, columns.name, columns.lastName, columns.status === 0 ? guessed.status : 0]
-  const read = await readColumns(rows.filter(hasAt), titles, unread, options)
+  const read = await readStatusColumns(rows.filter(hasAt), titles, unread, options)
   if (!read.ok) return read
   const written = rows.flatMap(({ line, cells }) => {
     const [address = '', first = '', last = ''] = columnKinds.map((kind) => cells[columns[kind] - 1])
-    const said = { line, ...saidIn(cells, read.value) }
+    const statusInfo = { line, ...rowStatusOf(cells, read.value) }
     const name = first.endsWith(` ${last}`) ? first : `${first} ${last}`.trim()
     const isPlain = !/[<:;,]/.test(address) && address.split('@').length <= 2
     const found = isPlain ? [] : readAddresses(address)
-    if (found.length === 0) return [{ ...said, name, address }]
-    return found.map((one) => ({ ...said, name: name || one.name, address: one.address }))
+    if (found.length === 0) return [{ ...statusInfo, name, address }]
+    return found.map((one) => ({ ...statusInfo, name: name || one.name, address: one.address }))
   })
   const headers = titles.map((title, at) => shorten(header ? title : (sample[0]?.cells[at] ?? '')))
   const statusColumns = read.value.map(({ statuses: _statuses, ...column }) => column)
@@ -68,7 +68,7 @@ type ReadColumn = StatusColumn & ColumnStatuses
  * Finds the columns that may mark opt-outs or absences. Those in `unread` count only if the organizer chose them or
  * gave them a meaning.
  */
-async function readColumns(
+async function readStatusColumns(
   rows: readonly Row[],
   titles: readonly string[],
   unread: readonly number[],
@@ -94,14 +94,14 @@ async function readColumns(
 }
 
 /** A row's status, with a note that quotes the deciding cell. */
-function saidIn(cells: readonly string[], columns: readonly ReadColumn[]): Said {
-  return columns.reduce((said, { column, header, statuses }) => {
+function rowStatusOf(cells: readonly string[], columns: readonly ReadColumn[]): RowStatus {
+  return columns.reduce((statusInfo, { column, header, statuses }) => {
     const cell = cells[column - 1] ?? ''
     const status = statuses.get(valueKeyOf(cell)) ?? 'unknown'
-    if (!outweighs(status, said.status)) return said
+    if (!outweighs(status, statusInfo.status)) return statusInfo
     const place = header ? `“${shorten(header)}”` : `Column ${column}`
     return { status, note: `${place} is ${cell ? `“${shorten(cell)}”` : 'empty'}` }
-  }, nothingSaid)
+  }, defaultStatus)
 }
 
 const afterAddress = (line: string) =>
@@ -116,10 +116,10 @@ export async function listFromText(text: string, options: ListOptions): Promise<
   if (text.split('@', 2 * mostRows + 2).length > 2 * mostRows + 1) return tooLong()
   // A line can carry a status, as in `ana@example.org (unsubscribed)`.
   const statusOf = (words: string) => statusIn(words, Boolean(options.eventId))
-  const withStatus = ({ name, address }: Mailbox, remark: string): Mailbox & Said => {
+  const withStatus = ({ name, address }: Mailbox, remark: string): Mailbox & RowStatus => {
     const mark = statusOf(name) ? name : remark
     const status = statusOf(mark)
-    if (!status) return { name, address, ...nothingSaid }
+    if (!status) return { name, address, ...defaultStatus }
     return { name: mark === name ? '' : name, address, status, note: `Marked “${shorten(mark)}”` }
   }
   const peopleIn = (line: string) =>
@@ -132,7 +132,7 @@ export async function listFromText(text: string, options: ListOptions): Promise<
   return entries.ok ? ok({ headers: [], columns, statusColumns: [], entries: entries.value }) : entries
 }
 
-async function entriesOf(written: readonly Written[], { eventId }: ListOptions): Promise<Result<PersonEntry[]>> {
+async function entriesOf(written: readonly ListedPerson[], { eventId }: ListOptions): Promise<Result<PersonEntry[]>> {
   if (written.length > mostRows) return tooLong()
   const entries: PersonEntry[] = []
   const firsts = new Map<string, PersonEntry>()
@@ -154,7 +154,7 @@ async function entriesOf(written: readonly Written[], { eventId }: ListOptions):
 const shorten = (text: string, most = 60) => (text.length > most ? `${text.slice(0, most - 1).toWellFormed()}…` : text)
 const cleanName = prose('The name', 60, 'one').pipe(personName)
 
-function entryOf({ line, name: given, address, status, note: said }: Written): PersonEntry {
+function entryOf({ line, name: given, address, status, note: statusInfo }: ListedPerson): PersonEntry {
   // Other guests can see names, so drop a name that contains an email address.
   const name =
     !given || /\S@\S/.test(given)
@@ -163,7 +163,7 @@ function entryOf({ line, name: given, address, status, note: said }: Written): P
   // Strip quotes: Outlook puts them around addresses, and spreadsheets mark text with an apostrophe.
   const email = emailAddress.safeParse(address.slice(0, 300).replace(/^['‘“]|['’”.]$/g, '')).data
   const entry = { line, name, status }
-  if (email) return { ...entry, email, outcome: 'new', note: said }
+  if (email) return { ...entry, email, outcome: 'new', note: statusInfo }
   const note = address ? `“${shorten(address)}” isn’t an email address.` : 'The email address is missing.'
   return { ...entry, email: '', outcome: 'unusable', note, hasTypo: address.includes('@') }
 }

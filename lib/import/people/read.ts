@@ -9,10 +9,10 @@ import { undecidedInWords } from './rules.ts'
 import { findHeader, isTable } from './rules-columns.ts'
 
 /** The people in a file. `warnings` are about the whole file. */
-type Read = { people: PeopleList; warnings: string[] }
+type PeopleFile = { people: PeopleList; warnings: string[] }
 
 /** Reads a list of people. The format is detected from the content, since file names often mislead. */
-export async function readPeople(bytes: Buffer, options: ListOptions = {}): Promise<Result<Read>> {
+export async function readPeople(bytes: Buffer, options: ListOptions = {}): Promise<Result<PeopleFile>> {
   const isZip = bytes.toString('hex', 0, 4) === '504b0304'
   const read = await (isZip ? fromWorkbook : fromText)(bytes, options)
   if (!read.ok) return read
@@ -26,7 +26,7 @@ export async function readPeople(bytes: Buffer, options: ListOptions = {}): Prom
   return fail('invalid', 'no-addresses', `We found no email addresses. ${advice}`)
 }
 
-async function fromWorkbook(bytes: Buffer, options: ListOptions): Promise<Result<Read>> {
+async function fromWorkbook(bytes: Buffer, options: ListOptions): Promise<Result<PeopleFile>> {
   const sheets = await readExcel(bytes)
   if (!sheets.ok) return sheets
   const addressesIn = ({ rows }: Sheet) => rows.filter(({ cells }) => cells.some(looksLikeAddress)).length
@@ -42,14 +42,14 @@ async function fromWorkbook(bytes: Buffer, options: ListOptions): Promise<Result
  * Matches the start of PDF, RTF, HTML, XML, JSON, vCard and iCalendar. They can hold addresses, but are not lists of
  * people.
  */
-const otherStart = /^(?:%PDF|\{|\[\s*[{"]|<(?:!doctype|\?xml|html[ >]|table[ >])|BEGIN:V)/i
+const otherFormatStart = /^(?:%PDF|\{|\[\s*[{"]|<(?:!doctype|\?xml|html[ >]|table[ >])|BEGIN:V)/i
 
-async function fromText(bytes: Buffer, options: ListOptions): Promise<Result<Read>> {
+async function fromText(bytes: Buffer, options: ListOptions): Promise<Result<PeopleFile>> {
   if (bytes.toString('hex', 0, 4) === 'd0cf11e0')
     return unreadable(`This is an old Excel file or Word file, or it has a password. ${saveAsAdvice}`)
   const text = decodeText(bytes)
   if (text === null) return unreadable(`This file has bytes that aren’t text. ${saveAsAdvice}`)
-  if (otherStart.test(text.trimStart())) return unreadable(otherFormat)
+  if (otherFormatStart.test(text.trimStart())) return unreadable(otherFormat)
   const rows = await readCsv(text)
   if (!rows.ok) return rows
   const header = findHeader(rows.value)

@@ -63,7 +63,12 @@ function couldBeStatus({ asks, inverts }: ColumnRules, values: Map<string, Tally
 }
 
 /** A value's default meaning, and the part of the value that it comes from. Null if the value is not recognized. */
-function guess(value: string, reading: ColumnRules, isStatus: boolean, forGuests: boolean): [Status, string] | null {
+function guessStatus(
+  value: string,
+  reading: ColumnRules,
+  isStatus: boolean,
+  forGuests: boolean,
+): [Status, string] | null {
   if (!value) return [(isStatus && reading.empty) || 'yes', '']
   // In a list of tags, a single negative tag decides.
   for (const part of value.split(/[,;|]/)) {
@@ -100,7 +105,7 @@ export function readStatuses(
   const isStatus = couldBeStatus(reading, tallies, forGuests)
   const guesses = [...tallies].map(([key, { value, count }]) => ({
     ...{ key, value, count },
-    guessed: guess(value, reading, isStatus, forGuests),
+    guessed: guessStatus(value, reading, isStatus, forGuests),
   }))
   if (!isStatus && decisions.length === 0 && guesses.every(({ guessed }) => !guessed || guessed[0] === 'yes'))
     return null
@@ -125,12 +130,12 @@ export function readStatuses(
 }
 
 /** The precedence of statuses within one row, strongest first. */
-const inLine: Status[] = ['unsubscribed', 'no', 'unknown', 'unconfirmed', 'to-approve', 'waitlist', 'yes']
+const precedenceInRow: Status[] = ['unsubscribed', 'no', 'unknown', 'unconfirmed', 'to-approve', 'waitlist', 'yes']
 /** The precedence across several rows of one guest, who may have canceled one ticket and kept another. */
-const inTickets: Status[] = ['unsubscribed', 'yes', 'waitlist', 'to-approve', 'unconfirmed', 'no', 'unknown']
+const precedenceAcrossRows: Status[] = ['unsubscribed', 'yes', 'waitlist', 'to-approve', 'unconfirmed', 'no', 'unknown']
 
 /** Whether a status takes precedence over another status of the same person. */
 export function outweighs(one: Status, other: Status, amongTickets = false): boolean {
-  const order = amongTickets ? inTickets : inLine
+  const order = amongTickets ? precedenceAcrossRows : precedenceInRow
   return order.indexOf(one) < order.indexOf(other)
 }

@@ -16,25 +16,25 @@ export function normalizedWords(list: string): string[] {
   return list.split(',').map(lettersOf)
 }
 
-const meaningAll = <T>(meaning: T, list: string) => normalizedWords(list).map((word) => [word, meaning] as const)
+const withMeaning = <T>(meaning: T, list: string) => normalizedWords(list).map((word) => [word, meaning] as const)
 
 const statusWords = new Map<string, Status>([
-  ...meaningAll<Status>(
+  ...withMeaning<Status>(
     'unsubscribed',
     `unsubscribed, unsubscribe, opted out, opt-out, do not email, do not contact, undeliverable, bounced, hard bounce, cleaned,
     complained, spam, suppressed, blocked, blocklisted, blacklisted, banned, abgemeldet, abbestellt, désabonné, désinscrit,
     dado de baja, disiscritto, descadastrado, afgemeld, uitgeschreven`,
   ),
-  ...meaningAll<Status>(
+  ...withMeaning<Status>(
     'no',
     `not going, not attending, not coming, not subscribed, never subscribed, declined, rejected, canceled, cancelled, withdrawn,
     removed, deleted, refunded, inactive, disabled, archived, abgesagt, storniert, erstattet, inaktiv, annulé, annulée, remboursé,
     refusé, cancelado, cancelada, reembolsado, annullato, rimborsato, geannuleerd`,
   ),
-  ...meaningAll<Status>('unconfirmed', 'invited, maybe, tentative, unconfirmed, unactivated, eingeladen, unbestätigt'),
-  ...meaningAll<Status>('to-approve', 'pending approval, pending, to approve'),
-  ...meaningAll<Status>('waitlist', 'waitlist, waitlisted, waiting list, offered, warteliste, liste d’attente'),
-  ...meaningAll<Status>(
+  ...withMeaning<Status>('unconfirmed', 'invited, maybe, tentative, unconfirmed, unactivated, eingeladen, unbestätigt'),
+  ...withMeaning<Status>('to-approve', 'pending approval, pending, to approve'),
+  ...withMeaning<Status>('waitlist', 'waitlist, waitlisted, waiting list, offered, warteliste, liste d’attente'),
+  ...withMeaning<Status>(
     'yes',
     `going, approved, accepted, attending, attended, checked in, confirmed, registered, complete, completed, paid, subscribed,
     opted in, active, enabled, regular, premium, angemeldet, bestätigt, zugesagt, aktiv, abonniert, abonné, inscrit, confirmé,
@@ -52,8 +52,8 @@ export function statusIn(cell: string, forGuests: boolean): Status | undefined {
 }
 
 const answers = new Map([
-  ...meaningAll(true, 'yes, y, true, ja, wahr, oui, vrai, sí, sim, verdadero, vero, waar, tak, kyllä, да, はい, 是'),
-  ...meaningAll(false, 'no, n, false, nein, falsch, non, faux, não, falso, nee, nej, nei, nie, ei, нет, いいえ, 否'),
+  ...withMeaning(true, 'yes, y, true, ja, wahr, oui, vrai, sí, sim, verdadero, vero, waar, tak, kyllä, да, はい, 是'),
+  ...withMeaning(false, 'no, n, false, nein, falsch, non, faux, não, falso, nee, nej, nei, nie, ei, нет, いいえ, 否'),
 ])
 
 /** Whether a cell says yes or no; undefined if it says something else. */
@@ -137,7 +137,7 @@ function wordsOf(header: string): string[] {
     .filter(Boolean)
 }
 
-const saysLeft = oneOf(
+const isOptOutWord = oneOf(
   'unsub* optout canceled cancelled refunded removed withdrawn bounced abgemeldet storniert desabonn*',
 )
 
@@ -146,7 +146,7 @@ export function findOptOutWords(cell: string, forGuests: boolean): string | unde
   const all = wordsOf(cell)
   const isRefused = (word: string) => isMail(word) || (!forGuests && isMarketing(word))
   const at = all.findIndex((word, at) => isRefused(word) && isNegation(all[at - 1] ?? ''))
-  return all.find(saysLeft) ?? (at < 0 ? undefined : `${all[at - 1]} ${all[at]}`)
+  return all.find(isOptOutWord) ?? (at < 0 ? undefined : `${all[at - 1]} ${all[at]}`)
 }
 
 /**

@@ -13,7 +13,7 @@ export type PersonEntry = ReportRow & {
   hasTypo?: boolean
 }
 
-const verdicts = {
+const skipOutcomes = {
   blocked: ['excluded', 'Blocked'],
   bounced: ['excluded', 'Email bounced'],
   unsubscribed: ['excluded', 'Unsubscribed'],
@@ -25,7 +25,7 @@ const verdicts = {
 } as const satisfies Record<string, [Outcome, string]>
 
 /** Why the site does not import an address. */
-export type SkipReason = keyof typeof verdicts
+export type SkipReason = keyof typeof skipOutcomes
 
 /** What the people are imported as. */
 export type ImportTarget = 'subscribers' | 'guests' | 'past-guests'
@@ -54,7 +54,7 @@ export function classifyEntry(
   const as = (outcome: Outcome, note: string) => ({ ...entry, outcome, note })
   const { outcome, status } = entry
   if (outcome !== 'new') return entry
-  if (standing) return as(verdicts[standing][0], verdicts[standing][1])
+  if (standing) return as(skipOutcomes[standing][0], skipOutcomes[standing][1])
   if (status === 'unknown') return as('excluded', `Not decided: ${entry.note}`)
   if (status === 'unconfirmed') return asks ? entry : as('excluded', entry.note)
   const isOut = target === 'past-guests' ? status !== 'yes' : status === 'no' || status === 'unsubscribed'
