@@ -6,7 +6,7 @@ import type { RetentionRule } from './rules-retention.ts'
 import { retention } from './rules-retention.ts'
 
 /** Rows deleted per transaction, to keep each transaction short even after a long time without cleanup. */
-const atOnce = 5_000
+const batchSize = 5_000
 
 /**
  * The hourly job that deletes expired data, and pictures that nothing shows anymore. If one kind cannot be deleted, the others
@@ -15,18 +15,18 @@ const atOnce = 5_000
  */
 export async function cleanUp(): Promise<void> {
   const errors: unknown[] = []
-  for (const kept of retention) await sweep(kept).catch((error: unknown) => errors.push(error))
+  for (const rule of retention) await deleteAllExpired(rule).catch((error: unknown) => errors.push(error))
   await transaction(deleteUnusedPictures).catch((error: unknown) => errors.push(error))
   if (errors.length > 0) throw errors[0]
 }
 
-async function sweep(kept: RetentionRule): Promise<void> {
-  for (let gone = atOnce; gone === atOnce; ) gone = await transaction((tx) => deleteExpired(tx, kept, atOnce))
+async function deleteAllExpired(rule: RetentionRule): Promise<void> {
+  for (let gone = batchSize; gone === batchSize; ) gone = await transaction((tx) => deleteExpired(tx, rule, batchSize))
 }
 
 /** Deletes up to `most` expired rows. Returns how many. */
-export async function deleteExpired(tx: Tx, kept: RetentionRule, most: number): Promise<number> {
-  const { table, since, only = 'true', seconds } = kept
+export async function deleteExpired(tx: Tx, rule: RetentionRule, most: number): Promise<number> {
+  const { table, since, only = 'true', seconds } = rule
   return tx.$executeRaw`
     DELETE FROM ${Prisma.raw(`"${table}"`)} WHERE ctid IN (
       SELECT ctid FROM ${Prisma.raw(`"${table}"`)} WHERE ${Prisma.raw(only)}

@@ -21,7 +21,7 @@ import { lockSite } from '#lib/site/store'
 import { isRecent, signInAgain } from './rules.ts'
 import * as store from './store-forget.ts'
 
-const otherAddress = (message: string) => fail('invalid', 'other-address', message, { fields: { email: [message] } })
+const wrongAddress = (message: string) => fail('invalid', 'other-address', message, { fields: { email: [message] } })
 
 /**
  * Deletes the actor's account: all stored data about them, and their name wherever it appears. Requires a recent sign-in,
@@ -30,18 +30,18 @@ const otherAddress = (message: string) => fail('invalid', 'other-address', messa
  */
 export async function forgetMe(actor: Actor, wish: { email: string; words: boolean }): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
-  const mayGo = async (tx: Tx): Promise<Result<Person>> => {
+  const checkAllowed = async (tx: Tx): Promise<Result<Person>> => {
     const organizers = await lockOrganizers(tx)
     const person = await store.lockForDeletion(tx, actor.id)
     const began = await store.readSessionStart(tx, actor.sessionId)
     if (!person || !began) return signInFirst()
     if (!isRecent(began, await clockTimestamp(tx))) return signInAgain()
-    if (person.email !== wish.email) return otherAddress('That’s not your email address. Type the one shown above.')
-    return judgeLeaving(person, organizers)
+    if (person.email !== wish.email) return wrongAddress('That’s not your email address. Type the one shown above.')
+    return checkMayLeave(person, organizers)
   }
   // The audit entry has no actor, since the person no longer exists. Its subject id is needed to delete the person
   // again after a restore.
-  return forget(actor.id, wish.words, mayGo, visitor)
+  return deletePerson(actor.id, wish.words, checkAllowed, visitor)
 }
 
 /** Deletes a person at their request to an organizer. The audit log keeps who did it. */
@@ -52,18 +52,18 @@ export async function forgetPerson(
   if (!isOrganizer(actor)) return organizersOnly('erase someone’s data')
   if (wish.personId === actor.id)
     return fail('conflict', 'not-yourself', 'To delete your own account, go to your settings.')
-  const mayGo = async (tx: Tx): Promise<Result<Person>> => {
+  const checkAllowed = async (tx: Tx): Promise<Result<Person>> => {
     const organizers = await lockOrganizers(tx)
     if (!organizers.includes(actor.id)) return organizersOnly('erase someone’s data')
     const person = await store.lockForDeletion(tx, wish.personId)
     if (!person) return noSuchPerson()
-    if (person.email !== wish.email) return otherAddress('That’s not their email address. Type the one shown above.')
-    return judgeLeaving(person, organizers)
+    if (person.email !== wish.email) return wrongAddress('That’s not their email address. Type the one shown above.')
+    return checkMayLeave(person, organizers)
   }
-  return forget(wish.personId, wish.words, mayGo, actor)
+  return deletePerson(wish.personId, wish.words, checkAllowed, actor)
 }
 
-function judgeLeaving(person: Person, organizers: readonly string[]): Result<Person> {
+function checkMayLeave(person: Person, organizers: readonly string[]): Result<Person> {
   const verdict = checkRoleChange(organizers, { personId: person.id, role: 'member' })
   return verdict.ok ? ok(person) : verdict
 }
@@ -73,13 +73,13 @@ function judgeLeaving(person: Person, organizers: readonly string[]): Result<Per
  * permission again under the locks of organizers and person, gives their seats to the waitlist, and deletes their rows. An
  * interrupted deletion is completed by a second request.
  */
-async function forget(
+async function deletePerson(
   personId: string,
   words: boolean,
-  mayGo: (tx: Tx) => Promise<Result<Person>>,
+  checkAllowed: (tx: Tx) => Promise<Result<Person>>,
   by: Actor,
 ): Promise<Result<null>> {
-  const allowed = await transaction(mayGo)
+  const allowed = await transaction(checkAllowed)
   if (!allowed.ok) return allowed
   // First handle the copies that others carried over from the person's topics: later, nothing would link them to the
   // person.
@@ -101,7 +101,7 @@ async function forget(
       await leaveBoard(tx, boardId, personId, words)
     })
   return transaction(async (tx) => {
-    const still = await mayGo(tx)
+    const still = await checkAllowed(tx)
     if (!still.ok) return still
     const person = still.value
     // Lock the site before any event, as saving the settings does. The person's address may be the site's contact.
