@@ -23,13 +23,13 @@ export async function ensureGuests(tx: Tx): Promise<Member[]> {
 }
 
 /** The cumulative number of guests by each month of the past year. The remaining guests are new at the next event. */
-const known = [4, 6, 9, 10, 13, 16, 17, 19, 23, 26, 28, 32]
+const guestsByMonth = [4, 6, 9, 10, 13, 16, 17, 19, 23, 26, 28, 32]
 
 /** The guests of the nth month: its first-timers and some returning guests. The earliest guests return most often. */
 export function guestsOf(all: readonly Member[], nth: number): Member[] {
-  const before = nth === 0 ? 0 : (known[nth - 1] ?? all.length)
+  const before = nth === 0 ? 0 : (guestsByMonth[nth - 1] ?? all.length)
   const returns = (at: number) => (at < 6 ? (at + nth) % 4 > 0 : (at * 7 + nth * 3) % 5 === 0)
-  return all.slice(0, known[nth]).filter((_, at) => at >= before || returns(at))
+  return all.slice(0, guestsByMonth[nth]).filter((_, at) => at >= before || returns(at))
 }
 
 /** An RSVP with a seat. Two of three guests show their name. */

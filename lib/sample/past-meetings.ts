@@ -18,7 +18,7 @@ import * as store from './store.ts'
 const timeZone = 'America/Los_Angeles'
 
 /** How many of the latest events still have their second action item open. */
-const withOpenAction = 2
+const eventsWithOpenAction = 2
 
 /** The minutes spent on each topic. Together with proposing, voting and closing, they fill the hour. */
 const minutes = [18, 15, 13]
@@ -33,7 +33,7 @@ export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
   if (!moderator) return
   const guests = await ensureGuests(tx)
   const dated = meetings
-    .map((meeting) => ({ ...meeting, date: lastDate(meeting.month, dayOf(now, timeZone)) }))
+    .map((meeting) => ({ ...meeting, date: lastSecondThursday(meeting.month, dayOf(now, timeZone)) }))
     .toSorted((one, other) => one.date.localeCompare(other.date))
   const members: [Member, ...Member[]] = [moderator, ...others]
   const events = await loadEvents(
@@ -49,16 +49,16 @@ export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
     const board = await SimulatedBoard.open(tx, event.id, event.startsAt)
     board.setCarrySources(await lockSources(tx, event.id, carried ? [carried] : []))
     const notReached = (dated[(nth + 1) % dated.length] ?? meeting).topics[2]
-    left = { boardId: event.id, topicId: play(board, members, meeting, carried, notReached) }
+    left = { boardId: event.id, topicId: simulateMeeting(board, members, meeting, carried, notReached) }
     await board.save(tx)
     const draft = draftMarkdown((await readBoardNotes(tx, event.id))?.topics ?? [], fullDraft, meeting.closing)
-    noted.push({ ...event, notes: reviewed(draft, nth < dated.length - withOpenAction) })
+    noted.push({ ...event, notes: polishDraft(draft, nth < dated.length - eventsWithOpenAction) })
   }
   await loadNotes(tx, noted)
 }
 
 /** The latest second Thursday of this month before today. */
-function lastDate(month: number, today: string): string {
+function lastSecondThursday(month: number, today: string): string {
   const inYear = (year: number) => {
     const first = `${year}-${String(month).padStart(2, '0')}-01`
     const [date = first] = recurrenceDays('FREQ=MONTHLY;BYDAY=2TH', first)
@@ -79,7 +79,7 @@ function eventOf({ month, theme, about, date }: SeedMeeting & { date: string }) 
 }
 
 /** Simulates the meeting from proposing to closing. Returns the id of the topic that was not discussed. */
-function play(
+function simulateMeeting(
   board: SimulatedBoard,
   members: readonly [Member, ...Member[]],
   { month, topics, closing = [] }: SeedMeeting,
@@ -125,7 +125,7 @@ function linesOf({ notes, takeaway, action, links }: SeedDiscussion): { kind: st
 }
 
 /** Edits a draft as an organizer would: gives links titles, and ticks off the first action, or all with `allDone`. */
-function reviewed(draft: string, allDone: boolean): string {
+function polishDraft(draft: string, allDone: boolean): string {
   const titled = draft.replace(/<(https:[^>]+)>/g, (link, address) => {
     const title = resources.find(({ url }) => url === address)?.title
     return title ? `[${title}](${address})` : link
