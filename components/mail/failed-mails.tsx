@@ -46,7 +46,7 @@ export function FailedMails({
           <span key="reason" className="wrap-anywhere">
             {mail.lastError ?? 'No reason given.'}
           </span>,
-          <Again key="again" mail={mail} again={again} />,
+          <ResendButton key="again" mail={mail} again={again} />,
         ],
       }))}
     />
@@ -70,7 +70,7 @@ export function ResendAll({ count, action }: { count: number; action: FormAction
   )
 }
 
-function Again({ mail, again }: { mail: FailedMail; again: FormAction }): ReactNode {
+function ResendButton({ mail, again }: { mail: FailedMail; again: FormAction }): ReactNode {
   if (!mail.mayGoAgain)
     return (
       <span className="block max-w-[12rem] text-fine text-muted">

@@ -4,8 +4,8 @@ import { useRouter } from 'next/navigation'
 import { type ReactNode, useEffect } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 
-const everyMs = 1_500
-const most = 60
+const pollIntervalMs = 1_500
+const maxPolls = 60
 
 /**
  * Refreshes the page while an email is being delivered. Its link is for browsers without JavaScript, and for after
@@ -14,12 +14,12 @@ const most = 60
 export function DeliveryStatusPoller({ href }: { href: string }): ReactNode {
   const router = useRouter()
   useEffect(() => {
-    let looks = 0
+    let polls = 0
     const timer = setInterval(() => {
-      looks += 1
-      if (looks >= most) clearInterval(timer)
+      polls += 1
+      if (polls >= maxPolls) clearInterval(timer)
       router.refresh()
-    }, everyMs)
+    }, pollIntervalMs)
     return () => clearInterval(timer)
   }, [router])
   return (

@@ -14,11 +14,11 @@ export type LocalMailView = {
   attachments: { filename: string; contentType: string; content: string }[]
 }
 
-const address = /(https?:\/\/\S+)/
+const urlPattern = /(https?:\/\/\S+)/
 
 /** An email's text with its URLs as links. Splitting by a capturing group puts the URLs at the odd indexes. */
-function Linked({ text }: { text: string }): ReactNode {
-  return text.split(address).map((part, at) =>
+function LinkedText({ text }: { text: string }): ReactNode {
+  return text.split(urlPattern).map((part, at) =>
     at % 2 === 1 ? (
       // biome-ignore lint/suspicious/noArrayIndexKey: a part is its place in the text
       <a key={at} href={part} className="text-link break-all">
@@ -83,7 +83,7 @@ function OpenMail({ mail }: { mail: LocalMailView }): ReactNode {
       <details className="fold">
         <summary>Plain text</summary>
         <p className="whitespace-pre-wrap wrap-anywhere">
-          <Linked text={mail.text} />
+          <LinkedText text={mail.text} />
         </p>
       </details>
       {mail.attachments.map(({ filename, contentType, content }) => (

@@ -3,7 +3,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { MailDelivery } from '#lib/mail/queries'
 
-const words = {
+const statusNotices = {
   waiting: { tone: 'info', title: 'Your email is on its way.' },
   retrying: { tone: 'warning', title: 'The mail server didn’t take it yet. We’ll keep trying.' },
   sent: { tone: 'success', title: 'The mail server accepted it.' },
@@ -13,7 +13,7 @@ const words = {
 
 /** A notice with an email's delivery status and the mail server's response, if there is one. */
 export function DeliveryStatusNotice({ mail, mailbox }: { mail: MailDelivery; mailbox: string | null }): ReactNode {
-  const { tone, title } = words[mail.fate]
+  const { tone, title } = statusNotices[mail.fate]
   return (
     <Notice tone={tone} title={title}>
       {mail.fate === 'waiting' ? <p>This takes a few seconds.</p> : null}
