@@ -51,9 +51,9 @@ async function* dump(client: Client, sum: { tables: number; rows: number }): Asy
     madeAt: new Date().toISOString(),
     migrations: await appliedMigrations(client),
   }
-  yield line(head)
+  yield jsonLine(head)
   for (const table of await readTables(client)) {
-    yield line(table)
+    yield jsonLine(table)
     const rows = client.query(copyTo(`COPY ${table.table} (${table.columns.join(', ')}) TO STDOUT`))
     for await (const part of rows) yield part as Buffer
     yield `${endOfRows}\n`
@@ -65,7 +65,7 @@ async function* dump(client: Client, sum: { tables: number; rows: number }): Asy
     `SELECT format('%I.%I', schemaname, sequencename) AS name, last_value::text AS value FROM pg_catalog.pg_sequences
       WHERE schemaname IN ('public', 'graphile_worker') AND last_value IS NOT NULL ORDER BY 1`,
   )
-  yield line({ sequences, ...sum } satisfies BackupFooter)
+  yield jsonLine({ sequences, ...sum } satisfies BackupFooter)
 }
 
 /** Our tables and those of the job queue, without migration records and generated columns. */
@@ -84,4 +84,4 @@ export async function readTables(client: Client): Promise<TableHeader[]> {
   return rows
 }
 
-const line = (value: BackupHeader | TableHeader | BackupFooter) => `${JSON.stringify(value)}\n`
+const jsonLine = (value: BackupHeader | TableHeader | BackupFooter) => `${JSON.stringify(value)}\n`

@@ -13,9 +13,9 @@ export type SavedBackup = { file: string; rows: number; bytes: number }
 /** How many backups to keep of each kind: daily ones, those of `npm run backup`, and those made before migrations. */
 export const backupsToKeep = 14
 
-const partial = '.partial'
+const partialSuffix = '.partial'
 /** Matches the file names of our backups and captures their kind. Other files in the folder are never deleted. */
-const ourName = /^quorum-\d{4}-\d\d-\d\dT\d{6}\.\d{3}Z(?:-(daily)|-(before)-[\w-]*)?\.backup\.gz$/
+const backupNamePattern = /^quorum-\d{4}-\d\d-\d\dT\d{6}\.\d{3}Z(?:-(daily)|-(before)-[\w-]*)?\.backup\.gz$/
 
 /**
  * Makes a backup in a folder and deletes the oldest ones of its kind. It is written under a temporary name, flushed to disk,
@@ -37,16 +37,19 @@ export function saveDailyBackup(
   databaseUrl: string,
   { spare, signal }: { spare: number; signal: AbortSignal },
 ): Promise<SavedBackup> {
-  async function* whileRoom(parts: AsyncIterable<Buffer>) {
+  async function* requireFreeSpace(parts: AsyncIterable<Buffer>) {
     for await (const part of parts) {
       const disk = await measureDisk(folder)
-      if (disk && disk.free - part.length < spare) throw noRoom(folder)
+      if (disk && disk.free - part.length < spare) throw diskFullError(folder)
       yield part
     }
   }
   return save(folder, '-daily', async (out) => {
     const dump = new PassThrough()
-    const [rows] = await Promise.all([writeBackup(databaseUrl, dump), pipeline(dump, whileRoom, out, { signal })])
+    const [rows] = await Promise.all([
+      writeBackup(databaseUrl, dump),
+      pipeline(dump, requireFreeSpace, out, { signal }),
+    ])
     return rows
   })
 }
@@ -57,7 +60,7 @@ async function save(folder: string, suffix: string, fill: (out: Writable) => Pro
   const file = await saveAtomically(folder, nameNow, async (out) => {
     rows = await fill(out)
   })
-  await forgetOldest(folder, kindOf(basename(file)))
+  await deleteOldest(folder, kindOf(basename(file)))
   return { file, rows, bytes: (await stat(file)).size }
 }
 
@@ -71,14 +74,15 @@ export async function saveAtomically(
     await mkdir(folder, { recursive: true, mode: 0o700 })
     return await withLock(join(folder, 'backup.lock'), () => write(folder, nameNow(), fill), 10 * 60_000)
   } catch (error) {
-    throw explained(error, folder)
+    throw toBackupError(error, folder)
   }
 }
 
 async function write(folder: string, name: string, fill: (out: Writable) => Promise<void>): Promise<string> {
   for (const left of await readdir(folder))
-    if (left.endsWith(partial) && kindOf(basename(left, partial))) await rm(join(folder, left), { force: true })
-  const draft = join(folder, `${name}${partial}`)
+    if (left.endsWith(partialSuffix) && kindOf(basename(left, partialSuffix)))
+      await rm(join(folder, left), { force: true })
+  const draft = join(folder, `${name}${partialSuffix}`)
   const file = join(folder, name)
   const out = createWriteStream(draft, { flags: 'wx', mode: 0o600, flush: true })
   // Disk errors are emitted as events. `fill` sees those that occur while it writes, and this promise sees the others.
@@ -112,21 +116,21 @@ async function flushFolder(folder: string): Promise<void> {
 
 /** The kind of a backup by its file name: "daily", "before" or "command". Null for any other file. */
 function kindOf(name: string): string | null {
-  const match = ourName.exec(name)
+  const match = backupNamePattern.exec(name)
   return match && (match[1] ?? match[2] ?? 'command')
 }
 
-async function forgetOldest(folder: string, kind: string | null): Promise<void> {
+async function deleteOldest(folder: string, kind: string | null): Promise<void> {
   const same = (await readdir(folder)).filter((name) => kind !== null && kindOf(name) === kind).sort()
   for (const name of same.slice(0, -backupsToKeep)) await rm(join(folder, name), { force: true })
 }
 
-const noRoom = (folder: string) =>
+const diskFullError = (folder: string) =>
   new BackupError(`There is no room left for a backup in ${folder}. Nothing else was changed. Make room and try again.`)
 
-function explained(error: unknown, folder: string): unknown {
+function toBackupError(error: unknown, folder: string): unknown {
   const { code } = error as NodeJS.ErrnoException
-  if (code === 'ENOSPC' || code === 'EDQUOT') return noRoom(folder)
+  if (code === 'ENOSPC' || code === 'EDQUOT') return diskFullError(folder)
   if (code === 'EACCES' || code === 'EPERM' || code === 'EROFS')
     return new BackupError(
       `This account may not write backups to ${folder}. Make the folder writable for the site’s account, and run as that one.`,

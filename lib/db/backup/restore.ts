@@ -22,7 +22,7 @@ type RestoredToken = { name: string; owner: string }
  * @throws BackupError with what to do
  */
 export async function restoreBackup(databaseUrl: string, file: string): Promise<RestoreResult> {
-  const { head, end } = await readThrough(file)
+  const { head, end } = await verifyBackup(file)
   const known = await migrationNames()
   const unknown = head.migrations.filter((name) => !known.includes(name))
   if (unknown.length > 0)
@@ -31,11 +31,11 @@ export async function restoreBackup(databaseUrl: string, file: string): Promise<
     )
   await withMigrationLock(databaseUrl, async (client) => {
     await assertPrivileges(client)
-    await insistOnEmpty(client, head)
+    await assertEmptyDatabase(client, head)
     await applyMigrations(databaseUrl, head.migrations)
     await migrateQueue(databaseUrl)
     await client.query('BEGIN')
-    await load(client, file, await readTables(client))
+    await loadTables(client, file, await readTables(client))
     await client.query('COMMIT')
   })
   const migrated = await migrate(databaseUrl)
@@ -50,7 +50,7 @@ async function listTokens(client: Client): Promise<RestoredToken[]> {
 }
 
 /** Reads a backup to its end, to detect a truncated or foreign file before anything is changed. */
-async function readThrough(file: string): Promise<{ head: BackupHeader; end: BackupFooter }> {
+async function verifyBackup(file: string): Promise<{ head: BackupHeader; end: BackupFooter }> {
   const lines = new BackupLines(file)
   try {
     const head = await lines.head()
@@ -67,7 +67,7 @@ async function readThrough(file: string): Promise<{ head: BackupHeader; end: Bac
   }
 }
 
-async function insistOnEmpty(client: Client, head: BackupHeader): Promise<void> {
+async function assertEmptyDatabase(client: Client, head: BackupHeader): Promise<void> {
   const newer = (await appliedMigrations(client)).filter((name) => !head.migrations.includes(name))
   const { rows: tables } = await client.query<{ name: string }>(
     `SELECT format('%I.%I', schemaname, tablename) AS name FROM pg_tables
@@ -90,7 +90,7 @@ async function insistOnEmpty(client: Client, head: BackupHeader): Promise<void> 
  * Loads all tables in one transaction. Foreign keys are dropped first and added again at the end, which checks all
  * rows.
  */
-async function load(client: Client, file: string, known: TableHeader[]): Promise<void> {
+async function loadTables(client: Client, file: string, known: TableHeader[]): Promise<void> {
   await client.query("SET LOCAL search_path = ''; SET LOCAL timezone = 'UTC'; SET LOCAL datestyle = 'ISO'")
   const { rows: keys } = await client.query<{ table: string; name: string; definition: string }>(
     `SELECT conrelid::regclass::text AS "table", quote_ident(conname) AS "name", pg_get_constraintdef(oid) AS "definition"
@@ -103,7 +103,7 @@ async function load(client: Client, file: string, known: TableHeader[]): Promise
     await lines.head()
     let next = await lines.next()
     for (; 'table' in next; next = await lines.next()) {
-      insistOnKnown(next, known, file)
+      assertKnownTable(next, known, file)
       await loadTable(client, lines, next)
     }
     for (const { name, value } of next.sequences) await setSequence(client, name, value)
@@ -132,7 +132,7 @@ async function endSessionsAndLinks(client: Client, known: TableHeader[]): Promis
 }
 
 /** Names from the file become part of SQL, so only tables and columns of the newly created schema are allowed. */
-function insistOnKnown({ table, columns }: TableHeader, known: TableHeader[], file: string): void {
+function assertKnownTable({ table, columns }: TableHeader, known: TableHeader[], file: string): void {
   const own = known.find((other) => other.table === table)
   if (own && Array.isArray(columns) && columns.every((column) => own.columns.includes(column))) return
   throw new BackupError(`${file} holds a table that its version of this site does not have. Nothing was restored.`)
