@@ -71,14 +71,14 @@ export function isDuplicate(error: unknown): boolean {
   return (error as { code?: string }).code === 'P2002' || sqlState(error) === '23505'
 }
 
-const tries = 4
+const maxAttempts = 4
 // The codes of errors that a retry can fix. A foreign key violation (23503, P2003) means that the referenced row was
 // just deleted, so a retry no longer finds it.
-const passing = ['40P01', '40001', '23503', 'P2034', 'P2003']
+const transientCodes = ['40P01', '40001', '23503', 'P2034', 'P2003']
 const mayRetry = (error: unknown) =>
   mayBeStalePreparedStatement(sqlState(error)) ||
-  passing.includes(sqlState(error) ?? '') ||
-  passing.includes((error as { code?: string }).code ?? '')
+  transientCodes.includes(sqlState(error) ?? '') ||
+  transientCodes.includes((error as { code?: string }).code ?? '')
 
 /**
  * Runs the work in a READ COMMITTED transaction. The work must have no effect outside it, because it runs again after a
@@ -94,14 +94,14 @@ export async function transaction<T>(
     try {
       return await publishOutage(client.$transaction(work, options))
     } catch (error) {
-      if (attempt === tries || !mayRetry(error)) throw error
+      if (attempt === maxAttempts || !mayRetry(error)) throw error
       await wait(attempt * 20 * (1 + Math.random()))
     }
   }
 }
 
 /** Thrown to roll back a transaction that ends in a refusal. */
-class Undone extends Error {
+class Rollback extends Error {
   readonly failure: Failure
   constructor(failure: Failure) {
     super(failure.code)
@@ -114,15 +114,15 @@ export async function allOrNothing<T>(
   work: (tx: Tx) => Promise<Result<T>>,
   options: { timeout?: number } = {},
 ): Promise<Result<T>> {
-  const orUndone = async (tx: Tx) => {
+  const workOrRollBack = async (tx: Tx) => {
     const done = await work(tx)
-    if (!done.ok) throw new Undone(done.failure)
+    if (!done.ok) throw new Rollback(done.failure)
     return done
   }
   try {
-    return await transaction(orUndone, db(), options)
+    return await transaction(workOrRollBack, db(), options)
   } catch (error) {
-    if (error instanceof Undone) return { ok: false, failure: error.failure }
+    if (error instanceof Rollback) return { ok: false, failure: error.failure }
     throw error
   }
 }

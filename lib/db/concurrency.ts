@@ -1,5 +1,5 @@
 /** How many of the main pool's ten connections may run such transactions at once. */
-const atOnce = 4
+const maxConcurrent = 4
 let running = 0
 const waiting: (() => void)[] = []
 
@@ -8,7 +8,7 @@ const waiting: (() => void)[] = []
  * wait with a connection; the others wait in line without one, so that pages still get connections.
  */
 export async function limitConcurrency<T>(work: () => Promise<T>): Promise<T> {
-  if (running < atOnce) running += 1
+  if (running < maxConcurrent) running += 1
   else await new Promise<void>((begin) => waiting.push(begin))
   try {
     return await work()

@@ -5,7 +5,7 @@ import { log } from '#lib/log'
 export const keepAliveMs = 10_000
 
 /** Timeout in ms for opening a connection, or for getting one from a pool. */
-const patienceMs = 10_000
+const connectTimeoutMs = 10_000
 
 declare module 'pg' {
   interface Client {
@@ -24,7 +24,7 @@ export class UtcClient extends pg.Client {
   }
 }
 
-type Connection = Required<Pick<pg.ClientConfig, 'connectionString' | 'application_name' | 'keepAlive'>> &
+type ConnectionOptions = Required<Pick<pg.ClientConfig, 'connectionString' | 'application_name' | 'keepAlive'>> &
   Required<Pick<pg.ClientConfig, 'keepAliveInitialDelayMillis' | 'connectionTimeoutMillis'>> & {
     Client: typeof UtcClient
   }
@@ -33,13 +33,13 @@ type Connection = Required<Pick<pg.ClientConfig, 'connectionString' | 'applicati
  * Options common to all our connections, which only this file opens (rule 13). `name` is the application_name in
  * PostgreSQL.
  */
-export function connectionOptions(url: string, name: string): Connection {
+export function connectionOptions(url: string, name: string): ConnectionOptions {
   return {
     connectionString: withLibpqTls(url),
     application_name: name,
     keepAlive: true,
     keepAliveInitialDelayMillis: keepAliveMs,
-    connectionTimeoutMillis: patienceMs,
+    connectionTimeoutMillis: connectTimeoutMs,
     Client: UtcClient,
   }
 }
@@ -70,17 +70,17 @@ export function withLibpqTls(url: string): string {
 }
 
 // Logs only the message and code, because a pool attaches its whole client to the error object.
-const noteLoss = ({ message, code }: Error & { code?: string }) =>
+const logLostConnection = ({ message, code }: Error & { code?: string }) =>
   log().warn({ code, reason: message }, 'a connection to the database was lost')
 
 /** A single connection, not yet open. When it breaks, its queries reject, and the process does not crash. */
 export function newClient(url: string, name: string): pg.Client {
-  return new UtcClient(connectionOptions(url, name)).on('error', noteLoss)
+  return new UtcClient(connectionOptions(url, name)).on('error', logLostConnection)
 }
 
 /** The time zone that the server gives a connection that doesn't request one. */
 export async function defaultTimeZone(url: string): Promise<string> {
-  const client = new pg.Client(connectionOptions(url, 'quorum-migrate')).on('error', noteLoss)
+  const client = new pg.Client(connectionOptions(url, 'quorum-migrate')).on('error', logLostConnection)
   await client.connect()
   try {
     const { rows } = await client.query<{ TimeZone: string }>('SHOW TimeZone')
@@ -93,7 +93,7 @@ export async function defaultTimeZone(url: string): Promise<string> {
 /** A pool of connections. Broken ones, idle or in use, are replaced and do not crash the process. */
 export function newPool(url: string, name: string, max: number): pg.Pool {
   const pool = new pg.Pool({ ...connectionOptions(url, name), max })
-  pool.on('error', noteLoss)
+  pool.on('error', logLostConnection)
   pool.on('connect', (client) => void client.on('error', () => undefined))
   return pool
 }

@@ -4,7 +4,7 @@ import { isDriverAdapterError } from '@prisma/driver-adapter-utils'
 import { isDiskFull } from './disk.ts'
 import { sqlState } from './errors.ts'
 
-const outages = new Set([
+const outageCodes = new Set([
   'P1001',
   'P1002',
   'P1008',
@@ -32,20 +32,21 @@ const outages = new Set([
   '57P03',
 ])
 /** Errors of Prisma's driver adapter, which arrive unwrapped when a transaction begins or ends. */
-const kinds = new Set(['DatabaseNotReachable', 'ConnectionClosed', 'TooManyConnections', 'SocketTimeout'])
-const sayings =
+const adapterOutageKinds = new Set(['DatabaseNotReachable', 'ConnectionClosed', 'TooManyConnections', 'SocketTimeout'])
+const outageMessages =
   /Can't reach database|Connection terminated|closed the connection|is not queryable|ECONN(?:REFUSED|RESET)|EPIPE|ETIMEDOUT|Socket timeout|the database system is|timeout exceeded when trying to connect/
 
 /** PgBouncer's messages when its database is unavailable or it has no free connection. */
-const poolerSayings =
+const poolerOutageMessages =
   /server login has been failing|cannot connect to server|server conn crashed|no more connections allowed|(?:query_wait|client_login)_timeout/
 
 /** Whether an error means that the database is unavailable, full, read-only or overloaded, rather than a bug. */
 export function isOutage(error: unknown): boolean {
   for (let current = error; current instanceof Error; current = current.cause) {
-    if (outages.has(String((current as { code?: unknown }).code)) || outages.has(sqlState(current) ?? '')) return true
-    if (sayings.test(current.message) || poolerSayings.test(current.message)) return true
-    if (isDriverAdapterError(current) && kinds.has(current.cause.kind)) return true
+    if (outageCodes.has(String((current as { code?: unknown }).code)) || outageCodes.has(sqlState(current) ?? ''))
+      return true
+    if (outageMessages.test(current.message) || poolerOutageMessages.test(current.message)) return true
+    if (isDriverAdapterError(current) && adapterOutageKinds.has(current.cause.kind)) return true
   }
   return false
 }
@@ -76,8 +77,8 @@ export async function publishOutage<T>(work: Promise<T>): Promise<T> {
 const pauseMs = 500
 
 /** Retries idempotent work during a database outage, by default for a minute; then throws the error. */
-export async function retryDuringOutage<T>(work: () => Promise<T>, patienceMs = 60_000): Promise<T> {
-  for (const end = performance.now() + patienceMs; ; await wait(pauseMs)) {
+export async function retryDuringOutage<T>(work: () => Promise<T>, timeoutMs = 60_000): Promise<T> {
+  for (const end = performance.now() + timeoutMs; ; await wait(pauseMs)) {
     try {
       return await work()
     } catch (error) {

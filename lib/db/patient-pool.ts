@@ -3,9 +3,9 @@ import pg from 'pg'
 
 type Callback = Parameters<pg.Pool['connect']>[0]
 
-const tries = 3
+const maxAttempts = 3
 /** The event loop utilization above which a delay is blamed on this process rather than on the database. */
-const busy = 0.9
+const busyUtilization = 0.9
 
 /**
  * Returns a function that says whether the event loop has been busy since this call. If so, a timeout isn't the
@@ -13,7 +13,7 @@ const busy = 0.9
  */
 export function watchEventLoopLoad(): () => boolean {
   const before = performance.eventLoopUtilization()
-  return () => performance.eventLoopUtilization(before).utilization > busy
+  return () => performance.eventLoopUtilization(before).utilization > busyUtilization
 }
 
 /** pg's messages for a connection timeout. These errors have no code. */
@@ -27,9 +27,9 @@ export class RetryingPool extends pg.Pool {
   override connect(): Promise<pg.PoolClient>
   override connect(callback: Callback): void
   override connect(callback?: Callback): Promise<pg.PoolClient> | undefined {
-    if (callback) return void this.#connect(callback, tries)
+    if (callback) return void this.#connect(callback, maxAttempts)
     return new Promise((resolve, reject) =>
-      this.#connect((error, client) => (client ? resolve(client) : reject(error)), tries),
+      this.#connect((error, client) => (client ? resolve(client) : reject(error)), maxAttempts),
     )
   }
 

@@ -3,7 +3,7 @@ import { isDiskFull } from './disk.ts'
 import { isOutage } from './outage.ts'
 
 /** How long a result is cached, in ms, because anyone can request the site's health, and each check is a write. */
-const holds = 5_000
+const cacheMs = 5_000
 
 type Outcome = 'up' | 'disk-full' | 'read-only'
 
@@ -15,7 +15,7 @@ let last: { at: number; answer: Promise<Outcome> } | null = null
  */
 export function checkWritable(): Promise<Outcome> {
   const now = performance.now()
-  if (!last || now - last.at > holds) last = { at: now, answer: write() }
+  if (!last || now - last.at > cacheMs) last = { at: now, answer: write() }
   return last.answer
 }
 
