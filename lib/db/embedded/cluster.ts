@@ -6,8 +6,8 @@ import { EmbeddedError } from './error.ts'
 import { type LaunchConfig, launch, setOwner } from './way.ts'
 
 /** PostgreSQL's own data folder. */
-export function clusterFolderOf(way: LaunchConfig): string {
-  return join(way.home, 'postgres')
+export function clusterFolderOf(launchConfig: LaunchConfig): string {
+  return join(launchConfig.home, 'postgres')
 }
 
 /**
@@ -26,22 +26,22 @@ export async function passwordOf(dataDir: string): Promise<string> {
 }
 
 /** Creates the database files if there are none. Replaces the incomplete files of a killed start. */
-export async function ensureCluster(way: LaunchConfig, password: string): Promise<void> {
-  const cluster = clusterFolderOf(way)
-  setOwner(way, cluster)
+export async function ensureCluster(launchConfig: LaunchConfig, password: string): Promise<void> {
+  const cluster = clusterFolderOf(launchConfig)
+  setOwner(launchConfig, cluster)
   if (existsSync(join(cluster, 'PG_VERSION'))) return
   const draft = `${cluster}.new`
   const passwordFile = `${cluster}.pw`
   await rm(draft, { recursive: true, force: true })
   // Create the folder only if its owner must be set. Otherwise initdb creates it: on Windows it drops an
   // administrator's rights, and may be unable to open a folder that we created.
-  if (way.files) await mkdir(draft, { mode: 0o700 })
+  if (launchConfig.files) await mkdir(draft, { mode: 0o700 })
   await rm(passwordFile, { force: true })
   await writeFile(passwordFile, password, { mode: 0o600 })
   try {
-    setOwner(way, draft)
-    if (way.files) await chown(passwordFile, way.files.uid, way.files.gid)
-    await initdb(way, draft, passwordFile)
+    setOwner(launchConfig, draft)
+    if (launchConfig.files) await chown(passwordFile, launchConfig.files.uid, launchConfig.files.gid)
+    await initdb(launchConfig, draft, passwordFile)
     await rename(draft, cluster)
   } finally {
     await rm(passwordFile, { force: true })
@@ -58,16 +58,16 @@ function localeOptions(): string[] {
   return ['--locale=C.UTF-8']
 }
 
-function initdb(way: LaunchConfig, folder: string, passwordFile: string): Promise<void> {
+function initdb(launchConfig: LaunchConfig, folder: string, passwordFile: string): Promise<void> {
   const args = ['--no-sync', ...localeOptions(), '--encoding=UTF8', '--username=postgres', '--auth=scram-sha-256']
   const child = launch(
-    way,
-    (reach) => [way.binaries.initdb, ...args, `--pwfile=${reach(passwordFile)}`, `--pgdata=${reach(folder)}`],
+    launchConfig,
+    (reach) => [launchConfig.binaries.initdb, ...args, `--pwfile=${reach(passwordFile)}`, `--pgdata=${reach(folder)}`],
     { output: ['ignore', 'pipe'] },
   )
   const { promise, resolve, reject } = Promise.withResolvers<void>()
   const fail = (reason: string) =>
-    reject(new EmbeddedError(`The database could not be created in ${way.home}:\n${reason}`))
+    reject(new EmbeddedError(`The database could not be created in ${launchConfig.home}:\n${reason}`))
   let errors = ''
   child.stderr?.on('data', (part) => {
     errors += part

@@ -7,7 +7,7 @@ import { type Binaries, binariesIn } from './binaries.ts'
 /**
  * Folders with C headers, manuals and terminal data. They hold most of the files, and the server reads none of them.
  */
-const unused = new Set(['conda-meta', 'doc', 'gtk-doc', 'include', 'man', 'pgxs', 'pkgconfig', 'terminfo'])
+const unusedFolders = new Set(['conda-meta', 'doc', 'gtk-doc', 'include', 'man', 'pgxs', 'pkgconfig', 'terminfo'])
 
 /** Copies conda-forge's PostgreSQL to the folder `to`, readable by every account, unless it is already there. */
 export async function copyPrograms(binaries: Binaries, to: string): Promise<Binaries> {
@@ -16,7 +16,11 @@ export async function copyPrograms(binaries: Binaries, to: string): Promise<Bina
   const from = dirname(dirname(await realpath(binaries.postgres)))
   const draft = await mkdtemp(`${to}.new-`)
   try {
-    await cp(from, draft, { recursive: true, verbatimSymlinks: true, filter: (file) => !unused.has(basename(file)) })
+    await cp(from, draft, {
+      recursive: true,
+      verbatimSymlinks: true,
+      filter: (file) => !unusedFolders.has(basename(file)),
+    })
     for (const program of Object.values(binariesIn(join(draft, 'bin')))) await relocate(program, from, to)
     spawnSync('chmod', ['-R', 'go+rX', draft])
     await rename(draft, to)

@@ -4,15 +4,19 @@ import { isDiskFull } from '#lib/db/disk'
 import { EmbeddedError } from './error.ts'
 import { isSignatureAlive, processSignature } from './processes.ts'
 
-const PATIENCE_MS = 60_000
+const LOCK_TIMEOUT_MS = 60_000
 
 /**
  * Runs `work` while holding the lock `file`. Takes over the lock of a dead process; waits for a live one, by default
  * for a minute.
  */
-export async function withLock<T>(file: string, work: () => Promise<T>, patienceMs: number = PATIENCE_MS): Promise<T> {
-  const end = Date.now() + patienceMs
-  while (!(await take(file))) {
+export async function withLock<T>(
+  file: string,
+  work: () => Promise<T>,
+  timeoutMs: number = LOCK_TIMEOUT_MS,
+): Promise<T> {
+  const end = Date.now() + timeoutMs
+  while (!(await tryAcquire(file))) {
     if (Date.now() > end) throw new EmbeddedError(`Another process has been holding ${file} too long.`)
     await wait(25)
   }
@@ -27,7 +31,7 @@ export async function withLock<T>(file: string, work: () => Promise<T>, patience
  * Tries to acquire the lock. Writes the owner to a temporary file and links that into place, so a lock is never
  * half-written.
  */
-async function take(file: string): Promise<boolean> {
+async function tryAcquire(file: string): Promise<boolean> {
   const draft = `${file}.${process.pid}.${Math.random().toString(36).slice(2)}`
   const owner = processSignature(process.pid)
   try {

@@ -23,16 +23,17 @@ const BUSY_MS = 30_000
 const STOP_MS = 8_000
 
 /** Reads postmaster.pid. Returns its process if that is a live postmaster of this folder; deletes a stale file. */
-export async function findPostmaster(way: LaunchConfig): Promise<Postmaster | undefined> {
-  const cluster = await realpath(clusterFolderOf(way))
+export async function findPostmaster(launchConfig: LaunchConfig): Promise<Postmaster | undefined> {
+  const cluster = await realpath(clusterFolderOf(launchConfig))
   const file = join(cluster, 'postmaster.pid')
   const [pid, , , port] = readLines(file).map(Number)
   if (!pid || !isAlive(pid)) return undefined
-  const family = processesIn(cluster)
+  const processIds = processesIn(cluster)
   // In a container, even root may not see the working directory of another account's process.
-  const isOurs = !family || family.includes(pid) || postmastersStartedOn(clusterFolderOf(way)).includes(pid)
+  const isOurs =
+    !processIds || processIds.includes(pid) || postmastersStartedOn(clusterFolderOf(launchConfig)).includes(pid)
   if (isOurs) return port ? { pid, port } : undefined
-  await until(() => processesIn(cluster)?.length === 0, LEFTOVER_MS)
+  await waitUntil(() => processesIn(cluster)?.length === 0, LEFTOVER_MS)
   rmSync(file, { force: true })
   return undefined
 }
@@ -41,7 +42,7 @@ export async function findPostmaster(way: LaunchConfig): Promise<Postmaster | un
  * Starts PostgreSQL in its own process group, so that Ctrl-C reaches only us, and waits until it accepts connections.
  */
 export async function startPostmaster(
-  way: LaunchConfig,
+  launchConfig: LaunchConfig,
   dataDir: string,
   password: string,
   durable: boolean,
@@ -50,25 +51,25 @@ export async function startPostmaster(
   const refused = new Set<number>()
   for (;;) {
     const port = await choosePort(dataDir, refused)
-    const attempt = await tryStart(way, dataDir, port, password, durable)
+    const attempt = await tryStart(launchConfig, dataDir, port, password, durable)
     if (attempt.pid) return { pid: attempt.pid, port }
     if (/could not create any TCP\/IP sockets|Address already in use/.test(attempt.log)) refused.add(port)
     else if (!/postmaster\.pid|shared memory block/.test(attempt.log) || Date.now() > end) {
-      throw new EmbeddedError(`PostgreSQL did not start: ${lastWords(attempt.log)} (all of it: ${attempt.logFile})`)
+      throw new EmbeddedError(`PostgreSQL did not start: ${lastErrorOf(attempt.log)} (all of it: ${attempt.logFile})`)
     }
     await wait(100)
   }
 }
 
 /** Fast shutdown: ends sessions and writes everything to disk. Resolves when the process has exited. */
-export async function stopPostmaster(pid: number, way?: LaunchConfig): Promise<void> {
+export async function stopPostmaster(pid: number, launchConfig?: LaunchConfig): Promise<void> {
   for (const signal of ['INT', 'QUIT']) {
     if (!isAlive(pid)) return
-    if (way?.byPgCtl) {
-      const kill = launch(way, () => [way.binaries.pgCtl, 'kill', signal, String(pid)])
+    if (launchConfig?.byPgCtl) {
+      const kill = launch(launchConfig, () => [launchConfig.binaries.pgCtl, 'kill', signal, String(pid)])
       await once(kill, 'exit')
     } else process.kill(pid, `SIG${signal}`)
-    if (await until(() => !isAlive(pid), STOP_MS)) return
+    if (await waitUntil(() => !isAlive(pid), STOP_MS)) return
   }
 }
 
@@ -81,7 +82,7 @@ export async function acceptsConnectionsSoon({ pid, port }: Postmaster, password
 
 /** Whether the database accepts a connection with this password. */
 export async function acceptsConnections(port: number, password: string): Promise<boolean> {
-  const client = new Client({ ...address(port), password, connectionTimeoutMillis: 2_000 })
+  const client = new Client({ ...clientOptions(port), password, connectionTimeoutMillis: 2_000 })
   client.on('error', () => undefined)
   try {
     await client.connect()
@@ -94,14 +95,14 @@ export async function acceptsConnections(port: number, password: string): Promis
   }
 }
 
-function address(port: number): { host: string; port: number; user: string; database: string } {
+function clientOptions(port: number): { host: string; port: number; user: string; database: string } {
   return { host: '127.0.0.1', port, user: 'postgres', database: 'postgres' }
 }
 
 type Attempt = { pid?: number | undefined; log: string; logFile: string }
 
 async function tryStart(
-  way: LaunchConfig,
+  launchConfig: LaunchConfig,
   dataDir: string,
   port: number,
   password: string,
@@ -116,11 +117,14 @@ async function tryStart(
   settings.push('log_error_verbosity=terse', 'log_min_error_statement=panic')
   if (!durable) settings.push('fsync=off', 'synchronous_commit=off', 'full_page_writes=off')
   const args = ['-p', String(port), ...settings.flatMap((setting) => ['-c', setting])]
-  const cluster = clusterFolderOf(way)
-  const command = way.byPgCtl
-    ? [way.binaries.pgCtl, 'start', '--silent', '-o', args.join(' ')]
-    : [way.binaries.postgres, ...args, '-c', folderSetting(cluster)]
-  const child = launch(way, (reach) => [...command, '-D', reach(cluster)], { output: [log, log], detached: true })
+  const cluster = clusterFolderOf(launchConfig)
+  const command = launchConfig.byPgCtl
+    ? [launchConfig.binaries.pgCtl, 'start', '--silent', '-o', args.join(' ')]
+    : [launchConfig.binaries.postgres, ...args, '-c', folderSetting(cluster)]
+  const child = launch(launchConfig, (reach) => [...command, '-D', reach(cluster)], {
+    output: [log, log],
+    detached: true,
+  })
   closeSync(log)
   child.unref()
   let ended: string | undefined
@@ -129,16 +133,16 @@ async function tryStart(
   })
   child.once('exit', (code) => {
     // pg_ctl exits once the server is up.
-    if (!way.byPgCtl || code !== 0) ended ??= ''
+    if (!launchConfig.byPgCtl || code !== 0) ended ??= ''
   })
-  const serverPid = () => (way.byPgCtl ? Number(readLines(join(cluster, 'postmaster.pid'))[0]) : child.pid)
+  const serverPid = () => (launchConfig.byPgCtl ? Number(readLines(join(cluster, 'postmaster.pid'))[0]) : child.pid)
   const end = Date.now() + READY_MS
   while (ended === undefined && Date.now() < end) {
     if (await acceptsConnections(port, password)) return { pid: serverPid(), log: '', logFile }
     await wait(POLL_MS)
   }
   const stuck = ended === undefined && serverPid()
-  if (stuck) await stopPostmaster(stuck, way)
+  if (stuck) await stopPostmaster(stuck, launchConfig)
   return { log: ended || readFileSync(logFile, 'utf8').slice(size > LOG_LIMIT ? 0 : size), logFile }
 }
 
@@ -150,7 +154,7 @@ function readLines(file: string): string[] {
   }
 }
 
-function lastWords(log: string): string {
+function lastErrorOf(log: string): string {
   const lines = log.trim().split('\n')
   return (lines.findLast((line) => /FATAL|ERROR|PANIC/.test(line)) ?? lines.at(-1) ?? '').replace(
     /^.*?(FATAL|ERROR|PANIC): +/,
@@ -158,8 +162,8 @@ function lastWords(log: string): string {
   )
 }
 
-async function until(done: () => boolean, patienceMs: number): Promise<boolean> {
-  const end = Date.now() + patienceMs
+async function waitUntil(done: () => boolean, timeoutMs: number): Promise<boolean> {
+  const end = Date.now() + timeoutMs
   while (!done()) {
     if (Date.now() > end) return false
     await wait(POLL_MS)

@@ -27,11 +27,11 @@ export function isSignatureAlive(written: string): boolean {
  * Processes whose working directory is `folder`, as it is for a postmaster and its children. Undefined without /proc.
  */
 export function processesIn(folder: string): number[] | undefined {
-  return processes()?.filter((pid) => workingFolder(pid) === folder)
+  return allProcessIds()?.filter((pid) => workingFolder(pid) === folder)
 }
 
 /** All process ids. Undefined without /proc. */
-function processes(): number[] | undefined {
+function allProcessIds(): number[] | undefined {
   if (platform !== 'linux') return undefined
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
@@ -53,7 +53,7 @@ export function postmastersStartedOn(folder: string): number[] {
     const words = commandOf(pid)
     return words[0]?.endsWith('postgres') && words.some((word) => names.includes(word)) && isAlive(pid)
   }
-  return processes()?.filter(started) ?? []
+  return allProcessIds()?.filter(started) ?? []
 }
 
 function commandOf(pid: number): string[] {

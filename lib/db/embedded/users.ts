@@ -7,21 +7,21 @@ import { isSignatureAlive, processSignature } from './processes.ts'
 
 /** Registers this process as a user of the database. */
 export async function registerProcess(dataDir: string, key: string): Promise<void> {
-  await mkdir(folder(dataDir), { recursive: true })
-  await writeFile(join(folder(dataDir), `${processSignature(process.pid)}.${key}`), '')
+  await mkdir(markerFolderOf(dataDir), { recursive: true })
+  await writeFile(join(markerFolderOf(dataDir), `${processSignature(process.pid)}.${key}`), '')
 }
 
 /** Unregisters this process. Returns true if no other process uses the database. */
 export async function unregisterProcess(dataDir: string, key: string): Promise<boolean> {
-  await rm(join(folder(dataDir), `${processSignature(process.pid)}.${key}`), { force: true })
+  await rm(join(markerFolderOf(dataDir), `${processSignature(process.pid)}.${key}`), { force: true })
   let others = 0
-  for (const name of await readdir(folder(dataDir))) {
+  for (const name of await readdir(markerFolderOf(dataDir))) {
     if (isSignatureAlive(name.split('.')[0] ?? '')) others++
-    else await rm(join(folder(dataDir), name), { force: true })
+    else await rm(join(markerFolderOf(dataDir), name), { force: true })
   }
   return others === 0
 }
 
-function folder(dataDir: string): string {
+function markerFolderOf(dataDir: string): string {
   return join(dataDir, 'postgres-users')
 }

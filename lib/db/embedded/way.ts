@@ -41,7 +41,7 @@ export async function chooseLaunchConfig(dataDir: string, copies = '/var/lib'): 
   const reachesPrograms = canReach(dirname(binaries.postgres), account)
   if (reachesPrograms && canReach(home, account)) return asAccount
   if (home === dataDir && namespacesWork(binaries)) return { ...direct, prefix: UNSHARE, files: { uid: 0, gid: 0 } }
-  return reachesPrograms ? asAccount : { ...asAccount, binaries: await openCopy(binaries, copies) }
+  return reachesPrograms ? asAccount : { ...asAccount, binaries: await copyForAllAccounts(binaries, copies) }
 }
 
 /** The programs that can open this data folder's database, or create it. */
@@ -62,7 +62,7 @@ function homeOf(dataDir: string): string {
   throw new EmbeddedError(`The database folder ${home} is missing. Bring it back, or delete ${note} to start over.`)
 }
 
-async function openCopy(binaries: Binaries, copies: string): Promise<Binaries> {
+async function copyForAllAccounts(binaries: Binaries, copies: string): Promise<Binaries> {
   const problem = `PostgreSQL does not run as root, and no other account can reach ${binaries.postgres}.`
   const advice = 'Start as a normal user, or set DATABASE_URL.'
   if (binaries.postgres !== findProgram('postgresql')) throw new EmbeddedError(`${problem} ${advice}`)
@@ -77,9 +77,9 @@ function namespacesWork(binaries: Binaries): boolean {
 }
 
 /** Changes the owner of a folder and its files. The previous start may have used another account. */
-export function setOwner(way: LaunchConfig, folder: string): void {
-  if (!way.files || !existsSync(folder) || statSync(folder).uid === way.files.uid) return
-  spawnSync('chown', ['-R', `${way.files.uid}:${way.files.gid}`, folder])
+export function setOwner(launchConfig: LaunchConfig, folder: string): void {
+  if (!launchConfig.files || !existsSync(folder) || statSync(folder).uid === launchConfig.files.uid) return
+  spawnSync('chown', ['-R', `${launchConfig.files.uid}:${launchConfig.files.gid}`, folder])
 }
 
 /**
@@ -88,19 +88,19 @@ export function setOwner(way: LaunchConfig, folder: string): void {
  * need not change.
  */
 export function launch(
-  way: LaunchConfig,
+  launchConfig: LaunchConfig,
   command: (reach: (path: string) => string) => string[],
   { output = ['ignore', 'ignore'], detached = false }: { output?: (IOType | number)[]; detached?: boolean } = {},
 ): ChildProcess {
   const opened: number[] = []
   const reach = (path: string) => {
-    if (!way.runAs || canReach(dirname(path), way.runAs)) return path
+    if (!launchConfig.runAs || canReach(dirname(path), launchConfig.runAs)) return path
     opened.push(openSync(path, 'r'))
     return `/proc/self/fd/${2 + opened.length}`
   }
   try {
-    const [program = '', ...args] = [...way.prefix, ...command(reach)]
-    const options = { ...way.runAs, cwd: '/', env: cleanEnv(), detached, windowsHide: true }
+    const [program = '', ...args] = [...launchConfig.prefix, ...command(reach)]
+    const options = { ...launchConfig.runAs, cwd: '/', env: cleanEnv(), detached, windowsHide: true }
     return spawn(program, args, { ...options, stdio: ['ignore', ...output, ...opened] })
   } finally {
     for (const descriptor of opened) closeSync(descriptor)
