@@ -18,7 +18,7 @@ export async function readDefinitions(): Promise<Script[]> {
  * Our functions, then our triggers, in the order of creation. `identity` is the part that CREATE OR REPLACE cannot
  * change. For a trigger that is all of it, because PostgreSQL 13 cannot replace triggers.
  */
-const catalog = `
+const catalogQuery = `
   SELECT 1 AS step, p.oid, pg_get_functiondef(p.oid) AS "create", 'DROP FUNCTION ' || p.oid::regprocedure AS "drop",
          concat_ws(' ', proname, pg_get_function_arguments(p.oid), pg_get_function_result(p.oid)) AS "identity"
     FROM pg_proc p WHERE pronamespace = 'public'::regnamespace
@@ -66,9 +66,9 @@ export async function buildMigration(scratchUrl: string, files: readonly Script[
  * condition differently after that.
  */
 async function readCatalog(client: Client): Promise<Definition[]> {
-  const { rows } = await client.query<Definition>(catalog)
+  const { rows } = await client.query<Definition>(catalogQuery)
   for (const { drop, create } of rows) if (drop.startsWith('DROP TRIGGER')) await client.query(`${drop}; ${create}`)
-  return (await client.query<Definition>(catalog)).rows
+  return (await client.query<Definition>(catalogQuery)).rows
 }
 
 async function run(client: Client, [name, sql]: Script): Promise<void> {

@@ -12,7 +12,7 @@ const LOCK = [0x71756f, 1]
 /** Databases and backups without this migration were written in the server's time zone. */
 const utcMigration = '20261225120000_utc_times'
 
-const quiet = new Logger(() => () => undefined)
+const silentLogger = new Logger(() => () => undefined)
 
 /**
  * Migrates a database: our migrations, recorded in `_prisma_migrations` as by `prisma migrate deploy`, and those of the
@@ -32,7 +32,7 @@ export async function migrate(
       await correctShiftedTimes(client, await defaultTimeZone(databaseUrl))
     }
     const applied = pending.length > 0 ? await applyMigrations(databaseUrl) : []
-    await adviseWhereDenied(client, () => migrateQueue(databaseUrl))
+    await explainPermissionErrors(client, () => migrateQueue(databaseUrl))
     await warnOfPublicTables(client)
     return applied
   })
@@ -55,13 +55,13 @@ export async function checkMigratable(databaseUrl: string): Promise<void> {
 
 /** The migrations that a database lacks. If there are any, checks that the role may apply them. */
 async function pendingMigrations(client: Client): Promise<{ isNew: boolean; pending: string[] }> {
-  const done = await adviseWhereDenied(client, () => appliedMigrations(client))
+  const done = await explainPermissionErrors(client, () => appliedMigrations(client))
   const pending = (await migrationNames()).filter((name) => !done.includes(name))
   if (pending.length > 0) await assertPrivileges(client)
   return { isNew: done.length === 0, pending }
 }
 
-async function adviseWhereDenied<T>(client: Client, work: () => Promise<T>): Promise<T> {
+async function explainPermissionErrors<T>(client: Client, work: () => Promise<T>): Promise<T> {
   try {
     return await work()
   } catch (error) {
@@ -138,9 +138,9 @@ async function applyMigration(client: Client, name: string, script: string): Pro
     await client.query('COMMIT')
   } catch (error) {
     const { message, detail, hint } = error as Error & { detail?: string; hint?: string }
-    const said = [message, detail, hint].filter(Boolean).join('\n  ')
+    const details = [message, detail, hint].filter(Boolean).join('\n  ')
     throw new DatabaseError(
-      `The migration ${name} failed and was rolled back. PostgreSQL says:\n  ${said}\nFix the cause, then start the site again.`,
+      `The migration ${name} failed and was rolled back. PostgreSQL says:\n  ${details}\nFix the cause, then start the site again.`,
       { cause: error },
     )
   }
@@ -150,7 +150,7 @@ async function applyMigration(client: Client, name: string, script: string): Pro
 export async function migrateQueue(databaseUrl: string): Promise<void> {
   const pool = newPool(databaseUrl, 'quorum-migrate', 1)
   try {
-    await runMigrations({ pgPool: pool, concurrency: 1, logger: quiet })
+    await runMigrations({ pgPool: pool, concurrency: 1, logger: silentLogger })
   } finally {
     await pool.end()
   }

@@ -6,7 +6,7 @@ import { DatabaseError } from '#lib/db/errors'
 import { log } from '#lib/log'
 
 /** The oldest major version that we support: the search needs `normalize()`. */
-const oldest = 13
+const oldestMajorVersion = 13
 
 /** Describes a database without its password. `variable` is the setting with its URL. */
 export function databaseLabel(url: string, variable: string): string {
@@ -27,7 +27,7 @@ export async function assertDatabaseUsable(url: string, variable: string): Promi
     await client.connect()
     const { rows } = await client.query<{ version: string }>("SELECT current_setting('server_version') AS version")
     assertSupportedVersion(rows[0]?.version ?? '', where)
-    await insistOnUtc(client, where)
+    await assertUtc(client, where)
   } catch (error) {
     if (error instanceof DatabaseError) throw error
     throw new DatabaseError(`${where} cannot be reached: ${explainConnectionFailure(error, url)}`)
@@ -40,7 +40,7 @@ export async function assertDatabaseUsable(url: string, variable: string): Promi
  * Checks that the connection uses UTC and ISO dates, because some poolers ignore the requested settings. Tests a winter
  * and a summer date, because London is on UTC in winter.
  */
-async function insistOnUtc(client: Client, where: string): Promise<void> {
+async function assertUtc(client: Client, where: string): Promise<void> {
   const { rows } = await client.query<{ zone: string; style: string; role: string }>(
     `SELECT current_setting('TimeZone') AS zone, current_setting('DateStyle') AS style,
             format('%I IN DATABASE %I', session_user, current_database()) AS role
@@ -58,8 +58,10 @@ async function insistOnUtc(client: Client, where: string): Promise<void> {
 
 /** @throws DatabaseError if this version is too old for our tables */
 export function assertSupportedVersion(version: string, where: string): void {
-  if (Number.parseInt(version, 10) >= oldest) return
-  throw new DatabaseError(`${where} is PostgreSQL ${version}. The site needs ${oldest} or newer: upgrade the server.`)
+  if (Number.parseInt(version, 10) >= oldestMajorVersion) return
+  throw new DatabaseError(
+    `${where} is PostgreSQL ${version}. The site needs ${oldestMajorVersion} or newer: upgrade the server.`,
+  )
 }
 
 /**
@@ -107,13 +109,13 @@ export async function assertPrivileges(client: Client): Promise<void> {
   )
   const advice = rows[0] && missingPrivilegesAdvice(rows[0])
   if (advice) throw new DatabaseError(advice)
-  await insistOnTrigrams(client)
+  await assertTrigramsVisible(client)
 }
 
 /**
  * Checks that pg_trgm is on the role's search path. Managed databases often put it in a separate schema for extensions.
  */
-async function insistOnTrigrams(client: Client): Promise<void> {
+async function assertTrigramsVisible(client: Client): Promise<void> {
   const { rows } = await client.query<{ schema: string; role: string; database: string }>(
     `SELECT quote_ident(n.nspname) AS schema, quote_ident(current_user) AS role, quote_ident(current_database()) AS database
        FROM pg_extension e JOIN pg_namespace n ON n.oid = e.extnamespace

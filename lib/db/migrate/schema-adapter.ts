@@ -26,7 +26,7 @@ export function schemaAdapter(databaseUrl: string): SchemaAdapter {
   const open = async (connecting: Promise<Adapter>) => {
     const adapter = await connecting
     opened.push(adapter)
-    return mend(adapter)
+    return patchCharColumns(adapter)
   }
   const factory = new PrismaPg({ ...connectionOptions(databaseUrl, 'quorum-migrate'), max: 2 })
   return {
@@ -42,7 +42,7 @@ export function schemaAdapter(databaseUrl: string): SchemaAdapter {
  * Patches the adapter to read "char" columns. It can read "char" arrays, so such columns are declared as arrays, and
  * their type is corrected in the result.
  */
-function mend(adapter: Adapter): SqlDriverAdapter {
+function patchCharColumns(adapter: Adapter): SqlDriverAdapter {
   const pool = adapter.underlyingDriver()
   const query = pool.query.bind(pool) as Query
   const readable: Query = async (...args) => {

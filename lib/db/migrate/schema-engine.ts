@@ -48,10 +48,10 @@ async function instantiate(): Promise<void> {
   // Called when the engine panics.
   const registry = { set_message: (message: string) => fail(message) }
   Object.assign(globalThis, { PRISMA_WASM_PANIC_REGISTRY: registry })
-  const beside = createRequire(import.meta.url).resolve('@prisma/schema-engine-wasm/schema_engine_bg')
-  const bytes = await readFile(beside.replace(/\.js$/, '.wasm'))
+  const bindingsPath = createRequire(import.meta.url).resolve('@prisma/schema-engine-wasm/schema_engine_bg')
+  const bytes = await readFile(bindingsPath.replace(/\.js$/, '.wasm'))
   const given = Object.entries(bindings) as [string, WebAssembly.ImportValue][]
-  const imports = { './schema_engine_bg.js': Object.fromEntries(given.map(unhurried)) }
+  const imports = { './schema_engine_bg.js': Object.fromEntries(given.map(unrefTimers)) }
   const { instance } = await WebAssembly.instantiate(bytes, imports)
   bindings.__wbg_set_wasm(instance.exports)
   const start = instance.exports.__wbindgen_start
@@ -62,7 +62,7 @@ async function instantiate(): Promise<void> {
  * Wraps the engine's `setTimeout` to unref its timers. It never clears its 10 s lock timeout, which would keep the
  * process alive.
  */
-function unhurried([name, value]: [string, WebAssembly.ImportValue]): [string, WebAssembly.ImportValue] {
+function unrefTimers([name, value]: [string, WebAssembly.ImportValue]): [string, WebAssembly.ImportValue] {
   if (!name.startsWith('__wbg_setTimeout')) return [name, value]
   return [name, (work: () => void, milliseconds: number) => setTimeout(work, milliseconds).unref()]
 }

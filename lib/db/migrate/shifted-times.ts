@@ -11,7 +11,7 @@ import { log } from '#lib/log'
 type Sample = { stored: Date; right: Date }
 type EventSample = Sample & { id: string; timeZone: string; rightEnd: Date }
 
-const createdBySite =
+const tablesWithShiftedCreatedAt =
   `AccessToken AddressChange Announcement Entry Event EventRole GuestMessage LocalMail ModeratorInvitation
   Notes Offer OutgoingMail Person Picture Report Resource RsvpRequest Series SeriesRegular Session SignInRequest
   SubscriptionRequest SuppressedAddress Webhook WebhookDelivery`.split(/\s+/)
@@ -19,7 +19,7 @@ const createdBySite =
 /** The shifted columns, in the order of their correction. With a condition, only some rows are shifted. */
 const shiftedColumns: (readonly [table: string, column: string, condition?: string])[] = [
   ...['Entry', 'Event', 'Notes', 'Series'].map((table) => [table, 'updatedAt', '"updatedAt" = "createdAt"'] as const),
-  ...createdBySite.map((table) => [table, 'createdAt'] as const),
+  ...tablesWithShiftedCreatedAt.map((table) => [table, 'createdAt'] as const),
   ['AccessToken', 'usedAt'],
   ['AuditEntry', 'at'],
   ['FormDraft', 'expiresAt'],
@@ -47,7 +47,7 @@ export async function correctShiftedTimes(client: Client, serverZone: string): P
   const events = await readEvents(client)
   const samples = [...events, ...(await readSignIns(client))]
   if (!samples.some(isShifted)) return
-  await insistOnStopped(client)
+  await assertOldReleaseStopped(client)
   const zone = await findZone(client, samples, ['UTC', serverZone, ...new Set(events.map(({ timeZone }) => timeZone))])
   await client.query('BEGIN; SET LOCAL statement_timeout = 0')
   const shifted = events.filter(isShifted)
@@ -112,7 +112,7 @@ async function findZone(client: Client, samples: Sample[], likely: string[]): Pr
  * Throws if the earlier release still runs. After the correction, it would email wrong times and store shifted ones
  * again.
  */
-async function insistOnStopped(client: Client): Promise<void> {
+async function assertOldReleaseStopped(client: Client): Promise<void> {
   // Only look for direct connections. A pooler keeps its own open after the site has stopped.
   const { rowCount } = await client.query(
     `SELECT FROM pg_stat_activity
