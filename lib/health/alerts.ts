@@ -13,7 +13,7 @@ import { markProblemReported, saveProblems } from './store.ts'
 
 const minute = 60_000
 /** How long a problem must last before the organizers get an email, in ms. */
-const lastingMs = 5 * minute
+const alertAfterMs = 5 * minute
 /** In ms: a problem is over once no server has seen it for this long. Each server sees only its own disk. */
 const recoveryMs = 15 * minute
 
@@ -29,7 +29,7 @@ export async function alertOrganizers(now: Date): Promise<void> {
   await transaction(async (tx) => {
     await saveProblems(tx, problems, now, before(recoveryMs))
     for (const { check } of canEmailOrganizers(facts) ? problems : []) {
-      if (!(await markProblemReported(tx, check, now, before(lastingMs)))) continue
+      if (!(await markProblemReported(tx, check, now, before(alertAfterMs)))) continue
       const organizers = await organizerAddresses(tx)
       await enqueueMails(
         tx,

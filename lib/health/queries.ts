@@ -27,7 +27,7 @@ export type Health = {
  * A worker polls every two seconds. If a job has waited this many seconds and none was started, the worker counts as
  * down.
  */
-const idle = 60
+const workerIdleSeconds = 60
 
 /** The timeout in ms for health checks that no load balancer is waiting for. */
 export const longHealthTimeoutMs = 10_000
@@ -35,19 +35,19 @@ export const longHealthTimeoutMs = 10_000
 /** The input of the health checks, and the queue and backup rows that `Health` also reports. */
 type Readings = { facts: HealthFacts; queue: QueueRow | undefined; backup: BackupFacts | null }
 
-/** Reads the state of the database, disk, queue and backups, without retries. A database slower than `patienceMs` counts as down. */
-export async function takeReadings(patienceMs: number, now: Date): Promise<Readings> {
+/** Reads the state of the database, disk, queue and backups, without retries. A database slower than `timeoutMs` counts as down. */
+export async function takeReadings(timeoutMs: number, now: Date): Promise<Readings> {
   const { data, backups } = env()
   const uptime = Math.floor(process.uptime())
-  const ask = <T>(asked: Promise<T>) => inTime(asked, patienceMs)
+  const orNull = <T>(promise: Promise<T>) => withTimeout(promise, timeoutMs)
   const [rows, write, disk] = await Promise.all([
-    ask(readQueueStats()),
-    ask(checkWritable()),
-    data && ask(measureDisk(data.folder)),
+    orNull(readQueueStats()),
+    orNull(checkWritable()),
+    data && orNull(measureDisk(data.folder)),
   ])
   const queue = rows?.[0]
   const [refusals, backup] = queue
-    ? await Promise.all([ask(readMailFailureGroups()), ask(readBackupFacts())])
+    ? await Promise.all([orNull(readMailFailureGroups()), orNull(readBackupFacts())])
     : [null, null]
   const facts: HealthFacts = {
     now,
@@ -55,7 +55,7 @@ export async function takeReadings(patienceMs: number, now: Date): Promise<Readi
     disk,
     embedded: data?.embedded ?? false,
     database: queue ? (write ?? 'read-only') : 'down',
-    jobs: queue ? { worker: takesJobs(queue) ? 'up' : 'down', oldest: queue.oldest } : null,
+    jobs: queue ? { worker: isWorkerActive(queue) ? 'up' : 'down', oldest: queue.oldest } : null,
     refusals: refusals ?? [],
     backup: data && backups === 'daily' ? backup : null,
   }
@@ -63,8 +63,8 @@ export async function takeReadings(patienceMs: number, now: Date): Promise<Readi
 }
 
 /** Runs the checks. A `degraded` site has failed a check but serves requests. A `stopping` or `down` site serves none. */
-export async function readHealth(patienceMs = 2_000, now = new Date()): Promise<Health> {
-  const { facts, queue, backup } = await takeReadings(patienceMs, now)
+export async function readHealth(timeoutMs = 2_000, now = new Date()): Promise<Health> {
+  const { facts, queue, backup } = await takeReadings(timeoutMs, now)
   const problems = findProblems(facts)
   return {
     status: !queue ? 'down' : isStopping() ? 'stopping' : problems.length > 0 ? 'degraded' : 'ok',
@@ -100,13 +100,13 @@ async function readBackupFacts(): Promise<BackupFacts> {
   return { madeAt, byWorker, error, onVolume: env().data?.lasts ?? false }
 }
 
-function takesJobs({ workers, untaken, taken }: QueueRow): boolean {
-  return workers > 0 && (untaken < idle || (taken ?? idle) < idle)
+function isWorkerActive({ workers, untaken, taken }: QueueRow): boolean {
+  return workers > 0 && (untaken < workerIdleSeconds || (taken ?? workerIdleSeconds) < workerIdleSeconds)
 }
 
 /** The result of a query; null if it fails or takes too long. Waits again if this process was too busy to read it. */
-async function inTime<T>(asked: Promise<T>, ms: number): Promise<T | null> {
-  const answer = asked.catch(() => null)
+async function withTimeout<T>(promise: Promise<T>, ms: number): Promise<T | null> {
+  const answer = promise.catch(() => null)
   for (let tries = 0; tries < 3; tries++) {
     const wasBusy = watchEventLoopLoad()
     const first = await Promise.race([answer, wait(ms, 'late' as const, { ref: false })])

@@ -47,9 +47,9 @@ export type HealthFacts = {
 
 const minute = 60_000
 /** How long an email or job may wait before that counts as a problem, in ms. They usually take moments. */
-const tooLong = 5 * minute
+const maxWaitMs = 5 * minute
 /** The age in ms at which a backup is overdue. It leaves some slack for backups by a nightly timer. */
-const backupAge = 27 * 60 * minute
+const maxBackupAgeMs = 27 * 60 * minute
 /** How many refused recipients point to a fault of the mail server. One or two may be bad addresses. */
 const manyRecipients = 3
 
@@ -109,7 +109,7 @@ function checkJobs({ jobs }: HealthFacts): Finding {
       title: 'Emails and reminders have stopped',
       advice: 'No worker takes jobs. Restart the site, or with WORKER=apart, its worker.',
     }
-  if (!jobs || jobs.oldest * 1000 < tooLong) return null
+  if (!jobs || jobs.oldest * 1000 < maxWaitMs) return null
   return {
     title: 'Emails and reminders are late',
     advice: `A job has waited for ${Math.floor(jobs.oldest / 60)} minutes. Read the site’s log, and restart the site if this lasts.`,
@@ -126,7 +126,7 @@ function checkMail(facts: HealthFacts): Finding {
 
 /** The refusal that shows a lasting failure of a mail server. The main server comes first. */
 function findMailOutage({ refusals, now }: HealthFacts): MailFailureGroup | undefined {
-  const longAgo = (at: Date | null) => at === null || now.getTime() - at.getTime() >= tooLong
+  const longAgo = (at: Date | null) => at === null || now.getTime() - at.getTime() >= maxWaitMs
   const serious = refusals.filter(
     ({ cause, command, since, recipients }) =>
       longAgo(since) && (recipients >= manyRecipients || isServerWideFailure(cause, command)),
@@ -148,7 +148,8 @@ function checkBackup({ backup, now, uptime }: Pick<HealthFacts, 'now' | 'uptime'
   if (backup.error)
     return { title: 'The daily backup failed', advice: `${backup.error} We try again every five minutes.` }
   // After a start, the worker needs a moment for a backup that is due.
-  if (uptime * 1000 < tooLong || (backup.madeAt && now.getTime() - backup.madeAt.getTime() < backupAge)) return null
+  if (uptime * 1000 < maxWaitMs || (backup.madeAt && now.getTime() - backup.madeAt.getTime() < maxBackupAgeMs))
+    return null
   return {
     title: 'There’s no recent backup',
     advice: backup.onVolume

@@ -3,7 +3,7 @@ import { log } from '#lib/log'
 import { alertOrganizers } from './alerts.ts'
 import { backUpIfDue } from './daily-backup.ts'
 
-const everyMs = 60_000
+const intervalMs = 60_000
 
 /**
  * Runs the checks every minute, and in a worker's process also the daily backup. These are not jobs: each server has to check
@@ -15,13 +15,13 @@ export function startHealthMonitor({ hasWorker }: { hasWorker: boolean }): { sto
   const running = new Map<unknown, Promise<unknown>>()
   const timer = setInterval(() => {
     for (const task of tasks.filter((one) => !running.has(one))) {
-      const run = task(new Date(), stopping.signal).catch(complain)
+      const run = task(new Date(), stopping.signal).catch(logUnlessOutage)
       running.set(
         task,
         run.finally(() => running.delete(task)),
       )
     }
-  }, everyMs)
+  }, intervalMs)
   return {
     stop: async () => {
       clearInterval(timer)
@@ -32,6 +32,6 @@ export function startHealthMonitor({ hasWorker }: { hasWorker: boolean }): { sto
 }
 
 /** Logs an error, unless it is a database outage, which the health checks already report. */
-function complain(error: unknown): void {
+function logUnlessOutage(error: unknown): void {
   if (!isOutage(error)) log().error({ err: error }, 'the site could not check itself')
 }
