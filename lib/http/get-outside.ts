@@ -4,8 +4,8 @@ import { type Resolve, resolveHost } from './names.ts'
 import { guardedLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-address.ts'
 
 /** The same limits as browsers have. Node's default limit for headers is only 16 KB. */
-const [mostRedirects, maxHeaderSize] = [20, 262_144]
-const redirects = new Set([301, 302, 303, 307, 308])
+const [maxRedirects, maxHeaderSize] = [20, 262_144]
+const redirectStatuses = new Set([301, 302, 303, 307, 308])
 
 /** The limits of a request to another site. */
 export type FetchLimits = {
@@ -18,39 +18,44 @@ export type FetchLimits = {
   maxBytes: number
 }
 
-const usual: FetchLimits = { allows: isPublicAddress, resolve: resolveHost, patienceMs: 5_000, maxBytes: 1_000_000 }
+const defaultLimits: FetchLimits = {
+  allows: isPublicAddress,
+  resolve: resolveHost,
+  patienceMs: 5_000,
+  maxBytes: 1_000_000,
+}
 
 /** The final response after redirects. `body` is the start of an HTML page, and empty for other types. */
 export type ExternalPage = { status: number; contentType: string; body: Buffer }
 
-const coded = (message: string, code: string) => Object.assign(new Error(message), { code })
+const errorWithCode = (message: string, code: string) => Object.assign(new Error(message), { code })
 
 /**
  * Fetches a URL that a member entered. Connects only to public IP addresses, also after each redirect.
  * @throws an error with a `code`, such as NOT_PUBLIC, ETIMEDOUT, BAD_REDIRECT or ENOTFOUND
  */
-export async function fetchExternalPage(url: string, reach: Partial<FetchLimits> = {}): Promise<ExternalPage> {
-  const { patienceMs, maxBytes: mostRead, ...guard } = { ...usual, ...reach }
-  const signal = AbortSignal.timeout(patienceMs)
+export async function fetchExternalPage(url: string, limits: Partial<FetchLimits> = {}): Promise<ExternalPage> {
+  const { patienceMs: timeoutMs, maxBytes, ...guard } = { ...defaultLimits, ...limits }
+  const signal = AbortSignal.timeout(timeoutMs)
   const cookies: Cookies = new Map()
   try {
     let target: URL | null = new URL(url)
-    for (let hop = 0; hop <= mostRedirects && target && /^https?:$/.test(target.protocol); hop++) {
-      const response = await ask(target, guard, cookiesFor(cookies, target.hostname), signal)
+    for (let hop = 0; hop <= maxRedirects && target && /^https?:$/.test(target.protocol); hop++) {
+      const response = await sendRequest(target, guard, cookiesFor(cookies, target.hostname), signal)
       try {
         const { statusCode: status = 0, headers } = response
         const { location, 'content-type': contentType = '' } = headers
-        if (!redirects.has(status) || !location)
-          return { status, contentType, body: await readStart(response, /html/i.test(contentType) ? mostRead : 0) }
-        keepCookies(cookies, target.hostname, headers['set-cookie'])
+        if (!redirectStatuses.has(status) || !location)
+          return { status, contentType, body: await readStart(response, /html/i.test(contentType) ? maxBytes : 0) }
+        storeCookies(cookies, target.hostname, headers['set-cookie'])
         target = URL.parse(escapeBytes(location), target)
       } finally {
         response.destroy()
       }
     }
-    throw coded('The redirects lead to no page.', 'BAD_REDIRECT')
+    throw errorWithCode('The redirects lead to no page.', 'BAD_REDIRECT')
   } catch (error) {
-    throw signal.aborted ? coded('The request took too long.', 'ETIMEDOUT') : error
+    throw signal.aborted ? errorWithCode('The request took too long.', 'ETIMEDOUT') : error
   }
 }
 
@@ -67,21 +72,22 @@ const escapeBytes = (header: string) =>
  */
 type Cookies = Map<string, { scope: string; pair: string }>
 
-const covers = (scope: string, host: string) => (scope.startsWith('.') ? `.${host}`.endsWith(scope) : host === scope)
+const matchesHost = (scope: string, host: string) =>
+  scope.startsWith('.') ? `.${host}`.endsWith(scope) : host === scope
 
-function keepCookies(cookies: Cookies, host: string, lines: string[] = []): void {
+function storeCookies(cookies: Cookies, host: string, lines: string[] = []): void {
   for (const line of lines) {
     const [pair = ''] = line.split(';')
     const domain = /; *domain=\.?([^;\s]+)/i.exec(line)?.[1]?.toLowerCase()
     const scope = domain ? `.${domain}` : host
-    if (covers(scope, host)) cookies.set(`${scope} ${pair.split('=')[0]}`, { scope, pair })
+    if (matchesHost(scope, host)) cookies.set(`${scope} ${pair.split('=')[0]}`, { scope, pair })
   }
 }
 
 const cookiesFor = (cookies: Cookies, host: string) =>
-  [...cookies.values()].flatMap(({ scope, pair }) => (covers(scope, host) ? pair : [])).join('; ')
+  [...cookies.values()].flatMap(({ scope, pair }) => (matchesHost(scope, host) ? pair : [])).join('; ')
 
-function ask(
+function sendRequest(
   target: URL,
   { allows, resolve }: Pick<FetchLimits, 'allows' | 'resolve'>,
   cookie: string,
@@ -96,14 +102,14 @@ function ask(
   return new Promise((answered, failed) => client.get(target, options, answered).on('error', failed))
 }
 
-async function readStart(response: IncomingMessage, most: number): Promise<Buffer> {
+async function readStart(response: IncomingMessage, limit: number): Promise<Buffer> {
   const chunks: Buffer[] = []
   let size = 0
-  if (most > 0)
+  if (limit > 0)
     for await (const chunk of response as AsyncIterable<Buffer>) {
       chunks.push(chunk)
       size += chunk.length
-      if (size >= most) break
+      if (size >= limit) break
     }
-  return Buffer.concat(chunks).subarray(0, most)
+  return Buffer.concat(chunks).subarray(0, limit)
 }

@@ -37,12 +37,12 @@ export function allowsAnyOrigin(path: string): boolean {
 }
 
 /** The paths of pictures that other sites embed, in link previews and webmail. */
-const shownElsewhere =
+const embeddablePictures =
   /^\/(?:logo$|(?:pictures|covers|covers\/tables)\/[^/]+$|(?:.*\/)?picture\.png$|[^/]+\.(?:ico|png|svg)$)/
 
 /** The Cross-Origin-Resource-Policy: other sites may embed only pictures, and `/embed`. */
 export function resourcePolicy(path: string): 'same-origin' | 'cross-origin' {
-  return shownElsewhere.test(path) || path === paths.embed() ? 'cross-origin' : 'same-origin'
+  return embeddablePictures.test(path) || path === paths.embed() ? 'cross-origin' : 'same-origin'
 }
 
 /** Security headers of every response. */

@@ -5,7 +5,7 @@ import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
 
 /** How many bytes of a body are kept, far more than a reply or a bounce has. The rest is read and discarded. */
-const kept = 8 * 1024 * 1024
+const maxBytes = 8 * 1024 * 1024
 
 /** The body of a request to the inbound hook. `cut` is true if it was truncated. */
 export type InboundBody = { text: string; contentType: string; cut: boolean }
@@ -31,7 +31,7 @@ async function readInbound(request: Request): Promise<Result<InboundBody>> {
     return fail('unauthenticated', 'wrong-secret', 'Send the secret in MAIL_INBOUND_SECRET as a bearer token.')
   }
   const chunks: Uint8Array[] = []
-  let room = kept
+  let room = maxBytes
   try {
     for await (const chunk of request.body ?? []) {
       if (room > 0) chunks.push(chunk.slice(0, room))

@@ -36,7 +36,7 @@ const hour = 3_600
  * capacity is limited (lib/board/rules/caps.ts). `codes` lasts minutes, so that someone who guesses codes in a cafe
  * doesn't lock out the others for long. It still allows too few guesses to succeed.
  */
-const seconds: Partial<Record<Limit, number>> = { guests: 24 * hour, codes: 5 * 60 }
+const windowSeconds: Partial<Record<Limit, number>> = { guests: 24 * hour, codes: 5 * 60 }
 
 function limiters(): Limiters {
   if (!shared.__quorumLimits) {
@@ -49,7 +49,7 @@ function limiters(): Limiters {
         tableCreated: true,
         keyPrefix,
         points: points[keyPrefix],
-        duration: seconds[keyPrefix] ?? hour,
+        duration: windowSeconds[keyPrefix] ?? hour,
         clearExpiredByTimeout: false,
       })
     const names = Object.keys(points) as Limit[]
@@ -60,43 +60,47 @@ function limiters(): Limiters {
 }
 
 /** The key of a counter. It is an HMAC, so that no one can be identified without the site key. */
-const markOf = (purpose: string, who: string) => sign(purpose, who).toString('base64url')
+const counterKeyOf = (purpose: string, who: string) => sign(purpose, who).toString('base64url')
 
-async function take(limit: Limit, mark: string, sentence: string): Promise<Result<null>> {
+async function consume(limit: Limit, key: string, message: string): Promise<Result<null>> {
   try {
-    await limiters().of[limit].consume(mark)
+    await limiters().of[limit].consume(key)
     return ok(null)
   } catch (refused) {
     if (!(refused instanceof RateLimiterRes)) throw refused
-    return limited(refused, sentence)
+    return tooManyRequests(refused, message)
   }
 }
 
-function limited({ msBeforeNext }: RateLimiterRes, sentence: string): Result<never> {
-  return fail('limited', 'too-many', sentence, { retryAfter: Math.max(1, Math.ceil(msBeforeNext / 1000)) })
+function tooManyRequests({ msBeforeNext }: RateLimiterRes, message: string): Result<never> {
+  return fail('limited', 'too-many', message, { retryAfter: Math.max(1, Math.ceil(msBeforeNext / 1000)) })
 }
 
 /**
  * Counts a request by its IP address. Each limit derives its own key, or an anonymous report could be matched to a
  * person who joined a board.
  */
-function takeByAddress(limit: Limit, address: string): Promise<Result<null>> {
-  const mark = markOf(`client-address ${limit}`, rateLimitKeyOf(address))
-  return take(limit, mark, 'Too many requests from your network. Wait a few minutes, then try again.')
+function consumeByAddress(limit: Limit, address: string): Promise<Result<null>> {
+  const key = counterKeyOf(`client-address ${limit}`, rateLimitKeyOf(address))
+  return consume(limit, key, 'Too many requests from your network. Wait a few minutes, then try again.')
 }
 
-function takeById(limit: Limit, id: string): Promise<Result<null>> {
-  return take(limit, markOf(`limited ${limit}`, id), 'You’ve done that too many times this hour. Try again later.')
+function consumeById(limit: Limit, id: string): Promise<Result<null>> {
+  return consume(
+    limit,
+    counterKeyOf(`limited ${limit}`, id),
+    'You’ve done that too many times this hour. Try again later.',
+  )
 }
 
 /** Limits forms that send email, per client address. */
 export function limitMail(address: string): Promise<Result<null>> {
-  return takeByAddress('mail', address)
+  return consumeByAddress('mail', address)
 }
 
 /** Limits joining boards, per client address. */
 export function limitJoin(address: string): Promise<Result<null>> {
-  return takeByAddress('join', address)
+  return consumeByAddress('join', address)
 }
 
 /**
@@ -104,74 +108,75 @@ export function limitJoin(address: string): Promise<Result<null>> {
  * the place if the guest does not join after all.
  */
 export async function limitGuests(boardId: string, address: string): Promise<Result<() => Promise<void>>> {
-  const mark = markOf('guests-address', `${boardId} ${rateLimitKeyOf(address)}`)
+  const key = counterKeyOf('guests-address', `${boardId} ${rateLimitKeyOf(address)}`)
   const free = async () => {
-    await limiters().of.guests.reward(mark)
+    await limiters().of.guests.reward(key)
   }
-  const sentence = 'Too many guests have joined this board from your network. Sign in to join.'
-  const taken = await take('guests', mark, sentence)
+  const message = 'Too many guests have joined this board from your network. Sign in to join.'
+  const taken = await consume('guests', key, message)
   if (taken.ok) return ok(free)
   await free()
   return taken
 }
 
-const codesOf = (boardId: string, address: string) => markOf('codes-address', `${boardId} ${rateLimitKeyOf(address)}`)
+const wrongCodesKeyOf = (boardId: string, address: string) =>
+  counterKeyOf('codes-address', `${boardId} ${rateLimitKeyOf(address)}`)
 
 /** Refuses further codes for this board after too many wrong ones from this client address. */
 export async function limitCodes(boardId: string, address: string): Promise<Result<null>> {
-  const tried = await limiters().of.codes.get(codesOf(boardId, address))
+  const tried = await limiters().of.codes.get(wrongCodesKeyOf(boardId, address))
   if (!tried || tried.consumedPoints < points.codes) return ok(null)
-  return limited(tried, 'Too many wrong codes from your network. Wait a few minutes, then try again.')
+  return tooManyRequests(tried, 'Too many wrong codes from your network. Wait a few minutes, then try again.')
 }
 
 /** Counts a wrong code for this board and client address. */
 export async function countWrongCode(boardId: string, address: string): Promise<void> {
-  await limiters().of.codes.penalty(codesOf(boardId, address))
+  await limiters().of.codes.penalty(wrongCodesKeyOf(boardId, address))
 }
 
 /** Limits reports under the code of conduct, per client address. */
 export function limitReports(address: string): Promise<Result<null>> {
-  return takeByAddress('report', address)
+  return consumeByAddress('report', address)
 }
 
 /** Limits requests to a sign-in provider, per client address. */
 export function limitProviders(address: string): Promise<Result<null>> {
-  return takeByAddress('provider', address)
+  return consumeByAddress('provider', address)
 }
 
 /** Limits stored drafts of refused forms, per client address. */
 export function limitDrafts(address: string): Promise<Result<null>> {
-  return takeByAddress('draft', address)
+  return consumeByAddress('draft', address)
 }
 
 /** Limits server actions, per person. */
 export function limitServerActions(personId: string): Promise<Result<null>> {
-  return takeById('act', personId)
+  return consumeById('act', personId)
 }
 
 /** Limits API requests, per access token. */
 export function limitToken(tokenId: string): Promise<Result<null>> {
-  return takeById('token', tokenId)
+  return consumeById('token', tokenId)
 }
 
 /** Limits file uploads, per person. */
 export function limitUploads(personId: string): Promise<Result<null>> {
-  return takeById('upload', personId)
+  return consumeById('upload', personId)
 }
 
 /** Limits exports of a person's own data, which are expensive to build. */
 export function limitDataExports(personId: string): Promise<Result<null>> {
-  return takeById('copy', personId)
+  return consumeById('copy', personId)
 }
 
 /** Limits how many pages of other sites we fetch, per person. */
 export function limitFetches(personId: string): Promise<Result<null>> {
-  return takeById('fetch', personId)
+  return consumeById('fetch', personId)
 }
 
 /** Limits actions through an RSVP's link, per RSVP. */
 export function limitRsvpLink(rsvpId: string): Promise<Result<null>> {
-  return takeById('link', rsvpId)
+  return consumeById('link', rsvpId)
 }
 
 /** Closes the rate limiters' connections. */

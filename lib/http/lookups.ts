@@ -5,9 +5,9 @@ import { fail, ok, type Result } from '#lib/result'
 /** Lookups per person and minute; more than anyone types. */
 const person = { points: 120, duration: 60 }
 /** Lookups per IP address and minute. Enough for a cafe of 500 people, many of them typing at once. */
-const neighbours = { points: 6_000, duration: 60 }
+const perAddress = { points: 6_000, duration: 60 }
 
-type Lookups = { person: RateLimiterMemory; neighbours: RateLimiterMemory }
+type Lookups = { person: RateLimiterMemory; perAddress: RateLimiterMemory }
 
 const shared = globalThis as { __quorumLookups?: Lookups }
 
@@ -17,9 +17,9 @@ const shared = globalThis as { __quorumLookups?: Lookups }
  * @param who - the participant, from a signed cookie; null before joining
  */
 export async function limitLookups(who: string | null, address: string): Promise<Result<null>> {
-  shared.__quorumLookups ??= { person: new RateLimiterMemory(person), neighbours: new RateLimiterMemory(neighbours) }
+  shared.__quorumLookups ??= { person: new RateLimiterMemory(person), perAddress: new RateLimiterMemory(perAddress) }
   try {
-    await shared.__quorumLookups.neighbours.consume(rateLimitKeyOf(address))
+    await shared.__quorumLookups.perAddress.consume(rateLimitKeyOf(address))
     if (who !== null) await shared.__quorumLookups.person.consume(who)
     return ok(null)
   } catch (refused) {

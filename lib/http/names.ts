@@ -18,12 +18,12 @@ const isUnknown = (answer: PromiseSettledResult<unknown>) =>
  */
 export async function resolveHost(
   name: string,
-  { servers, patienceMs = 4_000 }: { servers?: string[]; patienceMs?: number } = {},
+  { servers, timeoutMs = 4_000 }: { servers?: string[]; timeoutMs?: number } = {},
 ): Promise<LookupAddress[]> {
   const resolver = new Resolver({ timeout: 1_000, tries: 4 })
   if (servers) resolver.setServers(servers)
   const cancelIn = (ms: number) => setTimeout(() => resolver.cancel(), ms)
-  const timers = [cancelIn(patienceMs)]
+  const timers = [cancelIn(timeoutMs)]
   try {
     const answers = await Promise.allSettled([
       resolver.resolve4(name).then((addresses) => {

@@ -4,10 +4,10 @@ import { resolveHost, resolveInternalHost } from './names.ts'
 import { guardedLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-address.ts'
 
 /** The timeout for the whole request, in ms. */
-const patienceMs = 15_000
+const timeoutMs = 15_000
 
 /** How many bytes of the response are read. */
-const mostRead = 4_096
+const maxBytes = 4_096
 
 /**
  * Sends a POST request to a URL that an organizer entered. Connects only to public IP addresses, and follows no
@@ -26,7 +26,7 @@ export async function postExternal(
   const client = target.protocol === 'https:' ? https : http
   // An agent of its own, so that no connection or proxy of another request is used.
   const agent = new client.Agent({ keepAlive: false })
-  const signal = AbortSignal.timeout(patienceMs)
+  const signal = AbortSignal.timeout(timeoutMs)
   try {
     return await new Promise((resolve, reject) => {
       const all = { ...headers, 'content-length': String(Buffer.byteLength(body)) }
@@ -52,7 +52,7 @@ async function readStart(response: IncomingMessage): Promise<string> {
   for await (const chunk of response as AsyncIterable<Buffer>) {
     chunks.push(chunk)
     size += chunk.length
-    if (size >= mostRead) break
+    if (size >= maxBytes) break
   }
-  return Buffer.concat(chunks).toString('utf8').slice(0, mostRead)
+  return Buffer.concat(chunks).toString('utf8').slice(0, maxBytes)
 }

@@ -12,20 +12,20 @@ import { limitServerActions, limitUploads } from './limits.ts'
  * with their session cannot block them by using up the limit.
  */
 export async function runAction<T>(command: (actor: Actor) => Promise<Result<T>>): Promise<Result<T>> {
-  return counted(limitServerActions, command, await currentActor())
+  return runRateLimited(limitServerActions, command, await currentActor())
 }
 
 /** As `runAction`, for uploads, which have a lower limit of their own. */
 export async function runActionWithFile<T>(command: (actor: Actor) => Promise<Result<T>>): Promise<Result<T>> {
-  return counted(limitUploads, command, await currentActor())
+  return runRateLimited(limitUploads, command, await currentActor())
 }
 
 /** Like `runAction`, for API routes, which have already identified the actor. */
 export async function runForActor<T>(actor: Actor, command: (actor: Actor) => Promise<Result<T>>): Promise<Result<T>> {
-  return counted(limitServerActions, command, actor)
+  return runRateLimited(limitServerActions, command, actor)
 }
 
-async function counted<T>(
+async function runRateLimited<T>(
   count: (personId: string) => Promise<Result<null>>,
   command: (actor: Actor) => Promise<Result<T>>,
   actor: Actor,

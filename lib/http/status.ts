@@ -8,7 +8,7 @@ import { isApi, isMultipart } from './request.ts'
 export const outageRetrySeconds = 5
 
 /** Whether the request has a body or headers of Next's client code. Next answers 500 if it cannot decode them. */
-const isMadeByNext = (request: IncomingMessage) =>
+const isInNextFormat = (request: IncomingMessage) =>
   isMultipart(request) ||
   ['next-action', 'rsc', 'next-router-state-tree'].some((name) => request.headers[name] !== undefined)
 
@@ -21,7 +21,7 @@ const isMadeByNext = (request: IncomingMessage) =>
  * - A 405 under /api gets a body with an error code, and the allowed methods.
  */
 export function correctStatus(request: IncomingMessage, response: ServerResponse, context: RequestContext): void {
-  const decodes = isMadeByNext(request)
+  const decodes = isInNextFormat(request)
   const api = isApi(request.url ?? '/')
   let malformed = false
   let status = 200
@@ -35,30 +35,30 @@ export function correctStatus(request: IncomingMessage, response: ServerResponse
           code = 503
           response.setHeader('Retry-After', outageRetrySeconds)
           if (status !== 503 && request.method === 'GET' && request.headers.rsc === undefined && !api)
-            sendInstead(request, response, outagePage(context.nonce, context.diskFull))
+            replaceBody(request, response, outagePage(context.nonce, context.diskFull))
         } else if (decodes && (malformed || !context.identified)) {
           malformed = true
           code = 400
         }
       }
-      if (code === 405 && status !== 405 && api && !response.headersSent) nameMissingMethod(request, response)
+      if (code === 405 && status !== 405 && api && !response.headersSent) sendMethodNotAllowed(request, response)
       status = code
     },
   })
 }
 
-function nameMissingMethod(request: IncomingMessage, response: ServerResponse): void {
+function sendMethodNotAllowed(request: IncomingMessage, response: ServerResponse): void {
   const allow = request.method === 'POST' ? 'GET, HEAD, OPTIONS' : 'POST, OPTIONS'
   const message = `This address takes ${allow} only.`
   const { type, body } = errorBodyFor(request, { status: 405, code: 'no-such-method', message })
   response.setHeader('Content-Type', type)
   response.setHeader('Cache-Control', 'no-store')
   response.setHeader('Allow', allow)
-  sendInstead(request, response, body)
+  replaceBody(request, response, body)
 }
 
 /** Replaces the body that Next writes. Removes Accept-Encoding, or Next would compress the discarded output. */
-function sendInstead(request: IncomingMessage, response: ServerResponse, body: string): void {
+function replaceBody(request: IncomingMessage, response: ServerResponse, body: string): void {
   delete request.headers['accept-encoding']
   const end = response.end.bind(response)
   response.write = (() => true) as ServerResponse['write']

@@ -20,9 +20,9 @@ const cacheControl: Readonly<Record<StoredFile['caching'], string>> = {
 }
 
 /** Answers with a stored picture, or 304 if the client has this version. */
-export function fileResponse(request: Request, { bytes, type, version, caching: kept }: StoredFile): Response {
+export function fileResponse(request: Request, { bytes, type, version, caching }: StoredFile): Response {
   const etag = `"${version}"`
-  const headers = { 'cache-control': cacheControl[kept], etag, 'x-content-type-options': 'nosniff' }
+  const headers = { 'cache-control': cacheControl[caching], etag, 'x-content-type-options': 'nosniff' }
   if (isKnown(request, etag)) return new Response(null, { status: 304, headers })
   return new Response(bytes, { headers: { ...headers, 'content-type': type } })
 }

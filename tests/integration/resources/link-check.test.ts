@@ -78,7 +78,7 @@ it('tries failures again after a pause, and says why it could not check a link',
   )
   const names: Record<string, NameAnswer> = { broken: 'failing', flaky: 'failing', unknown: 'unknown' }
   const { servers } = await aNameServer((name) => names[name.replace('.example.org', '')] ?? '127.0.0.1')
-  const reach = { ...onlyLoopback, resolve: (name: string) => resolveHost(name, { servers, patienceMs: 60_000 }) }
+  const reach = { ...onlyLoopback, resolve: (name: string) => resolveHost(name, { servers, timeoutMs: 60_000 }) }
   for (const name of Object.keys(names)) await aPaper(name, url.replace('127.0.0.1', `${name}.example.org`))
   await aPaper('certificate', `https://127.0.0.1:${(secure.address() as AddressInfo).port}/`)
   await aPaper('down', `http://127.0.0.1:${await freePort()}/`)

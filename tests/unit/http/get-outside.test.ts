@@ -9,7 +9,7 @@ const redirectTo = (location: string) => aWebServer((_, response) => response.wr
 /** Every name leads to this machine. */
 async function withNames() {
   const { servers } = await aNameServer(() => '127.0.0.1')
-  return { ...onlyLoopback, resolve: (name: string) => resolveHost(name, { servers, patienceMs: 60_000 }) }
+  return { ...onlyLoopback, resolve: (name: string) => resolveHost(name, { servers, timeoutMs: 60_000 }) }
 }
 
 it('reads a page, also after a relative redirect', async () => {

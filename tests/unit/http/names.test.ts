@@ -8,7 +8,7 @@ const loopback = [{ address: '127.0.0.1', family: 4 }]
 /** Resolves a name of which the server says this. */
 async function resolving(site: NameAnswer, org: NameAnswer = '127.0.0.1', patienceMs = 60_000) {
   const { servers } = await aNameServer((name) => (name === 'org' ? org : site))
-  return resolveHost('site.example.org', { servers, patienceMs }).catch((error) => error.code)
+  return resolveHost('site.example.org', { servers, timeoutMs: patienceMs }).catch((error) => error.code)
 }
 
 it.each([
@@ -30,7 +30,7 @@ it('does not believe a name server that knows nothing of the internet', async ()
 it('resolves other names while slow ones wait, also through the system', async () => {
   let slow: NameAnswer = 'silent'
   const { servers } = await aNameServer((name) => (name.startsWith('slow') ? slow : '127.0.0.1'))
-  const resolve = (name: string) => resolveHost(`${name}.example.org`, { servers, patienceMs: 60_000 })
+  const resolve = (name: string) => resolveHost(`${name}.example.org`, { servers, timeoutMs: 60_000 })
   const waiting = Array.from({ length: 8 }, (_, at) => resolve(`slow${at}`))
   const others = Promise.all([resolve('quick'), lookup('localhost', 4)])
   expect(await Promise.race([others, ...waiting])).toEqual([loopback, loopback[0]])
