@@ -19,7 +19,7 @@ async function readBytes(request: Request, limit: number): Promise<Result<Uint8A
   if (request.body) {
     const reader = request.body.getReader()
     for (;;) {
-      const { done, value } = await reader.read().catch(cutOff)
+      const { done, value } = await reader.read().catch(onDisconnect)
       if (value === undefined) {
         if (done) break
         return unreadable()
@@ -36,7 +36,7 @@ async function readBytes(request: Request, limit: number): Promise<Result<Uint8A
 }
 
 /** Handles a client that disconnected while sending. This is no error of ours, so it is only logged for debugging. */
-function cutOff(error: unknown): { done: false; value: undefined } {
+function onDisconnect(error: unknown): { done: false; value: undefined } {
   log().debug({ err: error }, 'the client disconnected while sending a body')
   return { done: false, value: undefined }
 }

@@ -13,8 +13,8 @@ export type Draft = { values: Record<string, string>; failure: Failure }
 const ownerOf = (browser: string, form: string) =>
   form === 'report' ? createHash('sha256').update(`${form} ${browser}`).digest('base64url') : browser
 
-const minutes = 10
-const mostOfBrowser = 20
+const lifetimeMinutes = 10
+const maxDraftsPerBrowser = 20
 
 /**
  * Stores a rejected form for ten minutes, readable only by the same browser. Also deletes expired drafts and this
@@ -33,12 +33,12 @@ export async function saveRejectedForm(
     DELETE FROM "FormDraft" WHERE id IN (
       SELECT id FROM "FormDraft"
       WHERE "expiresAt" <= ${now} OR id IN (
-        SELECT id FROM "FormDraft" WHERE browser = ${owner} ORDER BY "expiresAt" DESC OFFSET ${mostOfBrowser - 1}
+        SELECT id FROM "FormDraft" WHERE browser = ${owner} ORDER BY "expiresAt" DESC OFFSET ${maxDraftsPerBrowser - 1}
       )
       FOR UPDATE SKIP LOCKED
     )`
   const id = newId()
-  const expiresAt = new Date(now.getTime() + minutes * 60_000)
+  const expiresAt = new Date(now.getTime() + lifetimeMinutes * 60_000)
   await db().formDraft.create({
     data: {
       id,
@@ -80,6 +80,6 @@ export async function readCookielessDraft(form: string, id: string | string[] | 
  * Parses a draft's stored failure. It is stored as a string, because jsonb loses the order of the fields. Older rows
  * hold an object.
  */
-function failureOf(kept: unknown): Failure {
-  return (typeof kept === 'string' ? JSON.parse(kept) : kept) as Failure
+function failureOf(stored: unknown): Failure {
+  return (typeof stored === 'string' ? JSON.parse(stored) : stored) as Failure
 }

@@ -27,7 +27,7 @@ export type FormSpec<P extends Schema> = {
 
 // The length limits of a rejected form's values, in characters. `address` applies to values in the Location header, the
 // others to values in the draft.
-const mostOf = { address: 200, value: 300, long: 4_000 }
+const maxLength = { address: 200, value: 300, long: 4_000 }
 
 export type FormCall<P extends Schema, B extends z.ZodType> = {
   actor: Actor
@@ -64,7 +64,7 @@ export function reply(status: number, cookies: (string | null)[], to: string | n
 }
 
 /** Makes text valid for a JSON column and a URL: no NUL, no lone surrogates, limited length. */
-const cut = (text: string, most: number) => text.slice(0, most).replaceAll('\u0000', '').toWellFormed()
+const truncate = (text: string, limit: number) => text.slice(0, limit).replaceAll('\u0000', '').toWellFormed()
 
 /**
  * Redirects a browser back to a rejected form with `?draft=`, which restores its values and shows the errors. A
@@ -79,17 +79,19 @@ export async function redirectToForm<P extends Schema, B extends z.ZodType>(
   cookieless: boolean,
 ): Promise<Response> {
   const values = Object.fromEntries(Object.entries(textValues(data)).filter(([key]) => fieldNames(spec.body).has(key)))
-  const short = Object.fromEntries(Object.entries(values).map(([key, value]) => [key, cut(value, mostOf.address)]))
+  const short = Object.fromEntries(
+    Object.entries(values).map(([key, value]) => [key, truncate(value, maxLength.address)]),
+  )
   const url = new URL(spec.back(params, short), 'http://here')
   const back = () => `${url.pathname}${url.search}${url.hash}`
   const limited = await limitDrafts(requestContext().address)
   if (!limited.ok) return rateLimitPage(limited.failure, back(), null)
-  const kept = Object.fromEntries(
+  const draftValues = Object.fromEntries(
     Object.entries(values)
       .filter(([key]) => !spec.neverStore?.includes(key))
-      .map(([key, value]) => [key, cut(value, spec.long?.includes(key) ? mostOf.long : mostOf.value)]),
+      .map(([key, value]) => [key, truncate(value, spec.long?.includes(key) ? maxLength.long : maxLength.value)]),
   )
-  const draft = await saveRejectedForm(browser.hash, spec.name, { values: kept, failure }, cookieless)
+  const draft = await saveRejectedForm(browser.hash, spec.name, { values: draftValues, failure }, cookieless)
   url.searchParams.set('draft', draft)
   if (failure.retryAfter !== undefined) return rateLimitPage(failure, back(), browser.cookie)
   return reply(303, [browser.cookie], back())

@@ -74,7 +74,7 @@ async function callerOf({ identify, byToken }: Pick<Operation, 'identify' | 'byT
   return limited.ok ? ok(actor) : limited
 }
 
-async function answer<P extends Schema, Q extends Schema, B extends Schema>(
+async function handleRequest<P extends Schema, Q extends Schema, B extends Schema>(
   spec: Pick<Operation<P, Q, B>, 'params' | 'query' | 'body' | 'identify' | 'byToken' | 'maxBytes' | 'status'>,
   work: (call: Call<P, Q, B>) => Promise<Result<unknown> | Response>,
   request: Request,
@@ -134,6 +134,6 @@ export function handle<P extends Schema = undefined, Q extends Schema = undefine
   if (operation?.form) throw new Error(`${operation.path} accepts forms: use handleForm.`)
   const spec = operation ?? { identify: false }
   const route = async (request: Request, context: { params: Promise<unknown> }) =>
-    withErrorPage(request, await answer(spec, work, request, context.params).catch(unexpectedErrorResponse))
+    withErrorPage(request, await handleRequest(spec, work, request, context.params).catch(unexpectedErrorResponse))
   return Object.assign(route, { operation: operation as Operation | null })
 }

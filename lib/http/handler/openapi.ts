@@ -31,7 +31,7 @@ function schemaOf(schema: z.ZodType, io: 'input' | 'output'): Json {
  * The error codes that any operation of this kind can return, from the request handler, the route wrapper and the
  * schemas.
  */
-function usualRefusals({ params, query, body, form, method, byToken }: Operation): Refusals {
+function commonRefusals({ params, query, body, form, method, byToken }: Operation): Refusals {
   const posts = method === 'POST'
   return {
     400: ['malformed-address', ...(posts ? ['no-action'] : []), ...(body ? ['malformed-body'] : [])],
@@ -47,7 +47,7 @@ function usualRefusals({ params, query, body, form, method, byToken }: Operation
 
 function refusalsOf(operation: Operation): Map<number, string[]> {
   const all = new Map<number, string[]>()
-  for (const refusals of [usualRefusals(operation), operation.refusals ?? {}])
+  for (const refusals of [commonRefusals(operation), operation.refusals ?? {}])
     for (const [status, codes] of Object.entries(refusals))
       all.set(Number(status), [...new Set([...(all.get(Number(status)) ?? []), ...codes])])
   return all.set(421, ['foreign-host'])
@@ -79,12 +79,12 @@ function responsesOf(operation: Operation): Json {
     }
   for (const [status, codes] of refusalsOf(operation)) {
     const schema = { allOf: [{ $ref: '#/components/schemas/Problem' }, { properties: { code: { enum: codes } } }] }
-    const there = responses[status] ?? { description: 'Refused.' }
+    const existing = responses[status] ?? { description: 'Refused.' }
     const wait = status === 429 || status === 503
     responses[status] = {
-      ...there,
+      ...existing,
       ...(wait && { headers: { 'Retry-After': { required: true, schema: { type: 'string', pattern: '^[0-9]+$' } } } }),
-      content: { ...there.content, ...(operation.form && wait && waitPage), [problemType]: { schema } },
+      content: { ...existing.content, ...(operation.form && wait && waitPage), [problemType]: { schema } },
     }
   }
   return responses

@@ -15,8 +15,8 @@ export function problemText(
   status: number,
   { code, message, fields }: Pick<Failure, 'code' | 'message' | 'fields'>,
 ): string {
-  const said = { type: 'about:blank', title: message, detail: message, status, code }
-  return JSON.stringify({ ...said, ...(fields && { fields }) })
+  const body = { type: 'about:blank', title: message, detail: message, status, code }
+  return JSON.stringify({ ...body, ...(fields && { fields }) })
 }
 
 /** A refusal as `application/problem+json`, with its stable `code` (rule 10), and `fields` if there are any. */
