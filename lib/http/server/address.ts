@@ -1,11 +1,11 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { BlockList, isIP, type Socket } from 'node:net'
 
-const plain = (address: string) => (address.startsWith('::ffff:') ? address.slice(7) : address)
+const stripIpv6Prefix = (address: string) => (address.startsWith('::ffff:') ? address.slice(7) : address)
 
 /** Whether an IP address is a loopback address. */
 export function isLoopback(address: string): boolean {
-  const text = plain(address)
+  const text = stripIpv6Prefix(address)
   return text === '::1' || text.startsWith('127.')
 }
 
@@ -14,8 +14,8 @@ export function isLoopback(address: string): boolean {
  * on.
  */
 export function isThisMachine(socket: Pick<Socket, 'remoteAddress' | 'localAddress'>, listens: string): boolean {
-  const remote = plain(socket.remoteAddress ?? '')
-  return isLoopback(remote) || (remote === listens && remote === plain(socket.localAddress ?? ''))
+  const remote = stripIpv6Prefix(socket.remoteAddress ?? '')
+  return isLoopback(remote) || (remote === listens && remote === stripIpv6Prefix(socket.localAddress ?? ''))
 }
 
 /** Parses the trusted proxies: addresses or subnets such as `10.0.0.0/8`. Throws on anything else. */
@@ -45,7 +45,7 @@ export function rateLimitKeyOf(address: string): string {
 
 /** Whether an address is that of a trusted proxy. */
 export function isTrusted(trusted: BlockList, address: string): boolean {
-  const text = plain(address)
+  const text = stripIpv6Prefix(address)
   return trusted.check(text, isIP(text) === 6 ? 'ipv6' : 'ipv4')
 }
 
@@ -54,9 +54,11 @@ export function isTrusted(trusted: BlockList, address: string): boolean {
  * trusted proxy.
  */
 export function clientAddress(socketAddress: string, headers: IncomingHttpHeaders, trusted: BlockList): string {
-  let address = plain(socketAddress)
+  let address = stripIpv6Prefix(socketAddress)
   const given = headers['x-forwarded-for']
-  const hops = (Array.isArray(given) ? given.join(',') : (given ?? '')).split(',').map((text) => plain(text.trim()))
+  const hops = (Array.isArray(given) ? given.join(',') : (given ?? ''))
+    .split(',')
+    .map((text) => stripIpv6Prefix(text.trim()))
   for (const hop of hops.toReversed()) {
     if (!isIP(hop) || !isTrusted(trusted, address)) break
     address = hop

@@ -28,13 +28,13 @@ export function withDirectRoutes(handler: Handler): Handler {
     if (request.method === 'POST' && Number(request.headers['content-length']) <= defaultBodyLimit)
       for (const [route, pattern] of routes) {
         const found = pattern.exec(request.url ?? '')
-        if (found) return answer(route, { ...found.groups }, request, response)
+        if (found) return callRoute(route, { ...found.groups }, request, response)
       }
     return handler(request, response)
   }
 }
 
-async function answer(
+async function callRoute(
   route: Route,
   params: Record<string, string>,
   request: IncomingMessage,
@@ -42,9 +42,9 @@ async function answer(
 ): Promise<void> {
   const headers = Object.entries(request.headers).map(([name, value]): [string, string] => [name, String(value)])
   const body = Buffer.concat(await request.toArray())
-  const asked = new Request(`http://here${request.url}`, { method: 'POST', headers, body })
-  const answered = await route(asked, { params: Promise.resolve(params) })
-  response.statusCode = answered.status
-  response.setHeaders(answered.headers)
-  response.end(await answered.bytes())
+  const webRequest = new Request(`http://here${request.url}`, { method: 'POST', headers, body })
+  const webResponse = await route(webRequest, { params: Promise.resolve(params) })
+  response.statusCode = webResponse.status
+  response.setHeaders(webResponse.headers)
+  response.end(await webResponse.bytes())
 }

@@ -38,7 +38,7 @@ export function makeRequestHandler(
   const watch = watchForProxies({ mode, trustProxy }, (address) => isTrusted(trusted, address))
   const https = siteUrl.startsWith('https:')
   const headers = securityHeaders(https)
-  const turns = new RenderQueue()
+  const renderQueue = new RenderQueue()
   return (request, response) => {
     const url = request.url ?? '/'
     closeIfBodyUnread(request, response)
@@ -46,19 +46,21 @@ export function makeRequestHandler(
     watch(request)
     response.setHeader('Cross-Origin-Resource-Policy', resourcePolicy(pathOf(url)))
     if (isStopping()) response.setHeader('Connection', 'close')
-    const inside = internalClientAddress(request)
-    const verdict = inside === null ? checkRequest(request, url, site) : ({ go: true } as const)
+    const internalAddress = internalClientAddress(request)
+    const verdict = internalAddress === null ? checkRequest(request, url, site) : ({ go: true } as const)
     if (!('go' in verdict)) return refuse(request, response, verdict)
     if (request.method === 'OPTIONS') {
       response.writeHead(204, { allow: 'GET, HEAD, POST, OPTIONS' }).end()
       return
     }
-    const address = inside ?? clientAddress(request.socket.remoteAddress ?? '', request.headers, trusted)
+    const address = internalAddress ?? clientAddress(request.socket.remoteAddress ?? '', request.headers, trusted)
     const loopback =
-      inside === null ? isThisMachine(request.socket, host) && !forwardedBy(request.headers) : inside === thisMachine
+      internalAddress === null
+        ? isThisMachine(request.socket, host) && !forwardedBy(request.headers)
+        : internalAddress === thisMachine
     const context: RequestContext = { response, address, loopback, nonce: '' }
-    if (allowsAnyOrigin(pathOf(url))) openToAll(request, response, site)
-    settleHeaders(request, site, address)
+    if (allowsAnyOrigin(pathOf(url))) allowAnyOrigin(request, response, site)
+    normalizeHeaders(request, site, address)
     correctStatus(request, response, context)
     const page = !url.startsWith('/_next/static/') && !files.has(pathOf(url))
     if (page) {
@@ -76,8 +78,8 @@ export function makeRequestHandler(
     }
     const begin = () => withContext(context, () => handler(request, response).catch(() => void response.destroy()))
     // Only page requests wait in the render queue. An internal request belongs to a page that already has a slot.
-    if (!page || isApi(url) || inside !== null) return void begin()
-    const render = () => turns.enqueue({ request, response, begin })
+    if (!page || isApi(url) || internalAddress !== null) return void begin()
+    const render = () => renderQueue.enqueue({ request, response, begin })
     if (cache)
       cache.answer(request, context).then(
         (done) => done || render(),
@@ -91,7 +93,11 @@ export function makeRequestHandler(
  * Lets any origin read the response (CORS). Removes the cookies of cross-site requests, so they get what a visitor
  * gets.
  */
-function openToAll(request: IncomingMessage, response: ServerResponse, { mode, siteUrl }: RequestCheckSettings): void {
+function allowAnyOrigin(
+  request: IncomingMessage,
+  response: ServerResponse,
+  { mode, siteUrl }: RequestCheckSettings,
+): void {
   const header = (name: string) => headerOf(request, name)
   response.setHeader('Access-Control-Allow-Origin', '*')
   if (!isOwnRequest(header, ownOrigins(mode, siteUrl, header('host')))) delete request.headers.cookie
@@ -101,7 +107,7 @@ function openToAll(request: IncomingMessage, response: ServerResponse, { mode, s
  * Removes proxy headers and normalizes Host and Origin, which we have already checked. Otherwise Next would compare
  * Origin with X-Forwarded-Host, and build the URL of its internal requests from X-Forwarded-Proto.
  */
-function settleHeaders(request: IncomingMessage, site: RequestCheckSettings, address: string): void {
+function normalizeHeaders(request: IncomingMessage, site: RequestCheckSettings, address: string): void {
   const { headers } = request
   for (const name of Object.keys(headers))
     if (name.startsWith('x-forwarded-') || name === 'forwarded') delete headers[name]

@@ -8,18 +8,18 @@ export type Verdict =
   | { redirect: string }
   | { status: number; code: string; message: string; allow?: string }
 
-const go: Verdict = { go: true }
+const pass: Verdict = { go: true }
 
 const hostName = (host: string) => (host.startsWith('[') ? host.slice(1, host.indexOf(']')) : host.replace(/:\d+$/, ''))
-const isOwnName = (name: string) => name === '127.0.0.1' || name === 'localhost' || name === '::1'
+const isLoopbackName = (name: string) => name === '127.0.0.1' || name === 'localhost' || name === '::1'
 
 /**
  * The host in the browser's address bar, from Origin or Referer. Null unless the browser marks the request as
  * same-origin.
  */
-function shownSite(headers: IncomingHttpHeaders): string | null {
-  const said = headers['sec-fetch-site'] === 'same-origin' ? (headers.origin ?? headers.referer) : undefined
-  return said && URL.canParse(said) ? new URL(said).host : null
+function browserHostOf(headers: IncomingHttpHeaders): string | null {
+  const source = headers['sec-fetch-site'] === 'same-origin' ? (headers.origin ?? headers.referer) : undefined
+  return source && URL.canParse(source) ? new URL(source).host : null
 }
 
 /**
@@ -38,8 +38,8 @@ export function guardLocal(headers: IncomingHttpHeaders, url: string, listens: s
     )
   const host = headers.host ?? ''
   const name = hostName(host)
-  const shown = shownSite(headers)
-  if (shown !== null && shown !== host && !isOwnName(hostName(shown)))
+  const shown = browserHostOf(headers)
+  if (shown !== null && shown !== host && !isLoopbackName(hostName(shown)))
     return refuse(
       403,
       'proxied',
@@ -48,7 +48,7 @@ export function guardLocal(headers: IncomingHttpHeaders, url: string, listens: s
   if (name === 'localhost' && (method === 'GET' || method === 'HEAD'))
     return { redirect: `http://${host.replace('localhost', '127.0.0.1')}${url}` }
   const opened = listens === '0.0.0.0' || listens === '::' || listens === name
-  if (isOwnName(name) || (opened && isIP(name) !== 0)) return go
+  if (isLoopbackName(name) || (opened && isIP(name) !== 0)) return pass
   return refuse(
     421,
     'foreign-host',
@@ -57,15 +57,15 @@ export function guardLocal(headers: IncomingHttpHeaders, url: string, listens: s
 }
 
 /** `.` and `..` segments. Browsers normalize them, so a request that has one is disguising its path. */
-const dots = /\/(?:\.|%2e){1,2}(?:\/|$)/i
+const dotSegment = /\/(?:\.|%2e){1,2}(?:\/|$)/i
 
 /** Refuses paths that cannot be decoded, which Next would answer with 500, and those with `.` or `..` segments. */
 export function guardUrl(url: string): Verdict {
   try {
     const path = url.split('?')[0] ?? ''
     decodeURIComponent(path)
-    return url.startsWith('/') && !url.includes('%00') && !dots.test(path)
-      ? go
+    return url.startsWith('/') && !url.includes('%00') && !dotSegment.test(path)
+      ? pass
       : refuse(400, 'malformed-address', 'We can’t read that address. Check the link and try again.')
   } catch {
     return refuse(400, 'malformed-address', 'We can’t read that address. Check the link and try again.')

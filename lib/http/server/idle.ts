@@ -5,10 +5,10 @@ import { createServer, type Server } from 'node:http'
  * often (lib/board/live/frames.ts). `keepAlive` is the wait for the next request. It exceeds that of proxies (nginx one
  * minute, Caddy two), because they answer 502 if the server closes first.
  */
-const usual = { idle: 120_000, keepAlive: 125_000 }
+const defaultTimeouts = { idle: 120_000, keepAlive: 125_000 }
 
 /** An HTTP server that disconnects clients that stop reading their response. Slow readers are fine. */
-export function makeServer(limits = usual): Server {
+export function makeServer(limits = defaultTimeouts): Server {
   const server = createServer({ keepAliveTimeout: limits.keepAlive })
   server.timeout = limits.idle
   return server

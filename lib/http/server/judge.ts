@@ -18,11 +18,11 @@ export const uploadLimit = 26 * 1024 * 1024
  * The pages that accept picture uploads: the settings (for the logo), and the forms of events, series, notes and
  * library pages.
  */
-const takesPictures =
+const uploadPaths =
   /^\/organize\/(?:settings|events\/(?:new|[^/]+\/(?:edit|notes))|(?:series|library\/entries)\/[^/]+)$/
 const methods = ['GET', 'HEAD', 'POST', 'OPTIONS']
-const go: Verdict = { go: true }
-const inner = /^\/_(?:error|not-found|global-error)\b/
+const pass: Verdict = { go: true }
+const nextErrorPaths = /^\/_(?:error|not-found|global-error)\b/
 
 /** Checks a request before Next sees it, so that client input never causes a 5xx. */
 export function checkRequest(request: RequestHead, url: string, site: RequestCheckSettings): Verdict {
@@ -31,26 +31,26 @@ export function checkRequest(request: RequestHead, url: string, site: RequestChe
   const address = guardUrl(url)
   if (!('go' in address)) return address
   if (site.mode === 'local') {
-    const local = judgeLocal(request, url, site.host, method)
+    const local = checkLocalRequest(request, url, site.host, method)
     if (!('go' in local)) return local
   }
   const path = pathOf(url)
-  if (isInner(path, site.dev)) return { status: 404, code: 'not-found', message: 'We can’t find that page.' }
+  if (isNextInternalPath(path, site.dev)) return { status: 404, code: 'not-found', message: 'We can’t find that page.' }
   const isFile = path.startsWith('/_next/static/') || site.files.has(path)
   if (isFile && method === 'POST') return wrongMethod(['GET', 'HEAD', 'OPTIONS'])
-  if (method !== 'POST') return go
+  if (method !== 'POST') return pass
   // Handlers under /api check origin and size themselves (lib/http/handler/handle.ts); pages and server actions are
   // checked here.
-  return isApi(url) ? judgeCall(request, path) : judgeAction(request, path, site)
+  return isApi(url) ? checkApiRequest(request, path) : checkActionRequest(request, path, site)
 }
 
 /**
  * Whether a path is internal to Next and must be hidden. Under `/_next/`, production serves only static files. The
  * image optimizer is hidden in development too: it would fetch any URL of this site, and wait forever on a stream.
  */
-function isInner(path: string, dev: boolean): boolean {
+function isNextInternalPath(path: string, dev: boolean): boolean {
   const real = posix.normalize(decodeURIComponent(path).replaceAll('\\', '/'))
-  if (!/^\/_next\b/.test(real)) return inner.test(real)
+  if (!/^\/_next\b/.test(real)) return nextErrorPaths.test(real)
   return dev ? real.startsWith('/_next/image') : !real.startsWith('/_next/static/')
 }
 
@@ -59,7 +59,7 @@ function wrongMethod(allowed: readonly string[]): Verdict {
   return { status: 405, code: 'no-such-method', message: `This address takes ${allow} only.`, allow }
 }
 
-function judgeLocal(request: RequestHead, url: string, host: string, method: string): Verdict {
+function checkLocalRequest(request: RequestHead, url: string, host: string, method: string): Verdict {
   // Browsers and programs speak HTTP/1.1; a proxy that adds no headers often speaks 1.0.
   if (request.httpVersion !== '1.0') return guardLocal(request.headers, url, host, method)
   const message = 'Local mode does not answer over HTTP/1.0, which proxies speak. Set SITE_URL.'
@@ -69,17 +69,17 @@ function judgeLocal(request: RequestHead, url: string, host: string, method: str
 /**
  * The API paths that accept multipart bodies: one-click unsubscribe (RFC 8058), and inbound email from mail providers.
  */
-const takesMultipart = /^\/api\/(?:unsubscribe\/[^/]+|mail\/inbound(?:\/mime)?)$/
+const multipartPaths = /^\/api\/(?:unsubscribe\/[^/]+|mail\/inbound(?:\/mime)?)$/
 
 /** Refuses server actions under /api: Next would run one even where no route exists. */
-function judgeCall(request: RequestHead, path: string): Verdict {
+function checkApiRequest(request: RequestHead, path: string): Verdict {
   if (request.headers['next-action'] !== undefined)
     return { status: 400, code: 'no-action', message: 'There are no server actions here.' }
-  if (!isMultipart(request) || takesMultipart.test(path)) return go
+  if (!isMultipart(request) || multipartPaths.test(path)) return pass
   return { status: 415, code: 'unsupported-body', message: 'Please send a form or application/json.' }
 }
 
-function judgeAction(request: RequestHead, path: string, { mode, siteUrl }: RequestCheckSettings): Verdict {
+function checkActionRequest(request: RequestHead, path: string, { mode, siteUrl }: RequestCheckSettings): Verdict {
   const header = (name: string) => headerOf(request, name)
   if (!isOwnRequest(header, ownOrigins(mode, siteUrl, header('host'))))
     return {
@@ -89,19 +89,19 @@ function judgeAction(request: RequestHead, path: string, { mode, siteUrl }: Requ
     }
   const length = header('content-length')
   if (length === null) return { status: 411, code: 'length-required', message: 'Please say how long the body is.' }
-  if ((path === '/welcome' || takesPictures.test(path)) && isMultipart(request))
+  if ((path === '/welcome' || uploadPaths.test(path)) && isMultipart(request))
     return Number(length) > uploadLimit
       ? {
           status: 413,
           code: 'body-too-large',
           message: 'That file is over 25 MB. Go back and choose a smaller picture.',
         }
-      : go
+      : pass
   if (Number(length) > actionLimit)
     return {
       status: 413,
       code: 'body-too-large',
       message: 'That’s too much to send at once. Make it shorter and try again.',
     }
-  return go
+  return pass
 }

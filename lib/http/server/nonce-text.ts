@@ -10,7 +10,7 @@ const lastBlock = Buffer.from([3, 0])
  * A byte that never occurs in UTF-8. It replaces the nonce in the compression dictionary, so that no part refers back
  * to the nonce.
  */
-const unmatched = 0xff
+const placeholderByte = 0xff
 
 /** A text in which a nonce can be replaced with another of the same length. */
 export class NonceText {
@@ -19,7 +19,7 @@ export class NonceText {
 
   constructor(text: string, nonce: string) {
     this.#parts = text.split(nonce).map((part) => Buffer.from(part))
-    const blanked = this.plain(Buffer.alloc(nonce.length, unmatched))
+    const blanked = this.plain(Buffer.alloc(nonce.length, placeholderByte))
     let at = 0
     for (const part of this.#parts) {
       const dictionary = blanked.subarray(Math.max(0, at - 2 ** constants.Z_MAX_WINDOWBITS), at)

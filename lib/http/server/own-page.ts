@@ -6,8 +6,8 @@ import { themeCookie } from '#lib/http/theme'
 import type { PageKey, RenderedPage } from './page-cache.ts'
 
 /** The response headers that come from Next and are cached. Our request handler sets the others for each response. */
-const fromNext = ['content-type', 'cache-control', 'vary', 'link', 'etag']
-const patienceMs = 10_000
+const cachedHeaderNames = ['content-type', 'cache-control', 'vary', 'link', 'etag']
+const timeoutMs = 10_000
 
 /**
  * Requests a page from this server as an anonymous visitor with the given theme. Null unless it is a 200 that sets no
@@ -20,7 +20,7 @@ export async function renderPageForCache(
   const [cookie = ''] = theme === 'system' ? [] : themeCookie(theme).split(';')
   const headers = { ...internalHeaders(loopback ? thisMachine : ''), ...(cookie && { cookie }) }
   // Use a new connection, so that no proxy from the environment applies and none stays open when the server stops.
-  const request = get(origin, { path, headers, agent: false, signal: AbortSignal.timeout(patienceMs) })
+  const request = get(origin, { path, headers, agent: false, signal: AbortSignal.timeout(timeoutMs) })
   const [answer] = (await once(
     request.on('error', () => undefined),
     'response',
@@ -28,6 +28,8 @@ export async function renderPageForCache(
   const body = await buffer(answer)
   const [, nonce] = /'nonce-([^']+)'/.exec(String(answer.headers['content-security-policy'])) ?? []
   if (answer.statusCode !== 200 || answer.headers['set-cookie'] || !nonce) return null
-  const kept = fromNext.flatMap((name) => (answer.headers[name] ? [[name, String(answer.headers[name])]] : []))
-  return { body, headers: Object.fromEntries(kept), nonce }
+  const cachedHeaders = cachedHeaderNames.flatMap((name) =>
+    answer.headers[name] ? [[name, String(answer.headers[name])]] : [],
+  )
+  return { body, headers: Object.fromEntries(cachedHeaders), nonce }
 }

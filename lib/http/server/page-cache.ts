@@ -26,19 +26,19 @@ type Sources = {
 /** How long a page is cached, in ms. Pages also change without a database write, such as when an event ends. */
 export const pageTtlMs = 2_000
 export const maxCachedPages = 128
-const longestPage = 500_000
+const maxPageLength = 500_000
 
 /** The body is a Buffer for a PNG or JPEG picture, which has no nonce and is compressed already. */
 type Page = { body: NonceText | Buffer; headers: RenderedPage['headers']; nonce: string }
 /** A cache entry. `began` is null while its render waits for the previous one to finish. */
-type Slot = { page: Promise<Page | null>; began: { drops: number; at: number } | null }
+type CacheEntry = { page: Promise<Page | null>; began: { drops: number; at: number } | null }
 
 /**
  * Answers from memory: pages for visitors without a session or a remembered seat, and covers and link previews for everyone. No
  * answer is older than the last change in the database.
  */
 export class PageCache {
-  readonly #slots = new Map<string, Slot>()
+  readonly #slots = new Map<string, CacheEntry>()
   readonly #sources: Sources
   #drops = 0
 
@@ -69,13 +69,13 @@ export class PageCache {
   }
 
   #admit(name: string): void {
-    if (!this.#slots.has(name)) this.#keep(name, { page: Promise.resolve(null), began: { drops: -1, at: 0 } })
+    if (!this.#slots.has(name)) this.#store(name, { page: Promise.resolve(null), began: { drops: -1, at: 0 } })
   }
 
   /**
    * Stores an entry. The map is ordered by last render, so a full cache evicts the page that was rendered longest ago.
    */
-  #keep(name: string, slot: Slot): void {
+  #store(name: string, slot: CacheEntry): void {
     this.#slots.delete(name)
     this.#slots.set(name, slot)
     const [oldest = ''] = this.#slots.keys()
@@ -90,12 +90,12 @@ export class PageCache {
     const render = async () => {
       slot.began = { drops: this.#drops, at: performance.now() }
       const rendered = await this.#sources.render(key).catch(() => null)
-      if (rendered && rendered.body.length <= longestPage) return pageOf(rendered)
+      if (rendered && rendered.body.length <= maxPageLength) return pageOf(rendered)
       this.#slots.delete(name)
       return null
     }
-    const slot: Slot = { page: last.page.then(render), began: null }
-    this.#keep(name, slot)
+    const slot: CacheEntry = { page: last.page.then(render), began: null }
+    this.#store(name, slot)
     return slot.page
   }
 }

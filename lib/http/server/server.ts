@@ -35,17 +35,17 @@ export type ServerOptions = {
   takesOver?: () => void
 }
 
-const closeWithin = 6_500
+const closeTimeoutMs = 6_500
 /** How long the previous process may take to release the port, in ms. */
-const portWithin = 15_000
+const portTimeoutMs = 15_000
 /** In ms: how long loading all pages may take before an upgrade. The previous version serves meanwhile. */
-const loadWithin = 45_000
-const tryEach = 5
+const loadTimeoutMs = 45_000
+const portRetryMs = 5
 
 /** Starts Next behind our own server, which checks address, host, origin and size before Next sees a request. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const server = makeServer()
-  const waiting = trackIdleConnections(server)
+  const idleConnections = trackIdleConnections(server)
   const hostname = reachableHost(options.host)
   const origin = `http://${isIPv6(hostname) ? `[${hostname}]` : hostname}:${options.port}`
   const app = next({
@@ -68,14 +68,14 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   )
   if (options.dev) server.on('upgrade', app.getUpgradeHandler())
   if (options.takesOver) {
-    await untilCalm()
+    await waitForIdleEventLoop()
     options.takesOver()
   }
-  await listen(server, options, options.takesOver ? portWithin : 0)
+  await listen(server, options, options.takesOver ? portTimeoutMs : 0)
   return {
     url: env().siteUrl,
     close: async () => {
-      await closeServer(server, waiting)
+      await closeServer(server, idleConnections)
       await app.close()
       await Promise.all([stopListening(), closeRateLimiters()])
     },
@@ -104,17 +104,17 @@ function withStaticFiles(handler: Handler, builds: string | undefined): Handler 
  * no completion event. Requests would go unanswered if we took the port during that time. Measures utilization, because
  * timer delays are unreliable on a busy machine.
  */
-async function untilCalm(): Promise<void> {
-  const end = Date.now() + loadWithin
-  for (let calm = 0; calm < 5 && Date.now() < end; ) {
+async function waitForIdleEventLoop(): Promise<void> {
+  const end = Date.now() + loadTimeoutMs
+  for (let idleSamples = 0; idleSamples < 5 && Date.now() < end; ) {
     const before = performance.eventLoopUtilization()
     await wait(20)
-    calm = performance.eventLoopUtilization(before).utilization < 0.5 ? calm + 1 : 0
+    idleSamples = performance.eventLoopUtilization(before).utilization < 0.5 ? idleSamples + 1 : 0
   }
 }
 
-async function listen(server: Server, { port, host }: ServerOptions, patience: number): Promise<void> {
-  const end = Date.now() + patience
+async function listen(server: Server, { port, host }: ServerOptions, timeoutMs: number): Promise<void> {
+  const end = Date.now() + timeoutMs
   for (;;) {
     try {
       server.listen(port, host)
@@ -122,7 +122,7 @@ async function listen(server: Server, { port, host }: ServerOptions, patience: n
       return
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE' || Date.now() > end) throw error
-      await wait(tryEach)
+      await wait(portRetryMs)
     }
   }
 }
@@ -138,17 +138,17 @@ function publicFiles(): Set<string> {
 }
 
 /** Finishes open requests, refuses new connections, and ends streams. */
-async function closeServer(server: Server, waiting: IdleConnections): Promise<void> {
+async function closeServer(server: Server, idleConnections: IdleConnections): Promise<void> {
   markStopping()
   const closed = new Promise<void>((resolve) => server.close(() => resolve()))
   // Runs repeatedly, because a request in progress may still open a stream.
-  const sendHome = () => {
+  const closeStreamsAndIdleConnections = () => {
     closeStreams()
-    waiting.close()
+    idleConnections.close()
   }
-  sendHome()
-  const deadline = setTimeout(() => server.closeAllConnections(), closeWithin)
-  const sweep = setInterval(sendHome, 50)
+  closeStreamsAndIdleConnections()
+  const deadline = setTimeout(() => server.closeAllConnections(), closeTimeoutMs)
+  const sweep = setInterval(closeStreamsAndIdleConnections, 50)
   await closed
   clearTimeout(deadline)
   clearInterval(sweep)

@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import { pathOf } from '#lib/http/request'
 
-const types: Record<string, string> = {
+const contentTypes: Record<string, string> = {
   '.js': 'application/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
   '.woff2': 'font/woff2',
@@ -18,7 +18,7 @@ const types: Record<string, string> = {
 const compressible = new Set(['.js', '.css', '.svg'])
 
 /** A file below /_next/static/, without `..` segments. */
-const address = /^\/_next\/(static(?:\/(?!\.)[\w.~[\]-]+)+)$/
+const staticPathPattern = /^\/_next\/(static(?:\/(?!\.)[\w.~[\]-]+)+)$/
 
 type StaticFile = { type: string; plain: Buffer; gzipped: Buffer | null }
 
@@ -32,7 +32,7 @@ export type StaticFiles = (request: IncomingMessage, response: ServerResponse) =
  * @param builds - the folder that contains all builds
  */
 export function staticFiles(build: string, builds: string): StaticFiles {
-  const kept = new Map<string, Promise<StaticFile>>()
+  const cache = new Map<string, Promise<StaticFile>>()
   const find = (path: string) => {
     const own = join(build, path)
     if (existsSync(own)) return own
@@ -40,19 +40,19 @@ export function staticFiles(build: string, builds: string): StaticFiles {
       .map((name) => join(builds, name, path))
       .find((file) => existsSync(file))
   }
-  const keep = (path: string) => {
+  const loadIntoCache = (path: string) => {
     const found = find(path)
     if (found === undefined) return undefined
     const file = load(found)
-    kept.set(path, file)
-    file.catch(() => kept.delete(path))
+    cache.set(path, file)
+    file.catch(() => cache.delete(path))
     return file
   }
   return async (request, response) => {
     const url = pathOf(request.url ?? '/')
     if (!url.startsWith('/_next/static/')) return false
-    const [, path = ''] = address.exec(decodeURIComponent(url)) ?? []
-    const file = extname(path) === '' ? undefined : (kept.get(path) ?? keep(path))
+    const [, path = ''] = staticPathPattern.exec(decodeURIComponent(url)) ?? []
+    const file = extname(path) === '' ? undefined : (cache.get(path) ?? loadIntoCache(path))
     if (file) answer(request, response, await file)
     else
       response
@@ -66,7 +66,7 @@ async function load(file: string): Promise<StaticFile> {
   const plain = await readFile(file)
   const end = extname(file)
   const gzipped = compressible.has(end) ? await promisify(gzip)(plain) : null
-  return { type: types[end] ?? 'application/octet-stream', plain, gzipped }
+  return { type: contentTypes[end] ?? 'application/octet-stream', plain, gzipped }
 }
 
 /** All files share one ETag, because the content at a URL never changes. */

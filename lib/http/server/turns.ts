@@ -1,12 +1,12 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 
 /** How many pages render at once, and how many may wait. */
-const usual = { atOnce: 8, mostWaiting: 300 }
+const defaultSize = { atOnce: 8, mostWaiting: 300 }
 /**
  * After this many ms, a page gives up its render slot, because its client may be slow or it may be waiting for
  * something else.
  */
-const longest = 2_000
+const maxSlotMs = 2_000
 
 type Turn = { request: IncomingMessage; response: ServerResponse; begin: () => Promise<void> }
 
@@ -16,10 +16,10 @@ type Turn = { request: IncomingMessage; response: ServerResponse; begin: () => P
  */
 export class RenderQueue {
   readonly #waiting: Turn[] = []
-  readonly #size: typeof usual
+  readonly #size: typeof defaultSize
   #busy = 0
 
-  constructor(size = usual) {
+  constructor(size = defaultSize) {
     this.#size = size
   }
 
@@ -27,7 +27,7 @@ export class RenderQueue {
   enqueue(turn: Turn): void {
     const { response } = turn
     if (!response.socket) response.once('socket', () => this.enqueue(turn))
-    else if (this.#waiting.length >= this.#size.mostWaiting) tooMany(response)
+    else if (this.#waiting.length >= this.#size.mostWaiting) sendOverloaded(response)
     else {
       this.#waiting.push(turn)
       this.#next()
@@ -53,12 +53,12 @@ export class RenderQueue {
       // Deferred, so that disconnects are processed before the next render starts.
       setImmediate(() => this.#next())
     }
-    const timer = setTimeout(end, longest).unref()
+    const timer = setTimeout(end, maxSlotMs).unref()
     begin().then(end, end)
   }
 }
 
-function tooMany(response: ServerResponse): void {
+function sendOverloaded(response: ServerResponse): void {
   const headers = { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store', 'retry-after': '5' }
   response.writeHead(503, headers).end('We’re very busy right now. Try again in five seconds.\n')
 }

@@ -4,8 +4,8 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
  * How many bytes of an unread body are discarded, and for how many ms. The size is the most that a proxy passes on
  * (lib/cli/deploy). A proxy that is cut off while sending would answer 502 instead of our error.
  */
-const most = 28_000_000
-const longest = 2_000
+const maxDrainBytes = 28_000_000
+const maxDrainMs = 2_000
 
 /**
  * Closes the connection after the response if the request's body was not fully read. Otherwise the rest would be parsed
@@ -26,16 +26,16 @@ export function closeIfBodyUnread(request: IncomingMessage, response: ServerResp
   }) as typeof response.writeHead
   response.end = ((...all: Parameters<typeof end>) => {
     close()
-    void readAway(request).then(() => end(...all))
+    void drainBody(request).then(() => end(...all))
     return response
   }) as typeof response.end
 }
 
-async function readAway(request: IncomingMessage): Promise<void> {
+async function drainBody(request: IncomingMessage): Promise<void> {
   if (request.complete || request.destroyed) return
   const { promise, resolve } = Promise.withResolvers<void>()
-  const timer = setTimeout(resolve, longest)
-  let left = most
+  const timer = setTimeout(resolve, maxDrainMs)
+  let left = maxDrainBytes
   request.unpipe()
   request.on('data', (chunk: Buffer) => {
     left -= chunk.length

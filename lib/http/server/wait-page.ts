@@ -6,7 +6,7 @@ import type { HeaderOf } from '#lib/http/origin'
 import { headerOf, isApi } from '#lib/http/request'
 import type { Failure } from '#lib/result'
 
-const later = (seconds: number) =>
+const describeWait = (seconds: number) =>
   seconds < 90 ? 'in a minute' : seconds < 3_600 ? `in ${Math.ceil(seconds / 60)} minutes` : 'in an hour'
 
 /** A short page that needs neither React nor the database. */
@@ -47,7 +47,7 @@ export function rateLimitPage(failure: Failure, back: string, cookie: string | n
   const headers = new Headers({ 'retry-after': String(seconds) })
   if (cookie) headers.append('set-cookie', cookie)
   const body = `  <h1>Give it a minute.</h1>
-  <p role="alert">${escapeHtml(failure.message)} It should work again ${later(seconds)}.</p>
+  <p role="alert">${escapeHtml(failure.message)} It should work again ${describeWait(seconds)}.</p>
   <p><a href="${escapeHtml(back)}">Back to the form</a></p>`
   return plainPage(plainHtml('Give it a minute', body), headers, statusOf(failure))
 }

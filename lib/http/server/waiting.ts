@@ -9,20 +9,20 @@ export type IdleConnections = { close(): void }
  * a request, and browsers open some in advance.
  */
 export function trackIdleConnections(server: Server): IdleConnections {
-  const waiting = new Set<Socket>()
+  const idle = new Set<Socket>()
   server.on('connection', (socket) => {
-    waiting.add(socket)
-    socket.on('close', () => waiting.delete(socket))
+    idle.add(socket)
+    socket.on('close', () => idle.delete(socket))
   })
   server.prependListener('request', ({ socket }, response) => {
-    waiting.delete(socket)
+    idle.delete(socket)
     response.on('close', () => {
-      if (!socket.destroyed) waiting.add(socket)
+      if (!socket.destroyed) idle.add(socket)
     })
   })
   return {
     close: () => {
-      for (const socket of waiting) socket.destroy()
+      for (const socket of idle) socket.destroy()
     },
   }
 }

@@ -8,12 +8,12 @@ export function bufferPage(response: ServerResponse): void {
   const { flushHeaders } = response
   // Next calls this before the first chunk, when it has set the type and patched the response for compression.
   response.flushHeaders = () => {
-    if (String(response.getHeader('content-type')).startsWith('text/html')) gather(response)
+    if (String(response.getHeader('content-type')).startsWith('text/html')) bufferBody(response)
     flushHeaders.call(response)
   }
 }
 
-function gather(response: ServerResponse): void {
+function bufferBody(response: ServerResponse): void {
   const { write, end } = response
   const chunks: Buffer[] = []
   Object.assign(response, {
