@@ -72,12 +72,12 @@ export class LivenessLocks {
   #lost(client: pg.Client): void {
     if (this.#released || client !== this.#client) return
     this.#client = null
-    this.#comeBack()
+    this.#reconnect()
   }
 
-  #comeBack(): void {
+  #reconnect(): void {
     setTimeout(() => {
-      if (!this.#released) this.connect().catch(() => this.#comeBack())
+      if (!this.#released) this.connect().catch(() => this.#reconnect())
     }, retryMs)
   }
 }

@@ -42,7 +42,7 @@ export type Tasks = {
 export type TaskName = keyof Tasks
 
 /** Default number of attempts. */
-const maxTries = 12
+const defaultMaxAttempts = 12
 
 /** The priority of bulk jobs; all others have 0 and run first. */
 const bulkPriority = 10
@@ -60,7 +60,7 @@ export async function enqueueJob<T extends TaskName>(
   payload: Tasks[T],
   options: { key?: string; runAt?: Date; maxAttempts?: number; keepsTime?: boolean } = {},
 ): Promise<void> {
-  const { key = null, runAt = null, maxAttempts = maxTries, keepsTime = false } = options
+  const { key = null, runAt = null, maxAttempts = defaultMaxAttempts, keepsTime = false } = options
   await tx.$executeRaw`
     SELECT graphile_worker.add_job(${task}, payload := ${JSON.stringify(payload)}::json, job_key := ${key}::text,
       run_at := ${runAt}::timestamptz, max_attempts := ${maxAttempts}::int,
@@ -83,7 +83,7 @@ export async function enqueueJobs<T extends TaskName>(
   const priority = bulk ? bulkPriority : 0
   await tx.$executeRaw`
     SELECT count(*) FROM graphile_worker.add_jobs(ARRAY(
-      SELECT (${task}, j.payload::json, NULL, NULL, ${maxTries}, j.key, ${priority}::int, NULL)::graphile_worker.job_spec
+      SELECT (${task}, j.payload::json, NULL, NULL, ${defaultMaxAttempts}, j.key, ${priority}::int, NULL)::graphile_worker.job_spec
         FROM unnest(${payloads}::text[], ${keys}::text[]) AS j(payload, key)))`
 }
 

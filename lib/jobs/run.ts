@@ -48,16 +48,16 @@ export async function startWorkerRun(pool: pg.Pool, locks: LivenessLocks, taskLi
   }
   events.on('pool:create', ({ workerPool }) => hold(workerPool.id))
   events.on('worker:create', ({ worker }) => hold(worker.workerId))
-  const looked = lookingAround(events)
-  const { promise: idle, resolve: beIdle } = Promise.withResolvers<void>()
-  events.on('pool:gracefulShutdown:complete', () => beIdle())
-  events.on('pool:gracefulShutdown:error', () => beIdle())
-  const { promise: broken, resolve: breakOff } = Promise.withResolvers<void>()
+  const fetchesDone = trackFetches(events)
+  const { promise: idle, resolve: markIdle } = Promise.withResolvers<void>()
+  events.on('pool:gracefulShutdown:complete', () => markIdle())
+  events.on('pool:gracefulShutdown:error', () => markIdle())
+  const { promise: broken, resolve: markBroken } = Promise.withResolvers<void>()
   // Treat these events as the end of the run. After a failed write it takes no more jobs, and after a lost connection
   // it may not fetch one for minutes.
-  events.on('pool:gracefulShutdown', () => breakOff())
-  events.on('pool:listen:error', () => breakOff())
-  events.on('worker:getJob:error', () => breakOff())
+  events.on('pool:gracefulShutdown', () => markBroken())
+  events.on('pool:listen:error', () => markBroken())
+  events.on('worker:getJob:error', () => markBroken())
   const runner = await run({
     pgPool: pool,
     concurrency: 4,
@@ -70,12 +70,12 @@ export async function startWorkerRun(pool: pg.Pool, locks: LivenessLocks, taskLi
     preset: { worker: { completeJobBatchDelay: 0, failJobBatchDelay: 0 } },
   })
   const ended = runner.promise.catch((error: unknown) => log().warn({ err: error }, 'the worker stopped with an error'))
-  ended.then(breakOff)
+  ended.then(markBroken)
   // Wait for the liveness locks, so that other processes see this worker as alive before the start completes.
   await locks.held()
   return {
     broken,
-    fetchesDone: looked,
+    fetchesDone,
     stop: async () => {
       // Rejects if the runner has already stopped.
       const stopped = runner.stop().catch(() => undefined)
@@ -83,7 +83,7 @@ export async function startWorkerRun(pool: pg.Pool, locks: LivenessLocks, taskLi
       await Promise.race([stopped.then(() => ended), late])
     },
     unlockJobs: async () => {
-      await looked()
+      await fetchesDone()
       const unlocked = await unlockJobsOf(pool, ids)
       await locks.drop(ids)
       return unlocked
@@ -95,18 +95,18 @@ export async function startWorkerRun(pool: pg.Pool, locks: LivenessLocks, taskLi
  * Returns a function that waits until no worker is fetching a job. A fetch that began before the stop can still lock a
  * job, even one that was just unlocked for the next worker.
  */
-function lookingAround(events: WorkerEvents): () => Promise<void> {
-  let looking = 0
+function trackFetches(events: WorkerEvents): () => Promise<void> {
+  let activeFetches = 0
   const waiting: (() => void)[] = []
-  const found = () => {
-    looking -= 1
-    if (looking === 0) for (const resolve of waiting.splice(0)) resolve()
+  const onFetchEnd = () => {
+    activeFetches -= 1
+    if (activeFetches === 0) for (const resolve of waiting.splice(0)) resolve()
   }
   events.on('worker:getJob:start', () => {
-    looking += 1
+    activeFetches += 1
   })
-  events.on('job:start', found)
-  events.on('worker:getJob:empty', found)
-  events.on('worker:getJob:error', found)
-  return () => new Promise((resolve) => void (looking === 0 ? resolve() : waiting.push(resolve)))
+  events.on('job:start', onFetchEnd)
+  events.on('worker:getJob:empty', onFetchEnd)
+  events.on('worker:getJob:error', onFetchEnd)
+  return () => new Promise((resolve) => void (activeFetches === 0 ? resolve() : waiting.push(resolve)))
 }

@@ -20,13 +20,13 @@ export type Workers = { [T in TaskName]: (payload: Tasks[T], attempt: Attempt) =
  */
 export type RunningWorker = { stop(withinMs?: number): Promise<void> }
 
-const patienceMs = 6_000
+const stopTimeoutMs = 6_000
 
 /** In ms: the first and the longest pause before a failed worker restarts. */
-const pauses = { first: 250, longest: 10_000 }
+const backoffMs = { first: 250, longest: 10_000 }
 
 /** If a run lasted this many ms, its failure counts as a new outage and the backoff is reset. */
-const wellMs = 60_000
+const stableRunMs = 60_000
 
 function taskList(workers: Partial<Workers>): TaskList {
   const attemptOf = (helpers: JobHelpers): Attempt => ({
@@ -64,16 +64,16 @@ export async function startWorker(workers: Partial<Workers>): Promise<RunningWor
   const timers = [setTimeout(sweep, 6_000), setInterval(sweep, 30_000)]
   const pool = newPool(directUrl, 'quorum-jobs', 5)
   const tasks = taskList(workers)
-  const keeper = new Keeper(() => startWorkerRun(pool, locks, tasks))
-  await keeper.start()
+  const supervisor = new Supervisor(() => startWorkerRun(pool, locks, tasks))
+  await supervisor.start()
   return {
-    stop: async (withinMs = patienceMs) => {
+    stop: async (withinMs = stopTimeoutMs) => {
       for (const timer of timers) clearInterval(timer)
       const late = new AbortController()
-      const stopped = keeper.stop().then(() => true)
+      const stopped = supervisor.stop().then(() => true)
       const inTime = await Promise.race([stopped, wait(withinMs, false, { signal: late.signal })])
       late.abort()
-      await keeper.handBack()
+      await supervisor.unlockJobs()
       const closed = stopped.then(() => pool.end())
       if (inTime) await closed
       await locks.release()
@@ -85,7 +85,7 @@ export async function startWorker(workers: Partial<Workers>): Promise<RunningWor
  * Keeps one run of graphile-worker active, and starts a new one after a lost connection. Earlier runs finish their
  * jobs.
  */
-class Keeper {
+class Supervisor {
   readonly #open: () => Promise<WorkerRun>
   readonly #runs = new Set<WorkerRun>()
   readonly #stopping = new AbortController()
@@ -96,7 +96,7 @@ class Keeper {
   }
 
   async start(): Promise<void> {
-    this.#kept = this.#keep(await this.#begin())
+    this.#kept = this.#supervise(await this.#begin())
   }
 
   /** Resolves when no job is running. */
@@ -107,7 +107,7 @@ class Keeper {
   }
 
   /** Unlocks remaining jobs for the next worker. */
-  async handBack(): Promise<void> {
+  async unlockJobs(): Promise<void> {
     try {
       const handed = await Promise.all([...this.#runs].map((run) => run.unlockJobs()))
       const jobs = handed.reduce((sum, count) => sum + count, 0)
@@ -123,16 +123,16 @@ class Keeper {
     return run
   }
 
-  async #keep(first: WorkerRun): Promise<void> {
+  async #supervise(first: WorkerRun): Promise<void> {
     const stopping = new Promise((resolve) => this.#stopping.signal.addEventListener('abort', resolve))
-    let pause = pauses.first
+    let pause = backoffMs.first
     for (let run: WorkerRun | null = first; run; run = await this.#again(() => this.#begin(), pause)) {
       const began = performance.now()
       await Promise.race([run.broken, stopping])
       if (this.#stopping.signal.aborted) return
       log().warn('the worker lost the database and restarts')
       void this.#retire(run)
-      pause = performance.now() - began > wellMs ? pauses.first : Math.min(2 * pause, pauses.longest)
+      pause = performance.now() - began > stableRunMs ? backoffMs.first : Math.min(2 * pause, backoffMs.longest)
     }
   }
 
@@ -141,13 +141,13 @@ class Keeper {
     // graphile-worker prints a stack trace if it is stopped during a failing fetch.
     await Promise.race([run.fetchesDone(), wait(1_000)])
     await run.stop()
-    if ((await this.#again(() => run.unlockJobs(), pauses.first)) !== null) this.#runs.delete(run)
+    if ((await this.#again(() => run.unlockJobs(), backoffMs.first)) !== null) this.#runs.delete(run)
   }
 
   /** Retries with growing pauses until the work succeeds; null if the worker stops. */
   async #again<T>(work: () => Promise<T>, firstPause: number): Promise<T | null> {
     const { signal } = this.#stopping
-    for (let pause = firstPause; ; pause = Math.min(2 * pause, pauses.longest)) {
+    for (let pause = firstPause; ; pause = Math.min(2 * pause, backoffMs.longest)) {
       // Jitter, so that several processes do not reconnect at the same moment.
       await wait(pause * (0.5 + Math.random()), undefined, { signal }).catch(() => undefined)
       if (signal.aborted) return null
