@@ -19,10 +19,11 @@ export async function recordInboundPost(tx: Tx, posted: InboundPost): Promise<vo
 export async function processBounce(tx: Tx, bounce: BouncedMail): Promise<boolean> {
   const mailId = await findBounced(tx, bounce.ids)
   if (!mailId) return false
-  const said = cleanResponse(bounce.reason || bounce.status)
-  const reason = said ? `It came back. The recipient’s server said: ${said}` : 'It came back without a reason.'
-  await markBounced(tx, mailId, { lastError: reason, errorResponse: said || null })
-  const isDead = isDeadAddress(bounce) || (isProbablyDead(said) && keepsBouncing(await listFailedInARow(tx, mailId)))
+  const response = cleanResponse(bounce.reason || bounce.status)
+  const reason = response ? `It came back. The recipient’s server said: ${response}` : 'It came back without a reason.'
+  await markBounced(tx, mailId, { lastError: reason, errorResponse: response || null })
+  const isDead =
+    isDeadAddress(bounce) || (isProbablyDead(response) && keepsBouncing(await listFailedInARow(tx, mailId)))
   if (isDead) await suppressRecipient(tx, mailId, reason)
   return true
 }

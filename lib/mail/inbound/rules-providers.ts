@@ -93,7 +93,14 @@ const fromPostmark = reader(
 )
 
 /** The types that Postmark reports as bounces although the email has arrived or still can. */
-const notFailed = ['Transient', 'AutoResponder', 'AddressChange', 'ChallengeVerification', 'Subscribe', 'Unsubscribe']
+const harmlessBounceTypes = [
+  'Transient',
+  'AutoResponder',
+  'AddressChange',
+  'ChallengeVerification',
+  'Subscribe',
+  'Unsubscribe',
+]
 
 const postmarkReport = reader(
   z.object({
@@ -104,7 +111,7 @@ const postmarkReport = reader(
     Metadata: z.record(z.string(), text).catch({}),
   }),
   ({ RecordType, Type, Details, MessageID, Metadata }) => {
-    if (RecordType !== 'Bounce' || notFailed.includes(Type)) return report([])
+    if (RecordType !== 'Bounce' || harmlessBounceTypes.includes(Type)) return report([])
     return report([{ status: '', reason: Details, ids: idsIn(MessageID, ...Object.values(Metadata)) }])
   },
 )
@@ -117,10 +124,10 @@ const mailgunReport = reader(
       'delivery-status': z.object({ 'enhanced-code': text, message: text, description: text }).optional(),
     }),
   }),
-  ({ 'event-data': { severity, message, 'delivery-status': said } }) => {
-    if (severity !== 'permanent' || !message || !said) return report([])
+  ({ 'event-data': { severity, message, 'delivery-status': delivery } }) => {
+    if (severity !== 'permanent' || !message || !delivery) return report([])
     const ids = idsIn(message.headers['message-id'])
-    return report([{ status: said['enhanced-code'], reason: said.message || said.description, ids }])
+    return report([{ status: delivery['enhanced-code'], reason: delivery.message || delivery.description, ids }])
   },
 )
 

@@ -16,10 +16,10 @@ export type InboundEmail = {
 export type Part = { type: string; text: string }
 
 /** How many characters of an email are parsed. What we need is at its start, before the attachments. */
-const longestEmail = 2 * 1024 * 1024
+const maxEmailLength = 2 * 1024 * 1024
 
 /** How many lines of an email are parsed. Each line takes time, however short it is. */
-const mostLines = 30_000
+const maxLines = 30_000
 
 const limits = {
   forceRfc822Attachments: true,
@@ -40,7 +40,7 @@ export function isEmail(text: string): boolean {
  * @param detached - parts that the mail provider sent separately
  */
 export async function readEmail(raw: string, detached: readonly Part[] = []): Promise<InboundEmail> {
-  const start = raw.slice(0, longestEmail).split('\n', mostLines).join('\n')
+  const start = raw.slice(0, maxEmailLength).split('\n', maxLines).join('\n')
   const email = await PostalMime.parse(start, limits).catch(() => null)
   const attached = (email?.attachments ?? []).map(({ mimeType, content }) => ({
     type: mimeType,
@@ -49,9 +49,9 @@ export async function readEmail(raw: string, detached: readonly Part[] = []): Pr
   const parts = [...detached, ...attached]
   const textsOf = (wanted: RegExp) => parts.filter(({ type }) => wanted.test(type)).map(({ text }) => text)
   const bounce = readBounce(textsOf(/^message\/(?:global-)?delivery-status/i)[0] ?? '')
-  const checked = email?.headers.find(({ key }) => key === 'authentication-results')?.value ?? ''
+  const authResults = email?.headers.find(({ key }) => key === 'authentication-results')?.value ?? ''
   return {
-    from: /\bdmarc=fail\b/i.test(checked) ? null : (email?.from?.address?.toLowerCase() ?? null),
+    from: /\bdmarc=fail\b/i.test(authResults) ? null : (email?.from?.address?.toLowerCase() ?? null),
     // Google Calendar sends its reply twice.
     calendars: textsOf(/^(?:text\/calendar|application\/ics)/i).slice(0, 3),
     bounces: bounce ? [{ ...bounce, ids: bouncedMailIds([...textsOf(/rfc822|global/i), start].join('\n')) }] : [],
