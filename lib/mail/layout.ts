@@ -61,30 +61,31 @@ export function mailSafeUrl(url: string): string {
 const dirOf = (text: string) => (rightToLeft.test(text) ? ' dir="rtl"' : ' dir="ltr"')
 const linesOf = (text: string) => escapeHtml(text).replaceAll('\n', '<br>')
 
-const face = "font-family:'Segoe UI',-apple-system,system-ui,Roboto,Helvetica,Arial,sans-serif"
+const fontFamily = "font-family:'Segoe UI',-apple-system,system-ui,Roboto,Helvetica,Arial,sans-serif"
 const mono = "font-family:ui-monospace,Menlo,Consolas,'Courier New',monospace"
-const table = 'role="presentation" cellpadding="0" cellspacing="0" border="0"'
-const wraps = 'word-break:break-word;overflow-wrap:anywhere'
+const tableAttributes = 'role="presentation" cellpadding="0" cellspacing="0" border="0"'
+const wordWrap = 'word-break:break-word;overflow-wrap:anywhere'
 
 /** A table row. It is spaced by cell padding, since Outlook for Windows ignores most margins. */
 const row = (text: string, style: string, inner: string, tone = 'ink') =>
-  `<tr><td class="${tone}"${dirOf(text)} style="${face};${wraps};${style}">${inner}</td></tr>`
+  `<tr><td class="${tone}"${dirOf(text)} style="${fontFamily};${wordWrap};${style}">${inner}</td></tr>`
 
 const anchor = ({ label, url }: MailLink, color: string) =>
   `<a class="link" href="${escapeHtml(mailSafeUrl(url))}" style="color:${color};text-decoration:underline">${escapeHtml(label)}</a>`
 
 const button = ({ label, url }: MailLink, { fill, on }: Shades) =>
-  `<table ${table}><tr><td class="button" bgcolor="${fill}" style="background:${fill};border-radius:24px;mso-padding-alt:12px 24px"><a class="on-button" href="${escapeHtml(mailSafeUrl(url))}" style="${face};display:inline-block;padding:12px 24px;font-size:16px;line-height:24px;font-weight:600;color:${on};text-decoration:none">${escapeHtml(label)}</a></td></tr></table>`
+  `<table ${tableAttributes}><tr><td class="button" bgcolor="${fill}" style="background:${fill};border-radius:24px;mso-padding-alt:12px 24px"><a class="on-button" href="${escapeHtml(mailSafeUrl(url))}" style="${fontFamily};display:inline-block;padding:12px 24px;font-size:16px;line-height:24px;font-weight:600;color:${on};text-decoration:none">${escapeHtml(label)}</a></td></tr></table>`
 
 const body = 'font-size:16px;line-height:24px;color:#151c2c'
 const small = 'font-size:13px;line-height:20px;color:#5a6276'
 
 /** Wraps rows in a table that fills its container. */
-const stack = (rows: string) => `<table ${table} width="100%" style="table-layout:fixed">${rows}</table>`
+const fullWidthTable = (rows: string) =>
+  `<table ${tableAttributes} width="100%" style="table-layout:fixed">${rows}</table>`
 
 /** A box of rows, with space below it. */
 const box = (name: string, style: string, rows: string, below = 20) =>
-  `<tr><td style="padding:0 0 ${below}px">${stack(`<tr><td class="${name}" style="${style}">${stack(rows)}</td></tr>`)}</td></tr>`
+  `<tr><td style="padding:0 0 ${below}px">${fullWidthTable(`<tr><td class="${name}" style="${style}">${fullWidthTable(rows)}</td></tr>`)}</td></tr>`
 
 const cardWidth = 510
 
@@ -96,11 +97,11 @@ function coverRow({ url, alt, width, height }: PictureView): string {
   const shown = Math.ceil(Math.min(cardWidth, width, (288 * width) / height))
   const fills = shown === cardWidth
   const image = `<img src="${escapeHtml(url)}" width="${shown}" alt="${escapeHtml(alt)}" style="display:block;max-width:100%;height:auto;border:0;border-radius:${fills ? '13px 13px 0 0' : '8px'}">`
-  return `<tr><td class="page muted" align="center" style="${face};${small};background:#f3f6fa;border-radius:13px 13px 0 0;padding:${fills ? 0 : 12}px">${image}</td></tr>`
+  return `<tr><td class="page muted" align="center" style="${fontFamily};${small};background:#f3f6fa;border-radius:13px 13px 0 0;padding:${fills ? 0 : 12}px">${image}</td></tr>`
 }
 
 const dateTile = ({ month, day }: NonNullable<EventCard['tile']>, { fill, on }: Shades) =>
-  `<td width="62" valign="top" aria-hidden="true"><table ${table} width="48" style="${face};font-weight:700"><tr><td align="center" bgcolor="${fill}" style="padding:2px 0;border-radius:10px 10px 0 0;font-size:11px;line-height:16px;color:${on}">${month.toUpperCase()}</td></tr><tr><td class="page ink" align="center" style="border-radius:0 0 10px 10px;background:#eaeef5;font-size:18px;line-height:30px;color:#151c2c">${day}</td></tr></table></td>`
+  `<td width="62" valign="top" aria-hidden="true"><table ${tableAttributes} width="48" style="${fontFamily};font-weight:700"><tr><td align="center" bgcolor="${fill}" style="padding:2px 0;border-radius:10px 10px 0 0;font-size:11px;line-height:16px;color:${on}">${month.toUpperCase()}</td></tr><tr><td class="page ink" align="center" style="border-radius:0 0 10px 10px;background:#eaeef5;font-size:18px;line-height:30px;color:#151c2c">${day}</td></tr></table></td>`
 
 function eventCard({ title, facts, tile, cover, canceled }: EventCard, shades: Shades): string {
   const heading = `<h1 style="margin:0;font-size:20px;line-height:26px;font-weight:700${canceled ? ';text-decoration:line-through' : ''}">${linesOf(title)}</h1>`
@@ -108,8 +109,8 @@ function eventCard({ title, facts, tile, cover, canceled }: EventCard, shades: S
     const [text, inner] = typeof fact === 'string' ? [fact, linesOf(fact)] : [fact.label, anchor(fact, shades.rim)]
     return row(text, 'font-size:15px;line-height:22px;color:#151c2c;padding:4px 0 0', inner)
   })
-  const words = stack(row(title, 'color:#151c2c', heading) + lines.join(''))
-  const beside = stack(`<tr>${tile ? dateTile(tile, shades) : ''}<td valign="top">${words}</td></tr>`)
+  const words = fullWidthTable(row(title, 'color:#151c2c', heading) + lines.join(''))
+  const beside = fullWidthTable(`<tr>${tile ? dateTile(tile, shades) : ''}<td valign="top">${words}</td></tr>`)
   const rows = `${cover ? coverRow(cover) : ''}<tr><td style="padding:16px">${beside}</td></tr>`
   return box('card', 'border:1px solid #d3d9e2;border-radius:14px', rows, 16)
 }
@@ -118,7 +119,7 @@ function eventCard({ title, facts, tile, cover, canceled }: EventCard, shades: S
  * The colors of sticky notes: the first pale ones in components/ui/tokens.css. They and their text stay the same in
  * dark mode.
  */
-const papers = ['#fbe38e', '#bfeed3', '#d2dcfe']
+const stickyNoteColors = ['#fbe38e', '#bfeed3', '#d2dcfe']
 
 const logoImage = (url: string) =>
   `<img src="${escapeHtml(url)}" height="40" alt="" style="display:block;height:40px;border:0;border-radius:4px">`
@@ -132,7 +133,7 @@ function asHtml(block: MailBlock, shades: Shades): string {
   }
   if ('notes' in block) {
     const notes = block.notes.map((text, at) => {
-      const look = `padding:10px 14px;border-radius:3px 3px 14px 3px;background:${papers[at % papers.length]}`
+      const look = `padding:10px 14px;border-radius:3px 3px 14px 3px;background:${stickyNoteColors[at % stickyNoteColors.length]}`
       const words = row(text, `${body};font-weight:600`, linesOf(text), 'on-paper')
       return box('note', look, words, at === block.notes.length - 1 ? 20 : 8)
     })
@@ -222,7 +223,7 @@ export function renderMail(about: string, from: MailSender, all: readonly MailBl
     ...blocks.map((block) => asHtml(block, shades.light)),
     row(footer, `${small};padding:8px 0 0`, escapeHtml(footer), 'muted'),
   ]
-  const html = `<!doctype html><html lang="en">${head(subject, shades.dark.rim)}<body class="page" style="margin:0;padding:0;background:#f3f6fa"><div style="display:none;max-height:0;overflow:hidden;mso-hide:all">${escapeHtml(previewOf(blocks))}</div><table ${table} width="100%" class="page" bgcolor="#f3f6fa" style="background:#f3f6fa"><tr><td align="center" style="padding:24px 12px"><!--[if mso]><table ${table} width="560"><tr><td><![endif]--><table ${table} width="100%" class="paper" bgcolor="#fdfefe" style="max-width:560px;background:#fdfefe;border-radius:20px"><tr><td align="left" style="padding:24px">${stack(rows.join(''))}</td></tr></table><!--[if mso]></td></tr></table><![endif]--></td></tr></table></body></html>`
+  const html = `<!doctype html><html lang="en">${head(subject, shades.dark.rim)}<body class="page" style="margin:0;padding:0;background:#f3f6fa"><div style="display:none;max-height:0;overflow:hidden;mso-hide:all">${escapeHtml(previewOf(blocks))}</div><table ${tableAttributes} width="100%" class="page" bgcolor="#f3f6fa" style="background:#f3f6fa"><tr><td align="center" style="padding:24px 12px"><!--[if mso]><table ${tableAttributes} width="560"><tr><td><![endif]--><table ${tableAttributes} width="100%" class="paper" bgcolor="#fdfefe" style="max-width:560px;background:#fdfefe;border-radius:20px"><tr><td align="left" style="padding:24px">${fullWidthTable(rows.join(''))}</td></tr></table><!--[if mso]></td></tr></table><![endif]--></td></tr></table></body></html>`
   const pictures = blocks.flatMap((block) => ('picture' in block ? [block.picture] : []))
   return {
     subject,

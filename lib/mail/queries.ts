@@ -46,7 +46,7 @@ export async function getMailCounts(actor: Actor): Promise<Result<MailCount[]>> 
 
 /** How many emails are waiting for another attempt, by reason. For organizers. */
 export async function getRetryingMails(actor: Actor): Promise<Result<RetryingMails[]>> {
-  return isOrganizer(actor) ? ok(await countHeldMails()) : organizersOnly('see this')
+  return isOrganizer(actor) ? ok(await countRetryingMails()) : organizersOnly('see this')
 }
 
 export type { SuppressedRecipient } from './store-suppressed.ts'
@@ -96,13 +96,13 @@ export async function getLocalMail(to?: string): Promise<LocalMails> {
   return listLocalMail({ to, take: 500 })
 }
 
-const localPage = 50
+const localPageSize = 50
 
 /** A page of the mailbox of local mode, newest first. The last page if `wanted` is too high. */
 export async function getLocalMailPage(wanted: number): Promise<{ mails: LocalMails; page: number; pages: number }> {
-  const pages = Math.max(1, Math.ceil((await countLocalMail()) / localPage))
+  const pages = Math.max(1, Math.ceil((await countLocalMail()) / localPageSize))
   const page = Math.min(wanted, pages)
-  return { mails: await listLocalMail({ skip: (page - 1) * localPage, take: localPage }), page, pages }
+  return { mails: await listLocalMail({ skip: (page - 1) * localPageSize, take: localPageSize }), page, pages }
 }
 
 export type RetryingMails = { count: number; reason: string }
@@ -111,7 +111,7 @@ export type RetryingMails = { count: number; reason: string }
  * Counts the emails that are waiting for a retry by their failure, largest group first. Of a server's response only the
  * reply code counts, because the rest often has an id for each email.
  */
-async function countHeldMails(): Promise<RetryingMails[]> {
+async function countRetryingMails(): Promise<RetryingMails[]> {
   return db().$queryRaw<RetryingMails[]>`
     SELECT count(*)::int AS count, min("lastError") AS reason FROM "OutgoingMail"
      WHERE "lastError" IS NOT NULL AND "sentAt" IS NULL AND "failedAt" IS NULL AND "droppedAt" IS NULL

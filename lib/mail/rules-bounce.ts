@@ -6,7 +6,7 @@ export type Bounce = {
 }
 
 /** How many characters of a report are read. A report about one recipient has a few hundred. */
-const longestReport = 16_384
+const maxReportLength = 16_384
 
 /** The fields of a report's block, by name. */
 function fieldsOf(block: string): Map<string, string> {
@@ -25,7 +25,7 @@ const statusesIn = (text: string) => text.match(/(?<![\d.])[45]\.[0-7]\.\d{1,3}(
 export function readBounce(report: string): Bounce | null {
   // Long values continue on lines that start with a space. Each recipient has a block.
   const unfolded = report
-    .slice(0, longestReport)
+    .slice(0, maxReportLength)
     .replaceAll('\r', '')
     .replace(/\n[ \t]+/g, ' ')
   const blocks = unfolded.split('\n\n').map(fieldsOf)
@@ -38,7 +38,7 @@ export function readBounce(report: string): Bounce | null {
 /** A server’s response on one short line, without email addresses and links, since it can quote the email. */
 export function cleanResponse(response: string): string {
   return response
-    .slice(0, longestReport)
+    .slice(0, maxReportLength)
     .replace(/[\s\p{Cc}]+/gu, ' ')
     .replace(/https?:\/\/\S+/gi, '(link)')
     .replace(/(?<!\S)[^\s@]*@\S+/g, '(address)')
@@ -73,11 +73,12 @@ const otherWords =
 
 /** Whether a bounce shows that the address doesn't exist, so that we should stop sending to it. False if in doubt. */
 export function isDeadAddress({ status, reason }: Bounce): boolean {
-  const said = cleanResponse(reason)
+  const response = cleanResponse(reason)
   // Many servers report just 5.0.0, and quote the real code.
-  const statuses = [status, ...statusesIn(said)]
-  if (/^4\d\d\b/.test(said) || statuses.some((one) => otherStatus.test(one)) || otherWords.test(said)) return false
-  return statuses.some((one) => deadStatus.test(one)) || deadWords.some((words) => words.test(said))
+  const statuses = [status, ...statusesIn(response)]
+  if (/^4\d\d\b/.test(response) || statuses.some((one) => otherStatus.test(one)) || otherWords.test(response))
+    return false
+  return statuses.some((one) => deadStatus.test(one)) || deadWords.some((words) => words.test(response))
 }
 
 /**

@@ -29,23 +29,26 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
   // it again.
   const mail = await beginAttempt(mailId)
   if (!mail) return
-  if (mail.recipient.endsWith(`@${sampleGuestDomain}`)) return endMail(mail, { dropped: true })
+  if (mail.recipient.endsWith(`@${sampleGuestDomain}`)) return finishMail(mail, { dropped: true })
   const render = templates[mail.kind as MailKind] as (payload: unknown, to: string) => Promise<RenderedMail | null>
   let response: string | null
   let setting: MailSetting = 'MAIL_URL'
   try {
-    const stopped = isRequestedKind(mail.kind) ? null : mail.suppressed
-    if (stopped)
-      return await endMail(mail, { failure: { lastError: `We no longer email this address. ${stopped}` }, final: true })
+    const suppressionReason = isRequestedKind(mail.kind) ? null : mail.suppressed
+    if (suppressionReason)
+      return await finishMail(mail, {
+        failure: { lastError: `We no longer email this address. ${suppressionReason}` },
+        final: true,
+      })
     const rendered = await render(mail.payload, mail.recipient)
-    if (!rendered) return await endMail(mail, { dropped: true })
+    if (!rendered) return await finishMail(mail, { dropped: true })
     setting = serverFor(rendered).setting
-    await awaitTurn()
+    await waitForSendSlot()
     response = await sendMessage(mailId, mail.recipient, rendered)
   } catch (error) {
     const failure = failureOf(error, setting)
     const final = last || isPermanentFailure(error as DeliveryError)
-    if (final) await endMail(mail, { failure, final })
+    if (final) await finishMail(mail, { failure, final })
     else await recordAttemptResult(mailId, { failure, final })
     log().warn({ mailId, kind: mail.kind, final, code: (error as { code?: string }).code }, 'a mail was not accepted')
     // Don't suppress after an email that was requested in a form. Anyone can type any address there, which must have no
@@ -57,7 +60,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
   }
   // The email is sent. Retry the write if the database is restarting, because without this record it would be sent
   // again.
-  await retryDuringOutage(() => endMail(mail, { sent: true, response: response && cleanResponse(response) }))
+  await retryDuringOutage(() => finishMail(mail, { sent: true, response: response && cleanResponse(response) }))
   if (mail.kind === 'test') await retryWaitingMails()
 }
 
@@ -69,13 +72,13 @@ export async function retryWaitingMails(): Promise<void> {
 }
 
 /** Waits until MAIL_RATE allows the next email. The local mailbox has no limit. */
-async function awaitTurn(): Promise<void> {
+async function waitForSendSlot(): Promise<void> {
   const { mailUrl, mailRate } = env()
   if (mailUrl && mailRate > 0) await wait(await reserveSendSlot(mailRate))
 }
 
 /** Records an email's final status. If the recipient's data was deleted, deletes the email's record instead. */
-function endMail(
+function finishMail(
   { id, kind }: { id: string; kind: string },
   end: Parameters<typeof recordAttemptResult>[1],
 ): Promise<void> {

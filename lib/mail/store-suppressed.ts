@@ -7,7 +7,7 @@ import { noFailure } from './store.ts'
 /**
  * The kinds of email that a person requests. They also go to suppressed addresses, because the mailbox may work again.
  */
-const askedFor = [
+const requestedKinds = [
   'sign-in',
   'rsvp-request',
   'rsvp-link',
@@ -21,7 +21,7 @@ const askedFor = [
 
 /** Whether an email of this kind goes to a suppressed address too. */
 export function isRequestedKind(kind: string): boolean {
-  return askedFor.includes(kind)
+  return requestedKinds.includes(kind)
 }
 
 /**

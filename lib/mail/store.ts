@@ -159,7 +159,7 @@ export async function listLocalMail({ to, skip = 0, take }: { to?: string | unde
  * More emails than ever wait for a send slot at once. A slot further ahead than that was set by a wrong clock, and is
  * ignored.
  */
-const mostWaiting = 200
+const maxReservedSlots = 200
 
 /**
  * Reserves the next time slot for sending an email, and returns how many ms to wait. All processes of the site share
@@ -172,7 +172,7 @@ export async function reserveSendSlot(perSecond: number): Promise<number> {
     WITH clock AS (SELECT (extract(epoch FROM clock_timestamp()) * 1000)::bigint AS now)
     INSERT INTO "RateLimit" AS l ("key", "points", "expire") SELECT 'mail-pace', 0, now + ${gap} FROM clock
     ON CONFLICT ("key") DO UPDATE SET "expire" = excluded."expire"
-      + CASE WHEN l."expire" BETWEEN excluded."expire" - ${gap} AND excluded."expire" + ${mostWaiting * gap}
+      + CASE WHEN l."expire" BETWEEN excluded."expire" - ${gap} AND excluded."expire" + ${maxReservedSlots * gap}
              THEN l."expire" - excluded."expire" + ${gap} ELSE 0 END
     RETURNING (l."expire" - ${gap} - (extract(epoch FROM clock_timestamp()) * 1000)::bigint)::int AS wait`
   return Math.max(0, rows[0]?.wait ?? 0)

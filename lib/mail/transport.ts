@@ -8,13 +8,13 @@ import { type LocalAttachment, putLocalMail } from './store.ts'
 const shared = globalThis as { __quorumMail?: Transporter; __quorumBroadcast?: Transporter }
 
 /** Timeouts in ms, so that a mail server without a response delays only one job. */
-const patience = { connectionTimeout: 10_000, greetingTimeout: 10_000, socketTimeout: 30_000 }
+const timeouts = { connectionTimeout: 10_000, greetingTimeout: 10_000, socketTimeout: 30_000 }
 
 /**
  * Connection pooling, because opening a connection costs more than sending an email. Microsoft 365 allows three
  * connections.
  */
-const reuse = { pool: true as const, maxConnections: 3, idleTimeout: 5_000 }
+const pooling = { pool: true as const, maxConnections: 3, idleTimeout: 5_000 }
 
 /**
  * Requires encryption if a password is sent over a network, even if an attacker removes STARTTLS from the server's greeting.
@@ -26,7 +26,7 @@ function needsTls(url: URL): boolean {
 
 /** The transport's options for MAIL_URL. Its query string, such as `?requireTLS=false`, takes precedence. */
 export function transportOptions(mailUrl: string) {
-  return { url: mailUrl, ...patience, ...reuse, ...(needsTls(new URL(mailUrl)) && { requireTLS: true }) }
+  return { url: mailUrl, ...timeouts, ...pooling, ...(needsTls(new URL(mailUrl)) && { requireTLS: true }) }
 }
 
 type Pool = keyof typeof shared
@@ -58,7 +58,7 @@ export function messageId(mailId: string): string {
 }
 
 /** The headers besides sender, recipient and subject. */
-const furtherHeaders = (mail: RenderedMail) => ({ 'Auto-Submitted': 'auto-generated', ...mail.headers })
+const extraHeaders = (mail: RenderedMail) => ({ 'Auto-Submitted': 'auto-generated', ...mail.headers })
 
 /**
  * Sends an email by SMTP or, without MAIL_URL, to the local mailbox. Throws if it is not accepted. Returns the server's
@@ -87,13 +87,13 @@ export async function sendMessage(mailId: string, to: string, mail: RenderedMail
       ...(replyTo && { 'Reply-To': replyTo }),
       Subject: subject,
       'Message-ID': messageId(mailId),
-      ...furtherHeaders(mail),
+      ...extraHeaders(mail),
     }
     await putLocalMail({ id: mailId, recipient: to, subject, text, html, attachments: calendars, headers })
     return null
   }
   // Postmark replaces the Message-ID, and reports a bounce with this metadata.
-  const headers = { ...furtherHeaders(mail), 'X-PM-Metadata-mail': mailId }
+  const headers = { ...extraHeaders(mail), 'X-PM-Metadata-mail': mailId }
   const { response } = await smtp(url, pool).sendMail({
     messageId: messageId(mailId),
     from,
