@@ -5,12 +5,12 @@ import { isApi, pathOf } from '#lib/http/request'
 import { meters } from './meters.ts'
 
 /** The diagnostics channel on which Node publishes each request, before the server's listeners see it. */
-const started = 'http.server.request.start'
+const requestStartChannel = 'http.server.request.start'
 
 /** Starts timing the requests that this process answers. Returns a function that stops the timing. */
 export function measureRequests(): () => void {
-  subscribe(started, measure)
-  return () => unsubscribe(started, measure)
+  subscribe(requestStartChannel, measure)
+  return () => unsubscribe(requestStartChannel, measure)
 }
 
 function measure(message: unknown): void {
