@@ -4,16 +4,16 @@ import { env } from '#lib/env'
 import { log } from '#lib/log'
 
 /** How long `caughtUp` waits for the database, in ms. */
-const patienceMs = 1_000
+const pingTimeoutMs = 1_000
 
-type Ear = { onNotification: (payload: string) => void; onGap: () => void }
+type Subscriber = { onNotification: (payload: string) => void; onGap: () => void }
 
 /**
  * This process's only LISTEN connection. It reconnects automatically, and tells its subscribers that they may have missed
  * notifications.
  */
 class Listener {
-  readonly #ears = new Map<string, Set<Ear>>()
+  readonly #subscribers = new Map<string, Set<Subscriber>>()
   #client: pg.Client | null = null
   /** The client, once it listens on all channels. */
   #listening: pg.Client | null = null
@@ -23,15 +23,15 @@ class Listener {
   #stopped = false
   #retry: NodeJS.Timeout | null = null
 
-  add(channel: string, ear: Ear): () => void {
-    const ears = this.#ears.get(channel) ?? new Set()
-    const isNew = ears.size === 0
-    this.#ears.set(channel, ears.add(ear))
+  add(channel: string, subscriber: Subscriber): () => void {
+    const subscribers = this.#subscribers.get(channel) ?? new Set()
+    const isNew = subscribers.size === 0
+    this.#subscribers.set(channel, subscribers.add(subscriber))
     const client = this.#listening
     if (!this.#client && !this.#retry) this.#connect()
     else if (isNew && client)
-      this.#inTurn(() => client.query(`LISTEN ${channel}`)).then(ear.onGap, () => this.#lost(client))
-    return () => ears.delete(ear)
+      this.#enqueue(() => client.query(`LISTEN ${channel}`)).then(subscriber.onGap, () => this.#lost(client))
+    return () => subscribers.delete(subscriber)
   }
 
   /**
@@ -43,12 +43,12 @@ class Listener {
     const client = this.#listening
     if (!client) return false
     this.#nextPing ??= new Promise((resolve) => {
-      const late = setTimeout(resolve, patienceMs, false)
+      const late = setTimeout(resolve, pingTimeoutMs, false)
       const ping = () => {
         if (client === this.#listening) this.#nextPing = null
         return client.query('')
       }
-      this.#inTurn(ping)
+      this.#enqueue(ping)
         .then(
           () => resolve(client === this.#listening),
           () => resolve(false),
@@ -58,7 +58,7 @@ class Listener {
     return this.#nextPing
   }
 
-  #inTurn(query: () => Promise<unknown>): Promise<unknown> {
+  #enqueue(query: () => Promise<unknown>): Promise<unknown> {
     this.#last = this.#last.then(query, query)
     return this.#last
   }
@@ -76,7 +76,7 @@ class Listener {
     const client = newClient(env().directUrl, 'quorum-listen')
     this.#client = client
     client.on('notification', ({ channel, payload }) => {
-      for (const ear of this.#ears.get(channel) ?? []) ear.onNotification(payload ?? '')
+      for (const subscriber of this.#subscribers.get(channel) ?? []) subscriber.onNotification(payload ?? '')
     })
     client.on('error', () => this.#lost(client))
     client.on('end', () => this.#lost(client))
@@ -88,13 +88,13 @@ class Listener {
 
   async #open(client: pg.Client): Promise<void> {
     await client.connect()
-    for (const channel of this.#ears.keys()) await client.query(`LISTEN ${channel}`)
+    for (const channel of this.#subscribers.keys()) await client.query(`LISTEN ${channel}`)
     if (client !== this.#client) return
     this.#listening = client
     this.#last = Promise.resolve()
     this.#nextPing = null
     // Report a gap after the first connection too, because notifications between `add` and now were missed.
-    for (const ears of this.#ears.values()) for (const ear of ears) ear.onGap()
+    for (const subscribers of this.#subscribers.values()) for (const subscriber of subscribers) subscriber.onGap()
   }
 
   #lost(client: pg.Client): void {

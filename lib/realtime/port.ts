@@ -22,8 +22,8 @@ export function notifySql(channel: Channel, payload: string): Prisma.Sql {
  * Subscribes to a channel's notifications from all processes. `onGap` is called after each connect, the first included:
  * notifications may have been missed, so read the current data. Returns the function that unsubscribes.
  */
-export function listen(channel: Channel, onNews: (payload: string) => void, onGap: () => void): () => void {
-  return listener().add(channel, { onNotification: onNews, onGap })
+export function listen(channel: Channel, onNotification: (payload: string) => void, onGap: () => void): () => void {
+  return listener().add(channel, { onNotification, onGap })
 }
 
 /**
