@@ -3,8 +3,8 @@
  */
 export function unwrapLines(markdown: string): string {
   const parts = markdown.trim().split(/^(~~~[\s\S]*?^~~~)$/m)
-  return parts.map((part, at) => (at % 2 === 1 ? part : part.replace(wrapped, ' '))).join('')
+  return parts.map((part, at) => (at % 2 === 1 ? part : part.replace(softLineBreak, ' '))).join('')
 }
 
 /** A line break within a paragraph: not before a blank line, a heading, a quote, a table, a list item or a footnote. */
-const wrapped = /(?<=\S)\n[ \t]*(?=\S)(?!#|>|\||[-*+] |\d+[.)] |\[\^)/g
+const softLineBreak = /(?<=\S)\n[ \t]*(?=\S)(?!#|>|\||[-*+] |\d+[.)] |\[\^)/g
