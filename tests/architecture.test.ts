@@ -9,7 +9,7 @@ import { needs } from '#tests/support/needs'
 
 const sources = readSources()
 const read = (path: string) => sources.find((source) => source.path === path)?.text ?? ''
-const all = (judge: (source: Source) => string[]) => sources.flatMap(judge)
+const all = (check: (source: Source) => string[]) => sources.flatMap(check)
 
 describe('the file tree', () => {
   it('has only known files in the root folder', () => {
@@ -197,7 +197,7 @@ describe('the checks', () => {
     [check.comparedEnds, 'lib/events/store.ts', 'const where = { endsAt: { gt: now } }'],
     [check.guestNames, 'lib/events/store.ts', 'SELECT p."name" FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"'],
     [check.barrels, 'lib/events/rules.ts', "export * from './a.ts'"],
-  ])('report a violation: %o %s', (judge, path, text) => expect(judge(source(path, text)).length).toBeGreaterThan(0))
+  ])('report a violation: %o %s', (check, path, text) => expect(check(source(path, text)).length).toBeGreaterThan(0))
 
   it('accept valid code', () => {
     const handlers = 'export const dynamic = 1\nexport const GET = handle({}, work)\nexport const POST = handleForm(\n'
