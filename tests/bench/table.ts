@@ -10,7 +10,7 @@ export type Asked = { figure: 'ours' | 'ratio'; atLeast?: number; atMost?: numbe
 export function row(what: string, { ours, yardstick }: Pair, unit: string, asked: Asked | null): Row {
   const ratio = ours / yardstick
   const known = Number.isFinite(ratio)
-  const judged = asked?.figure === 'ratio' ? ratio : ours
+  const checked = asked?.figure === 'ratio' ? ratio : ours
   const { atLeast, atMost } = asked ?? {}
   const text =
     atLeast === undefined ? `at most ${atMost}` : atLeast === atMost ? `exactly ${atMost}` : `at least ${atLeast}`
@@ -20,7 +20,7 @@ export function row(what: string, { ours, yardstick }: Pair, unit: string, asked
     yardstick: withUnit(yardstick, unit),
     ratio: known ? ratio.toFixed(2) : '',
     asked: asked ? (asked.figure === 'ratio' ? `ratio ${text}` : `${text} ${unit}`.trim()) : '',
-    ok: asked ? judged >= (asked.atLeast ?? -Infinity) && judged <= (asked.atMost ?? Infinity) : null,
+    ok: asked ? checked >= (asked.atLeast ?? -Infinity) && checked <= (asked.atMost ?? Infinity) : null,
   }
 }
 
