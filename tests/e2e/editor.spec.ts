@@ -23,9 +23,9 @@ async function openNotes(page: Page, markdown: string) {
   const tree = JSON.stringify({ type: 'root', children: [] })
   await rowsOf(await siteDatabase(), ...insertion('Notes', { eventId: id, markdown, tree }))
   await signInAs(page, 'organizer')
-  const desk = `/organize/events/${id}/notes`
-  await page.goto(desk)
-  return { desk, address: `/notes/${slug}` }
+  const organizer = `/organize/events/${id}/notes`
+  await page.goto(organizer)
+  return { desk: organizer, address: `/notes/${slug}` }
 }
 
 const loaded = (page: Page) => expect(page.locator('.cm-editor')).toBeVisible()
@@ -106,7 +106,7 @@ test('what was typed offline is autosaved later, returns in another tab, and is 
   context,
   request,
 }) => {
-  const { desk, address } = await openNotes(page, 'In the open')
+  const { desk: organizer, address } = await openNotes(page, 'In the open')
   await press(page, 'Save and publish')
   await expect(page.getByText('Published. Everyone')).toBeVisible()
   await loaded(page)
@@ -118,7 +118,7 @@ test('what was typed offline is autosaved later, returns in another tab, and is 
   expect(await (await request.get(address)).text()).not.toContain('Half a thought')
 
   const other = await context.newPage()
-  await other.goto(desk)
+  await other.goto(organizer)
   await expect(typed(other)).toHaveValue('Half a thought')
   await press(other, 'Discard changes')
   await expect(other.getByText('Changes discarded.')).toBeVisible()
@@ -133,7 +133,7 @@ test('what was typed offline is autosaved later, returns in another tab, and is 
 test('one press of Discard ends a restored version and the other fields, in the tab and on the server', async ({
   page,
 }) => {
-  const { desk } = await openNotes(page, 'Ben\nsaid so')
+  const { desk: organizer } = await openNotes(page, 'Ben\nsaid so')
   await loaded(page)
   await field(page).fill('Someone said so')
   await press(page, 'Save draft')
@@ -151,7 +151,7 @@ test('one press of Discard ends a restored version and the other fields, in the 
   await expect(typed(page)).toHaveValue('Ben\nsaid so')
   await press(page, 'Discard changes')
   await expect(page.getByText('Changes discarded.')).toBeVisible()
-  for (const look of [() => null, () => page.goBack(), () => page.goto(desk)]) {
+  for (const look of [() => null, () => page.goBack(), () => page.goto(organizer)]) {
     await look()
     await expect(typed(page)).toHaveValue('Someone said so')
     await expect(page.getByLabel('Slides')).toHaveValue('')
@@ -160,12 +160,12 @@ test('one press of Discard ends a restored version and the other fields, in the 
 })
 
 test('Discard also ends the tab’s changes if it is pressed before the scripts have loaded', async ({ page }) => {
-  const { desk } = await openNotes(page, 'Saved')
+  const { desk: organizer } = await openNotes(page, 'Saved')
   await loaded(page)
   await field(page).fill('Typed')
   await page.getByLabel('Slides').fill('https://example.org/slides')
   await expect(page.getByText('Autosaved.')).toBeVisible()
-  const loadScripts = await openWithoutScriptsYet(page, desk)
+  const loadScripts = await openWithoutScriptsYet(page, organizer)
   await page.getByRole('button', { name: 'Discard changes' }).click({ noWaitAfter: true })
   await page.waitForURL(/done=discarded/, { waitUntil: 'commit' })
   await loadScripts()
@@ -223,8 +223,8 @@ test('a note-taker finds the editor on the event’s page, and saves a draft', a
 })
 
 test('what was typed before the scripts arrived stays, and typing goes on at the cursor', async ({ page }) => {
-  const { desk } = await openNotes(page, 'Saved')
-  const loadScripts = await openWithoutScriptsYet(page, desk)
+  const { desk: organizer } = await openNotes(page, 'Saved')
+  const loadScripts = await openWithoutScriptsYet(page, organizer)
   await field(page).press('ControlOrMeta+Home')
   await page.keyboard.type('Early ')
   await loadScripts()
@@ -235,10 +235,10 @@ test('what was typed before the scripts arrived stays, and typing goes on at the
 })
 
 test('a save waits for a picture that is still uploading', async ({ page }) => {
-  const { desk } = await openNotes(page, 'Words')
+  const { desk: organizer } = await openNotes(page, 'Words')
   await loaded(page)
   const arrival = Promise.withResolvers<void>()
-  await page.route(`**${desk}`, async (route) => {
+  await page.route(`**${organizer}`, async (route) => {
     await arrival.promise
     await route.continue()
   })
@@ -277,12 +277,12 @@ for (const javaScriptEnabled of [true, false])
       context,
       request,
     }) => {
-      const { desk, address } = await openNotes(page, 'One\n\nTwo')
+      const { desk: organizer, address } = await openNotes(page, 'One\n\nTwo')
       // A save first, since the page is then shown at another address.
       await press(page, 'Save draft')
       await expect(page.getByText('Saved.', { exact: true })).toBeVisible()
       const other = await context.newPage()
-      await other.goto(desk)
+      await other.goto(organizer)
       if (javaScriptEnabled) for (const tab of [page, other]) await loaded(tab)
       await field(other).fill('Uno\n\nTwo')
       await other.getByLabel('Slides').fill('https://example.org/slides')

@@ -85,8 +85,8 @@ test('names and titles in any script keep their order and fit everywhere', async
   expect.soft(await mixed(page, whole), 'people').toEqual([])
   await run(page, { type: 'finish-topic', timeboxId })
   await run(page, { type: 'set-phase', phase: 'closed' })
-  const desk = ['/organize', `/organize/people?q=${email}`, `/organize/events/${id}`, '/organize/audit']
-  for (const address of [`/events/${slug}/board`, ...desk]) await look(page, address)
+  const organizer = ['/organize', `/organize/people?q=${email}`, `/organize/events/${id}`, '/organize/audit']
+  for (const address of [`/events/${slug}/board`, ...organizer]) await look(page, address)
   await stranger.close()
   await attendee.context().close()
 })

@@ -21,13 +21,13 @@ const large = { width: 1440, height: 800 }
 const small = { width: 320, height: 256 }
 
 /** The headers and footers that have been looked at, with the size of the window. */
-const judged = new Set<string>()
+const checked = new Set<string>()
 
 async function lookIn(page: Page, size: typeof large): Promise<string[]> {
   if (page.viewportSize()?.width !== size.width) await page.setViewportSize(size)
   const parts = (await sharedParts(page)).map(([selector, html]) => ({ selector, key: `${size.width} ${html}` }))
-  const known = parts.filter(({ key }) => judged.has(key)).map(({ selector }) => selector)
-  for (const { key } of parts) judged.add(key)
+  const known = parts.filter(({ key }) => checked.has(key)).map(({ selector }) => selector)
+  for (const { key } of parts) checked.add(key)
   const found = [
     ...(await sidewaysFindings(page)),
     ...(await axeFindings(page, size === small ? ['target-size'] : undefined, 'html', known)),

@@ -27,15 +27,15 @@ test.describe('without JavaScript', () => {
     await page.getByRole('button', { name: 'Confirm' }).click()
     await expect(page.getByText('You’re on the list.')).toBeVisible()
 
-    const desk = await browser.newPage({ javaScriptEnabled: true })
-    await signInAs(desk, 'organizer')
+    const organizer = await browser.newPage({ javaScriptEnabled: true })
+    await signInAs(organizer, 'organizer')
     const title = `News ${newId().slice(0, 6)}`
-    await desk.goto(`/organize/events/${(await aMeeting(title)).id}`)
-    await desk.getByRole('link', { name: /^Invite [\d,]+ subscriber/ }).click()
-    await expect(desk.frameLocator('iframe').getByText(title).first()).toBeVisible()
-    await desk.getByRole('button', { name: /^Send to [\d,]+ subscriber/ }).click()
-    await expect(desk.getByText('Your email is on its way to subscribers.')).toBeVisible()
-    await desk.close()
+    await organizer.goto(`/organize/events/${(await aMeeting(title)).id}`)
+    await organizer.getByRole('link', { name: /^Invite [\d,]+ subscriber/ }).click()
+    await expect(organizer.frameLocator('iframe').getByText(title).first()).toBeVisible()
+    await organizer.getByRole('button', { name: /^Send to [\d,]+ subscriber/ }).click()
+    await expect(organizer.getByText('Your email is on its way to subscribers.')).toBeVisible()
+    await organizer.close()
 
     const leave = linkTo(await awaitMail(request, email, new RegExp(`invited: ${title}`)), '/unsubscribe/')
     // A link scanner opens it first.
