@@ -63,10 +63,10 @@ export async function runChaos(
   await Promise.all([...acts, ...harm, host.run(isOver)])
 
   const rested = await comeToRest(site, clients, boards)
-  const judged = await Promise.all(boards.map((boardId, at) => checkBoard(boardId, starts[at] as Board, clients)))
+  const checked = await Promise.all(boards.map((boardId, at) => checkBoard(boardId, starts[at] as Board, clients)))
   const { breaches: twice, carried } = await checkCarried(earlier)
   const unhurt = seconds < WHOLE_SECONDS ? [] : everythingWentWrong({ ...covered(), 'bringing topics along': carried })
-  const breaches = [...rested, ...judged.flat(), ...twice, ...checkClients(clients, Math.min(20, seconds)), ...unhurt]
+  const breaches = [...rested, ...checked.flat(), ...twice, ...checkClients(clients, Math.min(20, seconds)), ...unhurt]
   const sent = clients.flatMap((client) => client.sent)
   const connections = clients.reduce((sum, { follower }) => sum + follower.connections, 0)
   const went = Object.entries(covered()).map(([what, times]) => `${what} ${times}`)
