@@ -85,14 +85,14 @@ it("warns the notes' editor about texts that were hidden after the draft, until 
   accepted(await runBoardCommand(moderator, boardId, line))
   accepted(await run(moderator, boardId, { type: 'set-phase', phase: 'closed' }))
   await draftFromBoard(boardId)
-  const desk = async () => accepted(await getNotesForEditor(actor, boardId))
-  expect((await desk()).hiddenWords).toEqual([])
+  const organizerActor = async () => accepted(await getNotesForEditor(actor, boardId))
+  expect((await organizerActor()).hiddenWords).toEqual([])
   accepted(await run(moderator, boardId, { type: 'hide', what: 'topic', targetId: rude }))
   accepted(await run(moderator, boardId, { type: 'hide', what: 'line', targetId: line.id }))
-  const { hiddenWords, notes } = await desk()
+  const { hiddenWords, notes } = await organizerActor()
   expect(hiddenWords.toSorted()).toEqual(['Rude [topic]', 'Rudeline'])
   accepted(await saveNotes(actor, boardId, { markdown: '## Kindtopic', revision: notes?.revision ?? 0 }))
-  expect((await desk()).hiddenWords).toEqual([])
+  expect((await organizerActor()).hiddenWords).toEqual([])
 })
 
 it('lets an organizer who has not joined hide texts on a closed board, with one entry in the audit log', async () => {
