@@ -53,7 +53,7 @@ async function written(): Promise<Written[]> {
  * What must hold whenever no one acts: no seats free for a party that waits, and emails that told each guest, step by
  * step, where they stand.
  */
-async function judge(event: Event): Promise<void> {
+async function check(event: Event): Promise<void> {
   const left = await transaction((tx) => lockSeats(tx, event.id))
   expect(left?.plan.queue.length).toBeGreaterThan(0)
   expect(left && planWaitlistMoves(left.plan, left.now)).toEqual({ seated: [], offered: [], expired: [] })
@@ -154,7 +154,7 @@ it('never overbooks, leaves no seats free for a party that waits, and tells each
     }
   }
   await watched(event, Promise.all([...sent, changeSeats()]))
-  await judge(event)
+  await check(event)
 
   // The last day: seats are offered. Some accept, and for the others the deadline passes.
   await db().event.update({
@@ -190,6 +190,6 @@ it('never overbooks, leaves no seats free for a party that waits, and tells each
   })
   await watched(event, Promise.all([...last, passDeadlines()]))
   await workers['reconcile-seats']({ eventId: event.id }, { attempt: 1, last: false })
-  await judge(event)
+  await check(event)
   expect(await outbox('seat-offered')).not.toEqual([])
 }, 300_000)

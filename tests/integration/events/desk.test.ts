@@ -290,8 +290,8 @@ it('allows a missing time only for past events', async () => {
 
 it('reports invalid values at their fields', () => {
   const wrong = { date: '3000-01-01', startTime: '24:00', timeZone: 'Mars/Olympus', capacity: '0', place: '' }
-  const judged = eventBody.safeParse({ ...typed, ...wrong, links: 'no address' })
-  const fields = judged.error?.issues.map((issue) => issue.path.join('.'))
+  const checked = eventBody.safeParse({ ...typed, ...wrong, links: 'no address' })
+  const fields = checked.error?.issues.map((issue) => issue.path.join('.'))
   expect(fields).toEqual(['date', 'startTime', 'timeZone', 'capacity', 'links'])
   expect(eventBody.safeParse({ ...typed, place: '' }).error?.issues[0]?.path).toEqual(['place'])
   expect(eventBody.safeParse({ ...typed, place: '', mode: 'online' }).success).toBe(true)

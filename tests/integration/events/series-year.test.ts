@@ -60,7 +60,7 @@ it.each([
     }
   }
   const uids = new Set<string>()
-  const judge = async (hour: number, sequence: number) => {
+  const check = async (hour: number, sequence: number) => {
     for (const [name, entries] of Object.entries(await calendars())) {
       const inOrder = entries.toSorted((one, other) => +one.startsAt - +other.startsAt)
       expect(
@@ -76,8 +76,8 @@ it.each([
     }
     expect(uids.size).toBe(12)
   }
-  await judge(18, 0)
+  await check(18, 0)
   valued(await editSeries(olga, seriesId, 0, seriesInput({ ...input, startTime: '17:00' })))
-  await judge(17, 1)
+  await check(17, 1)
   expect(await db().outgoingMail.count({ where: { kind: { not: 'rsvp-confirmed' } } })).toBe(1)
 })

@@ -354,8 +354,8 @@ it('is for organizers', async () => {
 })
 
 it('reports invalid values at their fields', () => {
-  const judged = seriesBody.safeParse({ mode: 'online', title: 'Tea', from: '2099-02-30', ahead: '13', until: 'soon' })
-  const fields = judged.error?.issues.map((issue) => issue.path.join('.'))
+  const checked = seriesBody.safeParse({ mode: 'online', title: 'Tea', from: '2099-02-30', ahead: '13', until: 'soon' })
+  const fields = checked.error?.issues.map((issue) => issue.path.join('.'))
   expect(fields).toEqual([
     'startTime',
     'endTime',
