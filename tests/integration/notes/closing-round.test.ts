@@ -27,17 +27,17 @@ async function aClosingRound(titles = ['Clocks']) {
   }
   const say = (text: string) => send(zora, { type: 'set-takeaway', text })
   const hide = async () => send(olga, { type: 'hide', what: 'line', targetId: (await db().line.findFirstOrThrow()).id })
-  const desk = async () => accepted(await getNotesForEditor(organizer, eventId))
-  const draft = async () => (await desk()).notes?.markdown
-  return { ...meeting, zora, send, say, hide, desk, draft }
+  const organizerActor = async () => accepted(await getNotesForEditor(organizer, eventId))
+  const draft = async () => (await organizerActor()).notes?.markdown
+  return { ...meeting, zora, send, say, hide, desk: organizerActor, draft }
 }
 
 it('keeps an unsaved draft up to date with the closing round', async () => {
-  const { zora, send, say, hide, desk, draft } = await aClosingRound()
+  const { zora, send, say, hide, desk: organizerActor, draft } = await aClosingRound()
   const first = await draft()
   await say('Clocks *drift*')
   expect(await draft()).toBe(`## Takeaways\n\n- Clocks \\*drift\\*\n\n${first}`)
-  expect((await desk()).missing).toEqual([])
+  expect((await organizerActor()).missing).toEqual([])
   expect(await db().notesTopic.count()).toBe(0)
   await send(zora, { type: 'remove-takeaway' })
   expect(await draft()).toBe(first)
@@ -72,19 +72,19 @@ it('adds takeaways to the text of an editor who opened the draft before them', a
 })
 
 it.each([saveDraft, publishNotes])('leaves saved notes alone, and tells editors what they lack (%#)', async (save) => {
-  const { eventId, organizer, say, desk } = await aClosingRound()
+  const { eventId, organizer, say, desk: organizerActor } = await aClosingRound()
   accepted(await save(organizer, eventId, { markdown: 'My words', revision: 0 }))
   await say('Clocks drift')
-  const { notes, missing } = await desk()
+  const { notes, missing } = await organizerActor()
   expect([notes?.markdown, missing.map(textOfMissingItem)]).toEqual(['My words', ['Clocks drift', 'Clocks']])
 })
 
 it('warns editors of a takeaway that was hidden after they saved it', async () => {
-  const { eventId, organizer, say, hide, desk } = await aClosingRound()
+  const { eventId, organizer, say, hide, desk: organizerActor } = await aClosingRound()
   await say('Rudeness')
   accepted(await saveDraft(organizer, eventId, { markdown: '- Rudeness', revision: 1 }))
   await hide()
-  const { hiddenWords, missing } = await desk()
+  const { hiddenWords, missing } = await organizerActor()
   expect([hiddenWords, missing.map(textOfMissingItem)]).toEqual([['Rudeness'], ['Clocks']])
 })
 

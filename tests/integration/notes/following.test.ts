@@ -102,26 +102,26 @@ it('emails no draft of a board that was closed before its event, but that of the
 })
 
 it('warns of a name that was hidden after someone saved it', async () => {
-  const { zoraId, send, close, save, desk } = await aRunningMeeting()
+  const { zoraId, send, close, save, desk: organizer } = await aRunningMeeting()
   await close()
   await save('Thanks, Zoran')
   await send({ type: 'hide', what: 'person', targetId: zoraId })
-  expect((await desk()).hiddenWords).toEqual([])
+  expect((await organizer()).hiddenWords).toEqual([])
   await save('Thanks, Zora')
-  expect((await desk()).hiddenWords).toEqual(['Zora'])
+  expect((await organizer()).hiddenWords).toEqual(['Zora'])
 })
 
 it('offers what the board has to notes that were saved before it closed, and emails no claim of a draft', async () => {
   const meeting = await aRunningMeeting()
-  const { eventId, close, save, desk, draft } = meeting
+  const { eventId, close, save, desk: organizer, draft } = meeting
   await db().notes.create({ data: { eventId, markdown: '', tree: { type: 'root', children: [] }, fromBoard: true } })
   await save('Twelve people came.')
-  expect((await desk()).missing).toEqual([])
+  expect((await organizer()).missing).toEqual([])
   await close()
-  const { missing } = await desk()
+  const { missing } = await organizer()
   expect(missing.map(textOfMissingItem)).toEqual(['Rooms', 'Book the room', 'Fraud'])
   expect(await subjectsFor(meeting)).toEqual(['Add to the notes: Coffee Chat'])
   await save(withMissingItems(await draft(), missing))
   expect(await draft()).toMatch(/^Twelve people came\.\n\n## Rooms.*Book the room \(Zora\)/s)
-  expect((await desk()).missing).toEqual([])
+  expect((await organizer()).missing).toEqual([])
 })
