@@ -38,7 +38,9 @@ async function* over(world: World, event: StoredEvent): AsyncIterable<Breach> {
   const [upcoming, past, announcement, invitation] = await Promise.all([
     getEventsPage(visitor, 'upcoming', 1, among),
     getEventsPage(visitor, 'past', 1, among),
-    getManagedEvent(world.organizer, event.id).then((desk) => getAnnouncementState(world.organizer, valued(desk))),
+    getManagedEvent(world.organizer, event.id).then((organizer) =>
+      getAnnouncementState(world.organizer, valued(organizer)),
+    ),
     token ? getInvitation(visitor, token) : null,
   ])
   const says = {
@@ -56,13 +58,13 @@ async function* over(world: World, event: StoredEvent): AsyncIterable<Breach> {
 }
 
 async function* came(world: World, event: StoredEvent): AsyncIterable<Breach> {
-  const [page, desk, editor, notes] = await Promise.all([
+  const [page, organizer, editor, notes] = await Promise.all([
     getEvent(visitor, event.slug),
     getManagedEvent(world.organizer, event.id).then(valued),
     getNotesForEditor(world.organizer, event.id).then(valued),
     getNotes(world.organizer, event.slug),
   ])
-  const counts = [page?.came, desk.came, editor.came, ...(notes ? [notes.extras.came] : [])]
+  const counts = [page?.came, organizer.came, editor.came, ...(notes ? [notes.extras.came] : [])]
   if (new Set(counts).size > 1)
     yield new Breach(
       'Agreement: one number came',
