@@ -16,9 +16,9 @@ async function addLine({ world, user, event }: UserScene, save: typeof saveNotes
   const actor = actorOf(user)
   const started = event.notes ? null : await startNotes(actor, event.id)
   if (started?.ok === false) return started
-  const desk = await getNotesForEditor(actor, event.id)
-  if (!desk.ok || !desk.value.notes) return desk
-  const { markdown: before, revision, status } = desk.value.notes
+  const organizer = await getNotesForEditor(actor, event.id)
+  if (!organizer.ok || !organizer.value.notes) return organizer
+  const { markdown: before, revision, status } = organizer.value.notes
   const word = newWord(world, 'notes', user.name, event.id)
   const markdown = `${before}\n\n## More\n\n- ${word.text}`
   const done = await save(actor, event.id, { markdown, revision })
