@@ -44,7 +44,7 @@ test('answers any input with a documented response, never with a 5xx', async () 
   const chance = chanceOf(seed)
   const document = (await (await fetch(`${siteUrl}/api/openapi.json`)).json()) as Document
   const operations = operationsOf(document).toSorted((a, b) => turnOf(a) - turnOf(b))
-  const judge = checkedBy(document)
+  const check = checkedBy(document)
   await site.client.query('DELETE FROM "RateLimit"')
   const { event, other, noted, series, resource, cookies } = await makeWorld(site)
   // The guest whom the example of `checkInGuest` names.
@@ -86,7 +86,7 @@ test('answers any input with a documented response, never with a 5xx', async () 
     for (const { operation, asked } of next) {
       const answer = await send(new URL(site.base), asked)
       if (answer.status < 300) done.add(operation.operationId)
-      const complaint = judge(operation, answer)
+      const complaint = check(operation, answer)
       const sent = String(asked.body ?? '').slice(0, 200)
       const words = `${asked.method} ${asked.path} ${asked.headers['content-type'] ?? ''} ${sent}: ${complaint}`
       if (complaint) complaints.set(`${operation.operationId} ${complaint.slice(0, 60)}`, words)
