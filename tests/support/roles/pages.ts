@@ -3,7 +3,7 @@ import type { World } from '#tests/support/roles/world'
 
 type Row = { cells: Cells; at: (world: World) => string }
 
-const desk = (cells: Cells, address: string): Row => ({ cells, at: () => address })
+const organizer = (cells: Cells, address: string): Row => ({ cells, at: () => address })
 //                    visitor guest attendee member elsewhere moderator organizer
 const organizersOnly = '307    307   403      403    403       403       200'
 const ownModerator = '  307    307   403      403    403       200       200'
@@ -21,7 +21,7 @@ export const pageRows: Readonly<Record<string, Row>> = {
   '(site)/b/[code]/page.tsx': { cells: '404', at: () => '/b/nonsense' },
   '(site)/notes/[slug]/[topic]/page.tsx': { cells: '200', at: ({ noted }) => `/notes/${noted.slug}/tea` },
   '(site)/resources/item/[slug]/page.tsx': { cells: '200', at: ({ resource }) => `/resources/item/roles-${resource}` },
-  'organize/links/page.tsx': desk(organizersOnly, '/organize/links'),
+  'organize/links/page.tsx': organizer(organizersOnly, '/organize/links'),
   '(site)/go/page.tsx': { cells: '307', at: () => '/go?to=tea' },
   '(site)/conduct/page.tsx': { cells: '200', at: () => '/conduct' },
   '(site)/events/page.tsx': { cells: '200', at: () => '/events' },
@@ -59,12 +59,12 @@ export const pageRows: Readonly<Record<string, Row>> = {
   'local/empty/page.tsx': { cells: '200', at: () => '/local/empty' },
   'local/mail/page.tsx': { cells: '200', at: () => '/local/mail' },
   'local/sign-in/[role]/page.tsx': { cells: '200', at: () => '/local/sign-in/member' },
-  'organize/page.tsx': desk(organizersOnly, '/organize'),
-  'organize/events/page.tsx': desk(organizersOnly, '/organize/events'),
-  'organize/settings/page.tsx': desk(organizersOnly, '/organize/settings'),
-  'organize/import/page.tsx': desk(organizersOnly, '/organize/import'),
-  'organize/subscribers/page.tsx': desk(organizersOnly, '/organize/subscribers'),
-  'organize/people/page.tsx': desk(organizersOnly, '/organize/people'),
+  'organize/page.tsx': organizer(organizersOnly, '/organize'),
+  'organize/events/page.tsx': organizer(organizersOnly, '/organize/events'),
+  'organize/settings/page.tsx': organizer(organizersOnly, '/organize/settings'),
+  'organize/import/page.tsx': organizer(organizersOnly, '/organize/import'),
+  'organize/subscribers/page.tsx': organizer(organizersOnly, '/organize/subscribers'),
+  'organize/people/page.tsx': organizer(organizersOnly, '/organize/people'),
   'organize/people/[id]/page.tsx': {
     cells: organizersOnly,
     at: ({ bystander }) => `/organize/people/${bystander.id}`,
@@ -73,15 +73,15 @@ export const pageRows: Readonly<Record<string, Row>> = {
     cells: organizersOnly,
     at: ({ bystander }) => `/organize/people/${bystander.id}/erase`,
   },
-  'organize/mail/page.tsx': desk(organizersOnly, '/organize/mail'),
+  'organize/mail/page.tsx': organizer(organizersOnly, '/organize/mail'),
   'organize/mail/[id]/page.tsx': { cells: organizersOnly, at: ({ mail }) => `/organize/mail/${mail}` },
-  'organize/reports/page.tsx': desk(organizersOnly, '/organize/reports'),
-  'organize/offers/page.tsx': desk(organizersOnly, '/organize/offers'),
+  'organize/reports/page.tsx': organizer(organizersOnly, '/organize/reports'),
+  'organize/offers/page.tsx': organizer(organizersOnly, '/organize/offers'),
   'organize/offers/[id]/page.tsx': { cells: organizersOnly, at: ({ offer }) => `/organize/offers/${offer}` },
-  'organize/library/page.tsx': desk(organizersOnly, '/organize/library'),
-  'organize/library/suggestions/page.tsx': desk(organizersOnly, '/organize/library/suggestions'),
-  'organize/library/dead-links/page.tsx': desk(organizersOnly, '/organize/library/dead-links'),
-  'organize/library/tags/[tag]/page.tsx': desk(organizersOnly, '/organize/library/tags/raft'),
+  'organize/library/page.tsx': organizer(organizersOnly, '/organize/library'),
+  'organize/library/suggestions/page.tsx': organizer(organizersOnly, '/organize/library/suggestions'),
+  'organize/library/dead-links/page.tsx': organizer(organizersOnly, '/organize/library/dead-links'),
+  'organize/library/tags/[tag]/page.tsx': organizer(organizersOnly, '/organize/library/tags/raft'),
   'organize/library/resources/[id]/page.tsx': {
     cells: organizersOnly,
     at: ({ resource }) => `/organize/library/resources/${resource}`,
@@ -90,12 +90,12 @@ export const pageRows: Readonly<Record<string, Row>> = {
     cells: organizersOnly,
     at: ({ entry }) => `/organize/library/entries/${entry.id}`,
   },
-  'organize/messages/page.tsx': desk(organizersOnly, '/organize/messages'),
+  'organize/messages/page.tsx': organizer(organizersOnly, '/organize/messages'),
   'organize/messages/[id]/page.tsx': { cells: organizersOnly, at: ({ unknown }) => `/organize/messages/${unknown}` },
-  'organize/audit/page.tsx': desk(organizersOnly, '/organize/audit'),
-  'organize/integrations/page.tsx': desk(organizersOnly, '/organize/integrations'),
-  'organize/events/new/page.tsx': desk(organizersOnly, '/organize/events/new'),
-  'organize/series/new/page.tsx': desk(organizersOnly, '/organize/series/new'),
+  'organize/audit/page.tsx': organizer(organizersOnly, '/organize/audit'),
+  'organize/integrations/page.tsx': organizer(organizersOnly, '/organize/integrations'),
+  'organize/events/new/page.tsx': organizer(organizersOnly, '/organize/events/new'),
+  'organize/series/new/page.tsx': organizer(organizersOnly, '/organize/series/new'),
   'organize/series/[id]/page.tsx': { cells: organizersOnly, at: ({ series }) => `/organize/series/${series}` },
   'organize/events/[id]/page.tsx': { cells: ownModerator, at: ({ event }) => `/organize/events/${event.id}` },
   'organize/events/[id]/guests/page.tsx': {
