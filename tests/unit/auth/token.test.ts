@@ -11,7 +11,7 @@ const now = new Date('2026-11-20T12:00:00Z')
 const later = new Date('2026-12-01T12:00:00Z')
 const id = newId()
 
-const judge = (text: string, given: TokenScope = scope, at = now) => {
+const check = (text: string, given: TokenScope = scope, at = now) => {
   const token = readToken(text)
   return token ? checkToken(token, given, at) : 'unreadable'
 }
@@ -23,16 +23,16 @@ beforeEach(() => {
 it('accepts a token until it expires', () => {
   const text = makeToken(id, later, scope)
   expect(readToken(linkToken.parse(text))).toMatchObject({ id, expiresAt: later })
-  expect(judge(text)).toBe('good')
-  expect(judge(text, scope, new Date(later.getTime() - 1))).toBe('good')
-  expect(judge(text, scope, later)).toBe('expired')
+  expect(check(text)).toBe('good')
+  expect(check(text, scope, new Date(later.getTime() - 1))).toBe('good')
+  expect(check(text, scope, later)).toBe('expired')
 })
 
 it('ends in a letter or digit, so that email programs keep the whole link; older tokens still work', () => {
   const made = Array.from({ length: 300 }, () => makeToken(newId(), later, scope))
   expect(made.filter((text) => !/[A-Za-z0-9]$/.test(text))).toEqual([])
   const earlier = made.map((text) => text.slice(0, -1))
-  expect(earlier.filter((text) => judge(text) !== 'good')).toEqual([])
+  expect(earlier.filter((text) => check(text) !== 'good')).toEqual([])
 })
 
 it.each<[string, Partial<TokenScope>]>([
@@ -41,19 +41,19 @@ it.each<[string, Partial<TokenScope>]>([
   ['older generation', { generation: 1 }],
   ['newer generation', { generation: 3 }],
 ])('rejects a token for another %s', (_what, other) => {
-  expect(judge(makeToken(id, later, scope), { ...scope, ...other })).toBe('bad')
+  expect(check(makeToken(id, later, scope), { ...scope, ...other })).toBe('bad')
 })
 
 it('rejects a token with a changed id, expiry, signature or key', () => {
   const text = makeToken(id, later, scope)
   const [, expiry = '', mac = ''] = text.split('.')
-  expect(judge(`${newId()}.${expiry}.${mac}`)).toBe('bad')
-  expect(judge(`${id}.${(parseInt(expiry, 36) + 86_400).toString(36)}.${mac}`)).toBe('bad')
-  expect(judge(`${id}.${expiry}.${mac.startsWith('A') ? 'B' : 'A'}${mac.slice(1)}`)).toBe('bad')
-  expect(judge(`${id}.${expiry}.${mac.slice(0, -4)}`)).toBe('bad')
-  expect(judge(text.toUpperCase().replace(mac.toUpperCase(), mac))).not.toBe('good')
+  expect(check(`${newId()}.${expiry}.${mac}`)).toBe('bad')
+  expect(check(`${id}.${(parseInt(expiry, 36) + 86_400).toString(36)}.${mac}`)).toBe('bad')
+  expect(check(`${id}.${expiry}.${mac.startsWith('A') ? 'B' : 'A'}${mac.slice(1)}`)).toBe('bad')
+  expect(check(`${id}.${expiry}.${mac.slice(0, -4)}`)).toBe('bad')
+  expect(check(text.toUpperCase().replace(mac.toUpperCase(), mac))).not.toBe('good')
   useEnv({ secret: 'another-site-key-that-is-long-too' })
-  expect(judge(text)).toBe('bad')
+  expect(check(text)).toBe('bad')
 })
 
 it.each([
