@@ -11,17 +11,17 @@ const has = (program: string, flag: string) => spawnSync(program, [flag]).status
 
 it('Caddy accepts the example configuration', needs('Caddy', has('caddy', 'version')), () => {
   const file = resolve(folder, 'Caddyfile')
-  const judged = spawnSync('caddy', ['validate', '--adapter', 'caddyfile', '--config', file], { encoding: 'utf8' })
-  expect(judged.status, judged.stderr).toBe(0)
+  const checked = spawnSync('caddy', ['validate', '--adapter', 'caddyfile', '--config', file], { encoding: 'utf8' })
+  expect(checked.status, checked.stderr).toBe(0)
 })
 
 it(
   'systemd accepts the example units without warnings',
   needs('systemd-analyze', has('systemd-analyze', '--version')),
   () => {
-    const judged = spawnSync('systemd-analyze', ['verify', ...units], { encoding: 'utf8' })
+    const checked = spawnSync('systemd-analyze', ['verify', ...units], { encoding: 'utf8' })
     // It only warns about unknown settings and ignores them.
-    expect([judged.stderr, judged.status]).toEqual(['', 0])
+    expect([checked.stderr, checked.status]).toEqual(['', 0])
   },
 )
 
