@@ -14,7 +14,7 @@ type Who = Parameters<typeof drawn>[1]
 
 const card = (board: Board, who: Who, topicId = 'tea') => drawn(board, who, createElement(TopicCard, { topicId }))
 const everything = createElement('div', {}, createElement(Stage), createElement(StageNotes), createElement(PeopleList))
-const facesIn = (html: string) => [...html.matchAll(/data-initials="([^"]*)"/g)].map(([, initials]) => initials)
+const avatarsIn = (html: string) => [...html.matchAll(/data-initials="([^"]*)"/g)].map(([, initials]) => initials)
 
 /** Ana's topic is discussed. She has written a note and raised her hand. */
 function anaIsBusy(board: Board): Board {
@@ -25,19 +25,19 @@ function anaIsBusy(board: Board): Board {
 
 describe('faces', () => {
   it('show beside the names of authors, hands and participants', () => {
-    expect(facesIn(card(withTopics(), 'bo'))).toEqual(['A'])
-    expect(facesIn(drawn(anaIsBusy(aBoard()), 'bo', everything))).toEqual(['A', 'A', 'A', 'A', 'B', 'M'])
+    expect(avatarsIn(card(withTopics(), 'bo'))).toEqual(['A'])
+    expect(avatarsIn(drawn(anaIsBusy(aBoard()), 'bo', everything))).toEqual(['A', 'A', 'A', 'A', 'B', 'M'])
   })
 
   it.each(['ana', 'bo', 'mo', null] as const)('reveal no anonymous author and no hidden name to %s', (who) => {
     const quiet = act(aBoard(), by('ana'), { type: 'propose', id: 'tea', title: 'Tea', details: '', anonymous: true })
     const hidden = act(withTopics(), by('mo'), { type: 'hide', what: 'person', targetId: 'ana' })
-    for (const board of [quiet, hidden]) expect(facesIn(card(board, who))).toEqual([])
-    expect(facesIn(drawn(anaIsBusy(aBoard({ chathamHouse: true })), who, everything))).toEqual([])
+    for (const board of [quiet, hidden]) expect(avatarsIn(card(board, who))).toEqual([])
+    expect(avatarsIn(drawn(anaIsBusy(aBoard({ chathamHouse: true })), who, everything))).toEqual([])
   })
 
   it('reveal no author to others while authors are hidden', () => {
-    expect(facesIn(card(withTopics(aBoard({ authorsHidden: true })), 'bo'))).toEqual([])
+    expect(avatarsIn(card(withTopics(aBoard({ authorsHidden: true })), 'bo'))).toEqual([])
   })
 })
 

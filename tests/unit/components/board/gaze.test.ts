@@ -48,12 +48,12 @@ function aTab(boardId: string, visible = true, wall = false): Tab {
   vi.stubGlobal('window', new EventTarget())
   const heard: string[] = []
   const before = new Set(channels)
-  const gaze = watchTabVisibility(
+  const visibility = watchTabVisibility(
     boardId,
     { onVisible: () => heard.push('look'), onSleep: () => heard.push('away') },
     wall,
   )
-  closers.push(gaze.start())
+  closers.push(visibility.start())
   for (const channel of channels.difference(before)) {
     const { hear } = channel
     channel.hear = (event) => {
