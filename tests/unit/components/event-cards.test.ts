@@ -29,7 +29,7 @@ const anEvent = (change: Partial<EventView> = {}) =>
 
 const html = (element: ReactElement) => renderToStaticMarkup(element)
 const text = (element: ReactElement) => html(element).replace(/<[^>]*>/g, '')
-const faces = (element: ReactElement) => [...html(element).matchAll(/data-initials="([^"]*)"/g)].map(([, one]) => one)
+const avatars = (element: ReactElement) => [...html(element).matchAll(/data-initials="([^"]*)"/g)].map(([, one]) => one)
 
 it('names the year of an event that people would take for a nearer one', () => {
   const shown = (days: number) => {
@@ -64,11 +64,11 @@ it('gives faces to hosts and named guests, only counts the others, and has none 
   const onPage = (of: TopicsAndGuests) => createElement(EventPeople, { event, site, gathering: of, past: false })
   const onCard = (of: TopicsAndGuests) =>
     NextEvent({ event, gathering: of, readerZone: null, children: null }) as ReactElement
-  expect(faces(onPage(gathering(['Ana Rao'], true)))).toEqual(['IC', 'BL', 'AR', '+4'])
-  expect(faces(onCard(gathering(['Ana Rao'], true)))).toEqual(['AR', '+4'])
-  expect(faces(onCard(gathering([], true)))).toEqual([])
+  expect(avatars(onPage(gathering(['Ana Rao'], true)))).toEqual(['IC', 'BL', 'AR', '+4'])
+  expect(avatars(onCard(gathering(['Ana Rao'], true)))).toEqual(['AR', '+4'])
+  expect(avatars(onCard(gathering([], true)))).toEqual([])
   expect(text(onPage(gathering([], true)))).toContain('5 going')
-  for (const shown of [onPage, onCard]) expect(faces(shown(gathering(['Ana Rao'], false)))).toEqual([])
+  for (const shown of [onPage, onCard]) expect(avatars(shown(gathering(['Ana Rao'], false)))).toEqual([])
 })
 
 it('says who came to a past event, or else counts its RSVPs', () => {
