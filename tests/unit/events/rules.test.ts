@@ -18,8 +18,8 @@ it.each([
   [{ status: 'cancelled', overAt: later }, 'event-cancelled'],
   [{ status: 'published', overAt: now }, 'event-over'],
 ] as const)('is open for RSVPs: %j %s', (event, code) => {
-  const judged = checkTakesRsvps(event, now)
-  expect(judged.ok ? 'ok' : judged.failure.code).toBe(code)
+  const checked = checkTakesRsvps(event, now)
+  expect(checked.ok ? 'ok' : checked.failure.code).toBe(code)
 })
 
 it.each([
