@@ -2,20 +2,20 @@ import { describe, expect, it } from 'vitest'
 import { clientAddress, isLoopback, isThisMachine, trustedProxies } from '#lib/http/server/address'
 import { guardLocal, guardUrl } from '#lib/http/server/guard'
 
-const judge = (headers: Record<string, string>, { listens = '127.0.0.1', method = 'GET', url = '/events' } = {}) => {
+const check = (headers: Record<string, string>, { listens = '127.0.0.1', method = 'GET', url = '/events' } = {}) => {
   const verdict = guardLocal(headers, url, listens, method)
   return 'go' in verdict ? 'go' : 'redirect' in verdict ? verdict.redirect : verdict.code
 }
 
 describe('local mode', () => {
   it.each(['127.0.0.1', '127.0.0.1:3000', '[::1]', '[::1]:3000'])('answers at %s', (host) => {
-    expect(judge({ host })).toBe('go')
+    expect(check({ host })).toBe('go')
   })
 
   it('redirects localhost to 127.0.0.1, except for forms', () => {
-    expect(judge({ host: 'localhost:3000' })).toBe('http://127.0.0.1:3000/events')
-    expect(judge({ host: 'localhost' }, { method: 'HEAD', url: '/a?b=c' })).toBe('http://127.0.0.1/a?b=c')
-    expect(judge({ host: 'localhost:3000' }, { method: 'POST' })).toBe('go')
+    expect(check({ host: 'localhost:3000' })).toBe('http://127.0.0.1:3000/events')
+    expect(check({ host: 'localhost' }, { method: 'HEAD', url: '/a?b=c' })).toBe('http://127.0.0.1/a?b=c')
+    expect(check({ host: 'localhost:3000' }, { method: 'POST' })).toBe('go')
   })
 
   it.each([
@@ -27,30 +27,30 @@ describe('local mode', () => {
     '[fe80::1]',
     '',
     '127.0.0.1:3000@evil.example',
-  ])('does not answer at %j', (host) => expect(judge({ host })).toBe('foreign-host'))
+  ])('does not answer at %j', (host) => expect(check({ host })).toBe('foreign-host'))
 
-  it('does not answer without a Host header', () => expect(judge({})).toBe('foreign-host'))
+  it('does not answer without a Host header', () => expect(check({})).toBe('foreign-host'))
 
   it('answers at IP addresses but not at names when opened to the network', () => {
     for (const host of ['192.168.1.7:3000', '[fe80::1]:3000', '10.0.0.2'])
-      expect(judge({ host }, { listens: '0.0.0.0' })).toBe('go')
+      expect(check({ host }, { listens: '0.0.0.0' })).toBe('go')
     for (const host of ['meet.example.org', 'mymachine.local:3000', '1.2.3.4.nip.io'])
-      expect(judge({ host }, { listens: '0.0.0.0' })).toBe('foreign-host')
+      expect(check({ host }, { listens: '0.0.0.0' })).toBe('foreign-host')
   })
 
   it('answers at the network address that it listens on', () => {
     const listens = '192.168.1.7'
-    expect(judge({ host: '192.168.1.7:3000' }, { listens })).toBe('go')
-    expect(judge({ host: '127.0.0.1:3000' }, { listens })).toBe('go')
-    expect(judge({ host: '192.168.1.8:3000' }, { listens })).toBe('foreign-host')
-    expect(judge({ host: 'meet.example.org' }, { listens: 'meet.example.org' })).toBe('foreign-host')
+    expect(check({ host: '192.168.1.7:3000' }, { listens })).toBe('go')
+    expect(check({ host: '127.0.0.1:3000' }, { listens })).toBe('go')
+    expect(check({ host: '192.168.1.8:3000' }, { listens })).toBe('foreign-host')
+    expect(check({ host: 'meet.example.org' }, { listens: 'meet.example.org' })).toBe('foreign-host')
   })
 
   it.each(['x-forwarded-for', 'x-forwarded-host', 'x-forwarded-proto', 'forwarded', 'x-real-ip', 'via'])(
     'refuses proxied requests: %s',
     (name) => {
-      expect(judge({ host: '127.0.0.1:3000', [name]: '' })).toBe('proxied')
-      expect(judge({ host: '192.168.1.7', [name]: 'x' }, { listens: '0.0.0.0' })).toBe('proxied')
+      expect(check({ host: '127.0.0.1:3000', [name]: '' })).toBe('proxied')
+      expect(check({ host: '192.168.1.7', [name]: 'x' }, { listens: '0.0.0.0' })).toBe('proxied')
     },
   )
 })

@@ -11,7 +11,7 @@ const local: RequestCheckSettings = {
 const production: RequestCheckSettings = { ...local, mode: 'production', siteUrl: 'https://meet.example.org' }
 const host = '127.0.0.1:3000'
 
-const judge = (
+const check = (
   method: string,
   url: string,
   headers: Record<string, string> = {},
@@ -52,7 +52,7 @@ it.each<[string, string, Record<string, string>, string]>([
   ['GET', '/a/../b', {}, '400 malformed-address'],
   ['GET', '/a/./b', {}, '400 malformed-address'],
   ['GET', '/a/.well-known/..b?x=/../', {}, 'go'],
-])('%s %s %j: %s', (method, url, headers, expected) => expect(judge(method, url, headers)).toBe(expected))
+])('%s %s %j: %s', (method, url, headers, expected) => expect(check(method, url, headers)).toBe(expected))
 
 describe("Next's internal paths", () => {
   const image = '/_next/image?url=%2Fapi%2Fboards%2Fx%2Fstream&w=64&q=75'
@@ -60,25 +60,25 @@ describe("Next's internal paths", () => {
   const around = ['/x/../_next/image', '/_next/static/../image', '/_next/static/%2e%2e%2fimage', '/./_next/image']
   const rest = ['/_next', '/_next/', '/_next/data/x/index.json', '/_next/hmr', '/_next/mcp', '/_next/static']
   it.each([...spellings, ...around, ...rest])('are closed: %s', (url) =>
-    expect(judge('GET', url)).toMatch(/^(?:404 not-found|400 malformed-address)$/),
+    expect(check('GET', url)).toMatch(/^(?:404 not-found|400 malformed-address)$/),
   )
 
   it('are open in development, except for the image optimizer', () => {
     const developing = { ...local, dev: true }
-    expect(judge('GET', '/_next/hmr', {}, developing)).toBe('go')
-    expect(judge('GET', image, {}, developing)).toBe('404 not-found')
+    expect(check('GET', '/_next/hmr', {}, developing)).toBe('go')
+    expect(check('GET', image, {}, developing)).toBe('404 not-found')
   })
 
   it('do not include static files and paths that only begin alike', () => {
     for (const url of ['/_next/static/chunks/a.js', '/_nextday', '/events/_next'])
-      expect(judge('GET', url), url).toBe('go')
+      expect(check('GET', url), url).toBe('go')
   })
 })
 
 describe('a proxy in front of local mode', () => {
   it('is detected by HTTP/1.0', () => {
-    expect(judge('GET', '/', {}, local, '1.0')).toBe('403 proxied')
-    expect(judge('GET', '/', {}, production, '1.0')).toBe('go')
+    expect(check('GET', '/', {}, local, '1.0')).toBe('403 proxied')
+    expect(check('GET', '/', {}, production, '1.0')).toBe('go')
   })
 
   it.each([
@@ -86,19 +86,19 @@ describe('a proxy in front of local mode', () => {
     ['referer', 'https://meet.example.org/events'],
     ['referer', 'http://192.168.1.7:3000/'],
   ])('is detected by a same-origin %s of another host: %s', (name, value) => {
-    expect(judge('GET', '/', { 'sec-fetch-site': 'same-origin', [name]: value })).toBe('403 proxied')
-    expect(judge('GET', '/', { 'sec-fetch-site': 'cross-site', [name]: value })).toBe('go')
-    expect(judge('GET', '/', { [name]: value })).toBe('go')
-    expect(judge('GET', '/', { 'sec-fetch-site': 'same-origin', [name]: value }, production)).toBe('go')
+    expect(check('GET', '/', { 'sec-fetch-site': 'same-origin', [name]: value })).toBe('403 proxied')
+    expect(check('GET', '/', { 'sec-fetch-site': 'cross-site', [name]: value })).toBe('go')
+    expect(check('GET', '/', { [name]: value })).toBe('go')
+    expect(check('GET', '/', { 'sec-fetch-site': 'same-origin', [name]: value }, production)).toBe('go')
   })
 
   it.each(['http://127.0.0.1:3000/x', 'http://localhost:3000/', 'http://[::1]:3000/', 'null', 'junk'])(
     'is not assumed for %s',
-    (referer) => expect(judge('GET', '/', { 'sec-fetch-site': 'same-origin', referer })).toBe('go'),
+    (referer) => expect(check('GET', '/', { 'sec-fetch-site': 'same-origin', referer })).toBe('go'),
   )
 
   it('is not assumed for the network address that was opened with HOST', () => {
     const headers = { host: '192.168.1.7:3000', 'sec-fetch-site': 'same-origin', referer: 'http://192.168.1.7:3000/a' }
-    expect(judge('GET', '/', headers, { ...local, host: '192.168.1.7' })).toBe('go')
+    expect(check('GET', '/', headers, { ...local, host: '192.168.1.7' })).toBe('go')
   })
 })

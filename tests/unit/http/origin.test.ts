@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { isOwnRequest, ownOrigins } from '#lib/http/origin'
 
 const site = 'https://meet.example.org'
-const judge = (origin: string | null, fetchSite: string | null) => {
+const check = (origin: string | null, fetchSite: string | null) => {
   const headers: Record<string, string | null> = { origin, 'sec-fetch-site': fetchSite }
   return isOwnRequest((name) => headers[name] ?? null, [site])
 }
@@ -32,7 +32,7 @@ it.each<[string | null, string | null, boolean]>([
   ['null', 'none', false],
   ['null', 'cross-site', false],
   ['', null, false],
-])('Origin %j, Sec-Fetch-Site %j: %s', (origin, fetchSite, own) => expect(judge(origin, fetchSite)).toBe(own))
+])('Origin %j, Sec-Fetch-Site %j: %s', (origin, fetchSite, own) => expect(check(origin, fetchSite)).toBe(own))
 
 it("accepts the configured origin in production, and the request's own host in local mode", () => {
   expect(ownOrigins('production', site, 'evil.example')).toEqual([site])
