@@ -14,7 +14,7 @@ const listOf = (header: string, values: readonly string[]) =>
   [`Name,Email,"${header}"`, ...values.map((value, at) => `Ana,p${at}@example.org,"${value}"`)].join('\n')
 
 /** What becomes of each person: `in`, `out`, or `?` if they wait for a decision. */
-async function fates(content: string | Buffer, options: ImportOptions = {}): Promise<string> {
+async function statuses(content: string | Buffer, options: ImportOptions = {}): Promise<string> {
   const read = await readPeople(Buffer.from(content), options)
   if (!read.ok) throw new Error(read.failure.message)
   return read.value.people.entries
@@ -65,7 +65,7 @@ describe.each([
     ['I would rather not be subscribed', 'Yes|Yes', '? ?'],
     ['Deletion request', 'confirmed|', '? in'],
   ])('%s: %s', async (header, values, expected) => {
-    expect(await fates(listOf(header, values.split('|')), options)).toBe(expected)
+    expect(await statuses(listOf(header, values.split('|')), options)).toBe(expected)
   })
 
   it.each([
@@ -98,7 +98,7 @@ describe.each([
     const word = fc.stringMatching(/^zq[a-zäøя ]{1,20}$/)
     await fc.assert(
       fc.asyncProperty(fc.array(word, { minLength: 1, maxLength: 40 }), async (values) => {
-        expect(await fates(listOf('Status', values), options)).not.toContain('in')
+        expect(await statuses(listOf('Status', values), options)).not.toContain('in')
       }),
       { numRuns: 30 },
     )
@@ -111,11 +111,11 @@ it.each([
   ['Tags', 'speaker|no-newsletter', 'in ?', 'in in'],
 ])('reads %s: %s by the kind of list', async (header, values, asSubscribers, asGuests) => {
   const list = listOf(header, values.split('|'))
-  expect([await fates(list), await fates(list, guests)]).toEqual([asSubscribers, asGuests])
+  expect([await statuses(list), await statuses(list, guests)]).toEqual([asSubscribers, asGuests])
 })
 
 it('reads a no after a pasted name and address', async () => {
-  expect(await fates('Ana <a@example.org>\nBo <b@example.org> (unsubscribed)\nCy <c@example.org>')).toBe('in out in')
+  expect(await statuses('Ana <a@example.org>\nBo <b@example.org> (unsubscribed)\nCy <c@example.org>')).toBe('in out in')
 })
 
 it('reports each value with its count and meaning, and counts who waits for a decision', async () => {
@@ -137,7 +137,7 @@ it('reports each value with its count and meaning, and counts who waits for a de
 
 it('takes a decision for one value, or for all unknown ones of a column', async () => {
   const list = listOf('Status', ['active', 'bounced', 'VIP', 'limbo'])
-  const decided = (...meanings: NonNullable<ImportOptions['meanings']>) => fates(list, { meanings })
+  const decided = (...meanings: NonNullable<ImportOptions['meanings']>) => statuses(list, { meanings })
   expect(await decided({ column: 3, value: 'vip', means: 'yes' })).toBe('in out in ?')
   expect(await decided({ column: 3, means: 'yes' })).toBe('in out in in')
   expect(await decided({ column: 3, value: 'limbo', means: 'no' }, { column: 3, means: 'yes' })).toBe('in out in out')
@@ -148,26 +148,26 @@ it('takes a decision for one value, or for all unknown ones of a column', async 
 
 it('takes a decision about any column, about dates, and about many values at once', async () => {
   const no = (value: string) => ({ meanings: [{ column: 3, value, means: 'no' as const }] })
-  expect(await fates(listOf('City', ['Bonn', 'Köln']), no('Bonn'))).toBe('out in')
-  expect(await fates(listOf('Peruutettu', ['', '3.2.2024', '4.2.2024']), no('(date)'))).toBe('in out out')
+  expect(await statuses(listOf('City', ['Bonn', 'Köln']), no('Bonn'))).toBe('out in')
+  expect(await statuses(listOf('Peruutettu', ['', '3.2.2024', '4.2.2024']), no('(date)'))).toBe('in out out')
   const many = listOf('Status', [...'abcdefghijklmpqrtuvw'])
   expect((await readFiles({ 'list.csv': many })).statusColumns[0]?.values).toMatchObject([{ value: '(other)' }])
-  expect(await fates(many, no('(other)'))).toMatch(/^(?:out ?){20}$/)
+  expect(await statuses(many, no('(other)'))).toMatch(/^(?:out ?){20}$/)
 })
 
 it('reads the chosen status column, and none if that is 0', async () => {
-  expect(await fates(listOf('City', ['Bonn', 'yes']), { columns: { status: 3 } })).toBe('? in')
-  expect(await fates(listOf('Status', ['no', 'limbo']), { columns: { status: 0 } })).toBe('in in')
+  expect(await statuses(listOf('City', ['Bonn', 'yes']), { columns: { status: 3 } })).toBe('? in')
+  expect(await statuses(listOf('Status', ['no', 'limbo']), { columns: { status: 0 } })).toBe('in in')
 })
 
 it('lets a no in any column count', async () => {
   const list = 'Email,Status,Refunded\na@example.org,going,no\nb@example.org,going,yes\nc@example.org,limbo,yes'
-  expect(await fates(list, guests)).toBe('in out out')
+  expect(await statuses(list, guests)).toBe('in out out')
 })
 
 it('lets a no on any line count for a subscriber, and a valid ticket for a guest', async () => {
   const list = 'Email,Status\na@example.org,confirmed\na@example.org,canceled'
-  expect([await fates(list), await fates(list, guests)]).toEqual(['out', 'in'])
+  expect([await statuses(list), await statuses(list, guests)]).toEqual(['out', 'in'])
 })
 
 it.each([
@@ -175,12 +175,12 @@ it.each([
   ['a remark on one line', 'a@example.org\nb@example.org,peruttu\nc@example.org', 'in ? in'],
   ['a remark for a name', 'a@example.org\nb@example.org (unsubscribed)', 'in out'],
 ])('finds a status with %s', async (_name, list, expected) => {
-  expect(await fates(list)).toBe(expected)
+  expect(await statuses(list)).toBe(expected)
 })
 
 it('finds a status far down, in a column without a header', async () => {
   const list = `${listOf('City', Array(40).fill('Bonn'))},unsubscribed`
-  expect(await fates(list)).toMatch(/^(?:in ){39}out$/)
+  expect(await statuses(list)).toMatch(/^(?:in ){39}out$/)
 })
 
 it('reads the dates and booleans of a workbook', async () => {
@@ -190,5 +190,5 @@ it('reads the dates and booleans of a workbook', async () => {
     ['b@example.org', false, null],
     ['c@example.org', true, { value: new Date('2024-02-03'), format: 'dd.mm.yyyy' }],
   ]).toBuffer()
-  expect(await fates(workbook)).toBe('in out out')
+  expect(await statuses(workbook)).toBe('in out out')
 })
