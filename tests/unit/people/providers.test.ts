@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { checkProfile } from '#lib/people/rules-providers'
 
-const judged = (profile: object) => {
+const checked = (profile: object) => {
   const result = checkProfile(profile, 'Example ID')
   return result.ok ? result.value : result.failure.code
 }
@@ -30,5 +30,5 @@ it.each([
   [{ email: 'a\u00ADna@example.org', email_verified: true }, 'no-address'],
   [{ email: ' ana@example.org', email_verified: true }, 'no-address'],
 ])('judges %j', (profile, expected) => {
-  expect(judged(profile)).toEqual(expected)
+  expect(checked(profile)).toEqual(expected)
 })
