@@ -38,7 +38,7 @@ const [ours, study, read, watch, browse, use] = [
   'bg-(--pale-5)',
 ] as const
 
-const looks: Readonly<Record<IconKind, readonly [IconNode, string]>> = {
+const iconAndColorByKind: Readonly<Record<IconKind, readonly [IconNode, string]>> = {
   book: [BookOpen, study],
   course: [GraduationCap, study],
   paper: [FileText, read],
@@ -61,7 +61,7 @@ const looks: Readonly<Record<IconKind, readonly [IconNode, string]>> = {
 
 /** The icon of an item kind on a colored background. Screen readers skip it, so name the kind in text beside it. */
 export function KindIcon({ kind, large = false }: { kind: IconKind; large?: boolean }): ReactNode {
-  const [icon, color] = looks[kind]
+  const [icon, color] = iconAndColorByKind[kind]
   return (
     <span className={cx('kind-icon', large && 'kind-icon-large', color)}>
       <Icon of={icon} size={large ? 32 : 20} />

@@ -4,7 +4,7 @@ import { paths } from '#lib/paths'
 import { type PeopleFilter, type PeopleQuery, peopleFilters } from '#lib/people/view-organizers'
 import { ListFilter } from './list-filter.tsx'
 
-const words: Record<PeopleFilter, string> = {
+const filterLabels: Record<PeopleFilter, string> = {
   everybody: 'Everyone',
   organizers: 'Organizers',
   subscribers: 'Subscribers',
@@ -24,7 +24,7 @@ export function PeopleSearch({
 }): ReactNode {
   const shown = (each: PeopleFilter) => (each === 'everybody' ? '' : each)
   const links = peopleFilters.map((each) => ({
-    label: words[each],
+    label: filterLabels[each],
     href: paths.organizePeople({ q: search, show: shown(each) }),
     current: each === show,
     count: counts[each],

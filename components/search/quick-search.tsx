@@ -10,7 +10,7 @@ export function QuickSearch(): ReactNode {
   const [Dialog, setDialog] = useState<Dialog | null>(null)
   const [open, setOpen] = useState(false)
   useEffect(() => {
-    const hear = (event: KeyboardEvent): void => {
+    const onKeyDown = (event: KeyboardEvent): void => {
       if (!isSearchShortcut(event, navigator.platform)) return
       event.preventDefault()
       // If loading the dialog fails, the next key press retries.
@@ -22,8 +22,8 @@ export function QuickSearch(): ReactNode {
         () => undefined,
       )
     }
-    document.addEventListener('keydown', hear)
-    return () => document.removeEventListener('keydown', hear)
+    document.addEventListener('keydown', onKeyDown)
+    return () => document.removeEventListener('keydown', onKeyDown)
   }, [])
   return open && Dialog ? <Dialog onClose={() => setOpen(false)} /> : null
 }

@@ -25,7 +25,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
     if (chosen >= 0) document.getElementById(`${id}-${chosen}`)?.scrollIntoView({ block: 'nearest' })
   }, [chosen, id])
   const count = found?.length ?? 0
-  const press = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent): void => {
     // Leave the keys to the input method (IME) while it composes a character.
     if (event.nativeEvent.isComposing) return
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key]
@@ -67,7 +67,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
             setTyped(target.value)
             choose(-1)
           }}
-          onKeyDown={press}
+          onKeyDown={onKeyDown}
         />
         <Button type="submit">Search</Button>
       </form>

@@ -34,7 +34,7 @@ export function SearchResults({ results }: { results: readonly SearchResult[] })
             </>
           }
         >
-          {result.excerpt.length > 0 ? <Marked parts={result.excerpt} /> : null}
+          {result.excerpt.length > 0 ? <HighlightedExcerpt parts={result.excerpt} /> : null}
         </EntryRow>
       ))}
     </ul>
@@ -49,22 +49,22 @@ export function iconKindOf({ kind, label }: SearchResult): IconKind {
 
 /** The line of details under a result: its kind, event and date, and the months in which it was mentioned. */
 export function resultDetailsOf({ kind, label, event, date, mentioned }: SearchResult): string {
-  const what = label === null || label === 'member' ? kinds[kind].name : (labels[label] ?? capital(label))
+  const what = label === null || label === 'member' ? kinds[kind].name : (labels[label] ?? capitalize(label))
   const day = date && (kind === 'resource' ? date.slice(0, 4) : formatDay(startOf(date), 'UTC'))
-  return [what, event, day, mentionsOf(mentioned)].filter(Boolean).join(' · ')
+  return [what, event, day, mentionMonthsText(mentioned)].filter(Boolean).join(' · ')
 }
 
 const startOf = (day: string) => new Date(`${day}T00:00:00Z`)
 
-function mentionsOf(days: readonly string[]): string {
+function mentionMonthsText(days: readonly string[]): string {
   const months = [...new Set(days.map((day) => formatMonth(startOf(day), 'UTC')))]
   if (months.length === 0) return ''
   return `Mentioned in ${withAnd(months.length > 3 ? [...months.slice(0, 2), 'earlier'] : months)}`
 }
 
-const capital = (word: string) => word.charAt(0).toUpperCase() + word.slice(1)
+const capitalize = (word: string) => word.charAt(0).toUpperCase() + word.slice(1)
 
-function Marked({ parts }: { parts: Excerpt }): ReactNode {
+function HighlightedExcerpt({ parts }: { parts: Excerpt }): ReactNode {
   return parts.map(({ text, match }, at) => {
     // The parts are never reordered, so the index is a stable key.
     const key = `${at} ${text}`

@@ -5,8 +5,8 @@ import { paths } from '#lib/paths'
 import type { SearchAnswer, SearchResult } from '#lib/search/schema'
 
 /** Delay between the last keystroke and the search. */
-const pauseMs = 200
-const most = 8
+const debounceMs = 200
+const maxSuggestions = 8
 
 /** A search result that has a link. */
 export type Suggestion = SearchResult & { href: string }
@@ -14,35 +14,35 @@ export type Suggestion = SearchResult & { href: string }
 /** `found` is null until the server has responded. `similar` is true if no suggestion is an exact match. */
 type Suggestions = { found: Suggestion[] | null; similar: boolean }
 
-const none: Suggestions = { found: null, similar: false }
+const noSuggestions: Suggestions = { found: null, similar: false }
 
 /** Fetches suggestions for the typed text, debounced. Errors are ignored here, since the search page shows them. */
 export function useSuggestions(typed: string): Suggestions {
-  const [found, setFound] = useState(none)
+  const [found, setFound] = useState(noSuggestions)
   const text = typed.trim()
   useEffect(() => {
     if (text === '') {
-      setFound(none)
+      setFound(noSuggestions)
       return
     }
-    const asked = new AbortController()
+    const controller = new AbortController()
     const timer = setTimeout(() => {
-      lookUp(text, asked.signal).then(setFound, () => {
-        if (!asked.signal.aborted) setFound(none)
+      fetchSuggestions(text, controller.signal).then(setFound, () => {
+        if (!controller.signal.aborted) setFound(noSuggestions)
       })
-    }, pauseMs)
+    }, debounceMs)
     return () => {
       clearTimeout(timer)
-      asked.abort()
+      controller.abort()
     }
   }, [text])
-  return text === '' ? none : found
+  return text === '' ? noSuggestions : found
 }
 
-async function lookUp(text: string, signal: AbortSignal): Promise<Suggestions> {
+async function fetchSuggestions(text: string, signal: AbortSignal): Promise<Suggestions> {
   const answer = await fetch(paths.api.search(text), { signal })
   if (!answer.ok) throw new Error(`The search answered ${answer.status}.`)
   const { results, similar } = (await answer.json()) as SearchAnswer
   const found = results.flatMap((result) => (result.href === null ? [] : [{ ...result, href: result.href }]))
-  return { found: found.slice(0, most), similar: similar && found.length > 0 }
+  return { found: found.slice(0, maxSuggestions), similar: similar && found.length > 0 }
 }
