@@ -6,7 +6,7 @@ import type { Actor } from './actor.ts'
 const prefix = 'quorum_'
 
 /** The minimum interval between updates of a token's `usedAt`. */
-const usedMs = 60_000
+const usedAtIntervalMs = 60_000
 
 /** Makes a new access token. Only its hash is stored. */
 export function newAccessToken(): { token: string; hash: string } {
@@ -36,7 +36,7 @@ export async function actorOfToken(token: string): Promise<Actor | null> {
     },
   })
   if (!found) return null
-  if (!found.usedAt || Date.now() - found.usedAt.getTime() > usedMs)
+  if (!found.usedAt || Date.now() - found.usedAt.getTime() > usedAtIntervalMs)
     await db().accessToken.updateMany({ where: { id: found.id }, data: { usedAt: new Date() } })
   return { kind: 'member', ...found.person, sessionId: found.id }
 }

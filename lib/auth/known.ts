@@ -2,19 +2,19 @@ import { readCookie, setCookie } from '#lib/http/cookies'
 import { sameBytes, sign } from './key.ts'
 
 const name = 'known'
-const year = 365 * 86_400
-const markOf = (email: string) => sign('known-browser', email).toString('base64url')
+const yearSeconds = 365 * 86_400
+const signatureOf = (email: string) => sign('known-browser', email).toString('base64url')
 
 /**
  * A Set-Cookie line that marks a browser as having signed in with this email address. Such a browser has its own rate
  * limit for sign-in emails. Otherwise a stranger could lock someone out by using up the limit.
  */
 export function knownBrowserCookie(email: string): string {
-  return setCookie(name, markOf(email), year)
+  return setCookie(name, signatureOf(email), yearSeconds)
 }
 
 /** Whether the Cookie header shows that this browser has signed in with this email address before. */
 export function hasSignedInBefore(header: string | null, email: string): boolean {
   const mark = readCookie(header, name)
-  return mark !== null && sameBytes(Buffer.from(mark), Buffer.from(markOf(email)))
+  return mark !== null && sameBytes(Buffer.from(mark), Buffer.from(signatureOf(email)))
 }

@@ -8,11 +8,11 @@ import { type Actor, type Member, visitor } from './actor.ts'
 import { sessionSeconds } from './session-length.ts'
 
 /** `seenAt` is updated at most this often. */
-const seenMs = 3_600_000
+const seenAtIntervalMs = 3_600_000
 
 /** A cache of recent valid session cookies, with their expiry in ms. Decrypting one takes 0.4 ms of CPU time. */
-const known = new Map<string, { sessionId: string; until: number }>()
-const mostKnown = 1_000
+const sessionCache = new Map<string, { sessionId: string; until: number }>()
+const maxCachedSessions = 1_000
 
 const salt = () => cookieName('session')
 
@@ -31,13 +31,13 @@ export async function sessionIdFromCookie(header: string | null): Promise<string
   const token = readCookie(header, 'session')
   if (!token) return null
   const key = [env().secret, salt(), token].join()
-  const found = known.get(key)
+  const found = sessionCache.get(key)
   if (found && Date.now() < found.until) return found.sessionId
   try {
     const claims = await decode({ token, secret: env().secret, salt: salt() })
     if (typeof claims?.sid !== 'string' || !isId(claims.sid)) return null
-    if (known.size >= mostKnown) known.clear()
-    known.set(key, { sessionId: claims.sid, until: Number(claims.exp) * 1000 })
+    if (sessionCache.size >= maxCachedSessions) sessionCache.clear()
+    sessionCache.set(key, { sessionId: claims.sid, until: Number(claims.exp) * 1000 })
     return claims.sid
   } catch {
     return null
@@ -54,7 +54,7 @@ export async function actorOf(header: string | null): Promise<Actor> {
      WHERE s."id" = ${sessionId}::uuid AND s."expiresAt" > ${new Date()}::timestamptz AND p."removedAt" IS NULL`
   if (!found) return visitor
   const { seenAt, ...person } = found
-  if (Date.now() - seenAt.getTime() > seenMs)
+  if (Date.now() - seenAt.getTime() > seenAtIntervalMs)
     await db().session.updateMany({ where: { id: sessionId }, data: { seenAt: new Date() } })
   return { kind: 'member', ...person, sessionId }
 }

@@ -33,12 +33,12 @@ const macOf = (id: string, expiry: number, scope: TokenScope) =>
  * A suffix that makes every token end in a letter, because email programs leave a trailing "-" or "_" out of a link.
  * Base64 decoding ignores the suffix. Older tokens don't have it.
  */
-const ending = 'A'
+const tokenSuffix = 'A'
 
 /** Makes a token of id, expiry and HMAC. Nothing secret is stored. */
 export function makeToken(id: string, expiresAt: Date, scope: TokenScope): string {
   const expiry = seconds(expiresAt)
-  return `${id}.${expiry.toString(36)}.${macOf(id, expiry, scope).toString('base64url')}${ending}`
+  return `${id}.${expiry.toString(36)}.${macOf(id, expiry, scope).toString('base64url')}${tokenSuffix}`
 }
 
 /** Parses a token; null if it is malformed. */
