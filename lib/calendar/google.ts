@@ -1,6 +1,6 @@
 import type { CalendarEvent } from './ics.ts'
 
-const compact = (at: Date) => at.toISOString().replace(/[-:]|\.\d{3}/g, '')
+const compactTimestamp = (at: Date) => at.toISOString().replace(/[-:]|\.\d{3}/g, '')
 
 /** A link that opens Google Calendar with the event filled in, ready to save. */
 export function googleCalendarUrl(
@@ -10,7 +10,7 @@ export function googleCalendarUrl(
   const query = new URLSearchParams({
     action: 'TEMPLATE',
     text: title,
-    dates: `${compact(startsAt)}/${compact(endsAt)}`,
+    dates: `${compactTimestamp(startsAt)}/${compactTimestamp(endsAt)}`,
     ...(location && { location }),
     details: url,
   })

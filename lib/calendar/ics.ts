@@ -41,7 +41,7 @@ function statusOf({ method }: CalendarMessage, { cancelled }: CalendarEvent): IC
 const prodId = { company: 'Quorum', product: 'Quorum', language: 'EN' }
 
 /** Every line, including the last, ends in CRLF (RFC 5545, 3.4). */
-const ended = (text: string) => `${text.trimEnd()}\r\n`
+const withFinalCrlf = (text: string) => `${text.trimEnd()}\r\n`
 
 /** The fields that invitations and feeds have in common. Times are UTC, so no VTIMEZONE is needed. */
 function fieldsOf(event: Omit<FeedEvent, 'tentative'>): ICalEventData {
@@ -71,7 +71,7 @@ export function toICalendar(message: CalendarMessage, event: CalendarEvent, orga
       role: ICalAttendeeRole.REQ,
       status: message.method === 'CANCEL' ? ICalAttendeeStatus.DECLINED : ICalAttendeeStatus.ACCEPTED,
     })
-  return ended(calendar.toString())
+  return withFinalCrlf(calendar.toString())
 }
 
 /** An event in a calendar feed. `tentative` is true if the subscriber's seat is not certain yet. */
@@ -97,5 +97,5 @@ export function toCalendarFeed(name: string, events: readonly FeedEvent[], organ
           : ICalEventStatus.CONFIRMED,
       organizer,
     })
-  return ended(calendar.toString())
+  return withFinalCrlf(calendar.toString())
 }

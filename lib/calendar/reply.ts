@@ -24,11 +24,11 @@ const longestReply = 65_536
  * A property's raw value. Parsing it as a time would make ical.js evaluate the time zone that the sender defined, and a
  * malicious one can have a rule that repeats every second.
  */
-function textOf(component: ICAL.Component, name: string): string {
+function rawValueOf(component: ICAL.Component, name: string): string {
   return String(component.getFirstProperty(name)?.toJSON()[3] ?? '').trim()
 }
 
-const isName = (text: string) => /^[^\p{Cc}\p{Cs}]{1,500}$/u.test(text)
+const isValidIdentifier = (text: string) => /^[^\p{Cc}\p{Cs}]{1,500}$/u.test(text)
 
 /** Reads a calendar message with METHOD:REPLY (RFC 5546, 3.2.3). Null for anything else. */
 export function parseCalendarReply(text: string): CalendarReply | null {
@@ -36,17 +36,17 @@ export function parseCalendarReply(text: string): CalendarReply | null {
   try {
     const calendar = new ICAL.Component(ICAL.parse(text))
     const entry = calendar.getFirstSubcomponent('vevent')
-    if (!entry || textOf(calendar, 'method').toUpperCase() !== 'REPLY') return null
-    const uid = textOf(entry, 'uid')
-    const email = textOf(entry, 'attendee')
+    if (!entry || rawValueOf(calendar, 'method').toUpperCase() !== 'REPLY') return null
+    const uid = rawValueOf(entry, 'uid')
+    const email = rawValueOf(entry, 'attendee')
       .replace(/^mailto:\s*/i, '')
       .toLowerCase()
     const answer = answers[String(entry.getFirstProperty('attendee')?.getParameter('partstat')).toUpperCase()]
     // DTSTAMP is always in UTC (RFC 5545, 3.8.7.2).
-    const at = new Date(`${textOf(entry, 'dtstamp').slice(0, 19)}Z`)
-    const isDated = at.getUTCFullYear() >= 1970 && at.getUTCFullYear() < 3000
-    if (!isName(uid) || !isName(email) || !answer || !isDated) return null
-    const sequence = Number(textOf(entry, 'sequence'))
+    const at = new Date(`${rawValueOf(entry, 'dtstamp').slice(0, 19)}Z`)
+    const hasValidDate = at.getUTCFullYear() >= 1970 && at.getUTCFullYear() < 3000
+    if (!isValidIdentifier(uid) || !isValidIdentifier(email) || !answer || !hasValidDate) return null
+    const sequence = Number(rawValueOf(entry, 'sequence'))
     return { uid, email, answer, sequence: Number.isInteger(sequence) ? sequence : 0, at }
   } catch {
     // The text is not valid iCalendar.
