@@ -12,19 +12,21 @@ export const pictureSize = { width: 1200, height: 630 }
 /** The size at which LinkedIn shows a picture in a post. */
 export const linkedInPostSize = { width: 1200, height: 627 }
 
-type Face = { name: string; data: ArrayBuffer; weight: 400 | 700 }
+type Font = { name: string; data: ArrayBuffer; weight: 400 | 700 }
 
 // The renderer reads woff, not woff2, and only one file per font name. So each subset gets its own name, such as
 // "Heading latin-ext".
-const files: [name: string, family: string, weight: 400 | 700, parts: string[]][] = [
+const fontFiles: [name: string, family: string, weight: 400 | 700, parts: string[]][] = [
   ['Heading', 'bricolage-grotesque', 700, ['latin', 'latin-ext', 'vietnamese']],
   ['Text', 'hanken-grotesk', 400, ['latin', 'latin-ext', 'vietnamese']],
 ]
 
-let faces: Promise<Face[]> | undefined
+let fonts: Promise<Font[]> | undefined
 
-async function readFaces(): Promise<Face[]> {
-  const all = files.flatMap(([name, family, weight, parts]) => parts.map((part) => ({ name, family, weight, part })))
+async function readFonts(): Promise<Font[]> {
+  const all = fontFiles.flatMap(([name, family, weight, parts]) =>
+    parts.map((part) => ({ name, family, weight, part })),
+  )
   return Promise.all(
     all.map(async ({ name, family, weight, part }) => {
       const file = `${family}-${part}-${weight}-normal.woff`
@@ -37,27 +39,27 @@ async function readFaces(): Promise<Face[]> {
 type Draw = () => ReactElement | Promise<ReactElement>
 
 /** Rendered pictures. Each takes about 120 KB. */
-const drawn = lruCache<Promise<ArrayBuffer> | null>(200)
+const pictureCache = lruCache<Promise<ArrayBuffer> | null>(200)
 /** How many requests may wait for the renderer. */
-const mostWaiting = 20
+const maxQueued = 20
 let waiting = 0
-let last: Promise<unknown> = Promise.resolve()
+let queueTail: Promise<unknown> = Promise.resolve()
 
 /** Renders one picture at a time. Null if the queue is full. */
-function inTurn<T>(work: () => Promise<T>): Promise<T> | null {
-  if (waiting >= mostWaiting) return null
+function enqueueRender<T>(work: () => Promise<T>): Promise<T> | null {
+  if (waiting >= maxQueued) return null
   waiting += 1
-  const turn = last.then(work).finally(() => {
+  const turn = queueTail.then(work).finally(() => {
     waiting -= 1
   })
-  last = turn.catch(() => undefined)
+  queueTail = turn.catch(() => undefined)
   return turn
 }
 
 /** Renders a picture as PNG with the site's fonts. */
 export async function drawPicture(element: ReactElement, size = pictureSize): Promise<ArrayBuffer> {
-  faces ??= readFaces()
-  return new ImageResponse(element, { ...size, fonts: await faces }).arrayBuffer()
+  fonts ??= readFonts()
+  return new ImageResponse(element, { ...size, fonts: await fonts }).arrayBuffer()
 }
 
 /**
@@ -77,11 +79,13 @@ export async function answerWithPicture(
     .slice(0, 22)
   const headers = { etag: `"${key}"`, 'cache-control': 'public, max-age=300' }
   if (isKnown(request, headers.etag)) return new Response(null, { status: 304, headers })
-  const picture = drawn(key, () => inTurn(async () => drawPicture(await draw(), size)))
-  return picture ? new Response(await picture, { headers: { ...headers, 'content-type': 'image/png' } }) : busy()
+  const picture = pictureCache(key, () => enqueueRender(async () => drawPicture(await draw(), size)))
+  return picture
+    ? new Response(await picture, { headers: { ...headers, 'content-type': 'image/png' } })
+    : busyResponse()
 }
 
-function busy(): Response {
+function busyResponse(): Response {
   const headers = { 'cache-control': 'no-store', 'retry-after': '10' }
   return new Response('We’re drawing too many pictures right now. Try again in ten seconds.\n', {
     status: 503,
