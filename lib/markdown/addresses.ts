@@ -4,23 +4,23 @@ import { withoutTracking } from '#lib/tracking'
 export type FoundUrl = { at: number; typed: string; url: string }
 
 // Without a scheme, only the top-level domain tells a URL from a name such as "Node.js", "ASP.NET" or "main.rs".
-const sureEnding = 'com|org|net|edu|gov|io|dev'
-const pathEnding = `${sureEnding}|app|info|blog|tech|xyz|news|social|wiki|site|(?!js|ts|md|py|rb|cs|go)[a-z]{2}`
-const rest = '[^\\s<>"]'
+const unambiguousTlds = 'com|org|net|edu|gov|io|dev'
+const tldsBeforePath = `${unambiguousTlds}|app|info|blog|tech|xyz|news|social|wiki|site|(?!js|ts|md|py|rb|cs|go)[a-z]{2}`
+const urlCharacter = '[^\\s<>"]'
 const labels = '(?:[A-Za-z\\d][A-Za-z\\d-]{0,62}\\.){1,6}'
-const withoutScheme = `www\\.${labels}[a-z]{2,12}|${labels}(?:(?:${pathEnding})(?=/\\w)|${sureEnding})`
-const pattern = new RegExp(
-  `\\b[Hh][Tt][Tt][Pp][Ss]?://${rest}+|(?<![\\p{L}\\p{N}_@./\\\\:=-])(?:${withoutScheme})(?![\\p{L}\\p{N}_@(-]|\\.\\w)(?::\\d{2,5})?(?:[/?#]${rest}*)?`,
+const withoutScheme = `www\\.${labels}[a-z]{2,12}|${labels}(?:(?:${tldsBeforePath})(?=/\\w)|${unambiguousTlds})`
+const urlPattern = new RegExp(
+  `\\b[Hh][Tt][Tt][Pp][Ss]?://${urlCharacter}+|(?<![\\p{L}\\p{N}_@./\\\\:=-])(?:${withoutScheme})(?![\\p{L}\\p{N}_@(-]|\\.\\w)(?::\\d{2,5})?(?:[/?#]${urlCharacter}*)?`,
   'gu',
 )
 
 /** Every web address contains one of these strings, so a database query can use them as a prefilter. */
-export const urlMarkers = ['/', 'www.', ...sureEnding.split('|').map((ending) => `.${ending}`)]
+export const urlMarkers = ['/', 'www.', ...unambiguousTlds.split('|').map((ending) => `.${ending}`)]
 
 /** The web addresses in a text, with or without `https://`. Their URLs have no tracking parameters. */
 export function findUrls(text: string): FoundUrl[] {
-  return [...text.matchAll(pattern)].flatMap(({ 0: found, index }) => {
-    const typed = trimmed(found)
+  return [...text.matchAll(urlPattern)].flatMap(({ 0: found, index }) => {
+    const typed = withoutTrailingPunctuation(found)
     const url = withoutTracking(/^https?:/i.test(typed) ? typed : `https://${typed}`)
     return isWebUrl(url) ? { at: index, typed, url } : []
   })
@@ -45,7 +45,7 @@ export function asWebUrl(text: string): string | null {
 }
 
 /** Removes the punctuation of the surrounding sentence. A closing bracket stays if it was opened in the address. */
-function trimmed(address: string): string {
+function withoutTrailingPunctuation(address: string): string {
   let end = address.length
   let unopened = address.split(')').length - address.split('(').length
   while (/[.,;:!?'’"\]}]/.test(address.charAt(end - 1)) || (address[end - 1] === ')' && unopened-- > 0)) end--

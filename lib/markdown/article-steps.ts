@@ -5,8 +5,9 @@ import { textOf } from './excerpt.ts'
 
 // The most characters to highlight, per code block and per text. Code beyond these limits stays plain, because the
 // highlighter runs several regular expressions at every character.
-const mostCode = { block: 4_000, all: 12_000 }
-const coloured = /^language-(?:bash|go|golang|js|javascript|json|py|python|rs|rust|sh|sql|ts|typescript|yaml|yml)$/
+const highlightLimits = { block: 4_000, all: 12_000 }
+const highlightedLanguage =
+  /^language-(?:bash|go|golang|js|javascript|json|py|python|rs|rust|sh|sql|ts|typescript|yaml|yml)$/
 
 const isElement = (node: RootContent): node is Element => node.type === 'element'
 
@@ -32,8 +33,8 @@ export function limitHighlighting(tree: Root): void {
   for (const code of codeBlocks(tree)) {
     const { length } = textOf(code)
     all += length
-    const named = [code.properties.className].flat().some((name) => coloured.test(String(name)))
-    if (!named || length > mostCode.block || all > mostCode.all) delete code.properties.className
+    const named = [code.properties.className].flat().some((name) => highlightedLanguage.test(String(name)))
+    if (!named || length > highlightLimits.block || all > highlightLimits.all) delete code.properties.className
   }
 }
 

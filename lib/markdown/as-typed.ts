@@ -46,13 +46,13 @@ function replacementOf(node: Md.RootContent, context: Context): Md.RootContent |
       return context.definitions.has(keyOf(node)) ? node : text(sourceOf(node, context))
     case 'emphasis':
     case 'strong':
-      return withOperators(node, context)
+      return keepStarOperators(node, context)
     case 'list':
       return node.ordered ? withTypedNumbers(node, context) : node
     case 'listItem':
       return withTaskBox(node)
     case 'table': {
-      for (const row of node.children.slice(1)) row.children = withWholeLinks(row.children)
+      for (const row of node.children.slice(1)) row.children = joinSplitWikiLinks(row.children)
       // Rows can have more cells than the header.
       const length = Math.max(...node.children.map((row) => row.children.length))
       return { ...node, align: Array.from({ length }, (_, at) => node.align?.[at] ?? null) }
@@ -67,7 +67,7 @@ function replacementOf(node: Md.RootContent, context: Context): Md.RootContent |
 }
 
 /** Joins table cells that were split at the `|` of a `[[name|words]]` link. */
-function withWholeLinks(cells: readonly Md.TableCell[]): Md.TableCell[] {
+function joinSplitWikiLinks(cells: readonly Md.TableCell[]): Md.TableCell[] {
   const whole: Md.TableCell[] = []
   for (const cell of cells) {
     const before = whole.at(-1)
@@ -130,7 +130,7 @@ function asLink(node: Link, context: Context): Md.RootContent[] {
 }
 
 /** Keeps the stars in `2*3*4`, `a*b + c*d` and `2**8 or 2**16` as operators, instead of parsing them as emphasis. */
-function withOperators(node: Md.Emphasis | Md.Strong, context: Context): Md.RootContent[] {
+function keepStarOperators(node: Md.Emphasis | Md.Strong, context: Context): Md.RootContent[] {
   const around = context.markdown.substring(startOf(node) - 1, startOf(node) + 3)
   const [operator, pattern] = node.type === 'strong' ? ['**', /^[a-z\d]\*\*\d/i] : ['*', /^[a-z\d]\*[a-z\d]/i]
   if (!pattern.test(around)) return [node]

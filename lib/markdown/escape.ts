@@ -14,24 +14,28 @@ export function escapeMarkdown(text: string): string {
   const words = line.trim()
   // A leading = is escaped, because it could turn the previous line into a heading, or be a spreadsheet formula.
   if (words.startsWith('=')) return escapeAllMarkdown(line)
-  const start = line.length - line.trimStart().length + startMarkup(words)
+  const start = line.length - line.trimStart().length + blockMarkupIndex(words)
   const nested = !isBalanced(line)
   let inTag = false
   let escaped = ''
   for (let at = 0; at < line.length; at++) {
-    const sign = line.charAt(at)
-    const opensTag = sign === '<' && /[a-z/!?\0]/i.test(line.charAt(at + 1))
+    const char = line.charAt(at)
+    const opensTag = char === '<' && /[a-z/!?\0]/i.test(line.charAt(at + 1))
     const isMarkup =
-      at === start || opensTag || (sign === '>' && inTag) || (nested && /[()[\]]/.test(sign)) || isInline(line, at)
-    if (sign === '<') inTag = opensTag
-    if (sign === '>') inTag = false
-    escaped += isMarkup ? `\\${sign}` : sign
+      at === start ||
+      opensTag ||
+      (char === '>' && inTag) ||
+      (nested && /[()[\]]/.test(char)) ||
+      isInlineMarkup(line, at)
+    if (char === '<') inTag = opensTag
+    if (char === '>') inTag = false
+    escaped += isMarkup ? `\\${char}` : char
   }
   return escaped
 }
 
 /** The index of the character that would start a list, quotation, rule or table; negative if there is none. */
-function startMarkup(words: string): number {
+function blockMarkupIndex(words: string): number {
   const number = /^\d{1,9}(?=[.)](?:\s|$))/.exec(words)
   if (number) return number[0].length
   return /^(?:>|[+-](?:\s|$)|\[[ x]\]|[-\s]+$|[|:\-\s]+$)/i.test(words) ? 0 : Number.NEGATIVE_INFINITY
@@ -42,20 +46,20 @@ function startMarkup(words: string): number {
  */
 function isBalanced(text: string): boolean {
   const open: string[] = []
-  for (const [sign] of text.matchAll(/[()[\]]/g)) {
-    if (sign === '(' || sign === '[') open.push(sign)
-    else if (open.pop() !== (sign === ')' ? '(' : '[')) return false
+  for (const [char] of text.matchAll(/[()[\]]/g)) {
+    if (char === '(' || char === '[') open.push(char)
+    else if (open.pop() !== (char === ')' ? '(' : '[')) return false
     if (open.length > 3) return false
   }
   return open.length === 0
 }
 
 /** Whether the character at this index can be inline markup. */
-function isInline(line: string, at: number): boolean {
-  const sign = line[at] ?? ''
+function isInlineMarkup(line: string, at: number): boolean {
+  const char = line[at] ?? ''
   const [before = '', after = ''] = [line[at - 1], line[at + 1]]
   const isAlone = before === ' ' && after === ' '
-  switch (sign) {
+  switch (char) {
     case '`':
       return true
     case '*':
@@ -83,6 +87,6 @@ function isWithinWord(line: string, at: number): boolean {
   let [from, to] = [at, at]
   while (line[from - 1] === '_') from -= 1
   while (line[to + 1] === '_') to += 1
-  const isLetter = (sign = '') => /[\p{L}\p{N}]/u.test(sign)
+  const isLetter = (char = '') => /[\p{L}\p{N}]/u.test(char)
   return isLetter(line[from - 1]) && isLetter(line[to + 1])
 }

@@ -1,6 +1,6 @@
 import type { Element, Root } from 'hast'
 
-const own = (id: string) => (id === 'footnote-label' ? 'user-content-footnote-label' : id)
+const withIdPrefix = (id: string) => (id === 'footnote-label' ? 'user-content-footnote-label' : id)
 
 /** Adds the common id prefix to the footnotes' heading and to the references to it. */
 export function prefixFootnoteLabel(tree: Root): void {
@@ -8,8 +8,9 @@ export function prefixFootnoteLabel(tree: Root): void {
   for (let node = waiting.pop(); node; node = waiting.pop()) {
     if (node.type === 'element') {
       const { id, ariaDescribedBy } = node.properties
-      if (typeof id === 'string') node.properties.id = own(id)
-      if (ariaDescribedBy) node.properties.ariaDescribedBy = [ariaDescribedBy].flat().map((each) => own(String(each)))
+      if (typeof id === 'string') node.properties.id = withIdPrefix(id)
+      if (ariaDescribedBy)
+        node.properties.ariaDescribedBy = [ariaDescribedBy].flat().map((each) => withIdPrefix(String(each)))
     }
     for (const child of node.children) if (child.type === 'element') waiting.push(child)
   }

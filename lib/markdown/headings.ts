@@ -10,7 +10,7 @@ export const isHeading = (node: RootContent): node is Element =>
 export const isFragmentLink = ({ properties }: Element): boolean => String(properties.href).startsWith('#')
 
 /** The slug of the heading that a `#fragment` link points to. The fragment can be the heading's text or its slug. */
-function wantedBy(link: Element): string {
+function targetSlugOf(link: Element): string {
   const fragment = String(link.properties.href).slice(1)
   return slug(new URLSearchParams(`=${fragment.replace(/[&+]/g, '')}`).get('') ?? '')
 }
@@ -20,7 +20,7 @@ function wantedBy(link: Element): string {
  * they can't clash with the page's ids. A linked heading without an id gets one.
  */
 export function withHeadingLinks(tree: Root): Root {
-  const wanted = new Set(linksIn(tree).filter(isFragmentLink).map(wantedBy))
+  const wanted = new Set(linksIn(tree).filter(isFragmentLink).map(targetSlugOf))
   if (wanted.size === 0) return tree
   const slugger = new GithubSlugger()
   const ids = new Map<string, string>()
@@ -33,7 +33,7 @@ export function withHeadingLinks(tree: Root): Root {
     return { ...node, properties: { ...node.properties, id } }
   })
   return replaceLinks({ ...tree, children }, (link) => {
-    const id = isFragmentLink(link) && ids.get(wantedBy(link))
+    const id = isFragmentLink(link) && ids.get(targetSlugOf(link))
     return [id ? { ...link, properties: { ...link.properties, href: `#${id}` } } : link]
   })
 }

@@ -1,23 +1,23 @@
 import type { Nodes as TreeNodes } from 'hast'
 import type { Nodes as SourceNodes } from 'mdast'
 
-const deepest = 24
+const maxDepth = 24
 // The limit for the parser's backward searches, estimated as punctuation characters times searches started. 4 million
 // steps take up to 0.4 s.
-const mostSteps = 4_000_000
-const mostBrackets = 4_000
-const mostCells = 3_000
-const mostLines = 5_000
-const mostMarkers = 3_500
-const longestTrail = 600
-const mostNodes = 20_000
+const maxSteps = 4_000_000
+const maxBrackets = 4_000
+const maxCells = 3_000
+const maxLines = 5_000
+const maxMarkers = 3_500
+const maxPunctuationRun = 600
+const maxNodes = 20_000
 
 const countOf = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0
-const sign = /[!-/:-@[-`{-~\n]/g
+const punctuation = /[!-/:-@[-`{-~\n]/g
 // Markup that makes the parser search its whole block: brackets, emphasis and runs of backticks.
-const search = /[[\]]|([*_~`])\1*/g
+const searchStart = /[[\]]|([*_~`])\1*/g
 // An empty line ends a block. So does a bullet that is not indented, because it can interrupt any other block.
-const between = /\n[ \t]*\n|\n(?= {0,3}[*+-][ \t]+\S)/
+const blockBoundary = /\n[ \t]*\n|\n(?= {0,3}[*+-][ \t]+\S)/
 
 /**
  * Whether parsing would take too long. remark is quadratic in many constructs (40 KB of "a\n=\n" take 20 s) and can overflow
@@ -27,20 +27,20 @@ export function isTooSlowToParse(markdown: string): boolean {
   // Escaped characters start no markup.
   const bare = markdown.replace(/\\./g, '\\\\')
   return (
-    countOf(bare, /[[\]]/g) > mostBrackets ||
-    countOf(bare, /\|/g) > mostCells ||
-    countOf(markdown, /\n/g) > mostLines ||
+    countOf(bare, /[[\]]/g) > maxBrackets ||
+    countOf(bare, /\|/g) > maxCells ||
+    countOf(markdown, /\n/g) > maxLines ||
     /([*_~`])\1{200}/.test(markdown) ||
-    hasLongTrail(markdown) ||
-    underlineSteps(markdown) > mostSteps ||
-    bare.split(between).reduce((sum, text) => sum + blockSteps(text), 0) > mostSteps ||
-    bracketDepth(bare) > deepest ||
+    hasLongPunctuationRun(markdown) ||
+    underlineSteps(markdown) > maxSteps ||
+    bare.split(blockBoundary).reduce((sum, text) => sum + blockSteps(text), 0) > maxSteps ||
+    bracketDepth(bare) > maxDepth ||
     hasManyMarkers(markdown)
   )
 }
 
 function blockSteps(block: string): number {
-  return countOf(block, search) * countOf(block, sign) + urlSteps(block) + lazySteps(block)
+  return countOf(block, searchStart) * countOf(block, punctuation) + urlSteps(block) + lazyContinuationSteps(block)
 }
 
 /**
@@ -50,22 +50,22 @@ function blockSteps(block: string): number {
 function urlSteps(block: string): number {
   if (!/\[(?![^[\]`<]{0,200}\])/.test(block)) return 0
   const words = countOf(block, /(?<![a-z])[hw]/gi)
-  return 3 * words * (words + countOf(block, sign))
+  return 3 * words * (words + countOf(block, punctuation))
 }
 
 /**
  * Estimates the parser's steps for lazy continuation lines. Each line that continues a quotation, list item or footnote
  * can start a search through the lines before it.
  */
-function lazySteps(block: string): number {
+function lazyContinuationSteps(block: string): number {
   if (!/^(?:[ \t>]|\[\^|(?:[*+-]|\d{1,9}[.)])[ \t])/m.test(block)) return 0
   return countOf(block, /\n/g) ** 2
 }
 
 /** Whether the text has a long run of punctuation. After a URL, the parser looks ahead from each such character. */
-function hasLongTrail(markdown: string): boolean {
+function hasLongPunctuationRun(markdown: string): boolean {
   const trails = markdown.match(/(?:&[A-Za-z]+;?|[!"'()*,.:;<?_~\]])+/g) ?? []
-  return trails.some((trail) => trail.length > longestTrail)
+  return trails.some((trail) => trail.length > maxPunctuationRun)
 }
 
 /**
@@ -73,7 +73,7 @@ function hasLongTrail(markdown: string): boolean {
  * Horizontal rules of dashes count too, because they may be underlines.
  */
 function underlineSteps(markdown: string): number {
-  return countOf(markdown, /^[ \t>]*(?:=+|-+)[ \t]*$/gm) * countOf(markdown, sign)
+  return countOf(markdown, /^[ \t>]*(?:=+|-+)[ \t]*$/gm) * countOf(markdown, punctuation)
 }
 
 /** The deepest nesting of brackets. Brackets do not span empty lines. */
@@ -100,7 +100,7 @@ function hasManyMarkers(markdown: string): boolean {
     const indent = /^[ \t]*/.exec(start)?.[0].replaceAll('\t', '    ').length ?? 0
     const levels = markers + indent / 2
     all += levels
-    if (levels > deepest || all > mostMarkers) return true
+    if (levels > maxDepth || all > maxMarkers) return true
   }
   return false
 }
@@ -113,10 +113,10 @@ function hasManyMarkers(markdown: string): boolean {
 export function isTooLarge(tree: TreeNodes | SourceNodes): boolean {
   let nodes = 0
   const waiting: (TreeNodes | SourceNodes)[] = [tree]
-  for (let node = waiting.pop(); node && nodes <= mostNodes; node = waiting.pop()) {
+  for (let node = waiting.pop(); node && nodes <= maxNodes; node = waiting.pop()) {
     nodes += node.type === 'table' ? 1 + 2 * node.children.length * (node.align?.length ?? 0) : 1
     if (node.type === 'link') nodes += Math.floor(node.url.length / 50)
     if ('children' in node) waiting.push(...node.children)
   }
-  return nodes > mostNodes
+  return nodes > maxNodes
 }

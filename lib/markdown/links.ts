@@ -8,7 +8,7 @@ const fileName = /^[^./]+\.(?:md|html?|pdf|txt|png|jpe?g|gif|svg|webp|docx?|pptx
  * Completes a link's target to a URL, since people often omit the scheme. Null if it is not a usable target.
  * @param allowsSlug - whether a bare word is a relative link to a page in the same folder
  */
-export function linkTargetToUrl(target: string, siblings: boolean): string | null {
+export function linkTargetToUrl(target: string, allowsSlug: boolean): string | null {
   if (target.startsWith('//')) return `https:${target}`
   if (/^(?:[/#?]|\.\.?\/)/.test(target)) return target
   // Check only the start, because references can repeat a long target thousands of times.
@@ -19,7 +19,7 @@ export function linkTargetToUrl(target: string, siblings: boolean): string | nul
   if (scheme !== undefined) return linkSchemes.includes(scheme) ? scheme + target.slice(scheme.length) : null
   if (/^[^@/]+@[^@/]+$/.test(start)) return `mailto:${target}`
   if (/^\+\d[\d().-]{5,}$/.test(start)) return `tel:${target}`
-  return siblings && target !== '' ? target : null
+  return allowsSlug && target !== '' ? target : null
 }
 
 /** Makes a link's URL absolute, for use outside the site. Null for a `#fragment` link or an invalid URL. */

@@ -5,8 +5,8 @@ import { displayUrl, findUrls } from './addresses.ts'
 export type TextSegment = { text: string; href?: string; name?: string; heading?: string }
 
 // Matches `[[links]]`, but not code that people type without backticks, such as `rows[[1]]` or `[[ -f file ]]`.
-const strictName = /(?<![\w\])])\[\[(?!\s)([^[\]|\n]{1,200})(?:\|([^[\]|\n]{1,200}))?\]\]/g
-const anyName = /\[\[(?!\s*[|\]])([^[\]|\n]{1,200})(?:\|([^[\]|\n]{1,200}))?\]\]/g
+const strictWikiLink = /(?<![\w\])])\[\[(?!\s)([^[\]|\n]{1,200})(?:\|([^[\]|\n]{1,200}))?\]\]/g
+const anyWikiLink = /\[\[(?!\s*[|\]])([^[\]|\n]{1,200})(?:\|([^[\]|\n]{1,200}))?\]\]/g
 
 /**
  * Splits plain text into text, `[[links]]` and web addresses. A `[[link]]` points to a page that looks up the name, so
@@ -15,14 +15,16 @@ const anyName = /\[\[(?!\s*[|\]])([^[\]|\n]{1,200})(?:\|([^[\]|\n]{1,200}))?\]\]
 export function splitAtLinks(text: string, { strict = true } = {}): TextSegment[] {
   const pieces: TextSegment[] = []
   let from = 0
-  for (const { 0: found, 1: typed = '', 2: words = '', index } of text.matchAll(strict ? strictName : anyName)) {
-    pieces.push(...withAddresses(text.slice(from, index)), named(typed.trim(), words.trim()))
+  for (const { 0: found, 1: typed = '', 2: words = '', index } of text.matchAll(
+    strict ? strictWikiLink : anyWikiLink,
+  )) {
+    pieces.push(...splitAtUrls(text.slice(from, index)), wikiLinkSegment(typed.trim(), words.trim()))
     from = index + found.length
   }
-  return [...pieces, ...withAddresses(text.slice(from))].filter((piece) => piece.text !== '')
+  return [...pieces, ...splitAtUrls(text.slice(from))].filter((piece) => piece.text !== '')
 }
 
-function named(typed: string, words: string): TextSegment {
+function wikiLinkSegment(typed: string, words: string): TextSegment {
   // Split `name#heading`, but not at the # of "C#", "Chat #52" or "Issue#5".
   const [, name = typed, heading] = /^(|[^#]+[^#\s])#(\p{L}.*)$/u.exec(typed) ?? []
   if (heading === undefined) return { text: words || name, href: paths.named(name), name }
@@ -30,7 +32,7 @@ function named(typed: string, words: string): TextSegment {
   return { text: words || typed, href: paths.named(name), name, heading }
 }
 
-function withAddresses(text: string): TextSegment[] {
+function splitAtUrls(text: string): TextSegment[] {
   const pieces: TextSegment[] = []
   let from = 0
   for (const { at, typed, url } of findUrls(text)) {

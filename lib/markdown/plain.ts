@@ -11,13 +11,13 @@ export function toPlainText(tree: Root, siteUrl: string): string {
 
 /** The beginning of a text as plain text. Keeps line breaks and list markers, and drops the URLs of links. */
 export function plainTextExcerpt(tree: Root, length: number): string {
-  const lines = blocksOf(tree.children.flatMap(wordsOnly), '').join('\n')
+  const lines = blocksOf(tree.children.flatMap(withoutLinks), '').join('\n')
   return cutAtWord(lines.replace(/\n+/g, '\n').replace(/^( *)- /gm, '$1•\u00a0'), length)
 }
 
-function wordsOnly(node: RootContent): ElementContent[] {
+function withoutLinks(node: RootContent): ElementContent[] {
   if (node.type !== 'element') return node.type === 'text' ? [node] : []
-  const children = node.children.flatMap(wordsOnly)
+  const children = node.children.flatMap(withoutLinks)
   return node.tagName === 'a' || node.tagName === 'img' ? children : [{ ...node, children }]
 }
 

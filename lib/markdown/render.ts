@@ -15,7 +15,7 @@ import { linkify } from './wiki.ts'
 /** Markdown source and its sanitized tree, which pages render as React elements. */
 export type Rendered = { markdown: string; tree: Root }
 
-const longest = 40_000
+const maxLength = 40_000
 
 /**
  * The allowed elements and attributes. Ids are kept as they are: we create them ourselves, with a prefix, and footnotes
@@ -64,11 +64,11 @@ export function renderWithProcessor(
   kind: TextKind,
 ): Result<Rendered> {
   const text = markdown.replace(/^\uFEFF+/, '').replace(/\r\n?/g, '\n')
-  if (text.length > longest)
+  if (text.length > maxLength)
     return fail(
       'invalid',
       'text-too-long',
-      `That’s longer than ${longest.toLocaleString('en')} characters. Shorten it and try again.`,
+      `That’s longer than ${maxLength.toLocaleString('en')} characters. Shorten it and try again.`,
     )
   if (isTooSlowToParse(text)) return tooNested()
   const source = parser.parse(text)
