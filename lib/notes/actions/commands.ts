@@ -20,7 +20,7 @@ export async function setActionDone(actor: Actor, { eventId, text, done }: Actio
     await lockNotes(tx, eventId)
     const meeting = await readMeeting(tx, { id: eventId })
     if (!meeting?.notes) return noSuchAction()
-    if (!(await mayMark(tx, actor, meeting)))
+    if (!(await maySetActionDone(tx, actor, meeting)))
       return fail('forbidden', 'not-your-notes', 'Only organizers and moderators check off actions.')
     const markdown = withoutHiddenComments(meeting.notes)
     const changed = withActionDone(markdown, text, done)
@@ -39,7 +39,7 @@ export async function setActionDone(actor: Actor, { eventId, text, done }: Actio
   })
 }
 
-async function mayMark(tx: Tx, actor: Actor, meeting: Meeting): Promise<boolean> {
+async function maySetActionDone(tx: Tx, actor: Actor, meeting: Meeting): Promise<boolean> {
   if (mayEditNotes(actor, meeting)) return true
   if (actor.kind !== 'member' || meeting.notes?.status !== 'published' || meeting.event.status === 'draft') return false
   return moderatesLaterEvent(tx, actor.id, new Date(meeting.event.startsAt))

@@ -14,7 +14,7 @@ function wordsOf(node: Nodes): string {
   return 'children' in node ? node.children.map(wordsOf).join('') : ' '
 }
 
-const plain = (node: Nodes) => wordsOf(node).replace(/\s+/g, ' ').trim()
+const plainTextOf = (node: Nodes) => wordsOf(node).replace(/\s+/g, ' ').trim()
 
 /** The action items in Markdown: list items with a checkbox, and all items under a heading such as "Actions". */
 export function actionsIn(markdown: string): Action[] {
@@ -28,7 +28,7 @@ export function actionsIn(markdown: string): Action[] {
   }
   let listed = false
   for (const node of parseStoredMarkdown(markdown).children) {
-    if (node.type === 'heading') listed = actionsHeading.test(plain(node))
+    if (node.type === 'heading') listed = actionsHeading.test(plainTextOf(node))
     visit(node, listed)
   }
   return found
@@ -36,7 +36,7 @@ export function actionsIn(markdown: string): Action[] {
 
 function actionOf(item: ListItem, markdown: string): Action[] {
   const [first] = item.children
-  const text = first?.type === 'paragraph' ? plain(first) : ''
+  const text = first?.type === 'paragraph' ? plainTextOf(first) : ''
   const [start, at] = [item.position?.start.offset, first?.position?.start.offset]
   if (!text || start === undefined || at === undefined) return []
   const box = typeof item.checked === 'boolean' ? markdown.indexOf('[', start) + 1 : null

@@ -3,7 +3,7 @@ import type { Tx } from '#lib/db/client'
 import type { OpenAction } from './schema.ts'
 
 /** Enough for a year of weekly events. */
-const mostNotes = 53
+const maxNotes = 53
 
 /**
  * The notes from the 12 months before `before` that may contain actions, latest first. Trees are large, so `tree` is
@@ -19,7 +19,7 @@ export async function readRecentNotes(
     FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id"
     WHERE e."status" = 'published' AND e."startsAt" < ${before} AND e."startsAt" > ${before}::timestamptz - interval '1 year'
       AND (${withDrafts} OR n."status" = 'published') AND n."markdown" ~* '\\[ \\]|action|to.?do|next steps'
-    ORDER BY e."startsAt" DESC, e."id" LIMIT ${mostNotes}`
+    ORDER BY e."startsAt" DESC, e."id" LIMIT ${maxNotes}`
 }
 
 /** Whether the person moderates a published event after this time. That event's board shows the earlier actions. */
