@@ -12,7 +12,7 @@ export async function thankGuests(eventId: string): Promise<void> {
   const event = await db().event.findUnique({ where: { id: eventId }, select: { overAt: true } })
   // The board may have been reopened since this job was scheduled.
   if (event && event.overAt > (await clockTimestamp(db()))) await scheduleThanks(db(), eventId, event.overAt)
-  while ((await thankSome(eventId)) === mailBatchSize);
+  while ((await enqueueThanksBatch(eventId)) === mailBatchSize);
   await sendRequestedNotes(eventId)
 }
 
@@ -29,7 +29,7 @@ export async function sendQueuedThanksNow(eventId: string): Promise<void> {
   if (queued.length > 0) await scheduleThanks(db(), eventId, new Date())
 }
 
-function thankSome(eventId: string): Promise<number> {
+function enqueueThanksBatch(eventId: string): Promise<number> {
   return transaction(async (tx) => {
     const guests = await claimUnthankedGuests(tx, eventId, mailBatchSize)
     const mails = guests.map(({ rsvpId, email: to }) => ({ kind: 'event-thanks' as const, to, payload: { rsvpId } }))

@@ -30,15 +30,15 @@ const notPublished = () => fail('conflict', 'not-published', 'These notes aren�
  */
 export async function draftFromBoard(boardId: string): Promise<void> {
   await transaction(async (tx) => {
-    const { meeting, board } = await refresh(tx, boardId)
+    const { meeting, board } = await refreshDraftAndNotify(tx, boardId)
     if (!board || meeting?.notes?.status !== 'draft' || meeting.notes.fromBoard) return
-    if (missingBoardItems(meeting.notes.markdown, board).length > 0) await tellEditors(tx, meeting, board, true)
+    if (missingBoardItems(meeting.notes.markdown, board).length > 0) await emailEditors(tx, meeting, board, true)
   })
 }
 
 /** Regenerates an unedited draft after its closed board is changed or reopened. Idempotent. */
 export async function updateDraft(boardId: string): Promise<void> {
-  await transaction((tx) => refresh(tx, boardId))
+  await transaction((tx) => refreshDraftAndNotify(tx, boardId))
 }
 
 /**
@@ -53,22 +53,22 @@ export async function updateDraftsOfPerson(personId: string): Promise<void> {
 /** The job that regenerates an unedited draft after a participant's data was deleted. Idempotent. */
 export async function redraftFromBoard(boardId: string): Promise<void> {
   await transaction(async (tx) => {
-    const { meeting } = await refresh(tx, boardId)
+    const { meeting } = await refreshDraftAndNotify(tx, boardId)
     // Earlier versions of the draft still contain the participant's name and text.
-    if (meeting?.notes?.fromBoard) await deleteIdleVersions(tx, versionsOf(boardId))
+    if (meeting?.notes?.fromBoard) await deleteIdleVersions(tx, versionOwnerOf(boardId))
   })
 }
 
-async function refresh(tx: Tx, boardId: string): Promise<Refreshed> {
-  const refreshed = await keepDraft(tx, boardId, false)
+async function refreshDraftAndNotify(tx: Tx, boardId: string): Promise<DraftRefresh> {
+  const refreshed = await regenerateDraft(tx, boardId, false)
   const { meeting, board, written } = refreshed
   // Only the first draft sends an email. Later drafts replace it silently.
-  if (meeting && board && written === 'first' && board.topics.length > 0) await tellEditors(tx, meeting, board, false)
+  if (meeting && board && written === 'first' && board.topics.length > 0) await emailEditors(tx, meeting, board, false)
   return refreshed
 }
 
 /** Emails organizers and the event’s moderators and note-takers that there are notes to review. */
-async function tellEditors(
+async function emailEditors(
   tx: Tx,
   { event }: store.Meeting,
   { closedAt }: store.ClosedBoard,
@@ -87,23 +87,23 @@ async function tellEditors(
 }
 
 // Draft styles, tried in order, because a draft with users’ text can exceed the limits of lib/markdown.
-const styles = [fullDraft, ...[36_000, 12_000, 3_000].map((longest) => ({ longest, links: false }))]
-const nothingFits = '*We couldn’t write down what was said here. It’s on the board.*\n'
+const draftStyles = [fullDraft, ...[36_000, 12_000, 3_000].map((longest) => ({ longest, links: false }))]
+const fallbackDraft = '*We couldn’t write down what was said here. It’s on the board.*\n'
 
 /** Renders the draft of the notes. If it exceeds the limits, retries without links and ever shorter. Never fails. */
 export function renderDraft(topics: readonly DraftTopic[], closing: readonly string[] = []): Rendered {
-  for (const style of styles) {
+  for (const style of draftStyles) {
     const draft = renderMarkdown(draftMarkdown(topics, style, closing))
     if (draft.ok) return draft.value
   }
-  return mustRender(nothingFits)
+  return mustRender(fallbackDraft)
 }
 
 /**
  * The result of regenerating a draft. `meeting` is the state before, and `board` is null unless the board is closed.
  * `written` is `first` if the notes had no text yet, and null if nothing was written.
  */
-type Refreshed = {
+type DraftRefresh = {
   meeting: store.Meeting | null
   board: store.ClosedBoard | null
   written: 'first' | 'later' | null
@@ -114,26 +114,27 @@ type Refreshed = {
  * empty, because it would not reflect what moderators hide there.
  * @param byHand - creates the notes even without a closed board
  */
-async function keepDraft(tx: Tx, eventId: string, byHand: boolean): Promise<Refreshed> {
+async function regenerateDraft(tx: Tx, eventId: string, byHand: boolean): Promise<DraftRefresh> {
   // The board is read after the lock, so that an earlier job cannot replace the draft of a later one.
   await store.lockNotes(tx, eventId)
   const meeting = await store.readMeeting(tx, { id: eventId })
   const board = meeting?.board === 'closed' ? await store.readBoardNotes(tx, eventId) : null
-  const done = (written: Refreshed['written']) => ({ meeting, board, written })
+  const done = (written: DraftRefresh['written']) => ({ meeting, board, written })
   const before = meeting?.notes
   if (before ? !before.fromBoard : !board && !byHand) return done(null)
   const draft = renderDraft(board?.topics ?? [], board?.closing)
-  if (!before) return (await store.createNotes(tx, eventId, draft)) ? done('first') : keepDraft(tx, eventId, byHand)
+  if (!before)
+    return (await store.createNotes(tx, eventId, draft)) ? done('first') : regenerateDraft(tx, eventId, byHand)
   if (!(await store.replaceUntouchedDraft(tx, eventId, draft, await clockTimestamp(tx)))) return done(null)
   // Someone may be editing the earlier draft, and a merge needs it.
-  await saveVersion(tx, versionsOf(eventId), before, null)
+  await saveVersion(tx, versionOwnerOf(eventId), before, null)
   return done(before.markdown ? 'later' : 'first')
 }
 
-type Begun = store.Meeting & { notes: NonNullable<store.Meeting['notes']> }
+type MeetingWithNotes = store.Meeting & { notes: NonNullable<store.Meeting['notes']> }
 
 /** Loads an event with its notes, if any. Fails unless the actor may edit the notes. */
-async function openMeeting(tx: Tx, actor: Actor, eventId: string): Promise<Result<store.Meeting>> {
+async function loadMeetingForEditor(tx: Tx, actor: Actor, eventId: string): Promise<Result<store.Meeting>> {
   const meeting = isId(eventId) ? await store.readMeeting(tx, { id: eventId }) : null
   if (!meeting) return noSuchEvent()
   const allowed = await checkEditor(tx, actor, meeting)
@@ -141,8 +142,8 @@ async function openMeeting(tx: Tx, actor: Actor, eventId: string): Promise<Resul
 }
 
 /** Loads an event with its notes. Fails unless the notes exist and the actor may edit them. */
-export async function loadNotesForEditor(tx: Tx, actor: Actor, eventId: string): Promise<Result<Begun>> {
-  const meeting = await openMeeting(tx, actor, eventId)
+export async function loadNotesForEditor(tx: Tx, actor: Actor, eventId: string): Promise<Result<MeetingWithNotes>> {
+  const meeting = await loadMeetingForEditor(tx, actor, eventId)
   if (!meeting.ok) return meeting
   const { notes } = meeting.value
   return notes ? ok({ ...meeting.value, notes }) : noNotes()
@@ -151,13 +152,13 @@ export async function loadNotesForEditor(tx: Tx, actor: Actor, eventId: string):
 /** Starts the notes of an event, from its closed board or empty. Idempotent. */
 export async function startNotes(actor: Actor, eventId: string): Promise<Result<null>> {
   return transaction(async (tx) => {
-    const meeting = await openMeeting(tx, actor, eventId)
+    const meeting = await loadMeetingForEditor(tx, actor, eventId)
     if (!meeting.ok) return meeting
     const { event, board } = meeting.value
     const state = { startsAt: new Date(event.startsAt), status: event.status, board }
     const start = checkMayStartNotes(state, await clockTimestamp(tx))
     if (!start.ok) return start
-    if ((await keepDraft(tx, eventId, true)).written)
+    if ((await regenerateDraft(tx, eventId, true)).written)
       await recordAuditEntry(tx, actor, { act: 'notes-begun', subject: 'notes', subjectId: eventId })
     return ok(null)
   })
@@ -165,17 +166,17 @@ export async function startNotes(actor: Actor, eventId: string): Promise<Result<
 
 /** Saves notes. Fails if someone has saved a newer revision. Only organizers can change published notes. */
 export async function saveNotes(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
-  return write(actor, eventId, input, 'save')
+  return writeNotes(actor, eventId, input, 'save')
 }
 
 /** Saves notes only if they are a draft, so that nothing becomes public. */
 export async function saveDraft(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
-  return write(actor, eventId, input, 'draft')
+  return writeNotes(actor, eventId, input, 'draft')
 }
 
 /** Saves and publishes notes. The date of the first publication is kept. */
 export async function publishNotes(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
-  return write(actor, eventId, input, 'publish')
+  return writeNotes(actor, eventId, input, 'publish')
 }
 
 /**
@@ -183,7 +184,7 @@ export async function publishNotes(actor: Actor, eventId: string, input: NotesIn
  * unpublishing works even when the form’s text can't be saved.
  */
 export async function unpublishNotes(actor: Actor, eventId: string, input: NotesInput | null): Promise<Result<null>> {
-  if (input) return write(actor, eventId, input, 'unpublish')
+  if (input) return writeNotes(actor, eventId, input, 'unpublish')
   return transaction(async (tx) => {
     const meeting = await loadNotesForEditor(tx, actor, eventId)
     if (!meeting.ok) return meeting
@@ -197,7 +198,7 @@ export async function unpublishNotes(actor: Actor, eventId: string, input: Notes
 
 const statusAfter = { draft: null, save: null, publish: 'published', unpublish: 'draft' } as const
 
-async function write(
+async function writeNotes(
   actor: Actor,
   eventId: string,
   input: NotesInput,
@@ -221,10 +222,10 @@ async function write(
     const text = render(input.markdown)
     if (!text.ok) return text
     if (status === null && notes.status === 'published' && text.value.markdown.trim() === '')
-      return wrongText('notes-empty', 'These notes are published, so they can’t be empty. Unpublish them instead.')
+      return invalidText('notes-empty', 'These notes are published, so they can’t be empty. Unpublish them instead.')
     const willBePublic = (status ?? notes.status) === 'published'
-    const judged = willBePublic ? checkMayPublish(text.value.markdown) : ok(null)
-    if (!judged.ok) return wrongText(judged.failure.code, judged.failure.message)
+    const publishCheck = willBePublic ? checkMayPublish(text.value.markdown) : ok(null)
+    if (!publishCheck.ok) return invalidText(publishCheck.failure.code, publishCheck.failure.message)
     const extras = await extrasOf(tx, input)
     if (!extras.ok) return extras
     const now = await clockTimestamp(tx)
@@ -245,20 +246,20 @@ async function write(
   })
 }
 
-const versionsOf = (notesId: string) => ({ notesId, entryId: null })
+const versionOwnerOf = (notesId: string) => ({ notesId, entryId: null })
 
 /** Updates the notes and stores the old and new text as versions. Returns false if `before` is out of date. */
 export async function reviseNotes(
   tx: Tx,
   eventId: string,
-  before: Begun['notes'],
+  before: MeetingWithNotes['notes'],
   change: store.NotesChange & { text: Rendered },
   authorId: string | null,
 ): Promise<boolean> {
   if (!(await store.updateNotes(tx, eventId, before.revision, change))) return false
   const after = { markdown: change.text.markdown, revision: before.revision + 1, updatedAt: change.now }
-  await saveVersion(tx, versionsOf(eventId), before, null)
-  await saveVersion(tx, versionsOf(eventId), after, authorId)
+  await saveVersion(tx, versionOwnerOf(eventId), before, null)
+  await saveVersion(tx, versionOwnerOf(eventId), after, authorId)
   return true
 }
 
@@ -276,7 +277,7 @@ export async function upsertManyNotes(tx: Tx, wanted: readonly store.NewNotes[])
   const saved = { revision: 1, updatedAt: await clockTimestamp(tx) }
   const made = await store.createManyNotes(tx, all, saved)
   const { fresh = [], existing = [] } = Object.groupBy(all, ({ eventId }) => (made.has(eventId) ? 'fresh' : 'existing'))
-  const versions = fresh.map(({ eventId, text: { markdown } }) => ({ ...versionsOf(eventId), markdown, ...saved }))
+  const versions = fresh.map(({ eventId, text: { markdown } }) => ({ ...versionOwnerOf(eventId), markdown, ...saved }))
   await createVersions(tx, versions, null)
   for (const { eventId, ...notes } of existing) {
     await store.lockNotes(tx, eventId)
@@ -322,7 +323,8 @@ function publishedAt(before: { publishedAt: Date | null }, status: NotesStatus, 
 
 function render(markdown: string): Result<Rendered> {
   const text = renderMarkdown(markdown)
-  return text.ok ? text : wrongText(text.failure.code, text.failure.message)
+  return text.ok ? text : invalidText(text.failure.code, text.failure.message)
 }
 
-const wrongText = (code: string, message: string) => fail('invalid', code, message, { fields: { markdown: [message] } })
+const invalidText = (code: string, message: string) =>
+  fail('invalid', code, message, { fields: { markdown: [message] } })

@@ -22,14 +22,14 @@ import { readMeeting } from './store.ts'
 import type { NotesExtras } from './view.ts'
 
 /** The most characters of notes in an email. Gmail truncates emails over 102 KB. */
-const longest = 8_000
+const maxNotesLength = 8_000
 
 /** The beginning of the notes, up to the last whole paragraph or list that fits. */
 function beginningOf(tree: Root): Root {
   let length = 0
   const fits = tree.children.findIndex((node) => {
     length += textOf(node).length
-    return length > longest
+    return length > maxNotesLength
   })
   return fits === -1 ? tree : { ...tree, children: tree.children.slice(0, fits) }
 }

@@ -10,12 +10,12 @@ import { getSite } from '#lib/site/queries'
 import { checkNoteTaker } from './queries-editors.ts'
 import { readMeeting } from './store.ts'
 
-const draftWords = {
+const draftReadyTexts = {
   organizer: 'A draft of the notes is ready. Read it over, then publish it.',
   editor: 'A draft of the notes is ready. Read it over and add what’s missing. An organizer publishes it.',
 }
 
-const savedWords = {
+const draftIncompleteTexts = {
   organizer:
     'The board is closed. It has topics or notes that the saved draft lacks. Add what you want, then publish the notes.',
   editor:
@@ -39,7 +39,7 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
       `${saved ? 'Add to the notes' : 'Draft of the notes'}: ${isolateBidi(event.title)}`,
       site,
       [
-        { text: (saved ? savedWords : draftWords)[publishes ? 'organizer' : 'editor'] },
+        { text: (saved ? draftIncompleteTexts : draftReadyTexts)[publishes ? 'organizer' : 'editor'] },
         await readEventCard(db(), eventId, site),
         { link: { label: 'Review the notes', url: env().siteUrl + paths.organizeNotes(event.id) } },
       ],

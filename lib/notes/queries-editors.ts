@@ -7,7 +7,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { mayEditNotes } from './policy.ts'
 import type { Meeting } from './store.ts'
 
-const findRole = (tx: Tx, eventId: string, personId: string) =>
+const findNoteTakerRole = (tx: Tx, eventId: string, personId: string) =>
   tx.eventRole.findFirst({ where: { eventId, personId, role: 'note-taker' }, select: { accepted: true } })
 
 const refuse = (message: string) => fail('forbidden', 'not-your-notes', message)
@@ -15,7 +15,7 @@ const notAnEditor = () => refuse('Only organizers and this event’s moderators 
 
 /** Whether the actor has the role of note-taker at an event. */
 export async function isNoteTaker(actor: Actor, eventId: string): Promise<boolean> {
-  return actor.kind === 'member' && (await findRole(db(), eventId, actor.id)) !== null
+  return actor.kind === 'member' && (await findNoteTakerRole(db(), eventId, actor.id)) !== null
 }
 
 /**
@@ -23,15 +23,15 @@ export async function isNoteTaker(actor: Actor, eventId: string): Promise<boolea
  * member can claim the role. So if those notes are private, a self-claimed role counts only for someone who took part.
  */
 export async function checkNoteTaker(tx: Tx, eventId: string, personId: string): Promise<Result<null>> {
-  const role = await findRole(tx, eventId, personId)
+  const role = await findNoteTakerRole(tx, eventId, personId)
   if (!role) return notAnEditor()
-  if (role.accepted || (await readsBoardNotes(tx, eventId, personId))) return ok(null)
+  if (role.accepted || (await mayReadBoardNotes(tx, eventId, personId))) return ok(null)
   return refuse(
     'This event’s notes are for people who took part. You can edit them once you have, or if an organizer gives you the role.',
   )
 }
 
-async function readsBoardNotes(tx: Tx, eventId: string, personId: string): Promise<boolean> {
+async function mayReadBoardNotes(tx: Tx, eventId: string, personId: string): Promise<boolean> {
   const settings = await readPrivacy(tx, eventId)
   const joined = await tx.participant.findFirst({ where: { boardId: eventId, personId } })
   const checkIns = await tx.rsvp.count({

@@ -8,12 +8,16 @@ import { listLatestNotes, listNotesPages, listTopicPages } from './store-feed.ts
 import { excerptOf, topicTitlesOf } from './view.ts'
 import type { FeedItem, FeedView, SitemapPage } from './view-feed.ts'
 
-const most = 50
+const maxFeedItems = 50
 
 /** The latest events and published notes, for the news feed. */
 export async function getFeed(actor: Actor): Promise<FeedView> {
   const { siteUrl } = env()
-  const [site, events, notes] = await Promise.all([getSite(actor), getEventNews(actor, most), listLatestNotes(most)])
+  const [site, events, notes] = await Promise.all([
+    getSite(actor),
+    getEventNews(actor, maxFeedItems),
+    listLatestNotes(maxFeedItems),
+  ])
   const items: FeedItem[] = [
     ...events.map((event) => ({ ...event, id: `urn:uuid:${event.id}`, publishedAt: null })),
     ...notes.map(({ eventId, tree, event, publishedAt, updatedAt }) => ({
@@ -27,7 +31,7 @@ export async function getFeed(actor: Actor): Promise<FeedView> {
   ]
   // Sort notes by when they were published, not by when they were imported or edited.
   const timeOf = ({ publishedAt, updatedAt }: FeedItem) => (publishedAt ?? updatedAt).getTime()
-  const latest = items.toSorted((a, b) => timeOf(b) - timeOf(a)).slice(0, most)
+  const latest = items.toSorted((a, b) => timeOf(b) - timeOf(a)).slice(0, maxFeedItems)
   return { name: externalSiteName(site), about: site.tagline, home: siteUrl + paths.home(), items: latest }
 }
 
@@ -40,12 +44,12 @@ export async function getSitemap(actor: Actor): Promise<SitemapPage[]> {
     getResourceSlugs(actor),
     listTopicPages(),
   ])
-  const still = [
+  const staticPaths = [
     ...[paths.home(), paths.events(), paths.allNotes(), paths.resources(), paths.tags(), paths.about()],
     ...[paths.getInvolved(), paths.conduct(), paths.privacy()],
   ]
   const pages = [
-    ...still.map((path) => ({ path, changedAt: null })),
+    ...staticPaths.map((path) => ({ path, changedAt: null })),
     ...events.map(({ slug, updatedAt }) => ({ path: paths.event(slug), changedAt: updatedAt })),
     ...notes.map(({ slug, updatedAt }) => ({ path: paths.notes(slug), changedAt: updatedAt })),
     ...entries.map(({ slug }) => ({ path: paths.entry(slug), changedAt: null })),

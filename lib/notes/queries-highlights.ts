@@ -18,7 +18,7 @@ export type Highlights = {
   photo: PictureView | null
 }
 
-const mostTakeaways = 3
+const maxTakeaways = 3
 
 const published = Prisma.sql`"Notes" n JOIN "Event" e ON e."id" = n."eventId" AND n."status" = 'published' AND e."status" <> 'draft'`
 
@@ -28,7 +28,7 @@ async function readHighlights(eventId: Prisma.Sql): Promise<Highlights | null> {
       FROM ${published} WHERE e."id" = ${eventId}`
   if (!row) return null
   const { tree, ...event } = row
-  return { ...event, takeaways: takeawaysOf(tree).slice(0, mostTakeaways) }
+  return { ...event, takeaways: takeawaysOf(tree).slice(0, maxTakeaways) }
 }
 
 /** The highlights of an event; null unless its notes are published. */

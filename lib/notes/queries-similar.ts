@@ -7,9 +7,9 @@ import { frequentTopics, wordsToFind } from '#lib/search/rules'
 import type { SimilarTopics } from './schema-similar.ts'
 import * as store from './store-similar.ts'
 
-const shown = 3
-const remembered = 600
-const suggested = 8
+const maxShown = 3
+const maxTopicsScanned = 600
+const maxSuggested = 8
 
 /**
  * Topics similar to one that someone is typing: up to three from this board, and up to three from earlier events and the
@@ -21,22 +21,22 @@ export async function getSimilarTopics(actor: Actor, boardId: string, typed: str
     return fail('not-found', 'no-such-board', 'We can’t find that board.')
   const words = wordsToFind(typed)
   if (words === null) return ok({ here: [], earlier: [] })
-  const here = await store.findSimilarOnBoard(db(), boardId, words, shown)
-  const talked = await transaction((tx) => store.findSimilarDiscussed(tx, boardId, words, shown))
-  const library = await getSimilarInLibrary(actor, words, shown)
-  const meetings = talked.map(({ title, date, slug }) => {
+  const here = await store.findSimilarOnBoard(db(), boardId, words, maxShown)
+  const discussed = await transaction((tx) => store.findSimilarDiscussed(tx, boardId, words, maxShown))
+  const library = await getSimilarInLibrary(actor, words, maxShown)
+  const meetings = discussed.map(({ title, date, slug }) => {
     return { kind: 'notes' as const, title, when: date, href: paths.notes(slug) }
   })
-  const read = library.map(({ title, entry, url, kind }) => {
+  const fromLibrary = library.map(({ title, entry, url, kind }) => {
     const href = entry === null ? (url ?? paths.resources(kind)) : paths.entry(entry)
     return { kind: 'library' as const, title, when: null, href }
   })
   // Reserve one slot for a library result, if there is one.
-  const talkedOf = meetings.slice(0, read.length > 0 ? shown - 1 : shown)
-  return ok({ here, earlier: [...talkedOf, ...read].slice(0, shown) })
+  const fromMeetings = meetings.slice(0, fromLibrary.length > 0 ? maxShown - 1 : maxShown)
+  return ok({ here, earlier: [...fromMeetings, ...fromLibrary].slice(0, maxShown) })
 }
 
 /** Topics that were discussed at many events, not counting this one. */
 export async function getFrequentTopics(_actor: Actor, boardId: string): Promise<string[]> {
-  return frequentTopics(await store.listDiscussedTitles(db(), boardId, remembered), suggested)
+  return frequentTopics(await store.listDiscussedTitles(db(), boardId, maxTopicsScanned), maxSuggested)
 }

@@ -69,8 +69,8 @@ async function recapFor({ event, notes }: store.Meeting, came: number | null): P
   const url = env().siteUrl + paths.notes(event.slug)
   const row = await db().event.findUnique({ where: { id: event.id }, select: { seriesId: true } })
   const next = await findNextPublishedEvent(db(), row?.seriesId ?? null, event.id)
-  const said = { url, topics: topicTitlesOf(notes.tree), excerpt: excerptOf(notes.tree, 300), came }
-  return recapPostOf(event, said, next && { ...next, url: env().siteUrl + paths.event(next.slug) })
+  const summary = { url, topics: topicTitlesOf(notes.tree), excerpt: excerptOf(notes.tree, 300), came }
+  return recapPostOf(event, summary, next && { ...next, url: env().siteUrl + paths.event(next.slug) })
 }
 
 /** An event with its notes for editing; `notes` is null if they were not started. */

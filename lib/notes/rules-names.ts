@@ -6,12 +6,22 @@ const spacedWord = new RegExp(`(?:(?![${unspacedScripts}])[\\p{L}\\p{M}])+`, 'gu
 const unspacedWord = new RegExp(`[${unspacedScripts}ー]{2,}`, 'gu')
 
 /** Letters that Unicode does not split into a plain letter and an accent. */
-const plain: Record<string, string> = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ð: 'd', þ: 'th', ı: 'i' }
+const asciiLetters: Record<string, string> = {
+  ß: 'ss',
+  æ: 'ae',
+  œ: 'oe',
+  ø: 'o',
+  ł: 'l',
+  đ: 'd',
+  ð: 'd',
+  þ: 'th',
+  ı: 'i',
+}
 
 /** Lowercases a word and removes its accents. */
-function fold(word: string): string {
+function foldCaseAndAccents(word: string): string {
   const bare = word.normalize('NFKD').toLowerCase().replace(/\p{M}/gu, '')
-  return bare.replace(/[^a-z]/g, (letter) => plain[letter] ?? letter)
+  return bare.replace(/[^a-z]/g, (letter) => asciiLetters[letter] ?? letter)
 }
 
 /** A range of character offsets in a text. */
@@ -23,11 +33,11 @@ export type TextRange = { from: number; to: number }
 export function findNameRanges(text: string, names: readonly string[]): TextRange[] {
   // Also match names without punctuation or spaces, to find O'Brien in "OBrien" and Mary-Jane in "maryjane".
   const spellings = names.flatMap((name) => [name, name.replace(/[-'’]/g, ''), name.replace(/[\s'’-]/g, '')])
-  const words = spellings.flatMap((name) => name.match(spacedWord) ?? []).map(fold)
+  const words = spellings.flatMap((name) => name.match(spacedWord) ?? []).map(foldCaseAndAccents)
   const wanted = new Set(words.filter((word) => word.length > 1 && !nameParticles.has(word)))
   const places: TextRange[] = []
   for (const { 0: word, index: from } of text.matchAll(spacedWord)) {
-    const [key, to] = [fold(word), from + word.length]
+    const [key, to] = [foldCaseAndAccents(word), from + word.length]
     if (!wanted.has(key)) continue
     if (!commonWords.has(key) || isUsedAsName(word, text.slice(Math.max(0, from - 20), from), text.slice(to, to + 20)))
       places.push({ from, to })
@@ -37,17 +47,18 @@ export function findNameRanges(text: string, names: readonly string[]): TextRang
   return places.sort((one, other) => one.from - other.from)
 }
 
-const speaks = /^(?:['’]s\b| (?:said|says|asked|asks|thinks|thought|told|mentioned|suggested|agreed|disagreed)\b)/
+const attributionAfterName =
+  /^(?:['’]s\b| (?:said|says|asked|asks|thinks|thought|told|mentioned|suggested|agreed|disagreed)\b)/
 const startsSentence = /(?:^|[\n.!?:#>*\]-])[\s*_"“(]{0,5}$/
-const followsVerb = /^ (?:i|we|you|they|he|she|it|this|that|these|those|there|the|an?|my|our|your|their|anyone)\b/i
+const subjectAfterVerb = /^ (?:i|we|you|they|he|she|it|this|that|these|those|there|the|an?|my|our|your|their|anyone)\b/i
 
 /**
  * Whether a common word is used as a name: true for "Will agreed" and "@will", false for "it will scale" and "Will this
  * scale?".
  */
 function isUsedAsName(word: string, before: string, after: string): boolean {
-  if (before.endsWith('@') || speaks.test(after)) return true
-  return word !== word.toLowerCase() && !(startsSentence.test(before) && followsVerb.test(after))
+  if (before.endsWith('@') || attributionAfterName.test(after)) return true
+  return word !== word.toLowerCase() && !(startsSentence.test(before) && subjectAfterVerb.test(after))
 }
 
 /** The parts of these names that occur in a text, spelled as in the text. */

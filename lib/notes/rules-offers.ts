@@ -16,7 +16,8 @@ export type MissingItem = { topic: DraftTopic; line: DraftLine | null } | { topi
 export const textOfMissingItem = ({ topic, line }: MissingItem): string => line?.text ?? topic?.title ?? ''
 
 /** Normalizes a Markdown line and strips its heading or list marker. */
-const bare = (line: string) => normalizeForMatching(line.replace(/^\s*(?:(?:#{1,6}|[*+-]|\d+[.)]|\[[ x]\]) +)*/i, ''))
+const withoutMarker = (line: string) =>
+  normalizeForMatching(line.replace(/^\s*(?:(?:#{1,6}|[*+-]|\d+[.)]|\[[ x]\]) +)*/i, ''))
 
 const isWord = (token = '') => /[\p{L}\p{N}]/u.test(token)
 
@@ -25,13 +26,13 @@ const isWord = (token = '') => /[\p{L}\p{N}]/u.test(token)
  * "Ship on Fridays" is not in "We don't ship on Fridays". One or two words can match by chance, so they must also start
  * the line.
  */
-export function isInNotes(markdown: string): (offer: MissingItem) => boolean {
+export function isInNotes(markdown: string): (missingItem: MissingItem) => boolean {
   const lines = `\n${markdown
     .split('\n')
-    .flatMap((line) => [bare(line), normalizeForMatching(line)])
+    .flatMap((line) => [withoutMarker(line), normalizeForMatching(line)])
     .join('\n')}\n`
-  return (offer) => {
-    const words = normalizeForMatching(textOfMissingItem(offer))
+  return (missingItem) => {
+    const words = normalizeForMatching(textOfMissingItem(missingItem))
     const isShort = words.trim().split(' ').length <= 2
     for (let at = lines.indexOf(words); at >= 0; at = lines.indexOf(words, at + 1)) {
       const [before, after] = [lines[at - 1], lines[at + words.length]]
@@ -43,7 +44,7 @@ export function isInNotes(markdown: string): (offer: MissingItem) => boolean {
 
 /** The board's items that are missing from the notes, in the order of the draft. */
 export function missingBoardItems(markdown: string, { topics, closing }: BoardNotes): MissingItem[] {
-  const offersOf = ({ lines, ...rest }: DraftTopic): MissingItem[] => {
+  const itemsOf = ({ lines, ...rest }: DraftTopic): MissingItem[] => {
     const topic = { ...rest, lines: [] }
     return [null, ...lines].map((line) => ({ topic, line }))
   }
@@ -51,10 +52,10 @@ export function missingBoardItems(markdown: string, { topics, closing }: BoardNo
   const left = topics.filter(({ discussedOrder }) => discussedOrder === null)
   const has = isInNotes(markdown)
   return [
-    ...discussed.toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0)).flatMap(offersOf),
+    ...discussed.toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0)).flatMap(itemsOf),
     ...closing.map((text): MissingItem => ({ topic: null, line: { kind: 'takeaway', text } })),
-    ...left.toSorted((a, b) => (b.votes ?? 0) - (a.votes ?? 0)).flatMap(offersOf),
-  ].filter((offer) => !has(offer))
+    ...left.toSorted((a, b) => (b.votes ?? 0) - (a.votes ?? 0)).flatMap(itemsOf),
+  ].filter((missingItem) => !has(missingItem))
 }
 
 /** A section as line indexes: the heading is at `from`, its text ends before `next`, its subsections before `to`. */
@@ -65,7 +66,7 @@ function sectionsIn(lines: readonly string[]): Section[] {
   const headings = lines.flatMap((line, from) => {
     if (/^ {0,3}(?:```|~~~)/.test(line)) isCode = !isCode
     const level = isCode ? 0 : (/^(#{1,6}) /.exec(line)?.[1]?.length ?? 0)
-    return level > 0 ? [{ title: bare(line), level, from }] : []
+    return level > 0 ? [{ title: withoutMarker(line), level, from }] : []
   })
   return headings.map((heading, at) => ({
     ...heading,
@@ -75,7 +76,7 @@ function sectionsIn(lines: readonly string[]): Section[] {
 }
 
 /** Inserts a block after the last non-empty line before `at`. A list item joins a list that ends there. */
-function inserted(lines: readonly string[], at: number, block: string): string[] {
+function insertBlock(lines: readonly string[], at: number, block: string): string[] {
   const end = lines.slice(0, at).findLastIndex((line) => line.trim() !== '') + 1
   const joins = end === 0 || (/^ *- /.test(block) && /^(?:- | {2})/.test(lines[end - 1] ?? ''))
   const isTight = lines[end]?.trim() && !block.startsWith(' ')
@@ -89,40 +90,41 @@ const sectionOf = (lines: readonly string[], { title }: DraftTopic) =>
   sectionsIn(lines).find((one) => one.title === normalizeForMatching(title))
 
 /** The index of a topic's line in the "Not reached" list, or -1 if it is not listed. */
-function itemOf(lines: readonly string[], { title }: DraftTopic): number {
+function notReachedIndexOf(lines: readonly string[], { title }: DraftTopic): number {
   const { from = 0, to = 0 } = mainSection(lines, notReachedHeading) ?? {}
   const [plain, withVotes] = [normalizeForMatching(title), `${normalizeForMatching(title)}( `]
-  const isItem = (line: string) => line.startsWith('- ') && (bare(line) === plain || bare(line).startsWith(withVotes))
+  const isItem = (line: string) =>
+    line.startsWith('- ') && (withoutMarker(line) === plain || withoutMarker(line).startsWith(withVotes))
   return lines.findIndex((line, at) => at > from && at < to && isItem(line))
 }
 
 function withTopic(lines: string[], topic: DraftTopic): string[] {
-  if (sectionOf(lines, topic) || itemOf(lines, topic) >= 0) return lines
+  if (sectionOf(lines, topic) || notReachedIndexOf(lines, topic) >= 0) return lines
   const [draft, left] = [draftMarkdown([topic]).trim(), mainSection(lines, notReachedHeading)]
   if (topic.discussedOrder !== null)
-    return inserted(lines, (mainSection(lines, 'Takeaways') ?? left)?.from ?? lines.length, draft)
-  return left ? inserted(lines, left.next, draft.replace(/^.*\n\n/, '')) : inserted(lines, lines.length, draft)
+    return insertBlock(lines, (mainSection(lines, 'Takeaways') ?? left)?.from ?? lines.length, draft)
+  return left ? insertBlock(lines, left.next, draft.replace(/^.*\n\n/, '')) : insertBlock(lines, lines.length, draft)
 }
 
 function withLine(lines: string[], topic: DraftTopic, line: DraftLine): string[] {
-  const [own, item] = [sectionOf(lines, topic), itemOf(lines, topic)]
+  const [own, item] = [sectionOf(lines, topic), notReachedIndexOf(lines, topic)]
   if (!own) {
     const end = lines.findIndex((text, at) => at > item && !text.startsWith('  '))
-    return inserted(lines, item < 0 || end < 0 ? lines.length : end, lineMarkdown(line, item < 0 ? '' : '  '))
+    return insertBlock(lines, item < 0 || end < 0 ? lines.length : end, lineMarkdown(line, item < 0 ? '' : '  '))
   }
   const heading = lineGroups.find(({ kind }) => kind === line.kind)?.heading
-  if (!heading) return inserted(lines, own.next, lineMarkdown(line))
+  if (!heading) return insertBlock(lines, own.next, lineMarkdown(line))
   const group = sectionsIn(lines).find(
     ({ title, from }) => title === normalizeForMatching(heading) && from > own.from && from < own.to,
   )
-  if (group) return inserted(lines, group.next, lineMarkdown(line))
-  return inserted(lines, own.to, `${'#'.repeat(Math.min(own.level + 1, 6))} ${heading}\n\n${lineMarkdown(line)}`)
+  if (group) return insertBlock(lines, group.next, lineMarkdown(line))
+  return insertBlock(lines, own.to, `${'#'.repeat(Math.min(own.level + 1, 6))} ${heading}\n\n${lineMarkdown(line)}`)
 }
 
 function withTakeaway(lines: string[], line: DraftLine): string[] {
   const takeaways = mainSection(lines, 'Takeaways')
-  if (takeaways) return inserted(lines, takeaways.next, lineMarkdown(line))
-  return inserted(
+  if (takeaways) return insertBlock(lines, takeaways.next, lineMarkdown(line))
+  return insertBlock(
     lines,
     mainSection(lines, notReachedHeading)?.from ?? lines.length,
     `## Takeaways\n\n${lineMarkdown(line)}`,
@@ -130,9 +132,9 @@ function withTakeaway(lines: string[], line: DraftLine): string[] {
 }
 
 /** Inserts missing items where the draft would have them. Adds a line's topic if needed, and changes nothing else. */
-export function withMissingItems(markdown: string, offers: readonly MissingItem[]): string {
+export function withMissingItems(markdown: string, items: readonly MissingItem[]): string {
   let lines = markdown.trim() === '' ? [] : markdown.split('\n')
-  for (const { topic, line } of offers) {
+  for (const { topic, line } of items) {
     if (topic) lines = withTopic(lines, topic)
     if (line) lines = topic ? withLine(lines, topic, line) : withTakeaway(lines, line)
   }

@@ -2,11 +2,11 @@ import { formatDay, formatUpcomingDay } from '#lib/date-format'
 import type { NotesEvent } from './view.ts'
 
 // These limits keep a post under LinkedIn's maximum of 3,000 characters.
-const mostTopics = 10
-const longestTopic = 160
+const maxTopics = 10
+const maxTopicLength = 160
 
 const shortened = (title: string) =>
-  [...title].length > longestTopic ? `${[...title].slice(0, longestTopic - 1).join('')}…` : title
+  [...title].length > maxTopicLength ? `${[...title].slice(0, maxTopicLength - 1).join('')}…` : title
 
 /** A social media post about an event with published notes. It names no one. Uses `excerpt` if there are no topics. */
 export function recapPostOf(
@@ -16,8 +16,8 @@ export function recapPostOf(
 ): string {
   const { url, topics, excerpt, came } = notes
   const guests = came !== null && came > 1 ? `the ${came} people` : 'everyone'
-  const list = topics.slice(0, mostTopics).map((title) => `• ${shortened(title)}`)
-  if (topics.length > mostTopics) list.push(`• and ${topics.length - mostTopics} more`)
+  const list = topics.slice(0, maxTopics).map((title) => `• ${shortened(title)}`)
+  if (topics.length > maxTopics) list.push(`• and ${topics.length - maxTopics} more`)
   return [
     `Thank you to ${guests} who came to ${event.title} on ${formatDay(new Date(event.startsAt), event.timeZone)}.`,
     list.length > 0 ? ['We talked about:', ...list].join('\n') : excerpt,

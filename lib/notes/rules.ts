@@ -43,53 +43,57 @@ export const lineGroups = [
   { kind: 'link', heading: 'Links' },
 ] as const
 
-const cut = '*There was more than fits here. The rest is on the board.*'
+const truncationNotice = '*There was more than fits here. The rest is on the board.*'
 
 function timeSpent(ms: number): string {
   const minutes = Math.round(ms / 60_000)
   return minutes < 1 ? 'less than a minute' : counted(minutes, 'minute')
 }
 
-const address = /https?:\/\/[^\s<>\p{Cc}]+/giu
+const urlPattern = /https?:\/\/[^\s<>\p{Cc}]+/giu
 
 /** A URL without the punctuation that follows it. A closing bracket belongs to the URL only if it has an opening one. */
-function trimmed(url: string): string {
+function withoutTrailingPunctuation(url: string): string {
   const last = url.at(-1) ?? ''
-  if ('.,;:!?\'"]'.includes(last)) return trimmed(url.slice(0, -1))
-  return last === ')' && url.split(')').length > url.split('(').length ? trimmed(url.slice(0, -1)) : url
+  if ('.,;:!?\'"]'.includes(last)) return withoutTrailingPunctuation(url.slice(0, -1))
+  return last === ')' && url.split(')').length > url.split('(').length
+    ? withoutTrailingPunctuation(url.slice(0, -1))
+    : url
 }
 
-const encoded = (sign: string) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`
+const percentEncode = (sign: string) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`
 
 /**
  * A Markdown autolink. Characters that could be markup are percent-encoded, except for the `~` in `#:~:text=`, which
  * browsers recognize only unencoded.
  */
-function link(url: string): string {
-  return `<${url.replace(/(?<!#:)~|[*_`()[\]<>\\|{}^!"']/g, encoded)}>`
+function autolink(url: string): string {
+  return `<${url.replace(/(?<!#:)~|[*_`()[\]<>\\|{}^!"']/g, percentEncode)}>`
 }
 
 /** The limit for markup characters in a URL. More of them, or unbalanced brackets, slow down the Markdown parser. */
-const mostSigns = 30
-const inPairs = /^[^()]*(?:\([^()]*\)[^()]*)*$/
+const maxMarkupCharacters = 30
+const balancedParentheses = /^[^()]*(?:\([^()]*\)[^()]*)*$/
 
 /** An autolink for an entry that is only a URL. Changes as few characters as possible. */
 function linkLine(url: string): string {
   const signs = url.match(/[*_~(!]/g)?.length ?? 0
-  return signs > mostSigns || !inPairs.test(url) ? link(url) : `<${url.replace(/[`[\]<>\\|{}^"]/g, encoded)}>`
+  return signs > maxMarkupCharacters || !balancedParentheses.test(url)
+    ? autolink(url)
+    : `<${url.replace(/[`[\]<>\\|{}^"]/g, percentEncode)}>`
 }
 
 /** A function that escapes users’ text for Markdown. `links` is set if it also turns URLs into links. */
-type Words = ((text: string) => string) & { links?: true }
+type Escaper = ((text: string) => string) & { links?: true }
 
 /** Wraps an escape function so that URLs become links. NUL is the placeholder for a URL, since user text has none. */
-function linked(asText: (text: string) => string): Words {
+function withAutolinks(asText: (text: string) => string): Escaper {
   const words = (text: string) => {
     const links: string[] = []
-    const held = text.replace(address, (found) => {
-      const url = trimmed(found)
+    const held = text.replace(urlPattern, (found) => {
+      const url = withoutTrailingPunctuation(found)
       if (!URL.canParse(url)) return found
-      links.push(link(url))
+      links.push(autolink(url))
       return `\0${found.slice(url.length)}`
     })
     return asText(held)
@@ -100,27 +104,27 @@ function linked(asText: (text: string) => string): Words {
 }
 
 /** Formats lines as list items. An indented action has no "Actions" heading above it, so it gets a checkbox. */
-const bullets = (lines: readonly DraftLine[], words: Words, indent = '') =>
+const bullets = (lines: readonly DraftLine[], words: Escaper, indent = '') =>
   lines.map(
     (line) =>
-      `${indent}- ${indent && line.kind === 'action' ? '[ ] ' : ''}${lineWords(line, words)}${assigned(line, words)}`,
+      `${indent}- ${indent && line.kind === 'action' ? '[ ] ' : ''}${lineText(line, words)}${ownerAndDueSuffix(line, words)}`,
   )
 
 /** One board line as a Markdown list item, in the draft's format. */
 export const lineMarkdown = (line: DraftLine, indent = ''): string =>
-  bullets([line], linked(escapeMarkdown), indent).join('')
+  bullets([line], withAutolinks(escapeMarkdown), indent).join('')
 
-function lineWords({ kind, text }: DraftLine, words: Words): string {
+function lineText({ kind, text }: DraftLine, words: Escaper): string {
   return words.links && kind === 'link' && isWebUrl(text) ? linkLine(text) : words(text)
 }
 
 /** Formats an action's owner and due date, such as " (Ana, by December 1)". */
-function assigned({ owner, due }: DraftLine, words: Words): string {
+function ownerAndDueSuffix({ owner, due }: DraftLine, words: Escaper): string {
   const parts = [owner && words(owner), due && `by ${formatShortDay(new Date(due), 'UTC')}`].filter(Boolean)
   return parts.length > 0 ? ` (${parts.join(', ')})` : ''
 }
 
-const together = (topic: DraftTopic, words: Words) =>
+const mergedTopicsLine = (topic: DraftTopic, words: Escaper) =>
   topic.merged?.length ? `Together with: ${topic.merged.map(words).join('; ')}` : ''
 
 const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [counted(votes, 'vote')])
@@ -129,18 +133,18 @@ const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [counted(votes
  * Formats a question as a block quote, so that its headings and checkboxes don't become topics or actions. Its Markdown
  * is escaped if it would be slow to parse.
  */
-function quotation(question: string, words: Words, indent = ''): string {
+function quotation(question: string, words: Escaper, indent = ''): string {
   const lines = question.trim().split(/\r\n?|\n/)
   const isCheap = words.links && !isTooSlowToParse(question)
   return lines.map((line) => `${indent}> ${isCheap ? line : words(line)}`.trimEnd()).join('\n')
 }
 
-function discussed(topic: DraftTopic, words: Words): string[] {
+function discussedTopicBlocks(topic: DraftTopic, words: Escaper): string[] {
   const of = (kind: DraftLine['kind']) => topic.lines.filter((line) => line.kind === kind)
   const blocks = [
     `## ${words(topic.title)}`,
     `*${[...votesOf(topic), timeSpent(topic.spentMs), ...(topic.table ? [`table ${topic.table}`] : [])].join(', ')}*`,
-    together(topic, words),
+    mergedTopicsLine(topic, words),
     ...(topic.questions ?? []).map((question) => quotation(question, words)),
     bullets(of('note'), words).join('\n'),
   ]
@@ -151,33 +155,33 @@ function discussed(topic: DraftTopic, words: Words): string[] {
   return blocks.filter(Boolean)
 }
 
-function undiscussed(topics: readonly DraftTopic[], words: Words, heading: string): string[] {
+function undiscussedTopicBlocks(topics: readonly DraftTopic[], words: Escaper, heading: string): string[] {
   if (topics.length === 0) return []
   const items = topics
     .toSorted((a, b) => (b.votes ?? 0) - (a.votes ?? 0))
     .flatMap((topic) => [
       `- ${[words(topic.title), ...votesOf(topic).map((votes) => `(${votes})`)].join(' ')}`,
       ...(topic.questions ?? []).map((question) => quotation(question, words, '  ')),
-      ...(topic.merged?.length ? [`  - ${together(topic, words)}`] : []),
+      ...(topic.merged?.length ? [`  - ${mergedTopicsLine(topic, words)}`] : []),
       ...bullets(topic.lines, words, '  '),
     ])
   return [`## ${heading}`, items.join('\n')]
 }
 
 /** The closing round's section. The notes page shows this heading's takeaways at the top, and not as a topic. */
-function closingRound(takeaways: readonly string[], words: Words): string[] {
+function closingRoundBlocks(takeaways: readonly string[], words: Escaper): string[] {
   return takeaways.length > 0 ? ['## Takeaways', takeaways.map((text) => `- ${words(text)}`).join('\n')] : []
 }
 
-const unasked = (topics: readonly DraftTopic[]) => topics.map((topic) => ({ ...topic, questions: [] }))
+const withoutQuestions = (topics: readonly DraftTopic[]) => topics.map((topic) => ({ ...topic, questions: [] }))
 
-function fitting(blocks: readonly string[], longest: number): string[] {
+function truncateBlocks(blocks: readonly string[], longest: number): string[] {
   let length = 0
   const fits = blocks.findIndex((block) => {
     length += block.length + 2
     return length > longest
   })
-  return fits < 0 ? [...blocks] : [...blocks.slice(0, fits), cut]
+  return fits < 0 ? [...blocks] : [...blocks.slice(0, fits), truncationNotice]
 }
 
 /**
@@ -203,18 +207,18 @@ export function draftMarkdown(
   const taken = topics.filter((topic) => topic.discussedOrder !== null)
   const inOrder = taken.toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0))
   const left = topics.filter((topic) => topic.discussedOrder === null)
-  const write = (asText: Words) => {
-    const words = style.links ? linked(asText) : (text: string) => asText(text).trim()
+  const write = (asText: Escaper) => {
+    const words = style.links ? withAutolinks(asText) : (text: string) => asText(text).trim()
     const blocksOf = (first: readonly DraftTopic[], rest: readonly DraftTopic[]) => [
-      ...first.flatMap((topic) => discussed(topic, words)),
-      ...closingRound(closing, words),
-      ...undiscussed(rest, words, style.left ?? notReachedHeading),
+      ...first.flatMap((topic) => discussedTopicBlocks(topic, words)),
+      ...closingRoundBlocks(closing, words),
+      ...undiscussedTopicBlocks(rest, words, style.left ?? notReachedHeading),
     ]
     // If the draft is too long, drop questions before notes, starting with those of topics that were not discussed.
-    const withQuestions = [blocksOf(inOrder, left), blocksOf(inOrder, unasked(left))]
+    const withQuestions = [blocksOf(inOrder, left), blocksOf(inOrder, withoutQuestions(left))]
     const blocks =
       withQuestions.find((all) => all.join('\n\n').length + 2 <= style.longest) ??
-      fitting(blocksOf(unasked(inOrder), unasked(left)), style.longest)
+      truncateBlocks(blocksOf(withoutQuestions(inOrder), withoutQuestions(left)), style.longest)
     return blocks.length > 0 ? `${blocks.join('\n\n')}\n` : ''
   }
   const draft = write(escapeMarkdown)

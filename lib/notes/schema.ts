@@ -14,7 +14,7 @@ const photo = z.object({
   alt: prose('What a photo shows', 300, 'one'),
 })
 
-const wholeNumber = 'Enter a number, such as 12.'
+const wholeNumberMessage = 'Enter a number, such as 12.'
 
 export const notesBody = z.object({
   markdown: prose('The text', 40_000),
@@ -22,7 +22,13 @@ export const notesBody = z.object({
   photos: z.array(photo).max(maxPhotos, `You can add up to ${maxPhotos} photos.`).optional(),
   recordingUrl: removable(webAddress),
   slidesUrl: removable(webAddress),
-  came: removable(z.coerce.number(wholeNumber).int(wholeNumber).min(1, wholeNumber).max(100_000, wholeNumber)),
+  came: removable(
+    z.coerce
+      .number(wholeNumberMessage)
+      .int(wholeNumberMessage)
+      .min(1, wholeNumberMessage)
+      .max(100_000, wholeNumberMessage),
+  ),
   board: z
     .object({ notesHidden: z.boolean().exactOptional(), chathamHouse: z.boolean().exactOptional() })
     .optional()

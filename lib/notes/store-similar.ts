@@ -39,7 +39,7 @@ export type DiscussedTopicMatch = { title: string; date: string; slug: string }
  * SQL for topics of earlier events: headings in their notes, and topics discussed on their boards. Includes only events
  * with published notes, and no topics that a moderator has hidden or the author has deleted.
  */
-const talked = (only: Prisma.Sql) => Prisma.sql`
+const discussedTopicsSql = (only: Prisma.Sql) => Prisma.sql`
   SELECT t.title, e.id AS "eventId", e.slug, e.date, e."startsAt"
   FROM (
     SELECT "eventId", title FROM "NotesTopic" WHERE ${only}
@@ -56,7 +56,7 @@ const talked = (only: Prisma.Sql) => Prisma.sql`
  */
 export async function findSimilarDiscussed(
   tx: Tx,
-  but: string,
+  exceptEventId: string,
   words: string,
   limit: number,
 ): Promise<DiscussedTopicMatch[]> {
@@ -64,17 +64,17 @@ export async function findSimilarDiscussed(
   return tx.$queryRaw<DiscussedTopicMatch[]>`
     SELECT title, date, slug FROM (
       SELECT DISTINCT ON ("eventId") *, ${similarityOf(title, words)} AS likeness
-      FROM (${talked(isSimilarTitle(title, words))}) found
-      WHERE "eventId" <> ${but}::uuid
+      FROM (${discussedTopicsSql(isSimilarTitle(title, words))}) found
+      WHERE "eventId" <> ${exceptEventId}::uuid
       ORDER BY "eventId", likeness DESC, title
     ) best
     ORDER BY likeness DESC, "startsAt" DESC, slug LIMIT ${limit}`
 }
 
 /** Topics from earlier events, latest event first. */
-export async function listDiscussedTitles(tx: Tx, but: string, limit: number): Promise<DiscussedTitle[]> {
+export async function listDiscussedTitles(tx: Tx, exceptEventId: string, limit: number): Promise<DiscussedTitle[]> {
   return tx.$queryRaw<DiscussedTitle[]>`
-    SELECT title, "eventId" AS "meetingId" FROM (${talked(Prisma.sql`true`)}) found
-    WHERE "eventId" <> ${but}::uuid
+    SELECT title, "eventId" AS "meetingId" FROM (${discussedTopicsSql(Prisma.sql`true`)}) found
+    WHERE "eventId" <> ${exceptEventId}::uuid
     ORDER BY "startsAt" DESC, "eventId", title LIMIT ${limit}`
 }

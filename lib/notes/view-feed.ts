@@ -15,7 +15,7 @@ export type FeedItem = {
 export type FeedView = { name: string; about: string; home: string; items: readonly FeedItem[] }
 
 /** Escapes text for XML, after removing the characters that XML 1.0 forbids even when escaped. */
-const xml = (text: string) =>
+const escapeXml = (text: string) =>
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the characters to remove
   escapeHtml(text.toWellFormed().replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, ''))
 
@@ -27,22 +27,22 @@ const changedAt = ({ items }: FeedView) =>
 export function toAtom(feed: FeedView, self: string): string {
   const entries = feed.items.map(
     ({ id, url, title, text, publishedAt, updatedAt }) => `  <entry>
-    <id>${xml(id)}</id>
-    <title>${xml(title)}</title>
-    <link href="${xml(url)}"/>
+    <id>${escapeXml(id)}</id>
+    <title>${escapeXml(title)}</title>
+    <link href="${escapeXml(url)}"/>
 ${publishedAt ? `    <published>${publishedAt.toISOString()}</published>\n` : ''}    <updated>${updatedAt.toISOString()}</updated>
-    <summary>${xml(text)}</summary>
+    <summary>${escapeXml(text)}</summary>
   </entry>
 `,
   )
   return `<?xml version="1.0" encoding="utf-8"?>
 <feed xmlns="http://www.w3.org/2005/Atom">
-  <id>${xml(self)}</id>
-  <title>${xml(feed.name)}</title>
-${feed.about ? `  <subtitle>${xml(feed.about)}</subtitle>\n` : ''}  <link rel="self" type="application/atom+xml" href="${xml(self)}"/>
-  <link href="${xml(feed.home)}"/>
+  <id>${escapeXml(self)}</id>
+  <title>${escapeXml(feed.name)}</title>
+${feed.about ? `  <subtitle>${escapeXml(feed.about)}</subtitle>\n` : ''}  <link rel="self" type="application/atom+xml" href="${escapeXml(self)}"/>
+  <link href="${escapeXml(feed.home)}"/>
   <updated>${changedAt(feed)}</updated>
-  <author><name>${xml(feed.name)}</name></author>
+  <author><name>${escapeXml(feed.name)}</name></author>
 ${entries.join('')}</feed>
 `
 }
@@ -73,13 +73,13 @@ export function toJsonFeed(feed: FeedView, self: string): string {
 export type SitemapPage = { url: string; changedAt: Date | null }
 
 /** The most URLs that the sitemap protocol allows in one file. */
-const mostPages = 50_000
+const maxSitemapUrls = 50_000
 
 /** Formats the sitemap as XML (sitemaps.org). Pages beyond the protocol's limit are left out. */
 export function toSitemap(pages: readonly SitemapPage[]): string {
-  const entries = pages.slice(0, mostPages).map(({ url, changedAt: at }) => {
+  const entries = pages.slice(0, maxSitemapUrls).map(({ url, changedAt: at }) => {
     const changed = at ? `<lastmod>${at.toISOString()}</lastmod>` : ''
-    return `  <url><loc>${xml(url)}</loc>${changed}</url>\n`
+    return `  <url><loc>${escapeXml(url)}</loc>${changed}</url>\n`
   })
   return `<?xml version="1.0" encoding="utf-8"?>
 <urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">
