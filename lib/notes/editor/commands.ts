@@ -17,10 +17,15 @@ import type { AutosaveInput, TextRef } from './schema.ts'
 
 /** Stores the text that the actor is typing, visible only to them. Never changes the saved text. */
 export async function autosaveText(actor: Actor, ref: TextRef, input: AutosaveInput): Promise<Result<null>> {
-  return keepTyped(actor, ref, input, false)
+  return storeAutosave(actor, ref, input, false)
 }
 
-async function keepTyped(actor: Actor, ref: TextRef, input: AutosaveInput, setAside: boolean): Promise<Result<null>> {
+async function storeAutosave(
+  actor: Actor,
+  ref: TextRef,
+  input: AutosaveInput,
+  setAside: boolean,
+): Promise<Result<null>> {
   return transaction(async (tx) => {
     const text = await loadEditableText(tx, actor, ref)
     if (!text.ok) return text
@@ -66,10 +71,10 @@ export async function restoreVersion(
   const found = await getVersion(actor, ref, id)
   if (!found.ok) return found
   const text = await loadEditableText(db(), actor, ref)
-  const isKept = text.ok && text.value.owner && (await hasVersion(db(), text.value.owner, typed.markdown))
+  const isInHistory = text.ok && text.value.owner && (await hasVersion(db(), text.value.owner, typed.markdown))
   // Use a new form id, because the form's next autosave would otherwise replace this one.
-  const kept = isKept ? ok(null) : await keepTyped(actor, ref, { ...typed, formId: newId() }, true)
-  return kept.ok ? ok(found.value.markdown) : kept
+  const stored = isInHistory ? ok(null) : await storeAutosave(actor, ref, { ...typed, formId: newId() }, true)
+  return stored.ok ? ok(found.value.markdown) : stored
 }
 
 /** Stores a picture for a text and returns its URL. The picture becomes public when the text does. */

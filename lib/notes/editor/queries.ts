@@ -25,10 +25,14 @@ import { type WithdrawnLineFilters, withdrawnLineFilters } from './rules.ts'
 import type { TextRef } from './schema.ts'
 
 /** `owner` is null for a text without versions. `saved` is empty before the first save. */
-type OpenText = { editorId: string; owner: VersionOwner | null; saved: string }
+type EditableText = { editorId: string; owner: VersionOwner | null; saved: string }
 
 /** Loads the saved text that an editor works on. Fails unless the actor may edit it. */
-export async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: TextRef): Promise<Result<OpenText>> {
+export async function loadEditableText(
+  tx: Tx,
+  actor: Actor,
+  { textKind, textId }: TextRef,
+): Promise<Result<EditableText>> {
   if (actor.kind !== 'member')
     return fail('unauthenticated', 'sign-in-first', 'You’re signed out. Sign in again in a new tab.')
   const editorId = actor.id
@@ -47,7 +51,7 @@ export async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId 
 }
 
 /** Builds the filters that remove withdrawn board lines. Texts without a board get filters that change nothing. */
-async function readWithdrawn({ owner, saved }: OpenText): Promise<WithdrawnLineFilters> {
+async function readWithdrawnLineFilters({ owner, saved }: EditableText): Promise<WithdrawnLineFilters> {
   const eventId = owner?.notesId
   const board = eventId ? await readBoardNotes(db(), eventId) : null
   if (!eventId || !board) return { fromTyped: (markdown) => markdown, fromVersion: (markdown) => markdown }
@@ -63,7 +67,10 @@ export async function getTextHistory(actor: Actor, ref: TextRef): Promise<TextHi
   if (!text.ok || !text.value.owner) return none
   const { owner, editorId, saved } = text.value
   const unsaved = await readUnsaved(db(), owner, editorId)
-  const typed = unsaved && { ...unsaved, markdown: (await readWithdrawn(text.value)).fromTyped(unsaved.markdown) }
+  const typed = unsaved && {
+    ...unsaved,
+    markdown: (await readWithdrawnLineFilters(text.value)).fromTyped(unsaved.markdown),
+  }
   const resumed = typed?.markdown === saved ? null : typed
   const versions = (await listVersions(db(), owner, editorId)).filter(({ id }) => id !== resumed?.id)
   return { ...none, versions, resumed }
@@ -80,7 +87,7 @@ export async function getVersion(
   const { owner, editorId } = text.value
   const found = owner && isId(id) ? await readVersion(db(), owner, editorId, id) : null
   if (!found) return fail('not-found', 'no-such-version', 'We no longer have that version.')
-  return ok({ ...found, markdown: (await readWithdrawn(text.value)).fromVersion(found.markdown) })
+  return ok({ ...found, markdown: (await readWithdrawnLineFilters(text.value)).fromVersion(found.markdown) })
 }
 
 /**
@@ -99,7 +106,7 @@ export async function mergeWithSaved(
   if (!text.ok) return text
   const { owner, saved } = text.value
   const base = owner && (await readRevision(db(), owner, typed.revision))
-  const { fromTyped, fromVersion } = await readWithdrawn(text.value)
+  const { fromTyped, fromVersion } = await readWithdrawnLineFilters(text.value)
   const mine = fromTyped(typed.markdown)
   if (base === null) return ok({ markdown: mine, changes: compareTexts(mine, saved), outcome: 'separate' })
   // A draft is empty while its board is reopened. Merging that would delete the editor's text.

@@ -16,9 +16,10 @@ const headings = [notReachedHeading, ...lineGroups.map(({ heading }) => heading)
 ])
 
 /** A draft line without its vote count and duration, which can change while its text stays the same. */
-const wordsOf = (line: string) => line.trim().replace(/ \([\d,]+ votes?\)$|^\*[\d,]+ votes?, .*\*$/, '')
+const comparableLine = (line: string) => line.trim().replace(/ \([\d,]+ votes?\)$|^\*[\d,]+ votes?, .*\*$/, '')
 
-const wordsIn = (texts: readonly string[]) => new Set(texts.flatMap((text) => text.split('\n').map(wordsOf)))
+const comparableLines = (texts: readonly string[]) =>
+  new Set(texts.flatMap((text) => text.split('\n').map(comparableLine)))
 
 /** Builds filters for the lines that were hidden, withdrawn or renamed on a board since its earlier `drafts`. */
 export function withdrawnLineFilters(
@@ -33,11 +34,11 @@ export function withdrawnLineFilters(
       closing,
     ),
   )
-  const [current, drafted] = [wordsIn([saved, ...now, ...headings, '']), wordsIn(drafts)]
+  const [current, drafted] = [comparableLines([saved, ...now, ...headings, '']), comparableLines(drafts)]
   const without = (isGone: (words: string) => boolean) => (markdown: string) =>
     markdown
       .split('\n')
-      .filter((line) => current.has(wordsOf(line)) || !isGone(wordsOf(line)))
+      .filter((line) => current.has(comparableLine(line)) || !isGone(comparableLine(line)))
       .join('\n')
   return {
     fromTyped: without((words) => drafted.has(words)),
