@@ -7,16 +7,16 @@ const pageQuery = z.object({ page: pageNumber.default(1) })
 const next = z.int().min(2).optional().describe('The number of the next page. Missing on the last page.')
 const url = z.string().describe('A path on this site.')
 
-const named = z.strictObject({ id: z.uuid(), slug: z.string(), title: z.string(), url })
+const namedItem = z.strictObject({ id: z.uuid(), slug: z.string(), title: z.string(), url })
 
-const topic = named.extend({ date: z.iso.date(), event: named })
+const topic = namedItem.extend({ date: z.iso.date(), event: namedItem })
 
 const topicDetails = topic.extend({
   text: z.string().describe('The topic’s section of the notes, as plain text.'),
   takeaways: z.array(z.string()),
   links: z.array(z.strictObject({ label: z.string(), url: z.string() })).describe('All web links in the topic’s text.'),
   library: z
-    .array(named.omit({ id: true }).extend({ kind: z.enum(['resource', 'page']) }))
+    .array(namedItem.omit({ id: true }).extend({ kind: z.enum(['resource', 'page']) }))
     .describe('The resources and pages of the library that the topic links to.'),
   earlier: z.array(topic).describe('Up to five earlier discussions of the same subject, nearest in time first.'),
   later: z.array(topic).describe('Up to five later discussions of the same subject, nearest in time first.'),
@@ -25,10 +25,10 @@ const topicDetails = topic.extend({
 const notes = z.strictObject({
   url,
   date: z.iso.date(),
-  event: named,
+  event: namedItem,
   publishedAt: z.iso.datetime().nullable(),
   updatedAt: z.iso.datetime(),
-  topics: z.array(named),
+  topics: z.array(namedItem),
 })
 
 export type ApiTopic = z.output<typeof topic>

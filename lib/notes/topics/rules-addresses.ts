@@ -7,9 +7,9 @@ export type SavedTopic = { id: string; slug: string; formerSlugs: string[]; titl
 /** A topic to save, with its slug. It has an id if it matches a saved topic. */
 export type TopicWithSlug = Section & { id?: string; slug: string; formerSlugs: string[] }
 
-const mostFormerSlugs = 20
+const maxFormerSlugs = 20
 /** Limits the similarity search, which compares every changed topic with every saved one. */
-const mostCompared = 100
+const maxCompared = 100
 
 /**
  * Assigns ids and slugs to the topics of edited notes. A topic keeps its id when it is moved, renamed or rewritten. Its
@@ -21,7 +21,7 @@ export function assignTopicSlugs(
   saved: readonly SavedTopic[],
   arePublic: boolean,
 ): TopicWithSlug[] {
-  const earlier = recognize(sections, saved)
+  const earlier = matchSavedTopics(sections, saved)
   const keptSlug = (section: Section) => {
     const before = earlier.get(section)
     return before?.slug && topicSlugOf(before.title) === topicSlugOf(section.title) ? before.slug : null
@@ -35,14 +35,14 @@ export function assignTopicSlugs(
     const formerSlugs = arePublic
       ? [...new Set([...before.formerSlugs, before.slug])].filter((former) => former !== '' && former !== slug)
       : before.formerSlugs
-    return { ...section, id: before.id, slug, formerSlugs: formerSlugs.slice(-mostFormerSlugs) }
+    return { ...section, id: before.id, slug, formerSlugs: formerSlugs.slice(-maxFormerSlugs) }
   })
 }
 
 type Words = Pick<Section, 'title' | 'text'>
 
 /** Matches each section to a saved topic: an identical one, else one with the same title, else the most similar. */
-function recognize(sections: readonly Section[], saved: readonly SavedTopic[]): Map<Section, SavedTopic> {
+function matchSavedTopics(sections: readonly Section[], saved: readonly SavedTopic[]): Map<Section, SavedTopic> {
   const found = new Map<Section, SavedTopic>()
   const left = new Set(saved)
   const open = () => sections.filter((section) => !found.has(section))
@@ -53,13 +53,13 @@ function recognize(sections: readonly Section[], saved: readonly SavedTopic[]): 
     const same = Map.groupBy(left, keyOf)
     for (const section of open()) pair(section, same.get(keyOf(section))?.shift())
   }
-  const before = [...left].slice(0, mostCompared).map((topic) => ({ topic, ...wordsOf(topic) }))
+  const before = [...left].slice(0, maxCompared).map((topic) => ({ topic, ...wordsOf(topic) }))
   const candidates = open()
-    .slice(0, mostCompared)
+    .slice(0, maxCompared)
     .flatMap((section) => {
       const now = wordsOf(section)
       return before.flatMap(({ topic, title, text }) => {
-        const [inTitle, inText] = [overlap(now.title, title), overlap(now.text, text)]
+        const [inTitle, inText] = [wordOverlap(now.title, title), wordOverlap(now.text, text)]
         const stayed = sections.indexOf(section) === saved.indexOf(topic) && section.text === topic.text
         return inTitle >= 0.5 || inText > 0.5 || stayed ? [{ section, topic, likeness: inTitle + inText }] : []
       })
@@ -74,7 +74,7 @@ function wordsOf({ title, text }: Words): Record<keyof Words, Set<string>> {
 }
 
 /** The share of words that two texts have in common, from 0 to 1. */
-function overlap(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
+function wordOverlap(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
   const shared = [...a].filter((word) => b.has(word)).length
   return shared === 0 ? 0 : (2 * shared) / (a.size + b.size)
 }

@@ -6,10 +6,10 @@ import { notReachedHeading } from '#lib/notes/rules'
 /** A topic's section in the notes. `firstBlock` (its heading) and `lastBlock` are indexes into the tree's children. */
 export type Section = { title: string; text: string; firstBlock: number; lastBlock: number }
 
-const squeezed = (text: string) => text.replace(/\s+/g, ' ').trim()
+const collapseWhitespace = (text: string) => text.replace(/\s+/g, ' ').trim()
 
 /** Headings that structure the notes and are not topics. */
-const noTopic = /^(?:agenda|attendees|decisions|links|notes|resources|summary|takeaways|topics):?$/i
+const structuralHeading = /^(?:agenda|attendees|decisions|links|notes|resources|summary|takeaways|topics):?$/i
 
 const isFootnotes = (node: RootContent) => node.type === 'element' && 'dataFootnotes' in node.properties
 
@@ -18,18 +18,18 @@ type Heading = { level: number; title: string; block: number }
 function headingsOf(tree: Root): Heading[] {
   return tree.children.flatMap((node, block) =>
     node.type === 'element' && /^h[1-6]$/.test(node.tagName)
-      ? [{ level: Number(node.tagName[1]), title: squeezed(textOf(node)), block }]
+      ? [{ level: Number(node.tagName[1]), title: collapseWhitespace(textOf(node)), block }]
       : [],
   )
 }
 
-const namesSubject = ({ title }: Heading) =>
-  title !== '' && title !== notReachedHeading && !noTopic.test(title) && !actionsHeading.test(title)
+const isTopicHeading = ({ title }: Heading) =>
+  title !== '' && title !== notReachedHeading && !structuralHeading.test(title) && !actionsHeading.test(title)
 
 /** Whether a heading is a parent of the topics: "Topics" or the like, or a single `# Title` at the start. */
 function isAboveTopics(heading: Heading, at: number, all: readonly Heading[]): boolean {
   const next = all[at + 1]
-  if (!next || next.level <= heading.level || !namesSubject(next)) return false
+  if (!next || next.level <= heading.level || !isTopicHeading(next)) return false
   const isTitle = at === 0 && heading.level === 1 && all.every(({ level }, other) => other === 0 || level > 1)
   return isTitle || /^(?:agenda|notes|topics):?$/i.test(heading.title)
 }
@@ -40,13 +40,13 @@ export function topicSectionsOf(tree: Root): Section[] {
   const end = tree.children.findLastIndex((node) => !isFootnotes(node)) + 1
   const below = all.filter((heading, at) => !isAboveTopics(heading, at, all))
   // With "## Topics", "### Raft", "## Actions", topics are at level 3. With "## Actions", "### Ana", there are none.
-  const headings = below.length < all.length ? below.filter(namesSubject) : below
+  const headings = below.length < all.length ? below.filter(isTopicHeading) : below
   const level = Math.min(...headings.map((heading) => heading.level))
   const starts = all.filter((heading) => heading.level <= level)
   return starts.flatMap((heading, at) => {
-    if (heading.level < level || !namesSubject(heading)) return []
+    if (heading.level < level || !isTopicHeading(heading)) return []
     const next = starts[at + 1]?.block ?? end
-    const text = squeezed(
+    const text = collapseWhitespace(
       tree.children
         .slice(heading.block + 1, next)
         .map(textOf)

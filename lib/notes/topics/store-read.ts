@@ -4,7 +4,7 @@ import { Prisma } from '#lib/db/generated/client'
 import { subjectMatchCriteria } from './rules-subject.ts'
 import type { TopicItem } from './view.ts'
 
-const item = Prisma.sql`t."id", t."slug", t."title", t."day", json_build_object('id', e."id", 'slug', e."slug", 'title', e."title") AS "event"`
+const topicItemColumns = Prisma.sql`t."id", t."slug", t."title", t."day", json_build_object('id', e."id", 'slug', e."slug", 'title', e."title") AS "event"`
 
 type Range = { skip: number; take: number }
 
@@ -15,7 +15,7 @@ export async function readTopic(tx: Tx, which: { id: string } | { path: string }
   const id =
     'id' in which ? Prisma.sql`${which.id}::uuid` : Prisma.sql`(SELECT "id" FROM link_target(name_key(${which.path})))`
   const [row] = await tx.$queryRaw<TopicRow[]>`
-    SELECT ${item}, t."subject", t."firstBlock", jsonb_path_query_array(n."tree", '$.children[$first to $last]',
+    SELECT ${topicItemColumns}, t."subject", t."firstBlock", jsonb_path_query_array(n."tree", '$.children[$first to $last]',
              jsonb_build_object('first', t."firstBlock", 'last', t."lastBlock")) AS "blocks"
       FROM "NotesTopic" t JOIN "Notes" n USING ("eventId") JOIN "Event" e ON e."id" = t."eventId"
      WHERE t."id" = ${id} AND t."day" IS NOT NULL`
@@ -33,7 +33,7 @@ export async function listHeadings(tx: Tx, eventId: string): Promise<{ slug: str
 }
 
 /** The most rows to examine among the longer titles that match a subject. */
-const mostLonger = 300
+const maxLongerMatches = 300
 
 /**
  * Earlier or later discussions of a topic’s subject at other events, nearest in time first. Leaves out topics that a
@@ -54,7 +54,7 @@ export async function listDiscussions(
   const isOnSide = Prisma.sql`"day" IS NOT NULL AND "day" ${beyond}= ${of.day}
     AND ("day" <> ${of.day} OR (${start}, "eventId") ${beyond} (${startOf(ownId)}, ${ownId}))`
   return tx.$queryRaw<TopicItem[]>`
-    SELECT ${item} FROM (
+    SELECT ${topicItemColumns} FROM (
       SELECT * FROM (
         SELECT near.* FROM unnest(${parts}::text[]) part, LATERAL (
           SELECT "id", "slug", "title", "day", "eventId" FROM "NotesTopic"
@@ -62,7 +62,7 @@ export async function listDiscussions(
         UNION
         (SELECT "id", "slug", "title", "day", "eventId" FROM "NotesTopic"
           WHERE string_to_array("subject", ' ') @> ${stems}::text[] AND ${isOnSide}
-            AND cardinality(string_to_array("subject", ' ')) <= ${longest} LIMIT ${mostLonger})
+            AND cardinality(string_to_array("subject", ' ')) <= ${longest} LIMIT ${maxLongerMatches})
       ) matching ORDER BY "day" ${order}, ${start} ${order}, "id" LIMIT ${limit}
     ) t JOIN "Event" e ON e."id" = t."eventId"
     WHERE t."title" <> ALL (ARRAY(SELECT h."title" FROM "Topic" h WHERE h."boardId" = t."eventId" AND (h."hidden" OR h."takenBack")))
@@ -73,7 +73,7 @@ export async function listDiscussions(
 /** The topics of published notes: those of the latest event first, in the order of its notes. */
 export async function listTopics(tx: Tx, { skip, take }: Range): Promise<TopicItem[]> {
   return tx.$queryRaw<TopicItem[]>`
-    SELECT ${item} FROM "Event" e JOIN "NotesTopic" t ON t."eventId" = e."id" WHERE t."day" IS NOT NULL
+    SELECT ${topicItemColumns} FROM "Event" e JOIN "NotesTopic" t ON t."eventId" = e."id" WHERE t."day" IS NOT NULL
      ORDER BY e."startsAt" DESC, e."id", t."position" OFFSET ${skip} LIMIT ${take}`
 }
 

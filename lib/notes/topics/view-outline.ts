@@ -42,23 +42,23 @@ export type Outline = { lead: Element[]; digest: { text: string; anchor: string 
 export function outlineOf(tree: Root, known: LibraryItemsByHref): Outline {
   const lead: Element[] = []
   const chapters: Chapter[] = []
-  const addLoose = (nodes: RootContent[]) => {
+  const addTextBetweenTopics = (nodes: RootContent[]) => {
     const parts = partsOf(nodes)
     const leads = (part: NotesPart) => part.kind === 'takeaways' && part.isTitled
     lead.push(...parts.filter(leads).flatMap(({ blocks }) => blocks))
     const rest = parts.filter((part) => !leads(part))
-    if (rest.length > 0) chapters.push({ topic: null, parts: shown(rest, known) })
+    if (rest.length > 0) chapters.push({ topic: null, parts: toShownParts(rest, known) })
   }
   let from = 0
   for (const { title, firstBlock, lastBlock } of topicSectionsOf(tree)) {
     // A heading such as "Key takeaways" has its own page like a topic, but is shown at the top instead.
     if (partKindOfLabel(title)) continue
-    addLoose(tree.children.slice(from, firstBlock))
+    addTextBetweenTopics(tree.children.slice(from, firstBlock))
     from = lastBlock + 1
     const { parts, ...facts } = topicBodyOf(tree.children.slice(firstBlock + 1, from), known)
     chapters.push({ topic: { title, heading: tree.children[firstBlock] as Element, ...facts }, parts })
   }
-  addLoose(tree.children.slice(from))
+  addTextBetweenTopics(tree.children.slice(from))
   return { lead, digest: lead.length > 0 ? [] : chapters.flatMap(digestOf), chapters }
 }
 
@@ -80,14 +80,15 @@ export function topicBodyOf(nodes: readonly RootContent[], known: LibraryItemsBy
   const [first] = blocks
   const line = first?.tagName === 'p' && isPlain(first) ? factsLine.exec(blockTextOf(first)) : null
   const below = line ? blocks.slice(1) : blocks
-  const asks = (block: Element) => block.tagName === 'blockquote' || blockTextOf(block).startsWith('Together with: ')
-  const end = below.findIndex((block) => !asks(block))
+  const isQuestionBlock = (block: Element) =>
+    block.tagName === 'blockquote' || blockTextOf(block).startsWith('Together with: ')
+  const end = below.findIndex((block) => !isQuestionBlock(block))
   const question = end < 0 ? below : below.slice(0, end)
   const parts = partsOf(below.slice(question.length))
   return {
     votes: line?.[1] ? Number(line[1].replaceAll(',', '')) : null,
     facts: line?.[0].replaceAll(', ', ' · ') ?? '',
-    parts: shown(question.length > 0 ? [{ kind: 'question', blocks: question }, ...parts] : parts, known),
+    parts: toShownParts(question.length > 0 ? [{ kind: 'question', blocks: question }, ...parts] : parts, known),
   }
 }
 
@@ -99,7 +100,7 @@ const isPlain = (node: ElementContent): boolean =>
  * Prepares parts for display. A library link on its own line is replaced by a library entry. A library link inside a
  * sentence stays, and gets an entry at the end.
  */
-function shown(parts: readonly NotesPart[], known: LibraryItemsByHref): ShownPart[] {
+function toShownParts(parts: readonly NotesPart[], known: LibraryItemsByHref): ShownPart[] {
   const all: ShownPart[] = []
   const listed = new Set<string>()
   const addEntry = (entry: LinkedLibraryItem) => {
@@ -110,7 +111,7 @@ function shown(parts: readonly NotesPart[], known: LibraryItemsByHref): ShownPar
   }
   for (const part of parts) {
     if (part.kind !== 'text') {
-      all.push({ ...part, blocks: part.blocks.map(part.kind === 'unreached' ? withQuietVotes : withBoxes) })
+      all.push({ ...part, blocks: part.blocks.map(part.kind === 'unreached' ? withStyledVotes : withStyledCheckboxes) })
       continue
     }
     const blocks = part.blocks.map((block, at) => withLeadIn(block, part.blocks[at + 1]))
@@ -171,7 +172,7 @@ function withItemTexts(list: Element, replace: (value: string) => ElementContent
 }
 
 /** Wraps the vote counts of unreached topics in a span for styling, and removes "(0 votes)". */
-const withQuietVotes = (block: Element) =>
+const withStyledVotes = (block: Element) =>
   withItemTexts(block, (value) => {
     const found = / \(((\d+) votes?)\)(?=\n?$)/.exec(value)
     if (!found) return [text(value)]
@@ -180,7 +181,7 @@ const withQuietVotes = (block: Element) =>
   })
 
 /** Wraps an action's ☐ or ☑ character in a span, so that the page can style it as a checkbox. */
-const withBoxes = (block: Element) =>
+const withStyledCheckboxes = (block: Element) =>
   withItemTexts(block, (value) =>
     /^[☐☑] /.test(value)
       ? [span(value.startsWith('☑') ? 'notes-done' : 'notes-open', value.slice(0, 2)), text(value.slice(2))]

@@ -46,7 +46,7 @@ export function partsOf(nodes: readonly RootContent[]): NotesPart[] {
     if (at < end) continue
     const kind = kindTitledBy(block, blocks[at + 1])
     if (kind) {
-      end = endOf(blocks, at)
+      end = endOfPart(blocks, at)
       parts.push({ kind, blocks: blocks.slice(at, end), isTitled: true })
     } else
       for (const [marked, run] of groupLinesBy(block, kindOfLine)) {
@@ -65,7 +65,7 @@ function kindTitledBy(block: Element, next: Element | undefined): NotesPart['kin
 }
 
 /** The index at which a titled part ends: after its last list, or else at the next heading of the same level. */
-function endOf(blocks: readonly Element[], at: number): number {
+function endOfPart(blocks: readonly Element[], at: number): number {
   const { tagName: title = 'p' } = blocks[at] ?? {}
   if (title === 'p') return at + 2
   const stops = (block: Element) =>

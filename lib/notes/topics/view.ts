@@ -44,12 +44,12 @@ export function withAnchors(
     const slug = slugs.get(block)
     const id = node.properties.id ?? (slug ? anchorOf(slug) : `h-${slugger.slug(clipped(textOf(node), 100))}`)
     const heading = { ...node, properties: { ...node.properties, id } }
-    return slug && eventSlug ? linked(heading, paths.topic(eventSlug, slug)) : heading
+    return slug && eventSlug ? linkHeading(heading, paths.topic(eventSlug, slug)) : heading
   })
   return { ...tree, children }
 }
 
-function linked(heading: Element, href: string): Element {
+function linkHeading(heading: Element, href: string): Element {
   const link = (children: Element['children']): Element => ({
     type: 'element',
     tagName: 'a',
