@@ -23,12 +23,12 @@ import * as store from './store.ts'
  * both have confirmed. The rows, emails and response are the same if the new address is taken, so that no one learns
  * who has an account.
  */
-export async function requestAddressChange(actor: Actor, wish: { email: string }): Promise<Result<null>> {
+export async function requestAddressChange(actor: Actor, input: { email: string }): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
     const person = await lockPerson(tx, actor.id)
     if (!person) return signInFirst()
-    if (person.email === wish.email) {
+    if (person.email === input.email) {
       const message = 'That’s already your email address.'
       return fail('invalid', 'same-address', message, { fields: { email: [message] } })
     }
@@ -36,11 +36,11 @@ export async function requestAddressChange(actor: Actor, wish: { email: string }
     await store.endAddressChanges(tx, person.id, now)
     const expiresAt = new Date(now.getTime() + addressChangeHours * 3_600_000)
     const { sessionId } = actor
-    const wanted = { personId: person.id, sessionId, oldEmail: person.email, newEmail: wish.email, expiresAt }
+    const wanted = { personId: person.id, sessionId, oldEmail: person.email, newEmail: input.email, expiresAt }
     const changeId = await store.createAddressChange(tx, wanted)
     const mail = { payload: { changeId }, limit: 'address' } as const
     await enqueueMail(tx, { kind: 'address-from', to: person.email, ...mail })
-    await enqueueMail(tx, { kind: 'address-to', to: wish.email, ...mail })
+    await enqueueMail(tx, { kind: 'address-to', to: input.email, ...mail })
     return ok(null)
   })
 }
@@ -73,7 +73,7 @@ export async function findAddressChangeByToken(
  * Confirms or refuses an email change from one of the two addresses. The second confirmation applies it. Idempotent.
  */
 export async function answerAddressChange(act: { token: string; action: 'confirm' | 'refuse' }): Promise<Result<null>> {
-  const work = (tx: Tx) => answer(tx, act)
+  const work = (tx: Tx) => confirmOrRefuse(tx, act)
   try {
     return await transaction(work)
   } catch (error) {
@@ -83,7 +83,7 @@ export async function answerAddressChange(act: { token: string; action: 'confirm
   }
 }
 
-async function answer(
+async function confirmOrRefuse(
   tx: Tx,
   { token, action }: { token: string; action: 'confirm' | 'refuse' },
 ): Promise<Result<null>> {

@@ -46,7 +46,7 @@ export async function isEmailTaken(tx: Tx, email: string): Promise<boolean> {
 }
 
 /** Kinds of email that verify or concern one specific address, and so are never redirected to a new one. */
-const forOneAddress: MailKind[] = [
+const addressSpecificMailKinds: MailKind[] = [
   'sign-in',
   'rsvp-request',
   'offer-request',
@@ -68,7 +68,7 @@ export async function replaceEmailAddress(tx: Tx, change: AddressChange): Promis
     UPDATE "RsvpRequest" q SET "email" = ${newEmail} FROM "Rsvp" r
      WHERE r."id" = q."rsvpId" AND r."personId" = ${personId}::uuid AND q."email" = ${oldEmail}`
   await tx.outgoingMail.updateMany({
-    where: { recipient: oldEmail, sentAt: null, droppedAt: null, kind: { notIn: forOneAddress } },
+    where: { recipient: oldEmail, sentAt: null, droppedAt: null, kind: { notIn: addressSpecificMailKinds } },
     data: { recipient: newEmail },
   })
   await tx.offer.updateMany({
