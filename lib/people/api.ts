@@ -13,8 +13,8 @@ import {
   signInLinkBody,
 } from './schema.ts'
 
-const nothing = z.strictObject({})
-const refused = { 403: ['removed'], 422: ['name-needed'] } as const
+const emptyObject = z.strictObject({})
+const signInRefusals = { 403: ['removed'], 422: ['name-needed'] } as const
 
 export const askForSignIn = operation({
   method: 'POST',
@@ -37,8 +37,8 @@ export const signInWithCode = operation({
   form: true,
   body: signInCodeBody,
   examples: [{ request: '4f9d8f52-0a4c-4a3e-9d43-6a2b8f6f1c11', code: '123456', name: 'Ana' }],
-  answers: { 200: nothing },
-  refusals: { ...refused, 409: ['sign-in-ended'], 422: ['wrong-code', 'name-needed'] },
+  answers: { 200: emptyObject },
+  refusals: { ...signInRefusals, 409: ['sign-in-ended'], 422: ['wrong-code', 'name-needed'] },
 })
 
 export const signInWithLink = operation({
@@ -49,8 +49,8 @@ export const signInWithLink = operation({
   form: true,
   body: signInLinkBody,
   examples: [{ token: 'the-token-of-the-mail', name: 'Ana' }],
-  answers: { 200: nothing },
-  refusals: { ...refused, 409: ['sign-in-ended'] },
+  answers: { 200: emptyObject },
+  refusals: { ...signInRefusals, 409: ['sign-in-ended'] },
 })
 
 export const startProviderSignIn = operation({
@@ -87,7 +87,7 @@ export const endOwnSession = operation({
   form: true,
   body: z.object({}),
   examples: [{}],
-  answers: { 200: nothing },
+  answers: { 200: emptyObject },
 })
 
 export const offerSomething = operation({
@@ -139,7 +139,7 @@ export const subscribe = operation({
   form: true,
   body: subscribeBody,
   examples: [{ email: 'ana@example.org' }],
-  answers: { 202: nothing },
+  answers: { 202: emptyObject },
   refusals: { 429: ['too-many'] },
 })
 
@@ -164,7 +164,7 @@ export const unsubscribeAtOnce = operation({
   summary: 'Unsubscribes with one click in a mail program (RFC 8058). Accepts any body and needs no cookie.',
   params: subscriptionParams,
   identify: false,
-  answers: { 200: nothing },
+  answers: { 200: emptyObject },
   refusals: { 404: ['bad-link'] },
 })
 
@@ -188,7 +188,7 @@ export const signInHere = operation({
   form: true,
   body: z.object({ role: z.enum(['organizer', 'member']) }),
   examples: [{ role: 'member' }],
-  answers: { 200: nothing },
+  answers: { 200: emptyObject },
   refusals: { 404: ['not-found', 'nobody-there'] },
 })
 
@@ -200,7 +200,7 @@ export const sendReport = operation({
   form: true,
   body: reportBody,
   examples: [{ what: 'Somebody shouted at somebody.', contact: 'ana@example.org' }],
-  answers: { 202: nothing },
+  answers: { 202: emptyObject },
 })
 
 export const answerAddressChange = operation({
@@ -212,6 +212,6 @@ export const answerAddressChange = operation({
   form: true,
   body: addressActionBody,
   examples: [{ token: 'the-token-of-the-mail', action: 'confirm' }],
-  answers: { 200: nothing },
+  answers: { 200: emptyObject },
   refusals: { 409: ['address-change-ended', 'address-taken'] },
 })

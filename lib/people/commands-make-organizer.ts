@@ -11,7 +11,7 @@ import { signInMinutes, signInScope } from './rules.ts'
 import * as store from './store.ts'
 
 /** Stored instead of a browser's hash. It matches no browser, so only the link can complete the sign-in. */
-const commandLine = 'the command line'
+const commandLineBrowser = 'the command line'
 
 /**
  * For `npm run organizer`: makes the person with this email address an organizer, creating them if needed. Returns a
@@ -21,8 +21,8 @@ export async function makeOrganizer(address: string): Promise<Result<{ email: st
   const email = parse(emailAddress, address)
   if (!email.ok) return fail('invalid', 'invalid', 'That doesn’t look like an email address.')
   return transaction(async (tx) => {
-    await promote(tx, email.value)
-    return ok({ email: email.value, link: await makeLink(tx, email.value) })
+    await promoteToOrganizer(tx, email.value)
+    return ok({ email: email.value, link: await createSignInLink(tx, email.value) })
   })
 }
 
@@ -30,11 +30,11 @@ export async function makeOrganizer(address: string): Promise<Result<{ email: st
 export async function ensureFirstOrganizer(email: string): Promise<void> {
   await transaction(async (tx) => {
     await store.lockFirstOrganizer(tx)
-    if ((await store.lockOrganizers(tx)).length === 0) await promote(tx, email)
+    if ((await store.lockOrganizers(tx)).length === 0) await promoteToOrganizer(tx, email)
   })
 }
 
-async function promote(tx: Tx, email: string): Promise<void> {
+async function promoteToOrganizer(tx: Tx, email: string): Promise<void> {
   const { person } = await store.lockPersonByEmail(tx, email, 'Organizer')
   await store.reinstateOrganizer(tx, person.id)
   await notify(tx, 'quorum_person', person.id)
@@ -42,10 +42,15 @@ async function promote(tx: Tx, email: string): Promise<void> {
   await recordAuditEntry(tx, null, { act: 'role-changed', subject: 'person', subjectId: person.id, detail })
 }
 
-async function makeLink(tx: Tx, email: string): Promise<string> {
+async function createSignInLink(tx: Tx, email: string): Promise<string> {
   const now = await clockTimestamp(tx)
   const expiresAt = new Date(now.getTime() + signInMinutes * 60_000)
-  const id = await store.createSignInRequest(tx, { email, browser: commandLine, returnTo: paths.organize(), expiresAt })
-  await store.endSignInRequests(tx, { email, browser: commandLine, except: id, now })
+  const id = await store.createSignInRequest(tx, {
+    email,
+    browser: commandLineBrowser,
+    returnTo: paths.organize(),
+    expiresAt,
+  })
+  await store.endSignInRequests(tx, { email, browser: commandLineBrowser, except: id, now })
   return env().siteUrl + paths.signInLink(makeToken(id, expiresAt, signInScope({ email })))
 }

@@ -118,15 +118,15 @@ async function giveRole(tx: Tx, actor: Member, person: Person, role: Person['rol
  * @param known - whether this browser has signed in with the email address before, which gives it its own rate limit
  */
 export async function requestSignIn(
-  wish: { email: string; to?: string | undefined },
+  input: { email: string; to?: string | undefined },
   browser: string,
   known = false,
 ): Promise<Result<{ requestId: string }>> {
   return transaction(async (tx) => {
     const now = await clockTimestamp(tx)
     const expiresAt = new Date(now.getTime() + signInMinutes * 60_000)
-    const { email } = wish
-    const id = await store.createSignInRequest(tx, { email, browser, returnTo: wish.to ?? null, expiresAt })
+    const { email } = input
+    const id = await store.createSignInRequest(tx, { email, browser, returnTo: input.to ?? null, expiresAt })
     const { dropped } = await enqueueMail(tx, {
       kind: 'sign-in',
       to: email,
@@ -135,9 +135,9 @@ export async function requestSignIn(
     })
     // Over the hourly limit no email is sent, so the previous request stays valid and the form asks for its code.
     const last = await store.lastSignInRequest(tx, { email, browser, except: id, now })
-    const stays = (dropped && last) || id
-    await store.endSignInRequests(tx, { email, browser, except: stays, now })
-    return ok({ requestId: stays })
+    const activeRequestId = (dropped && last) || id
+    await store.endSignInRequests(tx, { email, browser, except: activeRequestId, now })
+    return ok({ requestId: activeRequestId })
   })
 }
 

@@ -26,13 +26,13 @@ type Kinds =
 const addressLink = (change: AddressChange, side: AddressSide) =>
   env().siteUrl + paths.addressChange(makeToken(change.id, change.expiresAt, addressChangeScope(change, side)))
 
-const openChange = async (changeId: string) => {
+const findChangeIfOpen = async (changeId: string) => {
   const change = await findAddressChange(db(), changeId)
   return change && isOpenChange(change, new Date()) ? change : null
 }
 
-const asked = 'You got this email because someone entered your email address on our site.'
-const hasAccount = 'You got this email because you have an account with us.'
+const becauseEmailEntered = 'You got this email because someone entered your email address on our site.'
+const becauseHasAccount = 'You got this email because you have an account with us.'
 
 export const peopleMails: Pick<MailTemplates, Kinds> = {
   'sign-in': async ({ requestId }) => {
@@ -53,7 +53,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
             'The link and the code work for 10 minutes. Not you? Ignore this email. No one can sign in without it.',
         },
       ],
-      asked,
+      becauseEmailEntered,
     )
   },
   'report-filed': async ({ reportId }) => {
@@ -83,7 +83,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     )
   },
   'address-from': async ({ changeId }) => {
-    const change = await openChange(changeId)
+    const change = await findChangeIfOpen(changeId)
     if (!change) return null
     const site = await getSite(visitor)
     return renderMail(
@@ -97,11 +97,11 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
           small: 'This link works for 24 hours. Not you? Open it and choose No, then sign out everywhere in Settings.',
         },
       ],
-      hasAccount,
+      becauseHasAccount,
     )
   },
   'address-to': async ({ changeId }) => {
-    const change = await openChange(changeId)
+    const change = await findChangeIfOpen(changeId)
     if (!change) return null
     const site = await getSite(visitor)
     return renderMail(
@@ -112,7 +112,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
         { link: { label: 'Review and confirm', url: addressLink(change, 'new') } },
         { small: 'This link works for 24 hours. Not you? Ignore this email, and nothing changes.' },
       ],
-      asked,
+      becauseEmailEntered,
     )
   },
   'address-changed': async ({ changeId }) => {

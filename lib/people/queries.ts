@@ -38,10 +38,10 @@ export async function getSignInRequest(
 /** A page of members and subscribers, for organizers. */
 export async function getPeople(
   actor: Actor,
-  wish: PeopleQuery = { search: '', show: 'everybody', page: 1 },
+  query: PeopleQuery = { search: '', show: 'everybody', page: 1 },
 ): Promise<Result<PeoplePage>> {
   if (!isOrganizer(actor)) return organizersOnly('see this')
-  return ok(await searchPeople(wish))
+  return ok(await searchPeople(query))
 }
 
 /** A person's details, for organizers. Also finds blocked people. */

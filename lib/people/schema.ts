@@ -42,15 +42,15 @@ export const providerParams = z.object({ provider: z.enum(['github', 'google', '
 /** The form behind a sign-in provider's button. */
 export const providerBody = z.object({ to: returnPath })
 
-const answered = z.string().max(4_000).optional().catch(undefined)
+const callbackParameter = z.string().max(4_000).optional().catch(undefined)
 
 /** The query parameters that a provider adds to our callback URL. Others are ignored. */
 export const providerQuery = z.object({
-  code: answered,
-  state: answered,
-  iss: answered,
-  error: answered,
-  error_description: answered,
+  code: callbackParameter,
+  state: callbackParameter,
+  iss: callbackParameter,
+  error: callbackParameter,
+  error_description: callbackParameter,
 })
 
 /** The profile form. Without a time zone, times are shown in the device's time zone. */

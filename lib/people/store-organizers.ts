@@ -17,7 +17,7 @@ const columns = {
 } as const
 
 /** SQL subquery for everyone with an account, plus subscribers without one. */
-const listed = Prisma.sql`(
+const allPeopleSql = Prisma.sql`(
   SELECT p."id", p."name", p."email", p."role"::text, p."createdAt", p."nameHidden", p."removedAt", p."tags",
          EXISTS (SELECT 1 FROM "Subscription" s WHERE s."email" = p."email" AND s."endedAt" IS NULL) AS "subscribed"
     FROM "Person" p
@@ -25,7 +25,7 @@ const listed = Prisma.sql`(
   SELECT s."id", coalesce(s."name", ''), s."email", 'subscriber', s."confirmedAt", false, NULL, '{}', true
     FROM "Subscription" s WHERE s."endedAt" IS NULL AND NOT EXISTS (SELECT 1 FROM "Person" p WHERE p."email" = s."email")) p`
 
-const among: Record<PeopleFilter, Prisma.Sql> = {
+const filterConditions: Record<PeopleFilter, Prisma.Sql> = {
   everybody: Prisma.sql`p."removedAt" IS NULL`,
   organizers: Prisma.sql`p."removedAt" IS NULL AND p."role" = 'organizer'`,
   subscribers: Prisma.sql`p."removedAt" IS NULL AND p."subscribed"`,
@@ -35,7 +35,7 @@ const among: Record<PeopleFilter, Prisma.Sql> = {
 async function count(condition: Prisma.Sql): Promise<number> {
   const [row] = await db().$queryRaw<
     { count: number }[]
-  >`SELECT count(*)::int AS count FROM ${listed} WHERE ${condition}`
+  >`SELECT count(*)::int AS count FROM ${allPeopleSql} WHERE ${condition}`
   return row?.count ?? 0
 }
 
@@ -44,21 +44,21 @@ async function count(condition: Prisma.Sql): Promise<number> {
  * one matches, returns people with similar names. A page number beyond the end returns the last page.
  */
 export async function searchPeople({ search, show, page: wanted }: PeopleQuery): Promise<PeoplePage> {
-  const named = Prisma.sql`${among[show]} AND ${isPersonNamed(Prisma.sql`p`, search, Prisma.sql`array_to_string(p."tags", ' ')`)}`
+  const named = Prisma.sql`${filterConditions[show]} AND ${isPersonNamed(Prisma.sql`p`, search, Prisma.sql`array_to_string(p."tags", ' ')`)}`
   const [exact, everybody, organizers, subscribers, removed] = await Promise.all([
     count(named),
-    count(among.everybody),
-    count(among.organizers),
-    count(among.subscribers),
-    count(among.removed),
+    count(filterConditions.everybody),
+    count(filterConditions.organizers),
+    count(filterConditions.subscribers),
+    count(filterConditions.removed),
   ])
   const isSimilar = search !== '' && exact === 0
-  const condition = isSimilar ? Prisma.sql`${among[show]} AND ${isPersonLike(Prisma.sql`p`, search)}` : named
+  const condition = isSimilar ? Prisma.sql`${filterConditions[show]} AND ${isPersonLike(Prisma.sql`p`, search)}` : named
   const found = isSimilar ? await count(condition) : exact
   const pages = Math.max(1, Math.ceil(found / pageSize))
   const page = Math.min(wanted, pages)
   const people = await db().$queryRaw<ListedPerson[]>`
-    SELECT "id", "name", "email", "role", "createdAt", "nameHidden", "tags", "subscribed" FROM ${listed} WHERE ${condition}
+    SELECT "id", "name", "email", "role", "createdAt", "nameHidden", "tags", "subscribed" FROM ${allPeopleSql} WHERE ${condition}
      ORDER BY "role" <> 'organizer', lower(coalesce(nullif("name", ''), "email")), "id"
      LIMIT ${pageSize} OFFSET ${(page - 1) * pageSize}`
   const counts = { everybody, organizers, subscribers, removed }

@@ -5,18 +5,18 @@ import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { notify } from '#lib/realtime/port'
 
-type Locked = { person: Person; isNew: boolean }
+type LockedPerson = { person: Person; isNew: boolean }
 
 /** The person with this email address, locked until commit. Creates them if there is none. */
-export async function lockPersonByEmail(tx: Tx, email: string, name: string): Promise<Locked> {
-  return (await lockPeopleByEmail(tx, [{ email, name }]))[0] as Locked
+export async function lockPersonByEmail(tx: Tx, email: string, name: string): Promise<LockedPerson> {
+  return (await lockPeopleByEmail(tx, [{ email, name }]))[0] as LockedPerson
 }
 
 /** Like `lockPersonByEmail`, for several distinct email addresses. Returns each input with its person. */
 export async function lockPeopleByEmail<T extends { email: string; name: string }>(
   tx: Tx,
   wanted: readonly T[],
-): Promise<(T & Locked)[]> {
+): Promise<(T & LockedPerson)[]> {
   // Inserted and locked in a fixed order, so that two callers cannot deadlock.
   const data = wanted
     .map(({ email, name }) => ({ id: newId(), email, name }))
@@ -139,12 +139,12 @@ export async function createSignInRequest(
   return id
 }
 
-type Asked = { email: string; browser: string; now: Date }
+type SignInRequestKey = { email: string; browser: string; now: Date }
 
 /** The id of this browser's newest open sign-in request for the email address, other than `except`. */
 export async function lastSignInRequest(
   tx: Tx,
-  { email, browser, now, except }: Asked & { except: string },
+  { email, browser, now, except }: SignInRequestKey & { except: string },
 ): Promise<string | null> {
   const open = { email, browser, endedAt: null, expiresAt: { gt: now }, id: { not: except } }
   const found = await tx.signInRequest.findFirst({ where: open, select: { id: true }, orderBy: { createdAt: 'desc' } })
@@ -154,7 +154,7 @@ export async function lastSignInRequest(
 /** Ends this browser's requests for the email address, apart from `except`. */
 export async function endSignInRequests(
   tx: Tx,
-  { email, browser, now, except }: Asked & { except: string },
+  { email, browser, now, except }: SignInRequestKey & { except: string },
 ): Promise<void> {
   const others = { email, browser, endedAt: null, id: { not: except } }
   await tx.signInRequest.updateMany({ where: others, data: { endedAt: now } })

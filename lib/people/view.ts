@@ -1,4 +1,4 @@
-const programs: readonly [RegExp, string][] = [
+const browserPatterns: readonly [RegExp, string][] = [
   [/Edg(?:e|A|iOS)?\//, 'Edge'],
   [/OPR\/|Opera/, 'Opera'],
   [/SamsungBrowser\//, 'Samsung Internet'],
@@ -7,7 +7,7 @@ const programs: readonly [RegExp, string][] = [
   [/Safari\//, 'Safari'],
 ]
 
-const systems: readonly [RegExp, string][] = [
+const systemPatterns: readonly [RegExp, string][] = [
   [/iPhone|iPod/, 'iPhone'],
   [/iPad/, 'iPad'],
   [/Android/, 'Android'],
@@ -23,7 +23,7 @@ const systems: readonly [RegExp, string][] = [
  */
 export function deviceOf(userAgent: string): string {
   const find = (list: readonly [RegExp, string][]) => list.find(([sign]) => sign.test(userAgent))?.[1]
-  const [program, system] = [find(programs), find(systems)]
+  const [program, system] = [find(browserPatterns), find(systemPatterns)]
   if (program && system) return `${program} on ${system}`
   return program ?? (system ? `A program on ${system}` : 'Unknown program')
 }
