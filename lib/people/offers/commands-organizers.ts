@@ -19,7 +19,7 @@ import { addMatch } from './store-matches.ts'
 import { setPublicTopic } from './store-wanted.ts'
 
 /** Runs an organizer's command on a confirmed offer, which is locked until commit. */
-async function withOffer(
+async function withLockedOffer(
   actor: Actor,
   id: string,
   work: (tx: Tx, offer: Offer, by: Member) => Promise<Result<null>>,
@@ -39,7 +39,7 @@ export async function answerOffer(
   actor: Actor,
   { id, text, seen = 0 }: { id: string; text: string; seen?: number },
 ): Promise<Result<null>> {
-  return withOffer(actor, id, async (tx, offer, by) => {
+  return withLockedOffer(actor, id, async (tx, offer, by) => {
     const verdict = checkEmail(await store.emailTexts(tx, offer), { text, seen })
     if (!verdict.ok) return verdict
     if (verdict.value === 'again') return ok(null)
@@ -71,7 +71,7 @@ export async function publishTopic(
   actor: Actor,
   { id, topic = null, seen }: { id: string; topic?: string | null; seen?: string | undefined },
 ): Promise<Result<null>> {
-  return withOffer(actor, id, async (tx, offer) => {
+  return withLockedOffer(actor, id, async (tx, offer) => {
     if (!isTalkRequest(offer) && eventIdOfTalk(offer) === null)
       return fail(
         'conflict',
@@ -90,7 +90,7 @@ export async function publishTopic(
 
 /** Adds a note that only organizers read. Idempotent. */
 export async function addOfferNote(actor: Actor, { id, text }: { id: string; text: string }): Promise<Result<null>> {
-  return withOffer(actor, id, async (tx, _offer, { id: authorId }) => {
+  return withLockedOffer(actor, id, async (tx, _offer, { id: authorId }) => {
     const last = await store.lastNote(tx, id)
     if (last?.text === text && last.authorId === authorId) return ok(null)
     await store.addMessage(tx, { offerId: id, kind: 'note', text, authorId }, await clockTimestamp(tx))
@@ -104,7 +104,7 @@ export async function deleteOfferNote(
   actor: Actor,
   { id, noteId }: { id: string; noteId: string },
 ): Promise<Result<null>> {
-  return withOffer(actor, id, async (tx) => {
+  return withLockedOffer(actor, id, async (tx) => {
     if (await store.deleteNote(tx, id, noteId))
       await recordAuditEntry(tx, actor, { act: 'offer-note-deleted', subject: 'offer', subjectId: id })
     return ok(null)

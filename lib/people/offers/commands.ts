@@ -38,7 +38,7 @@ export async function sendOffer(actor: Actor, input: OfferInput): Promise<Result
       return fail('limited', 'too-many', 'You’ve sent three offers this hour. Try again later.', {
         retryAfter: 3600,
       })
-    await tellOrganizers(tx, await store.createOffer(tx, { ...offer, confirmedAt: now }))
+    await notifyOrganizers(tx, await store.createOffer(tx, { ...offer, confirmedAt: now }))
     return ok({ confirmed: true })
   })
 }
@@ -55,7 +55,7 @@ export async function confirmOffer(text: string): Promise<Result<{ kind: OfferKi
     if (offer.confirmedAt) return ok({ kind })
     if ((await findPersonByEmail(tx, offer.email))?.removedAt) return removedPerson()
     await store.confirmOfferRow(tx, offer.id, now)
-    await tellOrganizers(tx, offer.id)
+    await notifyOrganizers(tx, offer.id)
     return ok({ kind })
   })
 }
@@ -66,7 +66,7 @@ const badOfferLink = () => fail('not-found', 'bad-link', 'This link no longer wo
  * Emails each organizer that there is an offer, without its text. At most three an hour; the last one is delayed
  * instead of dropped, so that no offer goes unnoticed.
  */
-async function tellOrganizers(tx: Tx, offerId: string): Promise<void> {
+async function notifyOrganizers(tx: Tx, offerId: string): Promise<void> {
   for (const to of await organizerAddresses(tx))
     await enqueueMail(tx, { kind: 'offer-arrived', to, payload: { offerId }, limit: 'offer', late: true })
 }

@@ -5,9 +5,11 @@ import { upgradeStateName } from './rules-states.ts'
 import { offerStates } from './view.ts'
 import { offerFilters, talkSides } from './view-forms.ts'
 
-const who = { name: personName, email: emailAddress }
-const words = (what: string, max: number) => prose(what, max).refine((text) => text !== '', `${what} is missing.`)
-const line = (what: string, max: number) => prose(what, max, 'one').refine((text) => text !== '', `${what} is missing.`)
+const senderFields = { name: personName, email: emailAddress }
+const requiredText = (what: string, max: number) =>
+  prose(what, max).refine((text) => text !== '', `${what} is missing.`)
+const requiredLine = (what: string, max: number) =>
+  prose(what, max, 'one').refine((text) => text !== '', `${what} is missing.`)
 
 const capacity = z
   .string('The number is missing.')
@@ -23,18 +25,18 @@ export const offerBody = z.discriminatedUnion(
   [
     z.object({
       kind: z.literal('volunteer'),
-      help: words('What you would like to do', 2000),
-      when: optional(line('The time', 200)),
-      ...who,
+      help: requiredText('What you would like to do', 2000),
+      when: optional(requiredLine('The time', 200)),
+      ...senderFields,
     }),
     z.object({
       kind: z.literal('speaker'),
       side: z.enum(talkSides, 'Choose whether you’d like to explain or to learn.').default('explain'),
       topic: label('The topic', 140),
-      about: words('What it is about', 2000),
-      format: optional(line('The format', 200)),
-      links: optional(words('The links', 1000)),
-      ...who,
+      about: requiredText('What it is about', 2000),
+      format: optional(requiredLine('The format', 200)),
+      links: optional(requiredText('The links', 1000)),
+      ...senderFields,
     }),
     z
       .object({
@@ -45,12 +47,12 @@ export const offerBody = z.discriminatedUnion(
         stepFree: optionalBoolean,
         restroom: optionalBoolean,
         hearingLoop: optionalBoolean,
-        accessibility: words('The answer about accessibility', 1000),
+        accessibility: requiredText('The answer about accessibility', 1000),
         from: optional(day),
         until: optional(day),
-        dates: line('The time', 300),
-        av: optional(line('The equipment', 300)),
-        ...who,
+        dates: requiredLine('The time', 300),
+        av: optional(requiredLine('The equipment', 300)),
+        ...senderFields,
       })
       .refine(({ from, until }) => !from || !until || from <= until, {
         path: ['until'],
@@ -66,7 +68,7 @@ export const offerParams = z.object({ token: linkToken })
 /** An organizer's email about an offer. `seen` is how many earlier emails the organizer has read. */
 export const offerAnswer = z.object({
   id,
-  text: words('The email', 4000),
+  text: requiredText('The email', 4000),
   seen: z.coerce.number().int().min(0).max(10_000).default(0),
 })
 
@@ -91,7 +93,7 @@ export const offerTopic = z.discriminatedUnion(
   ],
   'Choose whether to publish it.',
 )
-export const offerNote = z.object({ id, text: words('The note', 4000) })
+export const offerNote = z.object({ id, text: requiredText('The note', 4000) })
 export const offerNoteId = z.object({ id, noteId: id })
 
 /** The query string of the list of offers. Invalid values are ignored. */

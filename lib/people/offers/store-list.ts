@@ -14,7 +14,7 @@ type Row = Omit<ListedOffer, 'state'> & StoredState
 
 /** A page of confirmed offers, newest first. A page number beyond the end returns the last page. */
 export async function listOffers({ state, page: wanted, ...filter }: OfferListOptions): Promise<OfferPage> {
-  const where = Prisma.sql`"confirmedAt" IS NOT NULL AND ${isOfKind(filter)}`
+  const where = Prisma.sql`"confirmedAt" IS NOT NULL AND ${kindCondition(filter)}`
   const rows = await db().$queryRaw<(StoredState & { count: number })[]>`
     SELECT "state"::text AS "state", "planned", "declined", count(*)::int AS "count" FROM "Offer"
      WHERE ${where} GROUP BY 1, 2, 3`
@@ -34,15 +34,15 @@ export async function listOffers({ state, page: wanted, ...filter }: OfferListOp
   return { offers, page, pages, counts, unconfirmed }
 }
 
-function isOfKind({ kind = 'all', ...space }: Partial<OfferFilter>): Prisma.Sql {
+function kindCondition({ kind = 'all', ...space }: Partial<OfferFilter>): Prisma.Sql {
   if (kind === 'all') return Prisma.sql`true`
-  if (kind === 'host') return Prisma.sql`"kind" = 'host' AND ${isRoomFor(space)}`
+  if (kind === 'host') return Prisma.sql`"kind" = 'host' AND ${roomCondition(space)}`
   if (kind === 'volunteer') return Prisma.sql`"kind" = 'volunteer'`
   return Prisma.sql`"kind" = 'speaker' AND ${isTalkRequestSql} = ${kind === 'learn'}`
 }
 
 /** SQL condition for rooms that match the filters. A room without a capacity or dates is not excluded for that. */
-function isRoomFor({ people = null, month = null, stepFree = false }: Partial<OfferFilter>): Prisma.Sql {
+function roomCondition({ people = null, month = null, stepFree = false }: Partial<OfferFilter>): Prisma.Sql {
   const holds = Prisma.sql`CASE WHEN "answers" ->> 'capacity' ~ '^[0-9]{1,6}$' THEN ("answers" ->> 'capacity')::int END`
   return Prisma.join(
     [

@@ -4,13 +4,13 @@ import { keywordsSql, typosIn } from '#lib/search/store'
 import type { TalkMatch } from './view.ts'
 
 /** How many of the latest talk offers, and of the latest talk requests, are compared. */
-const compared = 50
+const maxTalksCompared = 50
 
 /** How many characters of a description are compared. Indexing more would be slow. */
-const described = 500
+const maxDescriptionLength = 500
 
 /** Two talks match if one contains at least this share of the words in the other's title. */
-const sharedFrom = 0.5
+const minSharedWords = 0.5
 
 /** SQL condition for talk requests. Rows from earlier releases have no `side`, and count as offers to explain. */
 export const isTalkRequestSql: Prisma.Sql = Prisma.sql`("answers" ->> 'side' IS NOT DISTINCT FROM 'learn')`
@@ -26,14 +26,14 @@ type Row = {
 }
 
 /** SQL CTEs for the talks to compare (those in the state `new` or `talking`) and for the words in their titles. */
-const talks = (offerId: string | null) => Prisma.sql`
+const talksCtes = (offerId: string | null) => Prisma.sql`
   "latest" AS (
-    SELECT "id", "name", "email", "answers" ->> 'topic' AS "topic", left("answers" ->> 'about', ${described}) AS "about", ${isTalkRequestSql} AS "learns",
+    SELECT "id", "name", "email", "answers" ->> 'topic' AS "topic", left("answers" ->> 'about', ${maxDescriptionLength}) AS "about", ${isTalkRequestSql} AS "learns",
            row_number() OVER (PARTITION BY ${isTalkRequestSql} ORDER BY "confirmedAt" DESC) AS "nth"
       FROM "Offer"
      WHERE "kind" = 'speaker' AND "confirmedAt" IS NOT NULL AND ("state" = 'new' OR "state" = 'answered' AND NOT "planned")
   ), "recent" AS MATERIALIZED (
-    SELECT * FROM "latest" WHERE "nth" <= ${compared} OR "id" = ${offerId}::uuid
+    SELECT * FROM "latest" WHERE "nth" <= ${maxTalksCompared} OR "id" = ${offerId}::uuid
   ), "asked" AS MATERIALIZED (
     SELECT t."id", t."learns", w.*, count(*) OVER (PARTITION BY t."id") AS "count"
       FROM "recent" t, LATERAL ${keywordsSql(Prisma.sql`t."topic"`)} w
@@ -42,7 +42,7 @@ const talks = (offerId: string | null) => Prisma.sql`
 /** Pairs of words in request and offer titles that differ only by a typo, in both directions. */
 async function readTypos(offerId: string | null): Promise<{ typo: string; word: string }[]> {
   const rows = await db().$queryRaw<{ word: string; learns: boolean }[]>`
-    WITH ${talks(offerId)} SELECT DISTINCT "word", "learns" FROM "asked"`
+    WITH ${talksCtes(offerId)} SELECT DISTINCT "word", "learns" FROM "asked"`
   const of = (side: boolean) => rows.flatMap((row) => (row.learns === side ? row.word : []))
   return typosIn(of(true), of(false)).flatMap(({ typo, word }) => [
     { typo, word },
@@ -55,12 +55,12 @@ async function readTypos(offerId: string | null): Promise<{ typo: string; word: 
  * other's title.
  * @param options.offerId - returns all matches of this offer; if null, returns all matches not yet introduced
  */
-export async function listMatches(wish: { offerId: string | null; limit: number }): Promise<TalkMatch[]> {
-  const { offerId, limit } = wish
+export async function listMatches(options: { offerId: string | null; limit: number }): Promise<TalkMatch[]> {
+  const { offerId, limit } = options
   const isWanted = offerId ? Prisma.sql`${offerId}::uuid IN (l."id", e."id")` : Prisma.sql`m."createdAt" IS NULL`
   const typos = await readTypos(offerId)
   const rows = await db().$queryRaw<Row[]>`
-    WITH ${talks(offerId)}, "talk" AS MATERIALIZED (
+    WITH ${talksCtes(offerId)}, "talk" AS MATERIALIZED (
       SELECT *, search_words("topic", 'A') || search_words("about", 'C') AS "words" FROM "recent"
     ), "meant" AS (
       SELECT "id", "learns", "word", "query", "count" FROM "asked"
@@ -81,7 +81,7 @@ export async function listMatches(wish: { offerId: string | null; limit: number 
            e."id" AS "explainId", e."name" AS "explainName", e."topic" AS "explainTopic", m."createdAt" AS "introducedAt"
       FROM "match" JOIN "talk" l ON l."id" = "learnId" JOIN "talk" e ON e."id" = "explainId"
       LEFT JOIN "OfferMatch" m ON m."learnId" = l."id" AND m."explainId" = e."id"
-     WHERE "best" >= ${sharedFrom} AND l."email" <> e."email" AND ${isWanted}
+     WHERE "best" >= ${minSharedWords} AND l."email" <> e."email" AND ${isWanted}
      ORDER BY "both" DESC, l."id", e."id" LIMIT ${limit}`
   return rows.map((row) => ({
     learn: { id: row.learnId, name: row.learnName, topic: row.learnTopic },

@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 
-const mostShown = 30
+const maxShown = 30
 
 /** The published topics of talks that no one has planned yet, latest first. */
 export async function listWantedTopics(): Promise<string[]> {
@@ -12,7 +12,7 @@ export async function listWantedTopics(): Promise<string[]> {
     },
     select: { publicTopic: true },
     orderBy: [{ confirmedAt: 'desc' }, { id: 'asc' }],
-    take: mostShown,
+    take: maxShown,
   })
   return [...new Set(rows.flatMap(({ publicTopic }) => publicTopic ?? []))]
 }

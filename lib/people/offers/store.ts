@@ -90,7 +90,7 @@ export async function emailTexts(tx: Tx, { id, answer }: Offer): Promise<string[
 }
 
 /** An offer as the list shows it; null if it is not confirmed. */
-function listed(offer: Offer): ListedOffer | null {
+function toListedOffer(offer: Offer): ListedOffer | null {
   const { id, kind, name, email, answers, confirmedAt } = offer
   if (!confirmedAt) return null
   const who = { id, kind: kind as OfferKind, name, email, confirmedAt, state: offerStateOf(offer) }
@@ -100,7 +100,7 @@ function listed(offer: Offer): ListedOffer | null {
 /** The offers planned for an event, including those that are done. */
 export async function listPlannedOffers(eventId: string): Promise<ListedOffer[]> {
   const rows = await db().offer.findMany({ where: { eventId }, orderBy: [{ confirmedAt: 'asc' }, { id: 'asc' }] })
-  return rows.flatMap((row) => listed(row) ?? []).filter(({ state }) => state === 'planned' || state === 'done')
+  return rows.flatMap((row) => toListedOffer(row) ?? []).filter(({ state }) => state === 'planned' || state === 'done')
 }
 
 /** A confirmed offer with its event, emails and notes. */
@@ -112,7 +112,7 @@ export async function readOffer(id: string): Promise<OfferView | null> {
       messages: { include: { author: { select: { name: true } } }, orderBy: { createdAt: 'asc' } },
     },
   })
-  const view = offer && listed(offer)
+  const view = offer && toListedOffer(offer)
   if (!view) return null
   const { event, messages } = offer
   const all = messages.map(({ id: messageId, kind, text, createdAt: at, author }) => ({

@@ -117,7 +117,7 @@ const offerForms: Record<OfferKind, OfferForm> = {
 }
 
 /** The form for requesting a talk instead of offering one. */
-const talkWish: OfferForm = {
+const talkRequestForm: OfferForm = {
   title: 'Ask for a talk',
   lead: 'Tell us what you’d like to learn. We’ll look for someone who can explain it.',
   button: 'Ask for a talk',
@@ -148,7 +148,7 @@ export function asksForTalk(kind: string, answers: { side?: unknown }): boolean 
 
 /** The form for a kind of offer. For a talk, `answers.side` chooses between the offer form and the request form. */
 export function offerFormFor(kind: OfferKind, answers: { side?: unknown } = {}): OfferForm {
-  return asksForTalk(kind, answers) ? talkWish : offerForms[kind]
+  return asksForTalk(kind, answers) ? talkRequestForm : offerForms[kind]
 }
 
 /** Whether a text is a kind of offer. */
@@ -162,18 +162,18 @@ export function labeledAnswersOf(kind: OfferKind, answers: Record<string, string
     const value = answers[name]
     if (!value) return []
     if (tick) return [{ label, value: 'Yes' }]
-    return [{ label, value: day ? dayOf(value) : value }]
+    return [{ label, value: day ? formatDateAnswer(value) : value }]
   })
 }
 
 /** Formats a YYYY-MM-DD date, by default as "Wednesday, March 31, 2027". Returns other text unchanged. */
-function dayOf(value: string, write = formatDay): string {
+function formatDateAnswer(value: string, write = formatDay): string {
   const at = new Date(`${value}T12:00:00Z`)
   return Number.isNaN(at.getTime()) ? value : write(at, 'UTC')
 }
 
 /** Formats a YYYY-MM-DD date as "March 31". */
-const shortDay = (value: string): string => dayOf(value, formatShortDay)
+const shortDay = (value: string): string => formatDateAnswer(value, formatShortDay)
 
 /** A one-line summary of an offer, for the list. For a room, it has the place, capacity and availability. */
 export function offerSummaryOf(kind: OfferKind, answers: Record<string, string>): string {
