@@ -16,11 +16,11 @@ import type { FormSource, SubscriptionSource } from './view.ts'
  * Sends an email that asks to confirm a subscription to future events (rule 4). The rows, email and response are the
  * same for every email address, even over the hourly limit.
  */
-export async function requestSubscription(wish: {
+export async function requestSubscription(input: {
   email: string
   source?: FormSource | undefined
 }): Promise<Result<null>> {
-  const { email, source = 'api' } = wish
+  const { email, source = 'api' } = input
   return transaction(async (tx) => {
     const requestId = await store.createSubscriptionRequest(tx, { email, source })
     await enqueueMail(tx, { kind: 'subscribe-request', to: email, payload: { requestId }, limit: 'request' })
@@ -51,13 +51,13 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
   const token = readToken(text)
   if (!token) return badSubscriptionLink()
   return transaction(async (tx) => {
-    const asked = await store.findSubscriptionRequest(tx, token.id)
-    if (!asked || checkToken(token, subscribeRequestScope(asked), await clockTimestamp(tx)) !== 'good')
+    const request = await store.findSubscriptionRequest(tx, token.id)
+    if (!request || checkToken(token, subscribeRequestScope(request), await clockTimestamp(tx)) !== 'good')
       return badSubscriptionLink()
-    if ((await lockExistingPerson(tx, asked.email))?.removedAt) return removedPerson()
+    if ((await lockExistingPerson(tx, request.email))?.removedAt) return removedPerson()
     // Check again under the lock, because this address's data may have been deleted in the meantime.
-    if (!(await store.findSubscriptionRequest(tx, asked.id))) return badSubscriptionLink()
-    const { email, source, createdAt: askedAt, importedFrom, name } = asked
+    if (!(await store.findSubscriptionRequest(tx, request.id))) return badSubscriptionLink()
+    const { email, source, createdAt: askedAt, importedFrom, name } = request
     await subscribeConfirmed(tx, { email, source: source as SubscriptionSource, askedAt, importedFrom, name })
     return ok(null)
   })
@@ -78,8 +78,8 @@ export async function unsubscribe(text: string): Promise<Result<null>> {
   if (id === null) return badSubscriptionLink()
   return transaction(async (tx) => {
     const now = await clockTimestamp(tx)
-    const reader = (await lockPerson(tx, id)) ?? (await store.lockSubscription(tx, id))
-    if (reader) await store.declineEmails(tx, reader.email, now)
+    const recipient = (await lockPerson(tx, id)) ?? (await store.lockSubscription(tx, id))
+    if (recipient) await store.declineEmails(tx, recipient.email, now)
     return ok(null)
   })
 }

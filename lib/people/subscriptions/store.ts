@@ -59,17 +59,17 @@ async function takeOptOuts(tx: Tx, emails: string[]): Promise<Omit<OptOut, 'emai
     DELETE FROM "OptOut" WHERE "emailHash" IN (SELECT email_hash(unnest(${emails}::text[]))) RETURNING "endedAt", "formerIds"`
 }
 
-const knownAs = (id: string) => ({ OR: [{ id }, { formerIds: { has: id } }] })
+const byIdOrFormerId = (id: string) => ({ OR: [{ id }, { formerIds: { has: id } }] })
 
 /** The subscription with this id or former id, locked until commit. */
 export async function lockSubscription(tx: Tx, id: string): Promise<Subscription | null> {
   await tx.$queryRaw`SELECT "id" FROM "Subscription" WHERE "id" = ${id}::uuid OR ${id}::uuid = ANY("formerIds") FOR NO KEY UPDATE`
-  return tx.subscription.findFirst({ where: knownAs(id) })
+  return tx.subscription.findFirst({ where: byIdOrFormerId(id) })
 }
 
 /** The subscription with this id or former id. */
 export async function findSubscription(id: string): Promise<Subscription | null> {
-  return db().subscription.findFirst({ where: knownAs(id) })
+  return db().subscription.findFirst({ where: byIdOrFormerId(id) })
 }
 
 /** The id of the active subscription of an email address. */
@@ -156,7 +156,7 @@ const subscribers = Prisma.sql`(
          s."confirmedAt", s."confirmedFrom", s."endedAt", s."undeliverable"
     FROM "Subscription" s LEFT JOIN "Person" p ON p."email" = s."email") s`
 
-const among: Record<SubscriberFilter, Prisma.Sql> = {
+const filterConditions: Record<SubscriberFilter, Prisma.Sql> = {
   subscribed: Prisma.sql`"endedAt" IS NULL`,
   ended: Prisma.sql`"endedAt" IS NOT NULL`,
 }
@@ -174,11 +174,13 @@ async function count(where: Prisma.Sql): Promise<number> {
  */
 export async function searchSubscribers({ search, show, page: wanted }: SubscribersQuery): Promise<SubscribersPage> {
   const like = `%${search.replace(/[\\%_]/g, '\\$&')}%`
-  const where = search ? Prisma.sql`${among[show]} AND ("email" ILIKE ${like} OR "name" ILIKE ${like})` : among[show]
+  const where = search
+    ? Prisma.sql`${filterConditions[show]} AND ("email" ILIKE ${like} OR "name" ILIKE ${like})`
+    : filterConditions[show]
   const [found, subscribed, ended, unconfirmed] = await Promise.all([
     count(where),
-    count(among.subscribed),
-    count(among.ended),
+    count(filterConditions.subscribed),
+    count(filterConditions.ended),
     countUnconfirmed(),
   ])
   const pages = Math.max(1, Math.ceil(found / pageSize))

@@ -44,7 +44,7 @@ export type SubscribersPage = {
   unconfirmed: number
 }
 
-const words: Record<SubscriptionSource, string> = {
+const sourceLabels: Record<SubscriptionSource, string> = {
   home: 'Home page',
   footer: 'Footer',
   event: 'Past event',
@@ -58,5 +58,5 @@ const words: Record<SubscriptionSource, string> = {
 
 /** The label for where someone subscribed. An unknown source is returned unchanged. */
 export function sourceLabel(source: string): string {
-  return Object.hasOwn(words, source) ? words[source as SubscriptionSource] : source
+  return Object.hasOwn(sourceLabels, source) ? sourceLabels[source as SubscriptionSource] : source
 }
