@@ -5,7 +5,7 @@ import { otherNames, resourceBody } from './schema.ts'
 import { librarySort } from './schema-library.ts'
 
 const count = z.int().min(0)
-const organizers = { 403: ['organizers-only'], 429: ['too-many'] } as const
+const organizerRefusals = { 403: ['organizers-only'], 429: ['too-many'] } as const
 const noSuchResource = { 404: ['no-such-resource'] } as const
 const resourceParams = z.object({ resourceId: id })
 const { kind, url, author, year } = resourceBody.shape
@@ -30,7 +30,7 @@ const resource = z.strictObject({
 const orNull = <T extends z.ZodType>(schema: T) => schema.nullish().transform((value) => value ?? undefined)
 
 /** The form's fields in the format that the API returns, so that clients can send back what they read. */
-const written = resourceBody.extend({
+const resourceApiBody = resourceBody.extend({
   otherNames: otherNames.exactOptional(),
   url: orNull(url),
   author: orNull(author),
@@ -89,10 +89,10 @@ export const createResource = operation({
   summary:
     'Adds a resource, which is public at once. `line` says in a sentence why it’s worth it, and search also finds it by its `otherNames`. A `url` that is in the library is refused, also with other tracking parameters.',
   byToken: true,
-  body: written,
+  body: resourceApiBody,
   examples: [example, { ...example, url: 'https://example.org/retries.pdf' }],
   answers: { 200: z.strictObject({ id: z.uuid(), slug: z.string() }) },
-  refusals: { ...organizers, 409: ['already-in-library'] },
+  refusals: { ...organizerRefusals, 409: ['already-in-library'] },
 })
 
 export const editResource = operation({
@@ -103,10 +103,10 @@ export const editResource = operation({
     'Replaces the fields of a resource. Send the `revision` that you read. Without `otherNames`, the saved ones stay.',
   byToken: true,
   params: resourceParams,
-  body: written.extend({ revision: revisionNumber }),
+  body: resourceApiBody.extend({ revision: revisionNumber }),
   examples: [{ ...example, revision: 0 }],
   answers: { 200: z.null() },
-  refusals: { ...organizers, ...noSuchResource, 409: ['edited-meanwhile', 'already-in-library'] },
+  refusals: { ...organizerRefusals, ...noSuchResource, 409: ['edited-meanwhile', 'already-in-library'] },
 })
 
 export const changeResourceStatus = operation({
@@ -123,5 +123,5 @@ export const changeResourceStatus = operation({
   ]),
   examples: [{ action: 'merge', into: '7c1f3b0e-52d4-4b8a-9e61-0d2a4c6e8f10' }, { action: 'delete' }],
   answers: { 200: z.null() },
-  refusals: { ...organizers, ...noSuchResource, 409: ['same-resource'] },
+  refusals: { ...organizerRefusals, ...noSuchResource, 409: ['same-resource'] },
 })

@@ -16,7 +16,7 @@ export const libraryEditRefusal = () => organizersOnly('edit the library')
 const noSuchEntry = () => fail('not-found', 'no-such-entry', 'We can’t find that page.')
 const notPublished = () => fail('conflict', 'not-published', 'This page isn’t published.')
 
-const acts = {
+const auditActionByIntent = {
   draft: 'entry-saved',
   save: 'entry-saved',
   publish: 'entry-published',
@@ -24,10 +24,10 @@ const acts = {
 } as const
 
 /** How many former titles an entry keeps. Links by a former title still work. */
-const mostFormerTitles = 20
+const maxFormerTitles = 20
 
 /** Which button was pressed: save, publish or unpublish. `draft` saves only if the entry is still unpublished. */
-export type EntryIntent = keyof typeof acts
+export type EntryIntent = keyof typeof auditActionByIntent
 
 const statusAfter: Record<EntryIntent, EntryStatus | null> = {
   draft: null,
@@ -40,15 +40,15 @@ const statusAfter: Record<EntryIntent, EntryStatus | null> = {
 export async function createEntry(
   actor: Actor,
   input: EntryInput,
-  act: EntryIntent,
+  intent: EntryIntent,
 ): Promise<Result<{ id: string; slug: string }>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
-  const text = render(input.markdown, act)
+  const text = render(input.markdown, intent)
   if (!text.ok) return text
   return transaction(async (tx) => {
     const id = newId()
-    const publishedAt = act === 'publish' ? await clockTimestamp(tx) : null
-    const slug = await add(tx, { ...said(input, text.value), id, publishedAt }, authorOf(actor))
+    const publishedAt = intent === 'publish' ? await clockTimestamp(tx) : null
+    const slug = await insertEntry(tx, { ...toEntryText(input, text.value), id, publishedAt }, authorOf(actor))
     await recordAuditEntry(tx, actor, { act: 'entry-created', subject: 'library', subjectId: id })
     if (publishedAt) await recordAuditEntry(tx, actor, { act: 'entry-published', subject: 'library', subjectId: id })
     return ok({ id, slug })
@@ -63,9 +63,9 @@ export async function upsertEntry(tx: Tx, entry: WholeEntry): Promise<{ slug: st
   const { id, slug: _wish, publishedAt, ...text } = entry
   await store.lockEntry(tx, id)
   const before = await store.readEntry(tx, { id })
-  if (!before) return { slug: await add(tx, entry, null) }
+  if (!before) return { slug: await insertEntry(tx, entry, null) }
   const status = publishedAt ? 'published' : 'draft'
-  const slug = await revise(
+  const slug = await reviseEntry(
     tx,
     before,
     { said: text, status, ...(publishedAt && { publishedAt }), now: await clockTimestamp(tx) },
@@ -75,40 +75,40 @@ export async function upsertEntry(tx: Tx, entry: WholeEntry): Promise<{ slug: st
 }
 
 const authorOf = (actor: Actor) => (actor.kind === 'member' ? actor.id : null)
-const versionsOf = (entryId: string) => ({ notesId: null, entryId })
+const versionOwnerOf = (entryId: string) => ({ notesId: null, entryId })
 
 /** Inserts an entry with the first free slug, stores its first version, and returns the slug. */
-async function add(tx: Tx, entry: WholeEntry, authorId: string | null): Promise<string> {
+async function insertEntry(tx: Tx, entry: WholeEntry, authorId: string | null): Promise<string> {
   const wanted = entry.slug ?? librarySlugOf(entry.title)
   let slug = wanted
   for (let attempt = 2; !(await store.createEntry(tx, { ...entry, slug })); attempt++)
     slug = numberedSlug(wanted, attempt)
   const first = { markdown: entry.text.markdown, revision: 0, updatedAt: await clockTimestamp(tx) }
-  await saveVersion(tx, versionsOf(entry.id), first, authorId)
+  await saveVersion(tx, versionOwnerOf(entry.id), first, authorId)
   return slug
 }
 
 /**
  * Updates an entry and stores the old and new text as versions. Returns its slug, or null if `before` is out of date.
  */
-async function revise(
+async function reviseEntry(
   tx: Tx,
   before: EntryForEditor & { updatedAt: Date },
   change: store.EntryChange,
   authorId: string | null,
 ): Promise<string | null> {
-  const names = await namesAfter(tx, before, change.said.title)
+  const names = await slugAndTitlesAfterRename(tx, before, change.said.title)
   if (!(await store.updateEntry(tx, before.id, before.revision, { ...change, ...names }))) return null
   const after = { markdown: change.said.text.markdown, revision: before.revision + 1, updatedAt: change.now }
-  await saveVersion(tx, versionsOf(before.id), before, null)
-  await saveVersion(tx, versionsOf(before.id), after, authorId)
+  await saveVersion(tx, versionOwnerOf(before.id), before, null)
+  await saveVersion(tx, versionOwnerOf(before.id), after, authorId)
   return names.slug ?? before.slug
 }
 
 /**
  * The slug and former titles after a title change. A draft's earlier titles must never become public through either.
  */
-async function namesAfter(
+async function slugAndTitlesAfterRename(
   tx: Tx,
   before: EntryForEditor,
   title: string,
@@ -116,7 +116,7 @@ async function namesAfter(
   const isRenamed = before.title !== title
   if (before.status === 'published')
     return isRenamed
-      ? { formerTitles: [...new Set([...before.formerTitles, before.title])].slice(-mostFormerTitles) }
+      ? { formerTitles: [...new Set([...before.formerTitles, before.title])].slice(-maxFormerTitles) }
       : {}
   // Also clean up unrenamed drafts from earlier releases, which kept their first slug and former titles.
   if ((!isRenamed && before.formerTitles.length === 0) || (await store.wasPublished(tx, before.id))) return {}
@@ -131,32 +131,32 @@ export async function saveEntry(
   actor: Actor,
   which: { id: string; revision: number },
   input: EntryInput | null,
-  act: EntryIntent,
+  intent: EntryIntent,
 ): Promise<Result<{ slug: string }>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   if (!isId(which.id)) return noSuchEntry()
   if (!input) return withdraw(actor, which.id)
-  const text = render(input.markdown, act)
+  const text = render(input.markdown, intent)
   if (!text.ok) return text
   return transaction(async (tx) => {
     const entry = await store.readEntry(tx, { id: which.id })
     if (!entry) return noSuchEntry()
-    if (entry.status === 'published' && act === 'draft')
+    if (entry.status === 'published' && intent === 'draft')
       return editedMeanwhile('published this page', 'If you save now, everyone can read your changes.')
     if (entry.revision !== which.revision) return editedMeanwhile('saved this page')
-    if (entry.status === 'published' && act === 'save' && isEmpty(text.value)) return nothingToRead()
+    if (entry.status === 'published' && intent === 'save' && isEmpty(text.value)) return emptyEntryError()
     const now = await clockTimestamp(tx)
-    const status = statusAfter[act]
+    const status = statusAfter[intent]
     const isFirst = status === 'published' && entry.status === 'draft'
     const change = {
-      said: said(input, text.value),
+      said: toEntryText(input, text.value),
       now,
       ...(status && { status }),
       ...(isFirst && { publishedAt: now }),
     }
-    const slug = await revise(tx, entry, change, authorOf(actor))
+    const slug = await reviseEntry(tx, entry, change, authorOf(actor))
     if (slug === null) return editedMeanwhile('saved this page')
-    await recordAuditEntry(tx, actor, { act: acts[act], subject: 'library', subjectId: which.id })
+    await recordAuditEntry(tx, actor, { act: auditActionByIntent[intent], subject: 'library', subjectId: which.id })
     return ok({ slug })
   })
 }
@@ -167,23 +167,24 @@ async function withdraw(actor: Actor, id: string): Promise<Result<{ slug: string
     const entry = await store.readEntry(tx, { id })
     if (!entry) return noSuchEntry()
     if (!(await store.withdrawEntry(tx, id, await clockTimestamp(tx)))) return notPublished()
-    await recordAuditEntry(tx, actor, { act: acts.withdraw, subject: 'library', subjectId: id })
+    await recordAuditEntry(tx, actor, { act: auditActionByIntent.withdraw, subject: 'library', subjectId: id })
     return ok({ slug: entry.slug })
   })
 }
 
-const said = ({ author, markdown: _markdown, ...rest }: EntryInput, text: Rendered): store.EntryText => ({
+const toEntryText = ({ author, markdown: _markdown, ...rest }: EntryInput, text: Rendered): store.EntryText => ({
   ...rest,
   author: author ?? null,
   text,
 })
 
-function render(markdown: string, act: EntryIntent): Result<Rendered> {
+function render(markdown: string, intent: EntryIntent): Result<Rendered> {
   const text = renderArticle(markdown)
-  if (!text.ok) return wrongText(text.failure.code, text.failure.message)
-  return act === 'publish' && isEmpty(text.value) ? nothingToRead() : text
+  if (!text.ok) return invalidText(text.failure.code, text.failure.message)
+  return intent === 'publish' && isEmpty(text.value) ? emptyEntryError() : text
 }
 
 const isEmpty = ({ markdown }: Rendered) => markdown.trim() === ''
-const nothingToRead = () => wrongText('entry-empty', 'There’s nothing to publish yet. Write something first.')
-const wrongText = (code: string, message: string) => fail('invalid', code, message, { fields: { markdown: [message] } })
+const emptyEntryError = () => invalidText('entry-empty', 'There’s nothing to publish yet. Write something first.')
+const invalidText = (code: string, message: string) =>
+  fail('invalid', code, message, { fields: { markdown: [message] } })

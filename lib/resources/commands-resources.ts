@@ -112,10 +112,10 @@ export async function removeResource(actor: Actor, id: string): Promise<Result<n
   })
 }
 
-const mostTags = 10
+const maxTags = 10
 
 /** Appends the items of `more` that `own` lacks, ignoring case, up to `most` items in total. */
-function joined(own: readonly string[], more: readonly string[], most: number): string[] {
+function unionIgnoringCase(own: readonly string[], more: readonly string[], most: number): string[] {
   const known = new Set(own.map((word) => word.toLowerCase()))
   const added = more.filter((word) => !known.has(word.toLowerCase()) && known.add(word.toLowerCase()))
   return [...own, ...added.slice(0, Math.max(0, most - own.length))]
@@ -123,7 +123,7 @@ function joined(own: readonly string[], more: readonly string[], most: number): 
 
 /** The fields of `into` after a merge: its own, those of `from` where it has none, and the tags and names of both. */
 function mergedFields(from: SavedResource, into: SavedResource): ResourceFields {
-  const names = joined([into.title, ...into.otherNames], [from.title, ...from.otherNames], 1 + maxOtherNames)
+  const names = unionIgnoringCase([into.title, ...into.otherNames], [from.title, ...from.otherNames], 1 + maxOtherNames)
   return {
     title: into.title,
     otherNames: names.slice(1),
@@ -132,6 +132,6 @@ function mergedFields(from: SavedResource, into: SavedResource): ResourceFields 
     author: into.author ?? from.author,
     year: into.year ?? from.year,
     line: into.line || from.line,
-    tags: joined(into.tags, from.tags, mostTags),
+    tags: unionIgnoringCase(into.tags, from.tags, maxTags),
   }
 }

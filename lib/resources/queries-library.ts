@@ -21,27 +21,31 @@ import {
 
 const perPage = 24
 const tagsOffered = 24
-const lookalikesShown = 5
+const duplicatesShown = 5
 
 /**
  * A page of resources and our own pages. Only organizers get drafts.
  * @param ids - the matches of a search, if there is one
  */
-export async function getLibrary(actor: Actor, wish: LibraryFilters = {}, ids?: ReadonlySet<string>): Promise<Library> {
-  const { kind, tag, year, discussed, sort = 'recent' } = wish
+export async function getLibrary(
+  actor: Actor,
+  filters: LibraryFilters = {},
+  ids?: ReadonlySet<string>,
+): Promise<Library> {
+  const { kind, tag, year, discussed, sort = 'recent' } = filters
   const which = { tag, year, discussed, ids: ids && [...ids], drafts: mayEditLibrary(actor) }
   const read = (page: number) =>
     store.listLibraryItems(db(), { ...which, kinds: kind && [kind] }, sort, {
       offset: (page - 1) * perPage,
       limit: perPage,
     })
-  const [counts, asked] = await Promise.all([store.countKinds(db(), which), read(wish.page ?? 1)])
+  const [counts, requestedItems] = await Promise.all([store.countKinds(db(), which), read(filters.page ?? 1)])
   const kinds = libraryKindOrder.map((each) => ({ kind: each, count: counts.get(each) ?? 0 }))
   const found = sumOf(counts, kind ? [kind] : libraryKindOrder)
   const pages = Math.max(1, Math.ceil(found / perPage))
   // A shared URL may have a page number that is now past the end.
-  const page = Math.min(wish.page ?? 1, pages)
-  const items = asked.length === 0 && found > 0 ? await read(page) : asked
+  const page = Math.min(filters.page ?? 1, pages)
+  const items = requestedItems.length === 0 && found > 0 ? await read(page) : requestedItems
   return { items, found, kinds: kinds.filter(({ count }) => count > 0), page, pages }
 }
 
@@ -54,9 +58,9 @@ export async function getLibraryChoices(_actor: Actor): Promise<LibraryChoices> 
   return { tags, years }
 }
 
-type Listed = Omit<LibraryItem, 'page'>
+type ApiResource = Omit<LibraryItem, 'page'>
 
-const withoutPage = ({ page: _page, ...resource }: LibraryItem): Listed => resource
+const withoutPage = ({ page: _page, ...resource }: LibraryItem): ApiResource => resource
 
 /** One page of resources for the API, without the community's own pages. */
 export async function getResources(
@@ -71,7 +75,7 @@ export async function getResources(
     limit,
     url,
   }: LibraryFilters & { limit: number; url?: string | undefined },
-): Promise<{ resources: Listed[]; total: number }> {
+): Promise<{ resources: ApiResource[]; total: number }> {
   const ids = url === undefined ? undefined : [(await findResourceByUrl(db(), url))?.id ?? []].flat()
   const which = { tag, year, discussed, ids, kinds: kind ? [kind] : kindOrder }
   const [counts, items] = await Promise.all([
@@ -82,7 +86,7 @@ export async function getResources(
 }
 
 /** A resource in the API's format. */
-export async function getResourceById(_actor: Actor, id: string): Promise<Result<Listed>> {
+export async function getResourceById(_actor: Actor, id: string): Promise<Result<ApiResource>> {
   if (!isId(id)) return noSuchResource()
   const [item] = await store.listLibraryItems(db(), { ids: [id], kinds: kindOrder }, 'title', { offset: 0, limit: 1 })
   return item ? ok(withoutPage(item)) : noSuchResource()
@@ -101,7 +105,7 @@ export async function getPossibleDuplicates(
 ): Promise<Result<ManagedResource[]>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return isId(id)
-    ? ok(await transaction((tx) => listPossibleDuplicates(tx, id, words, lookalikesShown)))
+    ? ok(await transaction((tx) => listPossibleDuplicates(tx, id, words, duplicatesShown)))
     : noSuchResource()
 }
 

@@ -1,7 +1,7 @@
 import type { ResourceKind } from './view.ts'
 
 /** Nouns that reveal a resource's kind when they end its opening phrase, as in "A short course on queues". */
-const nouns: readonly [RegExp, ResourceKind][] = [
+const kindNouns: readonly [RegExp, ResourceKind][] = [
   [/(?:^|\s)(?:(?:reading|curated) list|curated (?:selection|collection)|bibliography|books|papers)$|^list$/, 'list'],
   [
     /(?:^|\s)(?:courses?|mooc|curriculum|syllabus|lectures|lecture (?:series|notes)|(?:class|course) materials?)$/,
@@ -19,7 +19,7 @@ const nouns: readonly [RegExp, ResourceKind][] = [
 const toolNouns = /(?:^|\s)(?:tool|toolkit|library|framework)$/
 
 /** The opening noun phrase of a text, up to the first preposition. Empty if it is a clause, like "Writing a book". */
-function headOf(text: string): string {
+function openingPhraseOf(text: string): string {
   const [head = ''] = text
     .slice(0, 200)
     .toLowerCase()
@@ -29,7 +29,7 @@ function headOf(text: string): string {
 }
 
 /** Patterns that reveal a resource's kind from its host (without "www.") and path. The first match wins. */
-const signs: readonly [RegExp, ResourceKind][] = [
+const urlPatterns: readonly [RegExp, ResourceKind][] = [
   [/^(?!github\.com|gitlab\.com)[^/]+\/(?:.+\/)?books?\/./, 'book'],
   [/^(?!github\.com|gitlab\.com)[^/]+\/(?:.+\/)?courses?\/./, 'course'],
   [/^(?:arxiv\.org|doi\.org|dl\.acm\.org|ieeexplore\.ieee\.org)\/.|\.pdf$/, 'paper'],
@@ -45,11 +45,11 @@ const signs: readonly [RegExp, ResourceKind][] = [
 
 /** Guesses a resource's kind from its title and description, or else from its URL. */
 export function guessKind(url: string, title = '', description = ''): ResourceKind {
-  const heads = [title, description].map(headOf)
-  const named = heads.map((head) => nouns.find(([noun]) => noun.test(head))?.[1]).find(Boolean)
+  const heads = [title, description].map(openingPhraseOf)
+  const named = heads.map((head) => kindNouns.find(([noun]) => noun.test(head))?.[1]).find(Boolean)
   if (named) return named
   if (toolNouns.test(heads[1] ?? '')) return 'tool'
   const { hostname = '', pathname = '' } = URL.parse(url) ?? {}
   const address = (hostname.replace(/^www\./, '') + pathname).toLowerCase()
-  return signs.find(([sign]) => sign.test(address))?.[1] ?? 'article'
+  return urlPatterns.find(([sign]) => sign.test(address))?.[1] ?? 'article'
 }

@@ -22,8 +22,8 @@ const libraryQuery = z.object({
 
 /** Parses the library's query string. Invalid values are ignored, except that an unknown kind returns null. */
 export function parseLibraryQuery(
-  asked: Readonly<Record<string, string | string[] | undefined>>,
+  searchParams: Readonly<Record<string, string | string[] | undefined>>,
 ): LibraryFilters | null {
-  const firsts = Object.entries(asked).map(([name, value]) => [name, [value].flat()[0]])
+  const firsts = Object.entries(searchParams).map(([name, value]) => [name, [value].flat()[0]])
   return libraryQuery.safeParse(Object.fromEntries(firsts)).data ?? null
 }

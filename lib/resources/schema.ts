@@ -11,14 +11,14 @@ const linesOf = (text: string) =>
     .filter(Boolean)
 
 /** Adds a missing `https://`, and drops tracking parameters. */
-const cleaned = (value: unknown) =>
+const normalizeUrlInput = (value: unknown) =>
   (typeof value === 'string' && value.length < 10_000 && asWebUrl(value.trim())) || value
 
 /** One source per line: a label, then its URL if it has one. */
 const sourceLines = prose('The sources', 4000).transform((text) =>
   linesOf(text).map((line) => {
     const [, words = '', last = ''] = /^(.*\s)?(\S+)$/.exec(line) ?? []
-    const url = webAddress.safeParse(cleaned(last))
+    const url = webAddress.safeParse(normalizeUrlInput(last))
     if (!url.success) return { label: clipped(line, 200), url: null }
     return {
       label: clipped(words.replace(/[:|-]\s*$/, '').trim(), 200) || new URL(url.data).hostname,
@@ -70,7 +70,7 @@ export const otherNames = z
 export const resourceBody = z.object({
   title: label('The title', 200),
   otherNames: prose('The other names', 4000).transform(linesOf).pipe(otherNames).exactOptional(),
-  url: optional(z.preprocess(cleaned, webAddress)),
+  url: optional(z.preprocess(normalizeUrlInput, webAddress)),
   kind: z.enum(kindOrder as [ResourceKind], 'Choose a type.'),
   author: optional(label('The author', 120)),
   year: optional(
@@ -87,7 +87,7 @@ export type ResourceInput = z.output<typeof resourceBody>
 
 /** A URL to suggest or decline. It has the same length limit as a line on a board. */
 export const urlBody = z.object({
-  url: z.preprocess(cleaned, webAddress.max(500, 'That web address is too long.')),
+  url: z.preprocess(normalizeUrlInput, webAddress.max(500, 'That web address is too long.')),
 })
 
 /** The form with which a member suggests a resource. */

@@ -19,10 +19,13 @@ export type NewResource = {
   slug?: string
 }
 
-type Known = { id: string; slug: string }
+type ResourceRef = { id: string; slug: string }
 
 /** For each item, a key that is equal for duplicates (`same`), and the existing resource that it matches, if any. */
-async function identify(tx: Tx, items: readonly NewResource[]): Promise<{ same: string; known: Known | null }[]> {
+async function matchExistingResources(
+  tx: Tx,
+  items: readonly NewResource[],
+): Promise<{ same: string; known: ResourceRef | null }[]> {
   const given = JSON.stringify(items.map(({ title, url, kind }, at) => ({ title, url, kind, at })))
   const rows = await tx.$queryRaw<{ same: string; id: string | null; slug: string }[]>`
     WITH given AS MATERIALIZED (
@@ -38,19 +41,22 @@ async function identify(tx: Tx, items: readonly NewResource[]): Promise<{ same: 
 }
 
 /** The existing resource for each item, matched by URL, or by kind and title if it has no URL. Null for a new item. */
-export async function findResources(tx: Tx, items: readonly NewResource[]): Promise<(Known | null)[]> {
-  return (await identify(tx, items)).map(({ known }) => known)
+export async function findResources(tx: Tx, items: readonly NewResource[]): Promise<(ResourceRef | null)[]> {
+  return (await matchExistingResources(tx, items)).map(({ known }) => known)
 }
 
 /**
  * Adds the items that `findResources` doesn't find, each once, and changes no existing ones. Results are in input
  * order.
  */
-export async function addManyResources(tx: Tx, items: readonly NewResource[]): Promise<(Known & { added: boolean })[]> {
+export async function addManyResources(
+  tx: Tx,
+  items: readonly NewResource[],
+): Promise<(ResourceRef & { added: boolean })[]> {
   await lockLibrary(tx)
-  const found = await identify(tx, items)
+  const found = await matchExistingResources(tx, items)
   const freeSlug = await slugMaker(tx)
-  const added = new Map<string, Known>()
+  const added = new Map<string, ResourceRef>()
   const rows: object[] = []
   const answers = items.map((item, at) => {
     const { same = '', known = null } = found[at] ?? {}

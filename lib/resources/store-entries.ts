@@ -73,7 +73,7 @@ export type EntryText = Pick<
   'kind' | 'title' | 'description' | 'author' | 'day' | 'sources' | 'ideas' | 'tags'
 > & { text: Rendered; placeholderDay?: string | null }
 
-const columns = ({ text, sources, ideas, ...rest }: EntryText) => ({
+const toColumns = ({ text, sources, ideas, ...rest }: EntryText) => ({
   ...rest,
   sources: json(sources),
   ideas: json(ideas),
@@ -87,10 +87,10 @@ export async function createEntry(
   tx: Tx,
   entry: EntryText & { id: string; slug: string; formerTitles?: string[]; publishedAt: Date | null },
 ): Promise<boolean> {
-  const { id, slug, publishedAt, ...said } = entry
+  const { id, slug, publishedAt, ...content } = entry
   const status = publishedAt ? ('published' as const) : ('draft' as const)
   const made = await tx.entry.createMany({
-    data: [{ id, slug, status, publishedAt, ...columns(said) }],
+    data: [{ id, slug, status, publishedAt, ...toColumns(content) }],
     skipDuplicates: true,
   })
   return made.count === 1
@@ -127,11 +127,11 @@ export type EntryChange = {
 
 /** Saves an entry, unless it was changed since `revision`. Returns false if it was. */
 export async function updateEntry(tx: Tx, id: string, revision: number, change: EntryChange): Promise<boolean> {
-  const { said, slug, formerTitles, status, publishedAt, now } = change
+  const { said: content, slug, formerTitles, status, publishedAt, now } = change
   const saved = await tx.entry.updateMany({
     where: { id, revision },
     data: {
-      ...columns(said),
+      ...toColumns(content),
       ...(slug && { slug }),
       ...(formerTitles && { formerTitles }),
       ...(status && { status }),
