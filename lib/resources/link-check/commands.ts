@@ -10,10 +10,10 @@ import * as store from './store.ts'
 import { problemOf } from './view.ts'
 
 /** How many links one job checks. They are checked in parallel, so that the job doesn't hold up queued emails. */
-const atOnce = 8
+const batchSize = 8
 
 /** The retry of failed links, in ms: the pause before it starts, and the timeout for each request. */
-const secondTry = { pauseMs: 30_000, patienceMs: 15_000 }
+const retrySettings = { pauseMs: 30_000, patienceMs: 15_000 }
 
 const enqueueCheck = (tx: Tx, runAt?: Date) =>
   enqueueJob(tx, 'check-links', {}, { key: 'check-links', ...(runAt && { runAt }) })
@@ -41,15 +41,15 @@ export async function stopLinkCheck(actor: Actor): Promise<Result<null>> {
 
 /** The job `check-links`: checks a few URLs, then enqueues itself for the rest. Idempotent. */
 export async function checkLinks(reach?: Partial<FetchLimits>): Promise<void> {
-  const unchecked = await store.listUnchecked(db(), atOnce)
+  const unchecked = await store.listUnchecked(db(), batchSize)
   const again = unchecked[0]?.again
   await Promise.all(unchecked.filter((link) => link.again === again).map((link) => checkLink(link, reach)))
   const [next] = await store.listUnchecked(db(), 1)
-  if (next) await enqueueCheck(db(), next.again && !again ? new Date(Date.now() + secondTry.pauseMs) : undefined)
+  if (next) await enqueueCheck(db(), next.again && !again ? new Date(Date.now() + retrySettings.pauseMs) : undefined)
 }
 
 async function checkLink(link: store.UncheckedLink, reach?: Partial<FetchLimits>): Promise<void> {
-  const patience = link.again ? { patienceMs: secondTry.patienceMs } : {}
+  const patience = link.again ? { patienceMs: retrySettings.patienceMs } : {}
   const problem = await fetchExternalPage(link.url, { ...patience, ...reach, maxBytes: 0 }).then(
     ({ status }) => problemOf(status),
     (error: { code?: unknown }) => problemOf(String(error.code)),
