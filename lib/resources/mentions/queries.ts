@@ -27,10 +27,10 @@ import {
 } from './view.ts'
 import { bareUrlOf, withTitles } from './view-links.ts'
 
-const shown = { backlinks: 10, related: 6, linked: 30, broken: 200 }
+const listLimits = { backlinks: 10, related: 6, linked: 30, broken: 200 }
 
 /** Makes typed text safe for PostgreSQL, which rejects NUL, and limits it to 200 characters. */
-const storable = (typed: string) => typed.replaceAll('\0', ' ').slice(0, 200).toWellFormed().trim()
+const sanitizeName = (typed: string) => typed.replaceAll('\0', ' ').slice(0, 200).toWellFormed().trim()
 
 /**
  * Points each `[[link]]` at the target that it is bound to in the text `source`, and fixes links to headings. Broken
@@ -41,17 +41,17 @@ export async function resolveLinks(
   tree: Root,
   { source, markBroken = false }: { source?: LinkSource | undefined; markBroken?: boolean } = {},
 ): Promise<Root> {
-  const shown = await store.resolveTree(db(), tree, source, markBroken)
+  const listLimits = await store.resolveTree(db(), tree, source, markBroken)
   // Notes get bare URLs that people pasted on the board, so show the library's title for them.
-  const urls = source?.startsWith('notes:') ? linksIn(shown).flatMap((link) => bareUrlOf(link) ?? []) : []
-  return urls.length === 0 ? shown : withTitles(shown, await store.findTitles(db(), [...new Set(urls)]))
+  const urls = source?.startsWith('notes:') ? linksIn(listLimits).flatMap((link) => bareUrlOf(link) ?? []) : []
+  return urls.length === 0 ? listLimits : withTitles(listLimits, await store.findTitles(db(), [...new Set(urls)]))
 }
 
 /** The resources and published pages that a resolved tree links to, by the `href` of each link. */
 export async function getLinkedLibraryItems(_actor: Actor, tree: Root): Promise<Map<string, LibraryItem>> {
   const hrefs = linksIn(tree).map(({ properties }) => String(properties.href))
-  const asked = [...new Set(hrefs.filter((href) => /^(?:https?:|\/resources\/)/.test(href)))]
-  const linked = asked.length > 0 ? await store.findLinked(db(), asked) : []
+  const uniqueHrefs = [...new Set(hrefs.filter((href) => /^(?:https?:|\/resources\/)/.test(href)))]
+  const linked = uniqueHrefs.length > 0 ? await store.findLinked(db(), uniqueHrefs) : []
   if (linked.length === 0) return new Map()
   const ids = linked.map(({ id }) => id)
   const items = Map.groupBy(
@@ -64,13 +64,13 @@ export async function getLinkedLibraryItems(_actor: Actor, tree: Root): Promise<
 /** The path that `[[name]]` points to, or null. With `eventId`, the bindings of that event's description apply. */
 export async function getWikiLinkPath(_actor: Actor, name: string, eventId = ''): Promise<string | null> {
   const source = isId(eventId) ? (`event:${eventId}` as const) : undefined
-  const [target] = (await store.findTargets(db(), [storable(name)], source)).values()
+  const [target] = (await store.findTargets(db(), [sanitizeName(name)], source)).values()
   return target ? pathOf(target) : null
 }
 
 /** Up to ten autocomplete suggestions for the text typed after `[[`. */
 export async function completeLink(_actor: Actor, typed: string): Promise<LinkSuggestion[]> {
-  const words = storable(typed).split(/\s+/).slice(0, 8)
+  const words = sanitizeName(typed).split(/\s+/).slice(0, 8)
   return (await store.findTargetsByWords(db(), words, 10)).map(suggestionFor)
 }
 
@@ -86,23 +86,26 @@ export async function getLinkedSiteTexts(actor: Actor): Promise<SiteTexts> {
 
 /** One page of the public texts that link to a resource, page, notes or topic. */
 export async function getBacklinks(_actor: Actor, to: BacklinkTarget, page = 1): Promise<Backlinks> {
-  const rows = await listBacklinks(db(), to, { skip: (page - 1) * shown.backlinks, take: shown.backlinks + 1 })
-  return { items: rows.slice(0, shown.backlinks), page, hasOlder: rows.length > shown.backlinks }
+  const rows = await listBacklinks(db(), to, {
+    skip: (page - 1) * listLimits.backlinks,
+    take: listLimits.backlinks + 1,
+  })
+  return { items: rows.slice(0, listLimits.backlinks), page, hasOlder: rows.length > listLimits.backlinks }
 }
 
 /** The resources and pages that a topic of published notes links to. */
 export async function getLinkedByTopic(_actor: Actor, topicId: string): Promise<LibraryLink[]> {
-  return listLinkedByTopic(db(), topicId, shown.linked)
+  return listLinkedByTopic(db(), topicId, listLimits.linked)
 }
 
 /** A resource by its slug, or by the slug of one merged into it. Null if not found. `page` paginates its mentions. */
 export async function getResourcePage(actor: Actor, slug: string, page = 1): Promise<ResourcePage | null> {
-  const [target] = (await store.findTargets(db(), [paths.resource(storable(slug))])).values()
+  const [target] = (await store.findTargets(db(), [paths.resource(sanitizeName(slug))])).values()
   const resource = target?.kind === 'resource' ? await readResource(db(), target.id) : null
   if (!resource) return null
   const [mentions, related] = await Promise.all([
     getBacklinks(actor, { kind: 'resource', id: resource.id }, page),
-    listRelated(db(), resource, shown.related),
+    listRelated(db(), resource, listLimits.related),
   ])
   return { ...resource, mentions, related, mayEdit: mayEditLibrary(actor) }
 }
@@ -110,8 +113,8 @@ export async function getResourcePage(actor: Actor, slug: string, page = 1): Pro
 /** The `[[links]]` in public texts that have no target, and whether there are more. Only for organizers. */
 export async function getBrokenLinks(actor: Actor): Promise<Result<{ links: BrokenLink[]; hasMore: boolean }>> {
   if (!mayEditLibrary(actor)) return organizersOnly('see broken links')
-  const links = await listBrokenLinks(db(), shown.broken + 1)
-  return ok({ links: links.slice(0, shown.broken), hasMore: links.length > shown.broken })
+  const links = await listBrokenLinks(db(), listLimits.broken + 1)
+  return ok({ links: links.slice(0, listLimits.broken), hasMore: links.length > listLimits.broken })
 }
 
 /** The next event at which a topic can be proposed. Null if no upcoming event accepts topics. */

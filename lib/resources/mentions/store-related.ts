@@ -3,7 +3,7 @@ import { Prisma } from '#lib/db/generated/client'
 import type { LibraryLink } from './view.ts'
 
 // These limits keep the query's cost constant as the library grows.
-const most = { topics: 10, tags: 6, perTag: 40 }
+const scanLimits = { topics: 10, tags: 6, perTag: 40 }
 
 const columns = Prisma.sql`
   CASE WHEN r."id" IS NULL THEN 'page' ELSE 'resource' END AS "kind", coalesce(r."slug", p."slug") AS "slug",
@@ -14,18 +14,18 @@ const columns = Prisma.sql`
  * counts more, and a very common one not at all.
  */
 export async function listRelated(tx: Tx, of: { id: string; tags: string[] }, limit: number): Promise<LibraryLink[]> {
-  const tagged = of.tags.slice(0, most.tags).map(
+  const tagged = of.tags.slice(0, scanLimits.tags).map(
     (tag) => Prisma.sql`UNION ALL SELECT "id", 1.0 / count(*) OVER () FROM (
-      (SELECT "id" FROM "Entry" WHERE "tagKeys" @> ARRAY[tag_key(${tag})] AND "status" = 'published' LIMIT ${most.perTag})
-      UNION ALL (SELECT "id" FROM "Resource" WHERE "tagKeys" @> ARRAY[tag_key(${tag})] LIMIT ${most.perTag})) tagged`,
+      (SELECT "id" FROM "Entry" WHERE "tagKeys" @> ARRAY[tag_key(${tag})] AND "status" = 'published' LIMIT ${scanLimits.perTag})
+      UNION ALL (SELECT "id" FROM "Resource" WHERE "tagKeys" @> ARRAY[tag_key(${tag})] LIMIT ${scanLimits.perTag})) tagged`,
   )
   return tx.$queryRaw<LibraryLink[]>`
     SELECT ${columns} FROM (
       SELECT "id", sum("weight") AS "weight" FROM (
         SELECT coalesce("resourceId", "entryId") AS "id", 2.0 AS "weight" FROM "Mention" WHERE "topicId" = ANY (ARRAY(
-          SELECT "topicId" FROM "Mention" WHERE "resourceId" = ${of.id}::uuid AND "topicId" IS NOT NULL ORDER BY "day" DESC LIMIT ${most.topics}))
+          SELECT "topicId" FROM "Mention" WHERE "resourceId" = ${of.id}::uuid AND "topicId" IS NOT NULL ORDER BY "day" DESC LIMIT ${scanLimits.topics}))
         ${Prisma.join([...tagged, Prisma.empty], ' ')}
-      ) near WHERE "id" <> ${of.id}::uuid AND "weight" * ${most.perTag} > 1 GROUP BY "id" ORDER BY 2 DESC, "id" LIMIT ${limit}
+      ) near WHERE "id" <> ${of.id}::uuid AND "weight" * ${scanLimits.perTag} > 1 GROUP BY "id" ORDER BY 2 DESC, "id" LIMIT ${limit}
     ) best LEFT JOIN "Resource" r ON r."id" = best."id" LEFT JOIN "Entry" p ON p."id" = best."id"
     ORDER BY best."weight" DESC, "title"`
 }
