@@ -34,8 +34,8 @@ export async function approveSuggestion(actor: Actor, id: string): Promise<Resul
   const [suggestion] = isId(id) ? await store.listSuggestions(db(), { id }, 1) : []
   if (!suggestion) return fail('not-found', 'no-such-suggestion', 'Someone already decided on that suggestion.')
   const { title, url, kind, author, year, line, tags } = suggestion
-  const said = { title, url, kind, line, tags, author: author ?? undefined, year: year ?? undefined }
-  const added = await addResource(actor, said)
+  const fields = { title, url, kind, line, tags, author: author ?? undefined, year: year ?? undefined }
+  const added = await addResource(actor, fields)
   // An import or edit has added the same URL in the meantime, so the suggestion is no longer needed.
   if (!added.ok) await store.deleteSuggestionsByUrl(db(), url)
   return ok(null)

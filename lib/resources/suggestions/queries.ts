@@ -24,9 +24,9 @@ const byImports = { personId: null }
  */
 export async function lookUpUrl(actor: Actor, typed: string, reach?: Partial<FetchLimits>): Promise<Result<UrlLookup>> {
   if (actor.kind !== 'member') return signInFirst()
-  const said = urlBody.safeParse({ url: typed })
-  if (!said.success) return fail('invalid', 'bad-address', said.error.issues[0]?.message ?? '')
-  const { url } = said.data
+  const parsed = urlBody.safeParse({ url: typed })
+  if (!parsed.success) return fail('invalid', 'bad-address', parsed.error.issues[0]?.message ?? '')
+  const { url } = parsed.data
   const known = await findResourceByUrl(db(), url)
   if (known) return ok({ is: 'in-library', slug: known.slug, title: known.title })
   const waiting = await store.findSuggestionByUrl(db(), url)
@@ -36,16 +36,16 @@ export async function lookUpUrl(actor: Actor, typed: string, reach?: Partial<Fet
     const values = { url, title, kind, line, author: author ?? '', year: String(year ?? ''), tags: tags.join(', ') }
     return ok({ is: 'new', values, read: true })
   }
-  const facts = (await limitFetches(actor.id)).ok ? await readPage(url, reach) : nothing
+  const facts = (await limitFetches(actor.id)).ok ? await fetchPageMetadata(url, reach) : emptyMetadata
   return ok({ is: 'new', values: { url, kind: guessKind(url, facts.title), ...facts }, read: facts.title !== '' })
 }
 
-const nothing: PageMetadata = { title: '', author: '', year: '' }
+const emptyMetadata: PageMetadata = { title: '', author: '', year: '' }
 
 /** Fetches a page's metadata. All failures give the same result, so that no one can probe the server's own network. */
-async function readPage(url: string, reach?: Partial<FetchLimits>): Promise<PageMetadata> {
+async function fetchPageMetadata(url: string, reach?: Partial<FetchLimits>): Promise<PageMetadata> {
   const page = await fetchExternalPage(url, reach).catch(() => null)
-  return page?.status === 200 ? parsePageMetadata(page.body, page.contentType) : nothing
+  return page?.status === 200 ? parsePageMetadata(page.body, page.contentType) : emptyMetadata
 }
 
 /** The actor's own pending suggestions, oldest first. */

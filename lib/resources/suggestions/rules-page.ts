@@ -14,8 +14,8 @@ export function parsePageMetadata(bytes: Uint8Array, contentType: string): PageM
     .find((names) => names.length > 0)
   const date = first('citation_publication_date', 'citation_date', 'article:published_time', 'dc.date')
   return {
-    title: fitted(first('citation_title', 'og:title', 'twitter:title') ?? title, 200),
-    author: fitted(inOneLine(authors ?? []), 120),
+    title: fitToField(first('citation_title', 'og:title', 'twitter:title') ?? title, 200),
+    author: fitToField(formatAuthors(authors ?? []), 120),
     year: /\b(?:19|20)\d\d\b/.exec(date ?? '')?.[0] ?? '',
   }
 }
@@ -32,7 +32,7 @@ function decode(bytes: Uint8Array, contentType: string): string {
 }
 
 /** A limit on parsed tags, because the parser's time is superlinear in open tags. A real head has far fewer. */
-const mostTags = 2_000
+const maxTags = 2_000
 
 function readHead(html: string): { title: string; meta: Map<string, string[]> } {
   const meta = new Map<string, string[]>()
@@ -42,7 +42,7 @@ function readHead(html: string): { title: string; meta: Map<string, string[]> } 
   const parser = new Parser({
     onopentag(tag, { name, property, content }) {
       // Stop at an SVG, because it can have its own <title>.
-      if (tag === 'svg' || ++tags > mostTags) return parser.pause()
+      if (tag === 'svg' || ++tags > maxTags) return parser.pause()
       isInTitle = tag === 'title' && title === ''
       const key = (property ?? name)?.toLowerCase()
       if (tag === 'meta' && key && content?.trim()) meta.set(key, [...(meta.get(key) ?? []), content.trim()])
@@ -59,13 +59,13 @@ function readHead(html: string): { title: string; meta: Map<string, string[]> } 
 }
 
 /** Joins authors on one line. Uses semicolons if a name has a comma, as in "Lamport, Leslie". */
-function inOneLine(authors: readonly string[]): string {
+function formatAuthors(authors: readonly string[]): string {
   if (authors.length > 3) return `${authors[0]} et al.`
   return authors.join(authors.some((author) => author.includes(',')) ? '; ' : ', ')
 }
 
 /** Cleans and truncates a text, so that a one-line form field of this length accepts it. */
-function fitted(text: string, most: number): string {
+function fitToField(text: string, most: number): string {
   const line = text.replace(/[\s\p{Cc}]+/gu, ' ').trim()
   const short = line.length > most ? `${line.slice(0, most - 1).replace(/[\uD800-\uDBFF]$/, '')}…` : line
   return prose('', most, 'one').pipe(label('', most)).catch('').parse(short)

@@ -35,8 +35,8 @@ export async function findSuggestionByUrl(tx: Tx, url: string): Promise<Suggesti
 }
 
 /** Adds a member's suggestion. The caller checks for duplicates. */
-export async function addSuggestion(tx: Tx, personId: string, said: Omit<Suggestion, 'id' | 'by'>): Promise<void> {
-  await tx.suggestion.create({ data: { ...said, id: newId(), personId } })
+export async function addSuggestion(tx: Tx, personId: string, fields: Omit<Suggestion, 'id' | 'by'>): Promise<void> {
+  await tx.suggestion.create({ data: { ...fields, id: newId(), personId } })
 }
 
 /** Adds the suggestions of an import, except URLs that are already suggested or were dismissed. */
