@@ -43,10 +43,10 @@ export async function getTagPage(_actor: Actor, tag: TagView): Promise<TagPage> 
 /** All tags that have a stage on the adoption curve, and one page of all tags. */
 export async function getTags(
   _actor: Actor,
-  asked = 1,
+  requestedPage = 1,
 ): Promise<{ placed: TagItem[]; tags: TagItem[]; page: number; pages: number }> {
   const [placed, count] = await Promise.all([store.listPlacedTags(db()), store.countTags(db())])
   const pages = Math.max(1, Math.ceil(count / tagsPerPage))
-  const page = Math.min(asked, pages)
+  const page = Math.min(requestedPage, pages)
   return { placed, page, pages, tags: await store.listTags(db(), (page - 1) * tagsPerPage, tagsPerPage) }
 }

@@ -36,16 +36,19 @@ export async function listPlacedTags(tx: Tx): Promise<TagItem[]> {
   return (await tx.tag.findMany({ where, select: itemColumns, orderBy: { key: 'asc' } })).map(withStage)
 }
 
-type Said = { definition: string; source: string | null; stage: CurveStage | null }
+type TagFields = { definition: string; source: string | null; stage: CurveStage | null }
 
 /** Updates a tag. Returns false if it was deleted, or was saved with different values since `revision`. */
-export async function updateTag(tx: Tx, key: string, revision: number, said: Said): Promise<boolean> {
-  const where = { key, OR: [{ revision }, said] }
-  return (await tx.tag.updateMany({ where, data: { ...said, revision: { increment: 1 } } })).count === 1
+export async function updateTag(tx: Tx, key: string, revision: number, fields: TagFields): Promise<boolean> {
+  const where = { key, OR: [{ revision }, fields] }
+  return (await tx.tag.updateMany({ where, data: { ...fields, revision: { increment: 1 } } })).count === 1
 }
 
 /** Fills in the definition (with its source) and the stage of tags that lack them. Creates tags that don't exist. */
-export async function fillInTagDefinitions(tx: Tx, tags: readonly ({ name: string } & Partial<Said>)[]): Promise<void> {
+export async function fillInTagDefinitions(
+  tx: Tx,
+  tags: readonly ({ name: string } & Partial<TagFields>)[],
+): Promise<void> {
   await tx.$executeRaw`
     INSERT INTO "Tag" AS t ("key", "name", "definition", "source", "stage")
     SELECT DISTINCT ON (1) tag_key("name"), "name", coalesce("definition", ''), "source", "stage"
