@@ -1,4 +1,4 @@
-import type { ActKind } from '#lib/board/decide/acts'
+import type { ActKind } from '#lib/board/decide/moderator-log'
 import type { ActView } from '#lib/board/view/acts'
 import type { BoardIndex } from './index.ts'
 import { bidiIsolate } from './words.ts'

@@ -20,12 +20,12 @@ import { isDeputy, isLessPrivate, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusalOfCommand } from '#lib/board/rules/rules'
 import { checkAgainstVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
-import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './acts.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
 import { decideCarryIn, dropOrCarry, dropOwnTopic, removeTakeaway, setTakeaway } from './end.ts'
 import { forgetParticipants, removeParticipant, removeTopic } from './forget.ts'
 import { importTopic } from './import.ts'
 import { withdrawIntro } from './intro.ts'
+import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './moderator-log.ts'
 import {
   checkTakeOver,
   claimGuest,

@@ -5,7 +5,7 @@ import { type RunningTopic, runningTopicsOf, tableFieldOf } from '#lib/board/mod
 import { OVERRULE_MS, outcomeOf } from '#lib/board/rules/roman'
 import type { TimeboxCommand } from '#lib/board/rules/timebox'
 import { ok, type Result } from '#lib/result'
-import { withUndoableEntry } from './acts.ts'
+import { withUndoableEntry } from './moderator-log.ts'
 import type { SystemCommand } from './people.ts'
 
 /** The events of an allowed command about a table's timebox. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type ActKind, withUndoableEntry } from '#lib/board/decide/acts'
 import { applyEvents } from '#lib/board/decide/decide'
+import { type ActKind, withUndoableEntry } from '#lib/board/decide/moderator-log'
 import { lastAct } from '#lib/board/evolve/rewind'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type Board, findTopic, type Id, type Phase, type ThumbValue, votesAreHidden } from '#lib/board/model/state'
