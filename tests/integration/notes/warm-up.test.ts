@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
-import { getTopicsAndGuests } from '#lib/board/queries-gathering'
+import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { db } from '#lib/db/client'
 import { announceEvent } from '#lib/events/announcements/commands'
 import { getAnnouncement } from '#lib/events/announcements/queries'

@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { getPrivacy } from '#lib/board/privacy'
-import { getTopicsAndGuests } from '#lib/board/queries-gathering'
+import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { getInvitation } from '#lib/events/announcements/invitation'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
 import { getEvent, getManagedEvent } from '#lib/events/queries'
