@@ -33,7 +33,7 @@ type Limit = keyof typeof points
 const hour = 3_600
 /**
  * The windows that aren't an hour long, in seconds. `guests` lasts a day, because guests stay on a board and its
- * capacity is limited (lib/board/rules/caps.ts). `codes` lasts minutes, so that someone who guesses codes in a cafe
+ * capacity is limited (lib/board/rules/limits.ts). `codes` lasts minutes, so that someone who guesses codes in a cafe
  * doesn't lock out the others for long. It still allows too few guesses to succeed.
  */
 const windowSeconds: Partial<Record<Limit, number>> = { guests: 24 * hour, codes: 5 * 60 }

@@ -2,7 +2,7 @@ import type { BoardEvent } from '#lib/board/model/events'
 import { nextPosition } from '#lib/board/model/order'
 import { refuse } from '#lib/board/model/refusals'
 import type { Board, Instant } from '#lib/board/model/state'
-import { boardSizeOf, checkBoardCapacity } from '#lib/board/rules/caps'
+import { boardSizeOf, checkBoardCapacity } from '#lib/board/rules/limits'
 import { ok, type Result } from '#lib/result'
 import type { SystemCommand } from './people.ts'
 

@@ -11,7 +11,7 @@ import {
   participantOf,
   type Settings,
 } from '#lib/board/model/state'
-import { hasRoomForGuest } from '#lib/board/rules/caps'
+import { hasRoomForGuest } from '#lib/board/rules/limits'
 import { ok, type Result } from '#lib/result'
 
 /** Commands that only the site sends. `hidden`: an organizer has hidden the person's name. */

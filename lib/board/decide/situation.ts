@@ -12,8 +12,8 @@ import {
   votesSpent,
 } from '#lib/board/model/state'
 import { roundAt, tableNumbers, tableOf } from '#lib/board/model/tables'
-import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/caps'
 import { countLeftovers } from '#lib/board/rules/end'
+import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/limits'
 import { isDeputy } from '#lib/board/rules/policy'
 import type { Situation } from '#lib/board/rules/situation'
 

@@ -1,6 +1,6 @@
 import { type Board, type Id, type Participant, takeawayBy } from '#lib/board/model/state'
 import { roundAt, tableNumberOf } from '#lib/board/model/tables'
-import { linesLeft, removedCount, topicsLeft } from '#lib/board/rules/caps'
+import { linesLeft, removedCount, topicsLeft } from '#lib/board/rules/limits'
 import { moderatesHere, type ViewKind, viewKind } from '#lib/board/rules/policy'
 import type { Identity } from '#lib/board/store/read'
 import { hiddenTextsKey } from '#lib/board/view/hidden'

@@ -1,6 +1,6 @@
 import type { RefusalCode } from '#lib/board/model/refusals'
 import type { Id, Instant, TopicStatus } from '#lib/board/model/state'
-import { checkBoardCapacity, checkTextCapacity } from './caps.ts'
+import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
 import type { Situation } from './situation.ts'
 
 /** How long a meeting can be rated after its board closed, in ms. */

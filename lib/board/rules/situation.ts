@@ -1,5 +1,5 @@
 import type { Current, Id, Instant, Phase, Stage, TopicStatus } from '#lib/board/model/state'
-import type { BoardSize } from './caps.ts'
+import type { BoardSize } from './limits.ts'
 
 /**
  * The facts about a board that the rules need. The server takes them from the board, the browser from its view. The

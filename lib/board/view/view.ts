@@ -1,7 +1,7 @@
 import { undoableAct } from '#lib/board/evolve/rewind'
 import { type Board, type Id, takeawayBy, votesAreHidden, votesSpent } from '#lib/board/model/state'
 import { roundAt, tableNumberOf } from '#lib/board/model/tables'
-import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/caps'
+import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/limits'
 import { seesNotes, type ViewKind } from '#lib/board/rules/policy'
 import { viewActs } from './acts.ts'
 import { ownHidden } from './hidden.ts'
