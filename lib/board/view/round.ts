@@ -1,7 +1,7 @@
 import { type Board, findTopic, type Round } from '#lib/board/model/state'
 import { roundAt, tableNumberOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
-import { tallyOf } from '#lib/board/rules/roman'
+import { tallyOf } from '#lib/board/rules/roman-vote'
 import type { RoundView } from './shape.ts'
 
 /** A table's Roman vote as one kind of viewer sees it. */

@@ -15,7 +15,7 @@ import { viewTables } from './tables.ts'
 import { viewTopics } from './topics.ts'
 import { ownUnnamedIds } from './unnamed.ts'
 
-export type { Tally } from '#lib/board/rules/roman'
+export type { Tally } from '#lib/board/rules/roman-vote'
 export type { BoardView, LineView, Me, PersonView, RoundView, TableView, TakeawayView, TopicView } from './shape.ts'
 
 /**

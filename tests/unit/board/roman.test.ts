@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Board, ThumbValue } from '#lib/board/model/state'
-import { outcomeOf } from '#lib/board/rules/roman'
+import { outcomeOf } from '#lib/board/rules/roman-vote'
 import { view } from '#lib/board/view/view'
 import {
   aBoard,
