@@ -9,7 +9,7 @@ import {
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'
-import { boardFrom, type StoredBoardRow } from './shape.ts'
+import { boardFrom, type StoredBoardRow } from './rows.ts'
 import {
   actTable,
   boardColumns,

@@ -15,7 +15,7 @@ import type {
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'
-import { type FlattenedColumns, flattenedColumnsOf, type OwnFields } from './shape.ts'
+import { type FlattenedColumns, flattenedColumnsOf, type OwnFields } from './rows.ts'
 
 /** SQL types by column. */
 type SqlTypes = Readonly<Record<string, string>>
