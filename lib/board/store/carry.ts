@@ -4,8 +4,8 @@ import type { TopicHistoryStep } from '#lib/board/view/carry'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'
+import { epochMsSql } from './columns.ts'
 import type { Identity } from './read.ts'
-import { epochMsSql } from './tables.ts'
 
 /** A topic of an earlier board. */
 export type TopicRef = { boardId: Id; topicId: Id }

@@ -9,7 +9,6 @@ import {
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'
-import { boardFrom, type StoredBoardRow } from './rows.ts'
 import {
   actTable,
   boardColumns,
@@ -19,7 +18,8 @@ import {
   participantTable,
   roundTable,
   topicColumns,
-} from './tables.ts'
+} from './columns.ts'
+import { boardFrom, type StoredBoardRow } from './rows.ts'
 
 /** A board, its event's status and the database's time, all read in one statement. */
 export type StoredBoard = {

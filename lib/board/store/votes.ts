@@ -2,7 +2,7 @@ import { diffMaps } from '#lib/board/model/entries'
 import type { Board, Id } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { mergedTable, upsertRows, upsertSql, voteTable } from './tables.ts'
+import { mergedTable, upsertRows, upsertSql, voteTable } from './columns.ts'
 
 type Nested<V> = ReadonlyMap<Id, ReadonlyMap<Id, V>>
 

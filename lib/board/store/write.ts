@@ -7,7 +7,6 @@ import { prepared } from '#lib/db/prepared'
 import { newShortCode } from '#lib/ids'
 import { notifySql } from '#lib/realtime/port'
 import { defaultBoard as unset } from '#lib/site/view'
-import type { Answer } from './read.ts'
 import {
   actTable,
   boardUpdate,
@@ -19,7 +18,8 @@ import {
   thumbTable,
   topicTable,
   upsertRows,
-} from './tables.ts'
+} from './columns.ts'
+import type { Answer } from './read.ts'
 import { saveMerged, saveVotes } from './votes.ts'
 
 /** An accepted command, as it is logged. */
