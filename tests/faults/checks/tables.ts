@@ -3,7 +3,7 @@ import { type LoggedEvent, withEmptyTexts } from '#lib/board/model/events'
 import type { Board, Id, Instant } from '#lib/board/model/state'
 import { roundAt, runningTopicsOf, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import { moderatesHere } from '#lib/board/rules/policy'
-import { nextTimers } from '#lib/board/view/due'
+import { nextTimers } from '#lib/board/view/next-timer'
 import type { LogLine } from '#tests/faults/history'
 
 /**

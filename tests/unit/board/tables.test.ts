@@ -4,7 +4,7 @@ import type { Board, Settings } from '#lib/board/model/state'
 import { roundAt, runningTopicsOf, tableOf } from '#lib/board/model/tables'
 import { headCountAt } from '#lib/board/rules/roman-vote'
 import { atTable, withTableQueue } from '#lib/board/view/at-table'
-import { nextTimers } from '#lib/board/view/due'
+import { nextTimers } from '#lib/board/view/next-timer'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
 import { privateView, view } from '#lib/board/view/view'
 import {
