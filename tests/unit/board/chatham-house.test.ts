@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { check } from '#lib/board/view/optimism'
+import { check } from '#lib/board/view/optimistic'
 import { withOwnNames } from '#lib/board/view/unnamed'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
