@@ -3,7 +3,7 @@ import { type BoardStore, createBoardStore } from '#components/board/live/store.
 import type { Frames } from '#lib/board/live/frames'
 import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
-import { formatStreamPosition } from '#lib/board/view/place'
+import { formatStreamPosition } from '#lib/board/view/stream-position'
 import { paths } from '#lib/paths'
 import type { Arrival } from '#tests/faults/history'
 import { type OpenSource, openSource } from '#tests/faults/source'

@@ -1,7 +1,7 @@
 import type { Instant, Meeting } from '#lib/board/model/state'
 import type { ViewKind } from '#lib/board/rules/policy'
 import type { ViewPatch } from '#lib/board/view/patch'
-import { formatStreamPosition } from '#lib/board/view/place'
+import { formatStreamPosition } from '#lib/board/view/stream-position'
 import type { BoardView, Me } from '#lib/board/view/view'
 
 /**

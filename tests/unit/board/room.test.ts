@@ -3,7 +3,7 @@ import type { Reader } from '#lib/board/live/reader'
 import { Room } from '#lib/board/live/room'
 import type { Board, Id } from '#lib/board/model/state'
 import type { Identity } from '#lib/board/store/read'
-import type { StreamPosition } from '#lib/board/view/place'
+import type { StreamPosition } from '#lib/board/view/stream-position'
 import { Presence } from '#lib/board/write/presence'
 import { aBoard, act, by, minutes, noon, site, withTopics } from '#tests/unit/board/boards'
 

@@ -1,7 +1,7 @@
 import { watchBoard } from '#lib/board/api'
 import { claimOf } from '#lib/board/identity'
 import { openBoardStream } from '#lib/board/stream'
-import { parseStreamPosition } from '#lib/board/view/place'
+import { parseStreamPosition } from '#lib/board/view/stream-position'
 import { browserOf } from '#lib/http/browser'
 import { connectionOf } from '#lib/http/connection'
 import { requestContext } from '#lib/http/context'
