@@ -92,7 +92,7 @@ describe('the checks', () => {
   it.each([
     ['app/x/page.tsx', "import { a } from '#lib/events/store'"],
     ['app/x/page.tsx', "import { db } from '#lib/db/client'"],
-    ['app/x/page.tsx', "import { a } from '#lib/board/write/batch'"],
+    ['app/x/page.tsx', "import { a } from '#lib/board/write/run-batch'"],
     ['app/x/page.tsx', "import { a } from '../y/actions'"],
     ['app/x/error.tsx', "'use client'\nimport { a } from '#lib/events/queries'"],
     ['app/x/error.tsx', "'use client'\nimport { a } from 'node:fs'"],

@@ -1,7 +1,7 @@
 import type { Id } from '#lib/board/model/state'
 import { lockEvent } from '#lib/board/store/read'
-import { runOnBoard } from '#lib/board/write/batch'
 import { commandHashOf } from '#lib/board/write/intake'
+import { runOnBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 

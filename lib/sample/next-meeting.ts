@@ -1,5 +1,5 @@
-import { runOnBoard } from '#lib/board/write/batch'
 import type { CommandBatch } from '#lib/board/write/ledger'
+import { runOnBoard } from '#lib/board/write/run-batch'
 import { dayOf } from '#lib/dates'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import type { Event, Series } from '#lib/db/generated/client'

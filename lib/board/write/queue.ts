@@ -3,11 +3,11 @@ import { type Answer, readEventStatus } from '#lib/board/store/read'
 import { Batcher } from '#lib/db/batcher'
 import { boardDb, db, transaction } from '#lib/db/client'
 import { fail, type Result } from '#lib/result'
-import { type BatchResult, runBatch } from './batch.ts'
 import { publishBoardChange } from './changes.ts'
 import { noSuchBoard } from './entrance.ts'
 import { type BoardRequest, requestIdOf } from './intake.ts'
 import { CommandRateLimiter } from './pace.ts'
+import { type BatchResult, runBatch } from './run-batch.ts'
 
 /** The most commands in one transaction, and the most that may wait for one board. */
 const batchSize = 64

@@ -3,8 +3,8 @@ import { boardsWithOldName } from '#lib/board/store/read'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { lockPerson } from '#lib/people/store'
-import { runOnBoard } from './batch.ts'
 import { commandHashOf } from './intake.ts'
+import { runOnBoard } from './run-batch.ts'
 
 /**
  * Updates a person's name on all their boards, each in its own transaction, and notifies the readers. Idempotent, even

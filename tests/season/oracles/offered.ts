@@ -1,6 +1,6 @@
 import { boardCommand } from '#lib/board/model/schema'
 import type { BoardPage } from '#lib/board/queries'
-import { runBatch } from '#lib/board/write/batch'
+import { runBatch } from '#lib/board/write/run-batch'
 import { allOrNothing } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { fail, type Result } from '#lib/result'
