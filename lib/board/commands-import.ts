@@ -1,6 +1,6 @@
 import type { Id } from '#lib/board/model/state'
 import { ensureBoard } from '#lib/board/store/write'
-import { noSuchBoard } from '#lib/board/write/entrance'
+import { noSuchBoard } from '#lib/board/write/access-refusals'
 import { commandHashOf } from '#lib/board/write/intake'
 import { runOnBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'

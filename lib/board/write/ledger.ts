@@ -20,7 +20,7 @@ import type { AcceptedCommand, Answer, Identity, StoredBoard } from '#lib/board/
 import type { CommandLogEntry } from '#lib/board/store/write'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
-import { checkEventStatus, notAdmitted, signedOut } from './entrance.ts'
+import { checkEventStatus, notAdmitted, signedOut } from './access-refusals.ts'
 import {
   addsAnonymousTopic,
   type BoardRequest,
