@@ -1,6 +1,6 @@
 import type { Id } from '#lib/board/model/state'
 import { forgetInLog, mergedGuests, unlinkAnonymous } from '#lib/board/store/forget'
-import { commandHashOf } from '#lib/board/write/intake'
+import { commandHashOf } from '#lib/board/write/request'
 import { runOnBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'

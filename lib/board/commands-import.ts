@@ -1,7 +1,7 @@
 import type { Id } from '#lib/board/model/state'
 import { ensureBoard } from '#lib/board/store/write'
 import { noSuchBoard } from '#lib/board/write/access-refusals'
-import { commandHashOf } from '#lib/board/write/intake'
+import { commandHashOf } from '#lib/board/write/request'
 import { runOnBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'

@@ -31,7 +31,7 @@ import {
   hiddenName,
   joinCommandOf,
   withHeadCount,
-} from './intake.ts'
+} from './request.ts'
 
 /**
  * Facts that only some commands need. `awayMs`: how long no moderator has been connected (null before the meeting).

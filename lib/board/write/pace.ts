@@ -2,7 +2,7 @@ import { RateLimiterMemory, RateLimiterRes } from 'rate-limiter-flexible'
 import type { Id } from '#lib/board/model/state'
 import { rateLimitKeyOf } from '#lib/http/server/address'
 import { fail, ok, type Result } from '#lib/result'
-import type { BoardRequest } from './intake.ts'
+import type { BoardRequest } from './request.ts'
 
 /** The short-term limit for one participant. No one clicks that fast. */
 const burst = { points: 500, duration: 5 }

@@ -5,8 +5,8 @@ import { boardDb, db, transaction } from '#lib/db/client'
 import { fail, type Result } from '#lib/result'
 import { noSuchBoard } from './access-refusals.ts'
 import { publishBoardChange } from './changes.ts'
-import { type BoardRequest, requestIdOf } from './intake.ts'
 import { CommandRateLimiter } from './pace.ts'
+import { type BoardRequest, requestIdOf } from './request.ts'
 import { type BatchResult, runBatch } from './run-batch.ts'
 
 /** The most commands in one transaction, and the most that may wait for one board. */

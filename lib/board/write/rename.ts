@@ -3,7 +3,7 @@ import { boardsWithOldName } from '#lib/board/store/read'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { lockPerson } from '#lib/people/store'
-import { commandHashOf } from './intake.ts'
+import { commandHashOf } from './request.ts'
 import { runOnBoard } from './run-batch.ts'
 
 /**

@@ -20,9 +20,9 @@ import type { Tx } from '#lib/db/client'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { Result } from '#lib/result'
 import { noSuchBoard } from './access-refusals.ts'
-import { type BoardRequest, mayChangeEvent, requestIdOf, sourcesOf } from './intake.ts'
 import { CommandBatch, type LockedBoard } from './ledger.ts'
 import { locallyConnected } from './presence.ts'
+import { type BoardRequest, mayChangeEvent, requestIdOf, sourcesOf } from './request.ts'
 
 /** The result of a batch: an answer for each request, and the board after the commit. */
 export type BatchResult = { answers: Result<Answer>[]; board: Board | null }

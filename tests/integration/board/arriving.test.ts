@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Claim } from '#lib/board/identity'
 import { Hub } from '#lib/board/live/hub'
-import type { BoardRequest } from '#lib/board/write/intake'
+import type { BoardRequest } from '#lib/board/write/request'
 import { runBatch } from '#lib/board/write/run-batch'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { Claim } from '#lib/board/identity'
-import type { BoardRequest } from '#lib/board/write/intake'
 import { CommandRateLimiter } from '#lib/board/write/pace'
+import type { BoardRequest } from '#lib/board/write/request'
 
 beforeEach(() => {
   vi.useFakeTimers()
