@@ -1,4 +1,4 @@
-import type { CommandBatch } from '#lib/board/write/ledger'
+import type { CommandBatch } from '#lib/board/write/command-batch'
 import { runOnBoard } from '#lib/board/write/run-batch'
 import { dayOf } from '#lib/dates'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'

@@ -3,7 +3,7 @@ import type { Board } from '#lib/board/model/state'
 import type { Sources } from '#lib/board/rules/carry'
 import { readBoard } from '#lib/board/store/read'
 import { type CommandLogEntry, ensureBoard, saveBoard } from '#lib/board/store/write'
-import { CommandBatch } from '#lib/board/write/ledger'
+import { CommandBatch } from '#lib/board/write/command-batch'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 

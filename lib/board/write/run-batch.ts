@@ -20,7 +20,7 @@ import type { Tx } from '#lib/db/client'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { Result } from '#lib/result'
 import { noSuchBoard } from './access-refusals.ts'
-import { CommandBatch, type LockedBoard } from './ledger.ts'
+import { CommandBatch, type LockedBoard } from './command-batch.ts'
 import { locallyConnected } from './presence.ts'
 import { type BoardRequest, mayChangeEvent, requestIdOf, sourcesOf } from './request.ts'
 

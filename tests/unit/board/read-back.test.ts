@@ -56,7 +56,7 @@ function readBack(board: Board): Board {
       .toSorted((a, b) => a.openedAt - b.openedAt || (a.id < b.id ? -1 : 1)),
     thumbs: cells(new Map([...rounds].map(([id, { thumbs }]) => [id, thumbs]))),
     lines: byPosition(lines),
-    // On a real board, no two people join at the same instant (lib/board/write/ledger.ts). Here they may.
+    // On a real board, no two people join at the same instant (lib/board/write/command-batch.ts). Here they may.
     participants: [...participants.values()].toSorted((a, b) => a.joinedAt - b.joinedAt),
     acts: byPosition(acts).map((done) => ({ ...done, undo: asJsonb(done.undo) as typeof done.undo })),
   }

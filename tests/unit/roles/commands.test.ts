@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { boardCommand } from '#lib/board/model/schema'
 import { type Board, newBoard } from '#lib/board/model/state'
-import { CommandBatch } from '#lib/board/write/ledger'
+import { CommandBatch } from '#lib/board/write/command-batch'
 import { newId } from '#lib/ids'
 import { commandRows, type Scene, type Stage } from '#tests/support/roles/commands'
 import { cell, type Role, roles } from '#tests/support/roles/roles'
