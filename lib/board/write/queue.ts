@@ -5,7 +5,7 @@ import { boardDb, db, transaction } from '#lib/db/client'
 import { fail, type Result } from '#lib/result'
 import { noSuchBoard } from './access-refusals.ts'
 import { publishBoardChange } from './changes.ts'
-import { CommandRateLimiter } from './pace.ts'
+import { CommandRateLimiter } from './rate-limit.ts'
 import { type BoardRequest, requestIdOf } from './request.ts'
 import { type BatchResult, runBatch } from './run-batch.ts'
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { Claim } from '#lib/board/identity'
-import { CommandRateLimiter } from '#lib/board/write/pace'
+import { CommandRateLimiter } from '#lib/board/write/rate-limit'
 import type { BoardRequest } from '#lib/board/write/request'
 
 beforeEach(() => {
