@@ -1,4 +1,4 @@
-import { formatTimeboxes } from '#lib/site/rules-ladder'
+import { formatTimeboxes } from '#lib/site/rules-timeboxes'
 import { type BoardDefaults, defaultBoard } from '#lib/site/view'
 import { boardCheckboxes } from './board-boxes.ts'
 

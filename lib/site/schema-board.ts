@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from './rules-ladder.ts'
+import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from './rules-timeboxes.ts'
 
 const range = (what: string, least: number, most: number) => `${what} can be ${least} to ${most} seconds.`
 

@@ -1,7 +1,7 @@
 import type { Refusal } from '#components/board/live/outbox.ts'
 import { boardCheckboxes } from '#components/site/board-boxes.ts'
 import type { Settings } from '#lib/board/model/state'
-import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from '#lib/site/rules-ladder'
+import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from '#lib/site/rules-timeboxes'
 
 /** Errors by field name. Errors that belong to no single field are under `form`. */
 export type FieldErrors = Partial<Record<string, string[]>>
