@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { GuestNameButton } from '#components/board/board-foot.tsx'
+import { GuestNameButton } from '#components/board/board-footer.tsx'
 import { useBoard } from '#components/board/live/context.tsx'
 import { bidiIsolate } from '#components/board/live/words.ts'
 import { CommandButton } from '#components/board/parts/act-button.tsx'
