@@ -13,11 +13,11 @@ import { roundToWholeMinutes } from '#components/ui/hour-ring.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
+import { CarryOverList } from './carry-over-list.tsx'
 import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
 import { Outcomes } from './outcomes.tsx'
 import { RateHour } from './rate-hour.tsx'
 import { ClosedEarlyNotice, ReopenButton } from './reopen.tsx'
-import { CarryOverList } from './what-stayed.tsx'
 
 /** The closed board: takeaways, rating, next date and topics to carry over. `children` is the email offer. */
 export function ClosedSummary({ event, children }: { event: BoardEvent; children?: ReactNode }): ReactNode {
