@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
-import { ModeratorLog } from '#components/board/dialogs/act-log.tsx'
+import { ModeratorLog } from '#components/board/dialogs/moderator-log.tsx'
 import { act, by, discussingTea, minutes, noon } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
 
