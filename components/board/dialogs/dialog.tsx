@@ -12,11 +12,11 @@ import { PaperVotes } from '#components/board/voting/paper-votes.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Invite } from './invite.tsx'
 import { JoinPrompt } from './join-prompt.tsx'
-import { ShortcutList } from './keys-sheet.tsx'
 import { ModeratorLog } from './moderator-log.tsx'
 import { NameForm } from './name-form.tsx'
 import { PeopleList } from './people-list.tsx'
 import { SettingsForm } from './settings-form.tsx'
+import { ShortcutList } from './shortcut-list.tsx'
 import { AlertsForm } from './signals-form.tsx'
 
 const titles = {
