@@ -1,4 +1,4 @@
-import { areShortcutsEnabled, findShortcut, type ShortcutKeyPress } from './keys.ts'
+import { areShortcutsEnabled, findShortcut, type ShortcutKeyPress } from './shortcut-keys.ts'
 
 /** Matches the elements that take text input. */
 const textInputSelector = 'input, textarea, select, [contenteditable]'

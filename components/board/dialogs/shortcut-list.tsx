@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/runs.ts'
 import { Checkbox } from '#components/ui/field.tsx'
-import { areShortcutsEnabled, keyCaps, setShortcutsEnabled, shortcutGroups, shortcuts } from './keys.ts'
+import { areShortcutsEnabled, keyCaps, setShortcutsEnabled, shortcutGroups, shortcuts } from './shortcut-keys.ts'
 
 /** All keyboard shortcuts, and the switch that turns them off. */
 export function ShortcutList(): ReactNode {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
-import { findShortcut, keyCaps, type ShortcutKeyPress, shortcuts } from '#components/board/dialogs/keys.ts'
+import { findShortcut, keyCaps, type ShortcutKeyPress, shortcuts } from '#components/board/dialogs/shortcut-keys.ts'
 import { ShortcutList } from '#components/board/dialogs/shortcut-list.tsx'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { setShortcutsEnabled } from '#components/board/dialogs/keys.ts'
 import { handleShortcut } from '#components/board/dialogs/press-key.ts'
+import { setShortcutsEnabled } from '#components/board/dialogs/shortcut-keys.ts'
 
 /** The parts of an element that a key press uses. */
 class AnElement {

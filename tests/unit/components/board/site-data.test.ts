@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { areShortcutsEnabled, setShortcutsEnabled } from '#components/board/dialogs/keys.ts'
+import { areShortcutsEnabled, setShortcutsEnabled } from '#components/board/dialogs/shortcut-keys.ts'
 import { tabStorage } from '#components/board/live/browser-storage.ts'
 import { playAlerts, setAlertEnabled } from '#components/board/live/signals.ts'
 
