@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { PastedLinks } from '#components/board/dialogs/pasted-addresses.tsx'
+import { PastedLinks } from '#components/board/dialogs/pasted-links.tsx'
 import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { OrganizeNav } from '#components/layout/desk-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
