@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect } from 'react'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
-import { handleShortcut } from './press-key.ts'
+import { handleShortcut } from './handle-shortcut.ts'
 
 /** Listens for the board's keyboard shortcuts. Renders the button that lists them, except on touch-only devices. */
 export function BoardShortcuts(): ReactNode {

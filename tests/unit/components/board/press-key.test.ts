@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { handleShortcut } from '#components/board/dialogs/press-key.ts'
+import { handleShortcut } from '#components/board/dialogs/handle-shortcut.ts'
 import { setShortcutsEnabled } from '#components/board/dialogs/shortcut-keys.ts'
 
 /** The parts of an element that a key press uses. */
