@@ -6,7 +6,7 @@ import { onGesture } from '#components/board/live/gestures.ts'
 import { keepScreenOn } from '#components/board/live/screen-on.ts'
 import { playAlerts, unlockAudio } from '#components/board/live/signals.ts'
 import { useAlertEnabled } from '#components/board/live/use-signal.ts'
-import { createAlertScheduler } from './signal-caller.ts'
+import { createAlertScheduler } from './alert-scheduler.ts'
 
 /** Plays the alerts for a topic's or a phase's timer, and keeps the screen on if enabled. Renders nothing. */
 export function TimerAlerts(): ReactNode {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { createAlertScheduler, type WatchedTimer } from '#components/board/dialogs/signal-caller.ts'
+import { createAlertScheduler, type WatchedTimer } from '#components/board/dialogs/alert-scheduler.ts'
 import {
   alertPointBetween,
   hasBackgroundAlerts,
