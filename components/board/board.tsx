@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { ExportLinks } from '#components/board/closing/export-links.tsx'
 import { BoardShortcuts } from '#components/board/dialogs/shortcuts.tsx'
-import { TimerAlerts } from '#components/board/dialogs/signal-giver.tsx'
+import { TimerAlerts } from '#components/board/dialogs/timer-alerts.tsx'
 import { BoardProvider, useBoard } from '#components/board/live/context.tsx'
 import type { InitialBoardState } from '#components/board/live/live-board.ts'
 import type { BoardServer } from '#components/board/live/server.ts'
