@@ -10,6 +10,7 @@ import { MergeTopics } from '#components/board/topics/merge-topics.tsx'
 import { ResetVotesForm } from '#components/board/voting/fresh-ballots.tsx'
 import { PaperVotes } from '#components/board/voting/paper-votes.tsx'
 import { Button } from '#components/ui/button.tsx'
+import { AlertsForm } from './alerts-form.tsx'
 import { Invite } from './invite.tsx'
 import { JoinPrompt } from './join-prompt.tsx'
 import { ModeratorLog } from './moderator-log.tsx'
@@ -17,7 +18,6 @@ import { NameForm } from './name-form.tsx'
 import { PeopleList } from './people-list.tsx'
 import { SettingsForm } from './settings-form.tsx'
 import { ShortcutList } from './shortcut-list.tsx'
-import { AlertsForm } from './signals-form.tsx'
 
 const titles = {
   join: 'Join to take part',
