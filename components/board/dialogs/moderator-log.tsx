@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { logEntryText, undoneText } from '#components/board/live/act-words.ts'
 import { useBoard } from '#components/board/live/context.tsx'
+import { logEntryText, undoneText } from '#components/board/live/log-texts.ts'
 import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { UndoButton } from '#components/board/stage/undo-button.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'

@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { logEntryText } from '#components/board/live/act-words.ts'
 import { useBoard } from '#components/board/live/context.tsx'
+import { logEntryText } from '#components/board/live/log-texts.ts'
 import { mayRunDiscussion } from '#components/board/live/runs.ts'
 import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { UndoButton } from './undo-button.tsx'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { hasLogTemplate, logEntryText } from '#components/board/live/act-words.ts'
 import { indexBoard } from '#components/board/live/index.ts'
+import { hasLogTemplate, logEntryText } from '#components/board/live/log-texts.ts'
 import type { BoardView } from '#lib/board/view/view'
 import { view } from '#lib/board/view/view'
 import { act, by, discussingTea } from '#tests/unit/board/boards'
