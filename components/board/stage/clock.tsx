@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { timerAnnouncement } from '#components/board/live/clock-words.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { clockText, spokenTime } from '#components/board/live/words.ts'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'

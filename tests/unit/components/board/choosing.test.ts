@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { timerAnnouncement } from '#components/board/live/clock-words.ts'
 import { boardAnnouncement } from '#components/board/live/news.ts'
+import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { PhaseCup } from '#components/board/stage/clock.tsx'
 import { parseTimerLength } from '#components/board/stage/clock-fold.tsx'
 import { VotesLeft } from '#components/board/voting/votes-left.tsx'
