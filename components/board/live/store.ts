@@ -10,11 +10,11 @@ import { withOwnTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import { withOwnNames } from '#lib/board/view/unnamed'
 import type { BoardView, Me } from '#lib/board/view/view'
+import { boardAnnouncement, roleAnnouncement } from './announcements.ts'
 import type { ConnectionState } from './connection.ts'
 import type { AnnouncementKind } from './crier.ts'
 import { type BoardIndex, indexBoard } from './index.ts'
 import type { MissedLine } from './missed.ts'
-import { boardAnnouncement, roleAnnouncement } from './news.ts'
 import type { PendingCommand, Refusal } from './outbox.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { boardAnnouncement } from '#components/board/live/news.ts'
+import { boardAnnouncement } from '#components/board/live/announcements.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { PhaseCup } from '#components/board/stage/clock.tsx'
 import { parseTimerLength } from '#components/board/stage/clock-fold.tsx'
