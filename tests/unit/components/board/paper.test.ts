@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { paperCommandsBetween, paperCommandsFromForm } from '#components/board/live/paper-orders.ts'
+import { paperCommandsBetween, paperCommandsFromForm } from '#components/board/live/paper-commands.ts'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { ResetVotesForm } from '#components/board/voting/fresh-ballots.tsx'
 import type { Board } from '#lib/board/model/state'
