@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { pendingPhase } from '#components/board/live/phase-meant.ts'
+import { pendingPhase } from '#components/board/live/pending-phase.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting.ts'
 import { bidiIsolate, phaseNames } from '#components/board/live/words.ts'
