@@ -5,7 +5,7 @@
 import { X } from 'lucide'
 import { type ReactNode, useEffect } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { moveOnLabel, nextExtensionSeconds } from '#components/board/live/round-words.ts'
+import { moveOnLabel, nextExtensionSeconds } from '#components/board/live/thumb-vote-texts.ts'
 import { lengthText } from '#components/board/live/words.ts'
 import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'

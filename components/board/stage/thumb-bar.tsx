@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { resultText, thumbVotePrompt } from '#components/board/live/round-words.ts'
+import { resultText, thumbVotePrompt } from '#components/board/live/thumb-vote-texts.ts'
 import { thumbChoices } from '#components/board/live/words.ts'
 import { useSecondsLeft, useSecondsTo } from './use-countdown.ts'
 

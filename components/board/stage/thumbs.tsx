@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { mayRunDiscussion } from '#components/board/live/runs.ts'
 import {
   deciderName,
   inSeconds,
@@ -9,8 +10,7 @@ import {
   thumbRuleText,
   thumbVotePrompt,
   turnoutText,
-} from '#components/board/live/round-words.ts'
-import { mayRunDiscussion } from '#components/board/live/runs.ts'
+} from '#components/board/live/thumb-vote-texts.ts'
 import { thumbChoices } from '#components/board/live/words.ts'
 import { RefusalMessage } from '#components/board/parts/said.tsx'
 import type { Id } from '#lib/board/model/state'

@@ -9,7 +9,7 @@ import {
   thumbRuleText,
   thumbVotePrompt,
   turnoutText,
-} from '#components/board/live/round-words.ts'
+} from '#components/board/live/thumb-vote-texts.ts'
 import { spokenTime, thumbChoices } from '#components/board/live/words.ts'
 import { useSecondsTo } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
