@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { mayRunDiscussion } from '#components/board/live/runs.ts'
+import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { Checkbox } from '#components/ui/field.tsx'
 import { areShortcutsEnabled, keyCaps, setShortcutsEnabled, shortcutGroups, shortcuts } from './shortcut-keys.ts'
 

@@ -1,6 +1,6 @@
 'use client'
 
-import { mayRunDiscussion } from '#components/board/live/runs.ts'
+import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { createLazyModuleHook } from './on-demand.ts'
 
 /** Lazily loads the buttons that run the discussion. Returns null for a viewer who may not use them. */

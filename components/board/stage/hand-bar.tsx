@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { mayRunDiscussion } from '#components/board/live/runs.ts'
+import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { useStageControls } from '#components/board/parts/powers.ts'
 import type { Current } from '#lib/board/model/state'
 import { counted } from '#lib/wording'

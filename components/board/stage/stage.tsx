@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { mayRunDiscussion } from '#components/board/live/runs.ts'
+import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { setAlertEnabled } from '#components/board/live/signals.ts'
 import { useAlertEnabled } from '#components/board/live/use-signal.ts'
 import { capitalizeFirst, clockText, manualOrderSuffix } from '#components/board/live/words.ts'

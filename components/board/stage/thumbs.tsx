@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { mayRunDiscussion } from '#components/board/live/runs.ts'
+import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import {
   deciderName,
   inSeconds,
