@@ -1,5 +1,5 @@
+import { type AlertPoint, upcomingAlerts } from '#components/board/live/alerts.ts'
 import type { BoardClock } from '#components/board/live/clock.ts'
-import { type AlertPoint, upcomingAlerts } from '#components/board/live/signals.ts'
 import type { Id, Instant } from '#lib/board/model/state'
 
 /** A timer. `endsAt` is null while it is paused. */

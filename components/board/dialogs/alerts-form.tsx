@@ -8,7 +8,7 @@ import {
   isAlertSupported,
   playAlerts,
   setAlertEnabled,
-} from '#components/board/live/signals.ts'
+} from '#components/board/live/alerts.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 

@@ -1,10 +1,10 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
+import { playAlerts, unlockAudio } from '#components/board/live/alerts.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { onGesture } from '#components/board/live/gestures.ts'
 import { keepScreenOn } from '#components/board/live/screen-on.ts'
-import { playAlerts, unlockAudio } from '#components/board/live/signals.ts'
 import { useAlertEnabled } from '#components/board/live/use-signal.ts'
 import { createAlertScheduler } from './alert-scheduler.ts'
 

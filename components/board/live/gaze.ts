@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { hasBackgroundAlerts } from './signals.ts'
+import { hasBackgroundAlerts } from './alerts.ts'
 
 /** How long a hidden tab keeps its stream: long enough to look something up in another tab. */
 const hiddenTabTimeoutMs = 60_000

@@ -1,4 +1,4 @@
-import { alertPointBetween } from './signals.ts'
+import { alertPointBetween } from './alerts.ts'
 
 /** The announcement if a phase timer passed one minute or zero between `before` and `now` (seconds left), else null. */
 export function timerAnnouncement(lengthMs: number, before: number, now: number): string | null {

@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { setAlertEnabled } from '#components/board/live/alerts.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
-import { setAlertEnabled } from '#components/board/live/signals.ts'
 import { useAlertEnabled } from '#components/board/live/use-signal.ts'
 import { capitalizeFirst, clockText, manualOrderSuffix } from '#components/board/live/words.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'

@@ -7,7 +7,7 @@ import {
   playAlerts,
   setAlertEnabled,
   subscribeToAlertSettings,
-} from '#components/board/live/signals.ts'
+} from '#components/board/live/alerts.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
