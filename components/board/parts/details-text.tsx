@@ -1,7 +1,7 @@
 'use client'
 
 import { lazy, type ReactNode, Suspense } from 'react'
-import { useAfterHydration } from '#components/board/live/use-opened.ts'
+import { useAfterHydration } from '#components/board/live/use-after-hydration.ts'
 import { LinkedText } from './linked-text.tsx'
 
 /** Matches Markdown syntax. For text without any, the parser is not loaded. */

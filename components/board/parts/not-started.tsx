@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useAfterHydration } from '#components/board/live/use-opened.ts'
+import { useAfterHydration } from '#components/board/live/use-after-hydration.ts'
 
 /**
  * A notice for when the board's scripts don't run. Hydration removes it; until then not-started.css decides when it

@@ -3,7 +3,7 @@
 import { Fragment, type ReactNode, use, useRef } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { useAfterHydration } from '#components/board/live/use-opened.ts'
+import { useAfterHydration } from '#components/board/live/use-after-hydration.ts'
 import { manualOrderSuffix } from '#components/board/live/words.ts'
 import { AllTopicsContext, allTopicsQuery } from '#components/board/parts/asked-whole.ts'
 import { cx } from '#components/ui/cx.ts'
