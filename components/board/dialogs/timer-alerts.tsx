@@ -5,7 +5,7 @@ import { playAlerts, unlockAudio } from '#components/board/live/alerts.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { onGesture } from '#components/board/live/gestures.ts'
 import { keepScreenOn } from '#components/board/live/screen-on.ts'
-import { useAlertEnabled } from '#components/board/live/use-signal.ts'
+import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
 import { createAlertScheduler } from './alert-scheduler.ts'
 
 /** Plays the alerts for a topic's or a phase's timer, and keeps the screen on if enabled. Renders nothing. */

@@ -3,7 +3,7 @@
 import { Volume2, VolumeX } from 'lucide'
 import type { ReactNode } from 'react'
 import { playAlerts, setAlertEnabled } from '#components/board/live/alerts.ts'
-import { useAlertEnabled } from '#components/board/live/use-signal.ts'
+import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 
