@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { waitingTopicsOf } from '#components/board/live/waiting.ts'
+import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
 import { PhaseTimerCup, VotingProgressCup } from '#components/board/stage/clock.tsx'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { cx } from '#components/ui/cx.ts'

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { waitingTopicsOf } from '#components/board/live/waiting.ts'
+import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
 import { BoardTimer } from '#components/board/stage/timer.tsx'
 import type { MeetingEnd } from '#components/board/stage/use-finish-line.ts'
 import { EmptyCup } from '#components/ui/empty.tsx'

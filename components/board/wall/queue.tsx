@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { waitingTopicsOf } from '#components/board/live/waiting.ts'
+import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
 import { manualOrderSuffix } from '#components/board/live/words.ts'
 import { type MeetingEnd, useEventEnd, useFinishLine } from '#components/board/stage/use-finish-line.ts'
 import { Dots } from '#components/ui/pips.tsx'
