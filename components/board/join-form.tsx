@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { bidiIsolate, lengthText } from '#components/board/live/words.ts'
+import { bidiIsolate, lengthText } from '#components/board/live/texts.ts'
 import { NewcomerForm } from '#components/board/topics/newcomer-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { checkAdmission } from '#lib/board/decide/people'

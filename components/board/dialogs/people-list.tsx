@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { GuestNameButton } from '#components/board/board-footer.tsx'
 import { useBoard } from '#components/board/live/context.tsx'
-import { bidiIsolate } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/texts.ts'
 import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { HideButton } from '#components/board/parts/hide-button.tsx'

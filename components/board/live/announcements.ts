@@ -2,8 +2,8 @@ import { OVERRULE_MS } from '#lib/board/rules/roman-vote'
 import type { BoardView, Me } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { votesWereReset } from './missed.ts'
+import { bidiIsolate, lengthText, thumbChoices } from './texts.ts'
 import { deciderName, inSeconds, outcomeText } from './thumb-vote-texts.ts'
-import { bidiIsolate, lengthText, thumbChoices } from './words.ts'
 
 const phaseTexts = {
   collecting: 'We’re collecting topics.',

@@ -1,7 +1,7 @@
 import type { ActKind } from '#lib/board/decide/moderator-log'
 import type { ActView } from '#lib/board/view/acts'
 import type { BoardIndex } from './index.ts'
-import { bidiIsolate } from './words.ts'
+import { bidiIsolate } from './texts.ts'
 
 /** The text for each kind of log entry. It follows the actor's name, and `…` stands for the target topic or person. */
 const logTemplates = {

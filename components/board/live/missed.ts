@@ -2,7 +2,7 @@ import type { Id } from '#lib/board/model/state'
 import type { ActView } from '#lib/board/view/acts'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
-import { bidiIsolate } from './words.ts'
+import { bidiIsolate } from './texts.ts'
 
 /** Absences shorter than this get no "While you were away" notice. */
 const minAbsenceMs = 20_000

@@ -2,8 +2,8 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { clockText, spokenTime } from '#components/board/live/texts.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
-import { clockText, spokenTime } from '#components/board/live/words.ts'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { PhaseClock } from '#lib/board/model/state'

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { phaseNames } from '#components/board/live/words.ts'
+import { phaseNames } from '#components/board/live/texts.ts'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
 import { useCurrentMinute } from './use-countdown.ts'

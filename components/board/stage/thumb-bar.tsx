@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { thumbChoices } from '#components/board/live/texts.ts'
 import { resultText, thumbVotePrompt } from '#components/board/live/thumb-vote-texts.ts'
-import { thumbChoices } from '#components/board/live/words.ts'
 import { useSecondsLeft, useSecondsTo } from './use-countdown.ts'
 
 /** The thumb vote buttons, fixed to the bottom of a phone's screen. Wider screens show them with the current topic. */

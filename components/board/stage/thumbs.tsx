@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
+import { thumbChoices } from '#components/board/live/texts.ts'
 import {
   deciderName,
   inSeconds,
@@ -11,7 +12,6 @@ import {
   thumbVotePrompt,
   turnoutText,
 } from '#components/board/live/thumb-vote-texts.ts'
-import { thumbChoices } from '#components/board/live/words.ts'
 import { RefusalMessage } from '#components/board/parts/said.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { RoundView, Tally } from '#lib/board/view/view'

@@ -3,7 +3,7 @@
 import { Pause } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { clockText } from '#components/board/live/words.ts'
+import { clockText } from '#components/board/live/texts.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { clockText } from '#components/board/live/words.ts'
+import { clockText } from '#components/board/live/texts.ts'
 import { useSecondsLeft } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
 import type { Current } from '#lib/board/model/state'

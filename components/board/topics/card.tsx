@@ -3,7 +3,7 @@
 import { memo, type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { bidiIsolate, capitalizeFirst, clockText, detailsExcerptOf } from '#components/board/live/words.ts'
+import { bidiIsolate, capitalizeFirst, clockText, detailsExcerptOf } from '#components/board/live/texts.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { PersonAvatar } from '#components/board/parts/person-name.tsx'

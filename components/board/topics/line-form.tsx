@@ -3,7 +3,7 @@
 import { ChevronDown, TriangleAlert } from 'lucide'
 import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { lineNames, lineToSend } from '#components/board/live/words.ts'
+import { lineNames, lineToSend } from '#components/board/live/texts.ts'
 import { useBusy } from '#components/board/parts/act-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'

@@ -3,7 +3,7 @@
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { bidiIsolate } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/texts.ts'
 import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Field } from '#components/ui/field.tsx'

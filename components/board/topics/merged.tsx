@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { bidiIsolate } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/texts.ts'
 import { CommandButton } from '#components/board/parts/act-button.tsx'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import type { Id } from '#lib/board/model/state'

@@ -2,7 +2,7 @@
 
 import { Fragment, type ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { bidiIsolate } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/texts.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { sourceKey } from '#lib/board/rules/carry'
 import type { Origin } from '#lib/board/view/carry'

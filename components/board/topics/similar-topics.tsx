@@ -3,7 +3,7 @@
 import type { MouseEvent, ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { bidiIsolate } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/texts.ts'
 import { castVote } from '#components/board/voting/use-voting.ts'
 import { Button } from '#components/ui/button.tsx'
 import { formatMonth } from '#lib/date-format'

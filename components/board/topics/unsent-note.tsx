@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { viewerIdsOf } from '#components/board/live/store.ts'
-import { bidiIsolate } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/texts.ts'
 import { Button } from '#components/ui/button.tsx'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { lineNames } from '#components/board/live/words.ts'
+import { lineNames } from '#components/board/live/texts.ts'
 import { useDraftKey } from '#components/board/parts/use-draft.ts'
 import { readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import type { LineKind } from '#lib/board/model/state'

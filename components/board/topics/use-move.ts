@@ -1,7 +1,7 @@
 'use client'
 
 import { useBoardLive } from '#components/board/live/context.tsx'
-import { bidiIsolate } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/texts.ts'
 import type { Id } from '#lib/board/model/state'
 import { type Move, moveCommandOf, openTopicIds } from './moves.ts'
 

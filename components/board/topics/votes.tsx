@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { bidiIsolate } from '#components/board/live/words.ts'
+import { bidiIsolate } from '#components/board/live/texts.ts'
 import { ownVoteCount } from '#components/board/voting/vote-button.tsx'
 import { Dots } from '#components/ui/pips.tsx'
 import type { Id } from '#lib/board/model/state'

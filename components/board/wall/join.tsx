@@ -2,7 +2,7 @@
 
 import { type CSSProperties, Fragment, type ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { withoutScheme } from '#components/board/live/words.ts'
+import { withoutScheme } from '#components/board/live/texts.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
 
 /** A host or path with more characters than this may wrap. */

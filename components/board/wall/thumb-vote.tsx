@@ -3,6 +3,7 @@
 import { ThumbsUp } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { spokenTime, thumbChoices } from '#components/board/live/texts.ts'
 import {
   inSeconds,
   resultText,
@@ -10,7 +11,6 @@ import {
   thumbVotePrompt,
   turnoutText,
 } from '#components/board/live/thumb-vote-texts.ts'
-import { spokenTime, thumbChoices } from '#components/board/live/words.ts'
 import { useSecondsTo } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'

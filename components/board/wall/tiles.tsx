@@ -2,9 +2,9 @@
 
 import type { CSSProperties, ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { clockText, spokenTime, thumbChoices } from '#components/board/live/texts.ts'
 import { outcomeText } from '#components/board/live/thumb-vote-texts.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
-import { clockText, spokenTime, thumbChoices } from '#components/board/live/words.ts'
 import { useSecondsLeft, useSecondsTo } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
 import { EmptyCup } from '#components/ui/empty.tsx'

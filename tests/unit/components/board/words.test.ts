@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { clockText, lengthText, lineToSend, spokenTime, voteVisibilityText } from '#components/board/live/words.ts'
+import { clockText, lengthText, lineToSend, spokenTime, voteVisibilityText } from '#components/board/live/texts.ts'
 import { splitAtLinks } from '#lib/markdown/pieces'
 
 describe('words for times', () => {
