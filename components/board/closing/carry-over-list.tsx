@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { CommandButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { isLeftover } from '#lib/board/rules/end'
 import type { TopicView } from '#lib/board/view/view'

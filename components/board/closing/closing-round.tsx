@@ -2,7 +2,7 @@
 
 import { type ReactNode, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { CommandButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'

@@ -2,7 +2,7 @@
 
 import { type FormEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
-import { useBusy } from '#components/board/parts/act-button.tsx'
+import { useBusy } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { useDraft } from '#components/board/parts/use-draft.ts'
 import { NoteVisibilityHint } from '#components/board/topics/who-reads.tsx'

@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { withoutScheme } from '#components/board/live/texts.ts'
-import { CommandButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'

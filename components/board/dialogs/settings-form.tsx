@@ -2,7 +2,7 @@
 
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { useBusy } from '#components/board/parts/act-button.tsx'
+import { useBusy } from '#components/board/parts/command-button.tsx'
 import { BoardRuleFields } from '#components/site/board-rule-fields.tsx'
 import { boardRuleValues } from '#components/site/board-rule-values.ts'
 import { BusyDots } from '#components/ui/at-work.tsx'

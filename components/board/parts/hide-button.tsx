@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { Hideable, Id } from '#lib/board/model/state'
-import { CommandButton } from './act-button.tsx'
+import { CommandButton } from './command-button.tsx'
 
 /** A moderator's button that hides a topic, note or name from participants, or restores it. */
 export function HideButton({

@@ -2,7 +2,7 @@
 
 import { type FormEvent, type ReactNode, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { CommandButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 

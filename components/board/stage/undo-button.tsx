@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { CommandButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/command-button.tsx'
 import type { Id } from '#lib/board/model/state'
 
 /** Undoes the moderator log entry that `text` describes. The caller must render refusals for the place "undo". */

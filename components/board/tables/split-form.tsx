@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { CommandButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'

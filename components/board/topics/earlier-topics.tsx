@@ -3,7 +3,7 @@
 import { type ReactNode, useId, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { isSecondClick, useBusy } from '#components/board/parts/act-button.tsx'
+import { isSecondClick, useBusy } from '#components/board/parts/command-button.tsx'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { RefusalMessage } from '#components/board/parts/said.tsx'
 import { BusyDots } from '#components/ui/at-work.tsx'

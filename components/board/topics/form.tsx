@@ -3,7 +3,7 @@
 import { type FormEvent, type ReactNode, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { Refusal } from '#components/board/live/outbox.ts'
-import { useBusy } from '#components/board/parts/act-button.tsx'
+import { useBusy } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { checkedDraftValue, useDraft } from '#components/board/parts/use-draft.ts'
 import { Button } from '#components/ui/button.tsx'

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate } from '#components/board/live/texts.ts'
-import { CommandButton } from '#components/board/parts/act-button.tsx'
+import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { type Id, isSecret } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import { bidiIsolate } from '#components/board/live/texts.ts'
-import { useBusy } from '#components/board/parts/act-button.tsx'
+import { useBusy } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { BusyDots } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
