@@ -3,7 +3,7 @@
 import { type ReactNode, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
-import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
+import { HiddenContentNote } from '#components/board/parts/hidden-content-note.tsx'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
 import { RefusalMessage } from '#components/board/parts/said.tsx'

@@ -3,7 +3,7 @@
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { lineNames } from '#components/board/live/texts.ts'
-import { HiddenContentNote } from '#components/board/parts/hidden.tsx'
+import { HiddenContentNote } from '#components/board/parts/hidden-content-note.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
 import { PersonAvatar } from '#components/board/parts/person-name.tsx'
 import { useModeratorControls } from '#components/board/parts/powers.ts'
