@@ -3,7 +3,7 @@
 import { type MouseEvent, type ReactNode, type Ref, useEffect, useId, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { DialogKind } from '#components/board/parts/dialog-context.ts'
-import { createLazyModuleHook } from '#components/board/parts/on-demand.ts'
+import { createLazyModuleHook } from '#components/board/parts/lazy-module-hook.ts'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { TopicForm } from '#components/board/topics/form.tsx'
 import { MergeTopics } from '#components/board/topics/merge-topics.tsx'

@@ -1,7 +1,7 @@
 'use client'
 
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
-import { createLazyModuleHook } from './on-demand.ts'
+import { createLazyModuleHook } from './lazy-module-hook.ts'
 
 /** Lazily loads the buttons that run the discussion. Returns null for a viewer who may not use them. */
 export const useStageControls = createLazyModuleHook(

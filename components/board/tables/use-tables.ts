@@ -1,6 +1,6 @@
 'use client'
 
-import { createLazyModuleHook } from '#components/board/parts/on-demand.ts'
+import { createLazyModuleHook } from '#components/board/parts/lazy-module-hook.ts'
 
 /** Lazily loads the components for a room that is split into tables. Null if the room is not split. */
 export const useTables = createLazyModuleHook(
