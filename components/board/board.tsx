@@ -15,7 +15,7 @@ import { createLazyModuleHook } from '#components/board/parts/lazy-module-hook.t
 import { ScriptsNotStartedNotice } from '#components/board/parts/not-started.tsx'
 import { useModeratorControls, useStageControls } from '#components/board/parts/powers.ts'
 import { LiveRegion, RefusalMessage } from '#components/board/parts/said.tsx'
-import { useFocusRecovery } from '#components/board/parts/use-focus-home.ts'
+import { useFocusRecovery } from '#components/board/parts/use-focus-recovery.ts'
 import { useNoteFieldScrollAnchor } from '#components/board/parts/use-scroll-anchor.ts'
 import { PhaseCup } from '#components/board/stage/clock.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'
