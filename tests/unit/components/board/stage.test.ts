@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
-import { DiscussionActionBar } from '#components/board/stage/hand-bar.tsx'
+import { DiscussionActionBar } from '#components/board/stage/action-bar.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
 import { presenceText } from '#components/board/stage/timer.tsx'
