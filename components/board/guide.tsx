@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { PhaseAndTime } from '#components/board/stage/hour-fact.tsx'
+import { PhaseAndTime } from '#components/board/stage/event-time-status.tsx'
 import { counted } from '#lib/wording'
 import type { BoardEvent } from './board-header.tsx'
 
