@@ -14,7 +14,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import type { Current, Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
 import { HandButton, raisedHandsOf } from './hand-button.tsx'
-import { RaiseHandForOther } from './raise-for.tsx'
+import { RaiseHandForOther } from './raise-hand-for-other.tsx'
 import { UndoLastAction } from './undo-last.tsx'
 import { useSecondsLeft, useSecondsTo } from './use-countdown.ts'
 
