@@ -1,7 +1,7 @@
 import { createElement, type ReactNode } from 'react'
 import { expect, it } from 'vitest'
 import { useBoardLive } from '#components/board/live/context.tsx'
-import { ActingModeratorNotice } from '#components/board/stage/stand-in.tsx'
+import { ActingModeratorNotice } from '#components/board/stage/acting-moderator-notice.tsx'
 import { aBoard, act, by } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
 
