@@ -10,7 +10,7 @@ import { BusyDots } from '#components/ui/at-work.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { sourceKey } from '#lib/board/rules/carry'
 import type { EarlierTopic } from '#lib/board/view/carry'
-import { useEarlierTopics } from './earlier.tsx'
+import { useEarlierTopics } from './earlier-topics-context.tsx'
 import { TopicHistoryText } from './origin.tsx'
 
 /** How many topics are shown before "Show more". The viewer's own come first, then those with the most votes. */

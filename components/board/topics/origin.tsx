@@ -11,7 +11,7 @@ import type { TopicView } from '#lib/board/view/view'
 import { formatShortDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
-import { useEarlierTopics } from './earlier.tsx'
+import { useEarlierTopics } from './earlier-topics-context.tsx'
 
 /** Says where a carried-over topic came from. For a hidden topic, its earlier title is left out. */
 export function TopicOrigin({
