@@ -18,7 +18,7 @@ import { IntroButton, introducerTextOf } from './intro.tsx'
 import { MergedTopics } from './merged.tsx'
 import { TopicNotes } from './notes.tsx'
 import { TopicOrigin } from './origin.tsx'
-import { OwnTopicButtons } from './own-acts.tsx'
+import { OwnTopicButtons } from './own-topic-buttons.tsx'
 import { TopicButtons } from './topic-buttons.tsx'
 import { TopicVoters, TopicVotes } from './votes.tsx'
 

@@ -12,7 +12,7 @@ import { Button } from '#components/ui/button.tsx'
 import type { LineView, TopicView } from '#lib/board/view/view'
 import { MoveHandle } from './move-handle.tsx'
 import type { Move } from './moves.ts'
-import { OwnTopicButtons, RemoveTopicButton } from './own-acts.tsx'
+import { OwnTopicButtons, RemoveTopicButton } from './own-topic-buttons.tsx'
 import { useMoveTopic } from './use-move.ts'
 
 const moves: { move: Move; words: string; name: (title: string) => string }[] = [
