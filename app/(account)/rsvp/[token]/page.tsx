@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
-import { CarryOverQuestions } from '#components/board/topics/still-interested.tsx'
+import { CarryOverQuestions } from '#components/board/topics/carry-over-questions.tsx'
 import { AddToCalendar } from '#components/events/calendar/add-to-calendar.tsx'
 import { accessFacts, Directions, WhereRow } from '#components/events/getting-there.tsx'
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
