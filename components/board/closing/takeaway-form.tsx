@@ -5,7 +5,7 @@ import { useBoardLive } from '#components/board/live/context.tsx'
 import { useBusy } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { useDraft } from '#components/board/parts/use-draft.ts'
-import { NoteVisibilityHint } from '#components/board/topics/who-reads.tsx'
+import { NoteVisibilityHint } from '#components/board/topics/note-visibility-hint.tsx'
 import { Button } from '#components/ui/button.tsx'
 
 /** The key under which the error for a refused takeaway is stored and shown. */

@@ -11,9 +11,9 @@ import type { Id, LineKind } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 import { findUrls, missingUrlMessage } from '#lib/markdown/addresses'
 import { AssignmentFields } from './line-assign.tsx'
+import { NoteVisibilityHint } from './note-visibility-hint.tsx'
 import { readAssignment } from './read-assignment.ts'
 import { type LineDraft, useLineDraft } from './use-line-draft.ts'
-import { NoteVisibilityHint } from './who-reads.tsx'
 
 const kinds = Object.keys(lineNames) as LineKind[]
 
