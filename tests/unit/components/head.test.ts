@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { escapeTitle, titlePattern } from '#components/layout/head.ts'
+import { escapeTitle, titlePattern } from '#components/layout/metadata.ts'
 
 // Combines title and pattern as Next does.
 const inNext = (title: string, siteName: string) => titlePattern(siteName).replace(/%s/g, escapeTitle(title))

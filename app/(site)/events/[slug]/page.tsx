@@ -16,7 +16,7 @@ import { RsvpCard, type RsvpCardProps, rsvpCardState } from '#components/events/
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
 import { WhenRow } from '#components/events/when.tsx'
-import { escapeTitle, linkPreviewMetadata } from '#components/layout/head.ts'
+import { escapeTitle, linkPreviewMetadata } from '#components/layout/metadata.ts'
 import { Page, Section } from '#components/layout/page.tsx'
 import { SubscribeOffer } from '#components/layout/subscribe-form.tsx'
 import { privacyFacts } from '#components/site/privacy-words.ts'

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
-import { escapeTitle } from '#components/layout/head.ts'
+import { escapeTitle } from '#components/layout/metadata.ts'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BacklinkSection, dayInWords } from '#components/resources/backlinks.tsx'
 import { EntryContents } from '#components/resources/entry-contents.tsx'

@@ -25,7 +25,7 @@ import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import '../../../../../components/board/board.css'
 import { checkOff } from '#app/actions'
-import { escapeTitle } from '#components/layout/head.ts'
+import { escapeTitle } from '#components/layout/metadata.ts'
 
 type Props = PageProps<'/events/[slug]/board'>
 
