@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useState } from 'react'
 import { ErrorView } from '#components/layout/error-view.tsx'
-import { startFormRecovery, storeFailedForm, type TypedField } from '#components/layout/typed-text.ts'
+import { startFormRecovery, storeFailedForm, type TypedField } from '#components/layout/form-recovery.ts'
 import { Button } from '#components/ui/button.tsx'
 
 // Every page loads this file, so it records submitted forms here. If one causes an error, its text can be restored.
