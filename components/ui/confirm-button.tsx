@@ -2,7 +2,7 @@
 
 import { type MouseEvent, type ReactNode, useId, useRef } from 'react'
 import { useFormStatus } from 'react-dom'
-import { BusyDots } from './at-work.tsx'
+import { BusyDots } from './busy-dots.tsx'
 import { Button } from './button.tsx'
 import { type ButtonStyle, buttonClass } from './button-class.ts'
 import { useNativeSubmitPending } from './use-leaving.ts'

@@ -3,7 +3,7 @@
 import Link, { useLinkStatus } from 'next/link'
 import { usePathname } from 'next/navigation'
 import type { MouseEvent, ReactNode } from 'react'
-import { BusyDots } from './at-work.tsx'
+import { BusyDots } from './busy-dots.tsx'
 
 /** Shows a busy indicator inside a link while its page loads. The link needs `position: relative`. */
 export function LinkProgress(): ReactNode {

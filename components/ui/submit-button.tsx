@@ -2,7 +2,7 @@
 
 import type { ComponentProps, ReactNode } from 'react'
 import { useFormStatus } from 'react-dom'
-import { BusyDots } from './at-work.tsx'
+import { BusyDots } from './busy-dots.tsx'
 import { type ButtonStyle, buttonClass } from './button-class.ts'
 import { cx } from './cx.ts'
 import { useNativeSubmitPending } from './use-leaving.ts'

@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { useBusy } from '#components/board/parts/command-button.tsx'
 import { BoardRuleFields } from '#components/site/board-rule-fields.tsx'
 import { boardRuleValues } from '#components/site/board-rule-values.ts'
-import { BusyDots } from '#components/ui/at-work.tsx'
+import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { changedSettings, checkSettings, type FieldErrors, settingsErrors } from './settings-change.ts'
 

@@ -3,7 +3,7 @@
 import { type ComponentProps, type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
-import { BusyDots } from '#components/ui/at-work.tsx'
+import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
 

@@ -5,7 +5,7 @@ import { useBoardLive } from '#components/board/live/context.tsx'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import { useBusy } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
-import { BusyDots } from '#components/ui/at-work.tsx'
+import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView } from '#lib/board/view/view'
 

@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { isSecondClick, useBusy } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/said.tsx'
-import { BusyDots } from '#components/ui/at-work.tsx'
+import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 
 /** How many people are done voting, of those who are here. People who were done and have left still count. */
