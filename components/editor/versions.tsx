@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { OrganizeTime } from '#components/desk/desk-time.tsx'
-import { CollapsibleFields } from '#components/ui/form-fold.tsx'
+import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import type { TextHistory, VersionItem } from '#lib/site/versions/view'
 
 /** When a version was saved, and by whom. */

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { CopyBox } from '#components/desk/copy-box.tsx'
-import { CollapsibleFields } from '#components/ui/form-fold.tsx'
+import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { embedSnippets } from '#lib/events/view-embed'
 import { paths } from '#lib/paths'
 

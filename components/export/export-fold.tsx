@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { CollapsibleFields } from '#components/ui/form-fold.tsx'
+import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { paths } from '#lib/paths'
 
 /** The collapsible section of the settings page that offers the whole community as a download. */

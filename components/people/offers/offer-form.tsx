@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
+import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
-import { CollapsibleFields } from '#components/ui/form-fold.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { Draft } from '#lib/http/handler/drafts'
