@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { TopicTimeRing } from '#components/ui/hour-ring.tsx'
+import { TopicTimeRing } from '#components/ui/topic-time-ring.tsx'
 
 /** The discussed topics as a ring, each with the time that it took. */
 export function DiscussedRing({ event }: { event: { startsAt: string; endsAt: string } }): ReactNode {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ringArcsOf, roundToWholeMinutes } from '#components/ui/hour-ring.tsx'
+import { ringArcsOf, roundToWholeMinutes } from '#components/ui/topic-time-ring.tsx'
 
 const minute = 60_000
 const part = (minutes: number, extensions = 0) => ({ label: 'x', ms: minutes * minute, extensions })
