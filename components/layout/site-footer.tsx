@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { MailAddress } from '#components/ui/mail-address.tsx'
-import { splitEmailAddress } from '#components/ui/mail-halves.ts'
+import { splitEmailAddress } from '#components/ui/mailto.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { SubscribeForm } from './subscribe-form.tsx'

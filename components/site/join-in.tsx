@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { mailtoLink } from '#components/ui/mail-halves.ts'
+import { mailtoLink } from '#components/ui/mailto.ts'
 import { paths } from '#lib/paths'
 import type { SiteText } from '#lib/site/view'
 import { AboutText } from './about-text.tsx'

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useState } from 'react'
-import { mailtoLink } from './mail-halves.ts'
+import { mailtoLink } from './mailto.ts'
 
 /**
  * An email address that is hidden from address harvesters: it is sent in two parts, shown as "name (at) host" without
