@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
-import { paleColorStyle } from './paper.ts'
+import { paleColorStyle } from './pale-color.ts'
 
 type Size = 'small' | 'medium' | 'large'
 

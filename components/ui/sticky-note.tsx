@@ -1,6 +1,6 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { cx } from './cx.ts'
-import { paleColorStyle } from './paper.ts'
+import { paleColorStyle } from './pale-color.ts'
 
 /** A sticky note, pale in both themes. Its color is derived from `seed`, which must not reveal the author. */
 export function StickyNote({
