@@ -1,4 +1,4 @@
-import { type LinkPreviewContent, LinkPreviewImage } from '#components/ui/picture.tsx'
+import { type LinkPreviewContent, LinkPreviewImage } from '#components/ui/link-preview-image.tsx'
 import { visitor } from '#lib/auth/actor'
 import { getCoverImage } from '#lib/events/pictures/queries'
 import { coverSpecOf } from '#lib/events/pictures/view'

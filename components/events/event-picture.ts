@@ -1,4 +1,4 @@
-import type { LinkPreviewContent } from '#components/ui/picture.tsx'
+import type { LinkPreviewContent } from '#components/ui/link-preview-image.tsx'
 import { formatDay, formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
 import { isFull, peopleText, rsvpCountText, seatsNote } from '#lib/events/seats/view'
 import { type EventView, modeLabel } from '#lib/events/view'

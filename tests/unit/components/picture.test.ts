@@ -2,7 +2,7 @@ import { inflateSync } from 'node:zlib'
 import sharp from 'sharp'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { eventPicture, notesPicture } from '#components/events/event-picture.ts'
-import { type LinkPreviewContent, LinkPreviewImage, toDrawableText } from '#components/ui/picture.tsx'
+import { type LinkPreviewContent, LinkPreviewImage, toDrawableText } from '#components/ui/link-preview-image.tsx'
 import { drawPicture } from '#lib/images/link-preview'
 
 const facts: LinkPreviewContent = {
