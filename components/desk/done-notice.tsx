@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { FlashMessage } from '#components/ui/said-once.tsx'
+import { FlashMessage } from '#components/ui/flash-message.tsx'
 import { newId } from '#lib/ids'
 
 const doneMessages = {
