@@ -5,7 +5,7 @@ import { useFormStatus } from 'react-dom'
 import { BusyDots } from './busy-dots.tsx'
 import { Button } from './button.tsx'
 import { type ButtonStyle, buttonClass } from './button-class.ts'
-import { useNativeSubmitPending } from './use-leaving.ts'
+import { useNativeSubmitPending } from './use-native-submit-pending.ts'
 
 /**
  * Submits its form after a confirmation in a modal dialog. Without JavaScript, the browser opens the same element as a
