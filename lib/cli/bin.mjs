@@ -7,9 +7,9 @@ import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { exitWithError } from '../programs/say.mjs'
 import { helpFor, operatorCommands } from './bootstrap/help.mjs'
-import { supervise } from './bootstrap/keeper.mjs'
 import { ensureNode } from './bootstrap/node.mjs'
 import { resolveSettings, SettingsError } from './bootstrap/settings.mjs'
+import { supervise } from './bootstrap/supervisor.mjs'
 
 const home = process.cwd()
 process.env.QUORUM_STARTED_AT = String(Date.now())

@@ -8,10 +8,10 @@ import { ensureProgram } from '../programs/install.mjs'
 import { exitWithError, printProgress } from '../programs/say.mjs'
 import { helpFor } from './bootstrap/help.mjs'
 import { ensureDependencies } from './bootstrap/install.mjs'
-import { supervise } from './bootstrap/keeper.mjs'
 import { ensureNode, linkNode } from './bootstrap/node.mjs'
 import { canInstallWithThisNode } from './bootstrap/npm.mjs'
 import { resolveSettings, SettingsError } from './bootstrap/settings.mjs'
+import { supervise } from './bootstrap/supervisor.mjs'
 
 const COMMANDS = [
   'start',

@@ -35,7 +35,7 @@ export async function upgrade(lifecycle: Lifecycle, env: Env, site: RunningSite,
   console.log(siteLinks(env))
 }
 
-/** The status file that the supervisor writes (lib/cli/bootstrap/keeper.mjs), from the first upgrade on. */
+/** The status file that the supervisor writes (lib/cli/bootstrap/supervisor.mjs), from the first upgrade on. */
 type SupervisorStatus = { successors: number; children: number[] }
 
 function readSupervisorStatus(supervisorPid: number): SupervisorStatus {

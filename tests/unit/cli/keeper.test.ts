@@ -9,7 +9,7 @@ it('sends one SIGTERM when npm’s shell is gone, also if stopping takes a secon
     process.on('SIGTERM', () => ++signals === 1 && setTimeout(() => { console.error(signals); process.exit() }, 1000))
     setTimeout(() => {}, 60_000)
     console.log('ready')`
-  const keeper = `import { keep } from './lib/cli/bootstrap/keeper.mjs'
+  const keeper = `import { keep } from './lib/cli/bootstrap/supervisor.mjs'
     keep(process.execPath, ['--eval', ${JSON.stringify(slowSite)}], { cwd: '.', stdio: 'inherit', env: {} })`
   const shell = spawn('sh', ['-c', '"$0" --input-type=module --eval "$1"; exit', process.execPath, keeper], {
     env: { ...process.env, npm_lifecycle_event: 'start' },
@@ -24,7 +24,7 @@ it.each([
   ['SIGKILL', 137, /was killed by SIGKILL\. The likely cause is lack of memory/],
   ['SIGTERM', 143, /^$/],
 ])('after %s exits with %i, and logs it unless it was a normal stop', (signal, code, line) => {
-  const keeper = `import { keep } from './lib/cli/bootstrap/keeper.mjs'
+  const keeper = `import { keep } from './lib/cli/bootstrap/supervisor.mjs'
     keep('sh', ['-c', 'kill -${signal.slice(3)} $$'], { cwd: '.', stdio: 'inherit', env: process.env })`
   const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '--eval', keeper], {
     encoding: 'utf8',
