@@ -7,7 +7,7 @@ import process from 'node:process'
 import { proxySettings } from './download.mjs'
 import { findInstaller } from './installer.mjs'
 import { withInstallLock } from './lock.mjs'
-import { printProgress } from './say.mjs'
+import { printProgress } from './output.mjs'
 
 /** A program that could not be installed, with the reason for the site's operator. */
 export class ProgramError extends Error {

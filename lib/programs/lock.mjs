@@ -2,7 +2,7 @@
 import { linkSync, readFileSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import process from 'node:process'
 import { setTimeout as wait } from 'node:timers/promises'
-import { printProgress } from './say.mjs'
+import { printProgress } from './output.mjs'
 
 const HEARTBEAT_MS = 1_000
 const STALE_MS = 15_000

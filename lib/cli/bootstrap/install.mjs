@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { hasGlibc } from '../../programs/installer.mjs'
 import { withInstallLock } from '../../programs/lock.mjs'
-import { exitWithError, printProgress } from '../../programs/say.mjs'
+import { exitWithError, printProgress } from '../../programs/output.mjs'
 import { ciWithResolvedUrls } from './addresses.mjs'
 import { npm } from './npm.mjs'
 

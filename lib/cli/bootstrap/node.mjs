@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, realpathSync, renameSync, symlinkSync } from 'no
 import { join } from 'node:path'
 import process from 'node:process'
 import { ensureProgram, minimumNodeVersion } from '../../programs/install.mjs'
-import { exitWithError, printProgress } from '../../programs/say.mjs'
+import { exitWithError, printProgress } from '../../programs/output.mjs'
 
 /** The oldest Node that runs TypeScript. It is accepted if the required version cannot be installed. */
 const oldestFallback = '22.18'

@@ -3,7 +3,7 @@
 // replaced, not upgraded, so it needs no supervisor, and a second Node would cost memory.
 import { statSync } from 'node:fs'
 import process from 'node:process'
-import { exitWithError } from '../../programs/say.mjs'
+import { exitWithError } from '../../programs/output.mjs'
 import { helpFor, operatorCommands } from '../bootstrap/help.mjs'
 import { resolveSettings, SettingsError } from '../bootstrap/settings.mjs'
 
