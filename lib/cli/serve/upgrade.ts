@@ -7,7 +7,7 @@ import { printStep } from '#lib/cli/steps'
 import type { Lifecycle } from '#lib/cli/stops'
 import { isSignatureAlive } from '#lib/db/embedded/processes'
 import type { Env } from '#lib/env'
-import { siteLinks } from './closing.ts'
+import { siteLinks } from './banner.ts'
 import { findRunningSite, pidOf, type RunningSite } from './running.ts'
 import { openDatabase } from './site.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { containerBanner, startupBanner } from '#lib/cli/serve/closing'
+import { containerBanner, startupBanner } from '#lib/cli/serve/banner'
 import type { Env } from '#lib/env'
 
 const local = { mode: 'local', siteUrl: 'http://127.0.0.1:3000', host: '127.0.0.1', port: 3000 } as Env
