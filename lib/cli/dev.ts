@@ -1,6 +1,6 @@
 import { ensurePrismaClient } from '#lib/cli/serve/build'
-import { ensureInitialData } from '#lib/cli/serve/fill'
 import { trimFonts } from '#lib/cli/serve/fonts'
+import { ensureInitialData } from '#lib/cli/serve/initial-data'
 import { serve } from '#lib/cli/serve/serve'
 import { checkEnvironment, checkPort, openDatabase } from '#lib/cli/serve/site'
 import { runCommand } from './steps.ts'

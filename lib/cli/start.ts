@@ -1,6 +1,6 @@
 import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { enableBuildCompileCache } from '#lib/cli/serve/builds'
-import { ensureInitialData } from '#lib/cli/serve/fill'
+import { ensureInitialData } from '#lib/cli/serve/initial-data'
 import { adoptSharedInstanceId } from '#lib/cli/serve/instance'
 import { findRunningSite, pidOf } from '#lib/cli/serve/running'
 import { serve, versionFolder } from '#lib/cli/serve/serve'
