@@ -11,9 +11,9 @@ import { columnKinds, type Progress, type Report } from '#lib/import/view'
 import { ok, type Result } from '#lib/result'
 import { commandLine, home, root } from './data-folder.ts'
 import { formatReport, meansAdvice, optionHints } from './import-report.ts'
+import type { Lifecycle } from './lifecycle.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
-import type { Lifecycle } from './stops.ts'
 
 // npm run import -- PATH: imports a file, a folder or an archive. See docs/import.md.
 

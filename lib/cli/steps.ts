@@ -1,8 +1,8 @@
 import { isDiskFull, measureDisk } from '#lib/db/disk'
 import { modeOf } from '#lib/env'
 import { dataFolder, home, root } from './data-folder.ts'
+import { type Lifecycle, watchSignals } from './lifecycle.ts'
 import { Refusal } from './refusal.ts'
-import { type Lifecycle, watchSignals } from './stops.ts'
 
 /** The command's start time. The bootstrap sets it, so that all printed steps count from the same moment. */
 const startedAt = Number(process.env.QUORUM_STARTED_AT ?? Date.now())

@@ -1,5 +1,5 @@
 import { identityOf } from '#lib/cli/data-folder'
-import type { Lifecycle } from '#lib/cli/stops'
+import type { Lifecycle } from '#lib/cli/lifecycle'
 import { disconnect } from '#lib/db/client'
 import { readEnv, setEnv } from '#lib/env'
 import { OwnDatabase } from '#tests/faults/own-database'

@@ -1,4 +1,4 @@
-import type { Lifecycle } from '#lib/cli/stops'
+import type { Lifecycle } from '#lib/cli/lifecycle'
 import { disconnect } from '#lib/db/client'
 import { startEmbedded } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
