@@ -12,8 +12,8 @@ import { paths } from '#lib/paths'
 import { unsubscribeToken, whySubscribed } from '#lib/people/subscriptions/queries'
 import { getSite } from '#lib/site/queries'
 import { invitationToken } from './invitation.ts'
+import { approvedTeaser } from './previewed-topics.ts'
 import { checkAnnouncement } from './rules.ts'
-import { approvedTeaser } from './seen-topics.ts'
 import { isRecipient, type Recipient } from './store.ts'
 
 const seatLabel = (event: Event) => (event.approves ? 'Ask for a seat' : 'Save my seat')

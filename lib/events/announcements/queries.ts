@@ -9,8 +9,8 @@ import { isId } from '#lib/ids'
 import type { RenderedMail } from '#lib/mail/kinds'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { announcementMail } from './mail.ts'
+import { approvedTeaser, previewTeaser } from './previewed-topics.ts'
 import { checkAnnouncement } from './rules.ts'
-import { approvedTeaser, previewTeaser } from './seen-topics.ts'
 import { countRecipients, findAnnouncement, listUnannounced } from './store.ts'
 
 /** Whether an event was announced to subscribers, or can be. */

@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
-import { approvedTeaser } from '#lib/events/announcements/seen-topics'
+import { approvedTeaser } from '#lib/events/announcements/previewed-topics'
 import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { joinUrlOf } from '#lib/events/join/queries-link'
 import {
