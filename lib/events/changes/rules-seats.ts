@@ -7,7 +7,7 @@ import {
   type SeatPlan,
   waitlistClosesMs,
 } from '#lib/events/seats/rules'
-import type { ChangeContext, EventVersion, Guest } from './rules-situation.ts'
+import type { ChangeContext, EventVersion, Guest } from './rules-context.ts'
 
 /** What a change does to seats. The lists hold the ids of RSVPs. */
 export type SeatChanges = {

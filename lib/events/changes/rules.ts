@@ -7,10 +7,10 @@ import type { EventBefore } from '#lib/mail/kinds'
 import type { UnlimitedMail } from '#lib/mail/outbox'
 import type { Failure } from '#lib/result'
 import type { WebhookKind } from '#lib/site/webhooks/view'
+import type { ChangeContext, EventVersion, Guest, Invitee, RoleHolder } from './rules-context.ts'
 import { changeNoticeFor, changesOf, type EventChange, type NotifiedFields, valuesBeforeEdit } from './rules-notices.ts'
 import { isDeletion, ownTextOf, type Removal, removalRefusalOf } from './rules-removal.ts'
 import { modeAfter, type SeatChanges, seatChangesOf } from './rules-seats.ts'
-import type { ChangeContext, EventVersion, Guest, Invitee, RoleHolder } from './rules-situation.ts'
 import type { Choices } from './schema.ts'
 
 /**

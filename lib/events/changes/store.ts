@@ -8,7 +8,7 @@ import { questionsOf, reviseQuestions } from '#lib/events/rules-questions'
 import { listActiveRsvps } from '#lib/events/seats/store-rsvps'
 import { notify } from '#lib/realtime/port'
 import type { Change } from './rules.ts'
-import type { ChangeContext, EventVersion, RoleHolder } from './rules-situation.ts'
+import type { ChangeContext, EventVersion, RoleHolder } from './rules-context.ts'
 import { listInvited, readDependencies } from './store-ties.ts'
 
 /** Everyone with a role at an event, also moderators who have not signed in yet. */
