@@ -12,7 +12,7 @@ import { lockSeriesOf } from '#lib/events/series/store'
 import { lockSeats } from '#lib/events/store'
 import { editedMeanwhile, fail, ok, type Result } from '#lib/result'
 import type { Change } from './rules.ts'
-import { readDependencies } from './store-ties.ts'
+import { readDependencies } from './store-dependencies.ts'
 
 type Edit = { action: 'edit'; revision: number; input: EventInput | AnyEventInput }
 

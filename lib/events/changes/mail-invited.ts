@@ -11,7 +11,7 @@ import { unsubscribeToken, whySubscribed } from '#lib/people/subscriptions/queri
 import { becauseImported } from '#lib/people/subscriptions/rules'
 import { getSite } from '#lib/site/queries'
 import { summarizeChanges } from './rules-notices.ts'
-import { listInvited } from './store-ties.ts'
+import { listInvited } from './store-dependencies.ts'
 
 const openings = {
   changed: ['Changed', 'We invited you to this event.'],

@@ -9,7 +9,7 @@ import { listActiveRsvps } from '#lib/events/seats/store-rsvps'
 import { notify } from '#lib/realtime/port'
 import type { Change } from './rules.ts'
 import type { ChangeContext, EventVersion, RoleHolder } from './rules-context.ts'
-import { listInvited, readDependencies } from './store-ties.ts'
+import { listInvited, readDependencies } from './store-dependencies.ts'
 
 /** Everyone with a role at an event, also moderators who have not signed in yet. */
 async function listAllRoleHolders(tx: Tx, eventId: string): Promise<RoleHolder[]> {
