@@ -10,7 +10,7 @@ import {
   rsvpToken,
 } from '#lib/events/calendar/queries'
 import { checkMayCheckIn } from '#lib/events/check-in/queries'
-import { countAttendance } from '#lib/events/check-in/store-came'
+import { countAttendance } from '#lib/events/check-in/store-attendance'
 import { checkIsHost } from '#lib/events/guests/queries'
 import { type GuestState, guestState, isActiveRsvp } from '#lib/events/guests/rules'
 import { isNamed } from '#lib/events/guests/store-names'

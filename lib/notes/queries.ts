@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
-import { countAttendance } from '#lib/events/check-in/store-came'
+import { countAttendance } from '#lib/events/check-in/store-attendance'
 import { findNextPublishedEvent } from '#lib/events/feedback/store'
 import { getPicture } from '#lib/events/pictures/queries'
 import { listCovers } from '#lib/events/pictures/store'

@@ -1,7 +1,7 @@
 import { type Actor, isOwnEmail, type Member } from '#lib/auth/actor'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
 import { db, type Tx } from '#lib/db/client'
-import { linkParticipant } from '#lib/events/check-in/store-came'
+import { linkParticipant } from '#lib/events/check-in/store-attendance'
 import { guestState, isOnWaitlist, type RsvpState } from '#lib/events/guests/rules'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { admitGuests, type Guest } from '#lib/events/rsvp/commands-admit'

@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { json } from '#lib/db/json'
-import { hasAttendance } from '#lib/events/check-in/store-came'
+import { hasAttendance } from '#lib/events/check-in/store-attendance'
 import { moderatorAddresses } from '#lib/events/moderators/store-roles'
 import { listRoleRecipients } from '#lib/events/roles/store'
 import { questionsOf, reviseQuestions } from '#lib/events/rules-questions'

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { guestAttended, hasCheckIns } from '#lib/events/check-in/store-came'
+import { guestAttended, hasCheckIns } from '#lib/events/check-in/store-attendance'
 import { isStillComing } from '#lib/events/reminders/store'
 import { isPersonLike, isPersonNamed } from '#lib/search/store'
 import { joinPerson } from './store-names.ts'

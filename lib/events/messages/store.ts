@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import { db, type Tx } from '#lib/db/client'
 import { type EventStatus, type GuestMessage, Prisma } from '#lib/db/generated/client'
 import { json } from '#lib/db/json'
-import { hasCheckIns, knownVisits } from '#lib/events/check-in/store-came'
+import { hasCheckIns, knownVisits } from '#lib/events/check-in/store-attendance'
 import { onWaitlistSql } from '#lib/events/guests/store-state'
 import { audienceFilterOf } from './rules.ts'
 
