@@ -2,7 +2,7 @@ import { type LinkPreviewContent, LinkPreviewImage } from '#components/ui/link-p
 import { visitor } from '#lib/auth/actor'
 import { getCoverImage } from '#lib/events/pictures/queries'
 import { coverSpecOf } from '#lib/events/pictures/view'
-import { drawCover } from '#lib/events/pictures/view-table'
+import { drawCover } from '#lib/events/pictures/view-generated-cover'
 import type { EventView } from '#lib/events/view'
 import { answerWithPicture, linkedInPostSize, pictureSize } from '#lib/images/link-preview'
 import { getPhotoAsJpeg } from '#lib/notes/queries'

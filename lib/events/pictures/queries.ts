@@ -9,7 +9,7 @@ import type { PictureSize, PictureView } from '#lib/site/pictures/view'
 import type { CoverOwner } from './schema.ts'
 import * as store from './store.ts'
 import { type CoverSpec, coverSpecOf, type EventWithCover, generatedCoverUrl } from './view.ts'
-import { drawCover } from './view-table.ts'
+import { drawCover } from './view-generated-cover.ts'
 
 /** The cover picture of an event or a series, for its page in Organize; null if there is none. */
 export async function getCoverForForm(actor: Actor, owner: CoverOwner): Promise<PictureView | null> {
