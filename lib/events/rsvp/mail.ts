@@ -24,7 +24,7 @@ import * as store from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { renderMail } from '#lib/mail/layout'
 import { getSite } from '#lib/site/queries'
-import { confirmDeclineMail, findRsvpOrRequest, rsvpLinkMail } from './link-again.ts'
+import { confirmDeclineMail, findRsvpOrRequest, rsvpLinkMail } from './resend-link.ts'
 import { findRequestForMail } from './store.ts'
 
 type Kinds =

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { getRsvpLink } from '#lib/events/queries'
 import { cancelByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
-import { resendRsvpLink } from '#lib/events/rsvp/link-again'
+import { resendRsvpLink } from '#lib/events/rsvp/resend-link'
 import { aMember, anEvent, aRequest, codeOf, valued } from '#tests/support/factories'
 import { deliver, mailbox, outbox, tokenIn } from '#tests/support/mails'
 

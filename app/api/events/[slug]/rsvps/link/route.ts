@@ -1,5 +1,5 @@
 import { askForLink } from '#lib/events/api'
-import { resendRsvpLink } from '#lib/events/rsvp/link-again'
+import { resendRsvpLink } from '#lib/events/rsvp/resend-link'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitMail } from '#lib/http/limits'
 import { paths } from '#lib/paths'
