@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { nextTitle, splitTitleAtNumber } from './rules-copy.ts'
+import { nextTitle, splitTitleAtNumber } from './rules-title-numbers.ts'
 import * as rows from './store-read.ts'
 import { type EventCursor, type EventsPage, type EventView, eventsPerPage } from './view.ts'
 

@@ -1,4 +1,4 @@
-import { editionNumberOf } from '#lib/events/rules-copy'
+import { editionNumberOf } from '#lib/events/rules-title-numbers'
 import { paths } from '#lib/paths'
 import type { PictureView } from '#lib/site/pictures/view'
 import { defaultAccent } from '#lib/site/rules-accent'

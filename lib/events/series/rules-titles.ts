@@ -1,4 +1,9 @@
-import { editionNumberOf, numbersWithSamePrefix, splitTitleAtNumber, titleWithNumber } from '#lib/events/rules-copy'
+import {
+  editionNumberOf,
+  numbersWithSamePrefix,
+  splitTitleAtNumber,
+  titleWithNumber,
+} from '#lib/events/rules-title-numbers'
 
 /**
  * The title of an existing event in a series: the series' title with the event's own number.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { nextTitle } from '#lib/events/rules-copy'
+import { nextTitle } from '#lib/events/rules-title-numbers'
 
 it.each([
   ['Chat #04', [], 'Chat #05'],
