@@ -4,7 +4,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { AuditRow, AuditSubject } from '#lib/events/audit/view'
 import { paths } from '#lib/paths'
-import { auditActionLabel, auditActorLabel } from './audit-words.ts'
+import { auditActionLabel, auditActorLabel } from './audit-labels.ts'
 import { OrganizeTime } from './desk-time.tsx'
 import { mailKindLabel } from './mail-kinds.ts'
 
