@@ -1,7 +1,7 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
+import { type Conflict, parseOpenedValues } from '#components/desk/edit-conflict.ts'
 import type { FormValues } from '#components/desk/form-state.ts'
-import { type Conflict, parseOpenedValues } from '#components/desk/saved-values.ts'
 import type { TextFormState } from '#components/editor/text-state.ts'
 import { currentActor } from '#lib/auth/current'
 import { parse } from '#lib/http/handler/parse'

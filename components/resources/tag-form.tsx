@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { serializeOpenedValues } from '#components/desk/edit-conflict.ts'
 import { ErrorSummary } from '#components/desk/error-summary.tsx'
 import type { FormAction, FormValues } from '#components/desk/form-state.ts'
-import { serializeOpenedValues } from '#components/desk/saved-values.ts'
 import { useForm } from '#components/desk/use-form.ts'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'

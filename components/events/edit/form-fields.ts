@@ -1,5 +1,5 @@
+import { serializeOpenedValues } from '#components/desk/edit-conflict.ts'
 import type { FormState, FormValues } from '#components/desk/form-state.ts'
-import { serializeOpenedValues } from '#components/desk/saved-values.ts'
 import type { useForm } from '#components/desk/use-form.ts'
 import { questionRows } from '#lib/events/form/rules'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { serializeOpenedValues } from '#components/desk/saved-values.ts'
+import { serializeOpenedValues } from '#components/desk/edit-conflict.ts'
 import { stateAfterEditConflict } from '#components/events/edit/event-values.ts'
 import { notesConflict } from '#components/notes/notes-values.ts'
 import { libraryConflict } from '#components/resources/library-values.ts'
