@@ -17,7 +17,7 @@ import {
 import { guestDisplayName } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
-import { useCheckIns } from './use-door.ts'
+import { useCheckIns } from './use-check-ins.ts'
 import { WalkInForm, type WalkInStart } from './walk-in-form.tsx'
 
 /** The list shows at most this many guests. The search field finds the others. */
