@@ -17,7 +17,7 @@ import { describePattern } from '#lib/events/series/rules'
 import { paths } from '#lib/paths'
 import { Choice } from './choice.tsx'
 import { ConfirmChange, PreviewBeforeSave } from './confirm-change.tsx'
-import { EventFormLayout } from './event-layout.tsx'
+import { EventFormLayout } from './event-form-layout.tsx'
 import { EventTimeFields } from './event-time-fields.tsx'
 import { eventFormValues } from './form-fields.ts'
 

@@ -5,7 +5,7 @@ import { type FormValues, initialFormState } from '#components/desk/form-state.t
 import { useForm } from '#components/desk/use-form.ts'
 import { Choice } from '#components/events/edit/choice.tsx'
 import { ConfirmChange } from '#components/events/edit/confirm-change.tsx'
-import { EventFormLayout } from '#components/events/edit/event-layout.tsx'
+import { EventFormLayout } from '#components/events/edit/event-form-layout.tsx'
 import { EventTimeFields } from '#components/events/edit/event-time-fields.tsx'
 import { eventFormValues } from '#components/events/edit/form-fields.ts'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
