@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/expected.ts'
+import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/guest-counts.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { Dots } from '#components/ui/pips.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'

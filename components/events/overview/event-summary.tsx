@@ -1,7 +1,7 @@
 import { Copy, Globe, Repeat, StickyNote } from 'lucide'
 import type { ReactNode } from 'react'
 import { CopyBox } from '#components/desk/copy-box.tsx'
-import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/expected.ts'
+import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/guest-counts.ts'
 import { Card } from '#components/ui/card.tsx'
 import { Avatars } from '#components/ui/face.tsx'
 import { Facts } from '#components/ui/facts.tsx'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { countExpectedGuests } from '#components/events/guests/expected.ts'
+import { countExpectedGuests } from '#components/events/guests/guest-counts.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { countExpectedGuests, expectedGuestsText } from '#components/events/guests/expected.ts'
+import { countExpectedGuests, expectedGuestsText } from '#components/events/guests/guest-counts.ts'
 import { type Member, visitor } from '#lib/auth/actor'
 import { runBoardCommand } from '#lib/board/commands'
 import { db, transaction } from '#lib/db/client'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { eventPicture } from '#components/events/event-picture.ts'
-import { expectedGuestsText } from '#components/events/guests/expected.ts'
+import { expectedGuestsText } from '#components/events/guests/guest-counts.ts'
 import { isFull, seatsLeft, seatsPrompt, seatsTaken } from '#lib/events/seats/view'
 
 const mine = { state: 'going' } as const
