@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { LeanCoffeeSteps } from '#components/events/how-it-goes.tsx'
+import { LeanCoffeeSteps } from '#components/events/lean-coffee-steps.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { AboutText } from '#components/site/about-text.tsx'
 import { JoinIn } from '#components/site/join-in.tsx'
