@@ -8,8 +8,8 @@ import type { JoinView } from '#lib/events/join/queries'
 import { joinBarrierMessages } from '#lib/events/join/view'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
+import { AutoRefresh } from './auto-refresh.tsx'
 import { JoinDetails } from './getting-there.tsx'
-import { AutoRefresh } from './look-again.tsx'
 import { When } from './when.tsx'
 
 /** The button to join the online meeting, or the reason why the guest can't join now. Works without JavaScript. */
