@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
-import { AnnouncePrompt } from '#components/events/messages/announce-offer.tsx'
+import { AnnouncePrompt } from '#components/events/messages/announce-prompt.tsx'
 import { EventStatusLine } from '#components/events/overview/event-glance.tsx'
 import { EventNumbers } from '#components/events/overview/event-numbers.tsx'
 import { NextStep } from '#components/events/overview/next-step.tsx'
