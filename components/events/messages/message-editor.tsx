@@ -8,9 +8,9 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { zoneName } from '#lib/date-format'
 import type { MessageView } from '#lib/events/messages/queries'
+import { LinkedInPost } from './linkedin-post.tsx'
 import { MessageForm } from './message-form.tsx'
 import { MessageOutcome } from './message-outcome.tsx'
-import { LinkedInPost } from './message-post.tsx'
 
 /** A message's page: the form while it is a draft, and its recipients once it is sent. */
 export function MessageEditor({
