@@ -3,7 +3,7 @@ import { DoneNotice } from '#components/desk/done-notice.tsx'
 import { EventNav, type EventPageKey } from '#components/layout/desk-nav.tsx'
 import { Page } from '#components/layout/page.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
-import { EventStatusLine } from './event-glance.tsx'
+import { EventStatusLine } from './event-status-line.tsx'
 
 /** The layout of an event’s pages in Organize: navigation, title and status. The overview renders its own title. */
 export function EventFrame({
