@@ -6,7 +6,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
-import { lacksJoinLink } from './event-standing.tsx'
+import { lacksJoinLink } from './event-status-notice.tsx'
 
 /** A sticky notice that marks a draft's page as a preview. */
 export function PreviewNotice({

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { EventStatusNotice } from '#components/events/overview/event-standing.tsx'
+import { EventStatusNotice } from '#components/events/overview/event-status-notice.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
 
 const act = async () => ({ failure: null, values: {} })
