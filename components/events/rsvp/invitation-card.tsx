@@ -11,7 +11,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { InvitationView } from '#lib/events/announcements/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
-import { InvitedRsvpStatus, NotYouButton } from './invited-seat.tsx'
+import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
 import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
 import { ZoneField } from './zone-field.tsx'
 
