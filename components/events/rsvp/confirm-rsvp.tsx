@@ -10,9 +10,9 @@ import type { Draft } from '#lib/http/handler/drafts'
 import { KnownEmailNotice, OtherEmailForm } from './known-address.tsx'
 import { NameAndTopic, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
 import { ModeChoice } from './mode-choice.tsx'
-import { ShowNameCheckbox } from './name-box.tsx'
 import { PlusOnesField, plusOnesLabel } from './party-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
+import { ShowNameCheckbox } from './show-name-checkbox.tsx'
 import { ZoneField } from './zone-field.tsx'
 
 /** The text that says what Confirm will do, given the choices from the RSVP form. */
