@@ -3,7 +3,7 @@ import { isFull } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { ModeChoice } from './mode-choice.tsx'
-import { PlusOnesField } from './party-field.tsx'
+import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 
 /** The label of the button that makes an RSVP. */
