@@ -16,6 +16,7 @@ import { freedSeatsText } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
+import { AwaitingApprovalNotice, RsvpRejectedNotice } from './approval-notices.tsx'
 import { ConfirmRsvp } from './confirm-rsvp.tsx'
 import { Deadline } from './deadline.tsx'
 import { LeaveButton } from './leave-button.tsx'
@@ -25,7 +26,6 @@ import { QuestionFields } from './question-fields.tsx'
 import { SeatSwitch } from './seat-switch.tsx'
 import { ShowNameCheckbox } from './show-name-checkbox.tsx'
 import { StillComing } from './still-coming.tsx'
-import { AwaitingApprovalNotice, RsvpRejectedNotice } from './unapproved.tsx'
 
 export type RsvpLinkCardProps = {
   token: string
