@@ -14,12 +14,12 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import type { NotesForEditor } from '#lib/notes/view'
 import type { TextHistory } from '#lib/site/versions/view'
+import { BoardPrivacyFields } from './board-privacy-fields.tsx'
 import { MissingBoardItems } from './missing-board-items.tsx'
 import { NamesNotice } from './names-notice.tsx'
 import { NotesReaders } from './notes-readers.tsx'
 import { notesValues } from './notes-values.ts'
 import { PhotosField } from './photos-field.tsx'
-import { BoardPrivacyFields } from './record-fields.tsx'
 
 const scope = 'notes'
 
