@@ -6,7 +6,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { ListedOffer } from '#lib/people/offers/view'
 import { offerSummaryOf } from '#lib/people/offers/view-forms'
-import { OfferKindLabel } from './offer-said.tsx'
+import { OfferKindLabel } from './offer-details.tsx'
 
 export function OfferTable({
   caption,
