@@ -1,6 +1,6 @@
 import { formatTimeboxes } from '#lib/site/rules-timeboxes'
 import { type BoardDefaults, defaultBoard } from '#lib/site/view'
-import { boardCheckboxes } from './board-boxes.ts'
+import { boardCheckboxes } from './board-checkboxes.ts'
 
 /** The form’s values for a board’s settings. The first timebox has a field of its own. */
 export function boardRuleValues(board: BoardDefaults): Record<string, string> {

@@ -3,7 +3,7 @@ import type { FormValues } from '#components/desk/form-state.ts'
 import type { HourCycle } from '#lib/date-format'
 import { defaultAccent } from '#lib/site/rules-accent'
 import { type Admission, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'
-import { boardCheckboxes } from './board-boxes.ts'
+import { boardCheckboxes } from './board-checkboxes.ts'
 import { admissionLabels } from './board-rule-fields.tsx'
 import { boardRuleValues } from './board-rule-values.ts'
 
