@@ -9,9 +9,9 @@ import type { Failure } from '#lib/result'
 import { ImportSummary } from './imported.tsx'
 import { GuessFields, ImportQuestionFields, PublishingFields } from './item-fields.tsx'
 import { countSelected, NewItems, Remarks } from './item-lists.tsx'
-import { UploadFields } from './list-fields.tsx'
 import { PeoplePreview } from './people-preview.tsx'
 import { encodeFiles, sendImport, type Upload } from './send-import.ts'
+import { UploadFields } from './upload-fields.tsx'
 
 // Moves the focus to a new step, since each step removes the button that had it.
 const focus = (element: HTMLElement | null) => element?.focus()
