@@ -4,7 +4,7 @@ import { locationOf } from '#lib/import/formats/gathering'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/tidy'
 import type { PlannedEvent, ReaderContext } from '#lib/import/model'
 import { findUrls, isWebUrl } from '#lib/markdown/addresses'
-import { type CalendarTime, type CalendarZones, calendarTimesOf, wallTimeOf } from './moments.ts'
+import { type CalendarTime, type CalendarZones, calendarTimesOf, wallTimeOf } from './times.ts'
 
 /** A VEVENT, with the line on which it begins. */
 export type CalendarEntry = { event: ical.Component; line: number; start: CalendarTime }

@@ -6,8 +6,8 @@ import type { Item, PlannedEvent, PlannedSeries, ReaderContext } from '#lib/impo
 import { yieldIfBusy } from '#lib/import/pace'
 import { seriesAhead } from '#lib/import/view'
 import { type CalendarEntry, eventBuilder, propertyText } from './event.ts'
-import { type CalendarTime, type CalendarZones, calendarTimesOf } from './moments.ts'
 import { expandRecurrence, findSeriesPattern } from './recurrence.ts'
+import { type CalendarTime, type CalendarZones, calendarTimesOf } from './times.ts'
 
 /** One date of a recurrence rule. `actual` is the planned event, its changed version, or null if it is excluded. */
 type Slot = { planned: PlannedEvent; actual: PlannedEvent | null }

@@ -1,7 +1,7 @@
 import ical from 'ical.js'
 import { type CalendarEntry, eventBuilder, isPrivateEntry, propertyText } from '#lib/import/calendar/event'
-import { CalendarZones, calendarTimesOf } from '#lib/import/calendar/moments'
 import { readRepeating } from '#lib/import/calendar/series'
+import { CalendarZones, calendarTimesOf } from '#lib/import/calendar/times'
 import type { Item, ReaderContext } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
