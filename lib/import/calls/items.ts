@@ -4,8 +4,8 @@ import { modeIn } from '#lib/import/formats/gathering'
 import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
-import { classifyUrl } from './addresses.ts'
 import { type CallClues, type CallFinding, isCall, rememberSecrets, removeCallDetails } from './lines.ts'
+import { classifyUrl } from './urls.ts'
 
 /** Removes video call details from the fields of one item, and collects them in `findings`. */
 class CallExtractor {
