@@ -1,7 +1,7 @@
 import { planExport } from '#lib/import/community/plan'
 import type { ExportPlan } from '#lib/import/community/view'
+import { decideOutcomes, skipMatcher } from '#lib/import/content/outcomes'
 import { readContent, type SiteContext } from '#lib/import/content/read'
-import { decideOutcomes, skipMatcher } from '#lib/import/content/settle'
 import { catchUnreadable, refusalAt } from '#lib/import/files/refusal'
 import { formatOf, noExtension } from '#lib/import/formats/choose'
 import { isLinkTable } from '#lib/import/formats/link-table'

@@ -1,4 +1,4 @@
-import { skipMatcher } from '#lib/import/content/settle'
+import { skipMatcher } from '#lib/import/content/outcomes'
 import { readExport } from '#lib/import/formats/quorum'
 import type { Problem, Source } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
