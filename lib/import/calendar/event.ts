@@ -1,6 +1,6 @@
 import type ical from 'ical.js'
 import { dateInWords } from '#lib/import/dates'
-import { locationOf } from '#lib/import/formats/gathering'
+import { locationOf } from '#lib/import/formats/location'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/tidy'
 import type { PlannedEvent, ReaderContext } from '#lib/import/model'
 import { findUrls, isWebUrl } from '#lib/markdown/addresses'

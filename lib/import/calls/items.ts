@@ -1,6 +1,6 @@
 import { dayOf } from '#lib/dates'
 import type { EventMode } from '#lib/events/schema'
-import { modeIn } from '#lib/import/formats/gathering'
+import { modeIn } from '#lib/import/formats/location'
 import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/pace'
 import { limits } from '#lib/import/view'

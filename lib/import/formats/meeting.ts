@@ -29,7 +29,7 @@ import { toSiteMarkdown } from '#lib/import/markdown/tidy'
 import type { Link, PlannedEvent } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
-import { locationOf, modeIn } from './gathering.ts'
+import { locationOf, modeIn } from './location.ts'
 import {
   type DateLine,
   dateOfFile,
