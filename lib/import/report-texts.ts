@@ -1,5 +1,5 @@
 import { unescape as decode } from 'node:querystring'
-import { plannedPicture } from '#lib/import/markdown/tidy'
+import { plannedPicture } from '#lib/import/markdown/convert'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { siteTextKind } from '#lib/site/view'
 import { clipped } from '#lib/text'

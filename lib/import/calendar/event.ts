@@ -1,7 +1,7 @@
 import type ical from 'ical.js'
 import { dateInWords } from '#lib/import/dates'
 import { locationOf } from '#lib/import/formats/location'
-import { fieldToSiteMarkdown } from '#lib/import/markdown/tidy'
+import { fieldToSiteMarkdown } from '#lib/import/markdown/convert'
 import type { PlannedEvent, ReaderContext } from '#lib/import/model'
 import { findUrls, isWebUrl } from '#lib/markdown/addresses'
 import { type CalendarTime, type CalendarZones, calendarTimesOf, wallTimeOf } from './times.ts'

@@ -1,6 +1,6 @@
 import { unescape as decode } from 'node:querystring'
 import type { Tx } from '#lib/db/client'
-import { plannedPicture } from '#lib/import/markdown/tidy'
+import { plannedPicture } from '#lib/import/markdown/convert'
 import type { Item, Problem, Source } from '#lib/import/model'
 import { paths } from '#lib/paths'
 import { preparePicture } from '#lib/site/pictures/queries'

@@ -1,5 +1,5 @@
+import { textFile } from '#lib/import/markdown/convert'
 import { htmlFile, htmlStart, isHtmlPage } from '#lib/import/markdown/document'
-import { textFile } from '#lib/import/markdown/tidy'
 import type { Item, ReaderContext, TextKind } from '#lib/import/model'
 import { limits, megabytes } from '#lib/import/view'
 import { bookmarksStart, readBookmarks } from './bookmarks.ts'

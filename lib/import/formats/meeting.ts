@@ -12,6 +12,7 @@ import {
   monthInWords,
   resolveDate,
 } from '#lib/import/dates'
+import { toSiteMarkdown } from '#lib/import/markdown/convert'
 import { coverOf } from '#lib/import/markdown/cover'
 import { mapOutsideCode } from '#lib/import/markdown/dialects'
 import {
@@ -25,7 +26,6 @@ import {
 } from '#lib/import/markdown/document'
 import { takeFrontMatter, unusedFrontMatterList } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/links'
-import { toSiteMarkdown } from '#lib/import/markdown/tidy'
 import type { Link, PlannedEvent } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
