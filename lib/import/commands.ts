@@ -10,12 +10,12 @@ import { checkConsent } from '#lib/import/people/rules'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readSite } from '#lib/site/store'
 import type { Source } from './model.ts'
-import { untilAborted } from './pace.ts'
 import { type Plan, readPlan } from './plan.ts'
 import { type Comparison, reportOf } from './report.ts'
 import type { ImportOptions } from './schema.ts'
 import { beginImport } from './store.ts'
 import { formatOrigin, type Progress, type Report } from './view.ts'
+import { untilAborted } from './yielding.ts'
 
 type OnProgress = (progress: Progress) => void
 

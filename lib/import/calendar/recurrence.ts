@@ -1,8 +1,8 @@
 import ical from 'ical.js'
 import { recurrenceDays } from '#lib/calendar/recurrence'
 import { monthlyPatternOf, type Pattern, recurrenceRuleOf } from '#lib/events/series/rules'
-import { yieldIfBusy } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
+import { yieldIfBusy } from '#lib/import/yielding'
 
 class EndlessRuleError extends Error {}
 

@@ -1,5 +1,5 @@
 import { h } from 'hastscript'
-import { yieldIfBusy } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/yielding'
 import { renderArticle } from '#lib/markdown/article'
 import { type Rendered, renderMarkdown } from '#lib/markdown/render'
 import { type SiteTextKey, siteTextKind } from '#lib/site/view'

@@ -7,7 +7,6 @@ import { decodeText } from '#lib/import/formats/text'
 import { pictureFile, textFile } from '#lib/import/markdown/convert'
 import { extractEmbeddedPictures } from '#lib/import/markdown/embedded'
 import type { Item, Problem, Question, ReaderContext, Source, SourceFile } from '#lib/import/model'
-import { yieldIfBusy } from '#lib/import/pace'
 import type { ImportOptions } from '#lib/import/schema'
 import {
   itemKinds,
@@ -19,6 +18,7 @@ import {
   type Report,
   tooManyBytes,
 } from '#lib/import/view'
+import { yieldIfBusy } from '#lib/import/yielding'
 
 /** What the format readers need to know about the site. */
 export type SiteContext = { now: Date; timeZone: string }

@@ -1,7 +1,7 @@
 import { wikiLink } from '#lib/import/markdown/convert'
 import { mapOutsideCode } from '#lib/import/markdown/dialects'
 import type { Item, PlannedEntry } from '#lib/import/model'
-import { yieldIfBusy } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/yielding'
 import { entryKinds } from '#lib/resources/view-entry'
 import { clipped } from '#lib/text'
 

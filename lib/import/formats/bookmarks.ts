@@ -1,7 +1,7 @@
 import { Parser } from 'htmlparser2'
 import { isPrivateName } from '#lib/import/content/drafts'
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
-import { yieldIfBusy } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/yielding'
 import { linkOf } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
 

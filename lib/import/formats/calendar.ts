@@ -3,8 +3,8 @@ import { type CalendarEntry, eventBuilder, isPrivateEntry, propertyText } from '
 import { readRepeating } from '#lib/import/calendar/series'
 import { CalendarZones, calendarTimesOf } from '#lib/import/calendar/times'
 import type { Item, ReaderContext } from '#lib/import/model'
-import { yieldIfBusy } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
+import { yieldIfBusy } from '#lib/import/yielding'
 
 /** The events and series of an iCalendar file (RFC 5545). Guests and alarms are not imported. */
 export async function readCalendar(text: string, reading: ReaderContext): Promise<Item[]> {

@@ -1,6 +1,6 @@
 import { Parser } from 'htmlparser2'
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
-import { yieldIfBusy } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/yielding'
 import { linkOf, warnOfOtherFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
 

@@ -1,7 +1,7 @@
 import { type Document, type Section, sectionsIn } from '#lib/import/markdown/document'
 import { hasLink, isInternalLinkLine, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
 import type { PlannedResource } from '#lib/import/model'
-import { yieldIfBusy } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/yielding'
 import { resourceKindOfHeading } from './resource.ts'
 
 /** Matches headings of sections about the list itself, such as its contents or license. */

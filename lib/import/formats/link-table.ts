@@ -1,5 +1,5 @@
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
-import { yieldIfBusy } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/yielding'
 import { readCsv } from './csv.ts'
 import { linkFields, linkOf, warnOfOtherFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'

@@ -18,7 +18,7 @@ import {
   sectionsIn,
   textOf,
 } from '#lib/import/markdown/document'
-import { yieldIfBusy } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/yielding'
 
 // Finds the dates of meetings in a text: for the whole file, and for each of its sections.
 

@@ -27,8 +27,8 @@ import {
 import { takeFrontMatter, unusedFrontMatterList } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Link, PlannedEvent } from '#lib/import/model'
-import { yieldIfBusy } from '#lib/import/pace'
 import { limits } from '#lib/import/view'
+import { yieldIfBusy } from '#lib/import/yielding'
 import { locationOf, modeIn } from './location.ts'
 import {
   type DateLine,

@@ -15,7 +15,7 @@ import { emailsIn, findIntegrityError, previewRowsOf } from '#lib/import/communi
 import type { CommunityPlan } from '#lib/import/community/view'
 import { refusalAt } from '#lib/import/files/refusal'
 import type { Origin, SourceFile } from '#lib/import/model'
-import { yieldIfBusy } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/yielding'
 import { ok, type Result } from '#lib/result'
 
 // Reads the export of a Quorum site. Only its folder private/ is needed, since that has everything.

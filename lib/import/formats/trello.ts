@@ -3,7 +3,7 @@ import { fieldToSiteMarkdown } from '#lib/import/markdown/convert'
 import { textNode } from '#lib/import/markdown/nodes'
 import { writeBlock } from '#lib/import/markdown/write'
 import type { PlannedTopic, ReaderContext } from '#lib/import/model'
-import { yieldIfBusy } from '#lib/import/pace'
+import { yieldIfBusy } from '#lib/import/yielding'
 import { escapeMarkdown } from '#lib/markdown/escape'
 
 const text = z.string().catch('')
