@@ -3,7 +3,7 @@ import { newId } from '#lib/ids'
 import { sampleGuestDomain } from '#lib/mail/rules'
 import { slugFrom } from '#lib/slugs'
 import { comments, guestNames } from '#prisma/seed/people'
-import type { Member } from './played-board.ts'
+import type { Member } from './simulated-board.ts'
 import * as store from './store.ts'
 
 const guests = guestNames.map((name) => ({

@@ -13,7 +13,7 @@ import { meetings } from '#prisma/seed/meetings'
 import { cafe, sampleEventNotice } from '#prisma/seed/site'
 import { topics } from '#prisma/seed/topics'
 import { ensureGuests, guestsOf, rsvpRowOf } from './guests.ts'
-import { type Member, runAs } from './played-board.ts'
+import { type Member, runAs } from './simulated-board.ts'
 import * as store from './store.ts'
 
 const timeZone = 'America/Los_Angeles'

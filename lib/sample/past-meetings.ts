@@ -12,7 +12,7 @@ import { cafe, sampleEventNotice } from '#prisma/seed/site'
 import type { SeedDiscussion, SeedMeeting } from '#prisma/seed/types'
 import { attendanceOf, ensureGuests } from './guests.ts'
 import { loadEvents, loadNotes } from './past-event.ts'
-import { type Member, SimulatedBoard } from './played-board.ts'
+import { type Member, SimulatedBoard } from './simulated-board.ts'
 import * as store from './store.ts'
 
 const timeZone = 'America/Los_Angeles'
