@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { chown, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { EmbeddedError } from './error.ts'
-import { type LaunchConfig, launch, setOwner } from './way.ts'
+import { type LaunchConfig, launch, setOwner } from './launch.ts'
 
 /** PostgreSQL's own data folder. */
 export function clusterFolderOf(launchConfig: LaunchConfig): string {

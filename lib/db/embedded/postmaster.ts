@@ -6,9 +6,9 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { Client } from 'pg'
 import { clusterFolderOf } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
+import { type LaunchConfig, launch } from './launch.ts'
 import { choosePort } from './port.ts'
 import { folderSetting, isAlive, postmastersStartedOn, processesIn } from './processes.ts'
-import { type LaunchConfig, launch } from './way.ts'
 
 export type Postmaster = { pid: number; port: number }
 

@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path'
 import { versionOf } from './binaries.ts'
 import { clusterFolderOf, ensureCluster, passwordOf } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
+import { chooseLaunchConfig, type LaunchConfig } from './launch.ts'
 import { withLock } from './lock.ts'
 import {
   acceptsConnectionsSoon,
@@ -15,7 +16,6 @@ import {
 } from './postmaster.ts'
 import { postmastersStartedOn } from './processes.ts'
 import { registerProcess, unregisterProcess } from './users.ts'
-import { chooseLaunchConfig, type LaunchConfig } from './way.ts'
 
 export type EmbeddedDatabase = {
   url: string
