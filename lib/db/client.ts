@@ -6,10 +6,10 @@ import { env } from '#lib/env'
 import type { Failure, Result } from '#lib/result'
 import { connectionOptions } from './connection.ts'
 import { sqlState } from './errors.ts'
-import { SequentialClient } from './one-by-one.ts'
 import { publishOutage } from './outage.ts'
 import { RetryingPool } from './patient-pool.ts'
 import { mayBeStalePreparedStatement, PreparingClient, PreparingPool } from './prepared.ts'
+import { SequentialClient } from './sequential-client.ts'
 
 /** The client of a transaction, which every store function takes. */
 export type Tx = Prisma.TransactionClient

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto'
 import pg from 'pg'
 import { Prisma } from '#lib/db/generated/client'
-import { SequentialClient } from './one-by-one.ts'
 import { RetryingPool } from './patient-pool.ts'
+import { SequentialClient } from './sequential-client.ts'
 
 // PostgreSQL keeps a prepared statement on one connection. A pooler such as PgBouncer may switch connections between
 // transactions, so client.ts uses these classes only without a pooler.
