@@ -7,8 +7,8 @@ import type { Failure, Result } from '#lib/result'
 import { connectionOptions } from './connection.ts'
 import { sqlState } from './errors.ts'
 import { publishOutage } from './outage.ts'
-import { RetryingPool } from './patient-pool.ts'
 import { mayBeStalePreparedStatement, PreparingClient, PreparingPool } from './prepared.ts'
+import { RetryingPool } from './retrying-pool.ts'
 import { SequentialClient } from './sequential-client.ts'
 
 /** The client of a transaction, which every store function takes. */

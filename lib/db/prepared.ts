@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import pg from 'pg'
 import { Prisma } from '#lib/db/generated/client'
-import { RetryingPool } from './patient-pool.ts'
+import { RetryingPool } from './retrying-pool.ts'
 import { SequentialClient } from './sequential-client.ts'
 
 // PostgreSQL keeps a prepared statement on one connection. A pooler such as PgBouncer may switch connections between

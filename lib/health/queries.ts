@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { measureDisk } from '#lib/db/disk'
-import { watchEventLoopLoad } from '#lib/db/patient-pool'
+import { watchEventLoopLoad } from '#lib/db/retrying-pool'
 import { checkWritable } from '#lib/db/try-write'
 import { env } from '#lib/env'
 import { isStopping } from '#lib/http/server/stopping'

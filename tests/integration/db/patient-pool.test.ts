@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { connectionOptions } from '#lib/db/connection'
-import { RetryingPool } from '#lib/db/patient-pool'
+import { RetryingPool } from '#lib/db/retrying-pool'
 import { databaseUrl } from '#tests/support/database'
 
 const limitMs = 100
