@@ -107,7 +107,7 @@ export function versionFolder(build: string): string {
 /** Starts the health checks and, in a process with a worker, the daily backup. */
 export async function startHealthChecks(lifecycle: Lifecycle, options: { hasWorker: boolean }): Promise<void> {
   await lifecycle.open(
-    async () => (await import('#lib/health/watch')).startHealthMonitor(options),
+    async () => (await import('#lib/health/monitor')).startHealthMonitor(options),
     (started) => started.stop(),
   )
 }
