@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { db, type Tx, transaction } from '#lib/db/client'
-import { type FetchLimits, fetchExternalPage } from '#lib/http/get-outside'
+import { type FetchLimits, fetchExternalPage } from '#lib/http/fetch-external'
 import { enqueueJob } from '#lib/jobs/queue'
 import { libraryEditRefusal } from '#lib/resources/commands-entries'
 import { mayEditLibrary } from '#lib/resources/policy'

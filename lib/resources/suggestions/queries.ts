@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { type FetchLimits, fetchExternalPage } from '#lib/http/get-outside'
+import { type FetchLimits, fetchExternalPage } from '#lib/http/fetch-external'
 import { limitFetches } from '#lib/http/limits'
 import { libraryEditRefusal } from '#lib/resources/commands-entries'
 import { findResourceByUrl, listLinksNotInLibrary } from '#lib/resources/mentions/store'

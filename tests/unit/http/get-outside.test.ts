@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { fetchExternalPage } from '#lib/http/get-outside'
+import { fetchExternalPage } from '#lib/http/fetch-external'
 import { resolveHost } from '#lib/http/names'
 import { aNameServer } from '#tests/support/name-server'
 import { aWebServer, onlyLoopback } from '#tests/support/web-pages'
