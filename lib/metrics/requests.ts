@@ -1,6 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { internalClientAddress } from '#lib/http/inside'
+import { internalClientAddress } from '#lib/http/internal-request'
 import { isApi, pathOf } from '#lib/http/request'
 import { meters } from './meters.ts'
 

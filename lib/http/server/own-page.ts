@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { get, type IncomingMessage } from 'node:http'
 import { buffer } from 'node:stream/consumers'
-import { internalHeaders, thisMachine } from '#lib/http/inside'
+import { internalHeaders, thisMachine } from '#lib/http/internal-request'
 import { themeCookie } from '#lib/http/theme'
 import type { PageKey, RenderedPage } from './page-cache.ts'
 

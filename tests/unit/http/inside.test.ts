@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http'
 import { expect, it } from 'vitest'
-import { internalClientAddress, markInternal } from '#lib/http/inside'
+import { internalClientAddress, markInternal } from '#lib/http/internal-request'
 
 const asked = (headers: Record<string, string>) => ({ headers }) as unknown as IncomingMessage
 
