@@ -6,7 +6,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { currentActor } from '#lib/auth/current'
 import { getSlugOfCode } from '#lib/board/queries'
 import { setStatus } from '#lib/http/context'
-import { keepQuery } from '#lib/http/kept-query'
+import { keepQuery } from '#lib/http/keep-query'
 import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Join a board', robots: { index: false } }
