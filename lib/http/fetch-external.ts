@@ -1,6 +1,6 @@
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
-import { type Resolve, resolveHost } from './names.ts'
+import { type Resolve, resolveHost } from './dns.ts'
 import { guardedLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-address.ts'
 
 /** The same limits as browsers have. Node's default limit for headers is only 16 KB. */

@@ -1,6 +1,6 @@
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
-import { resolveHost, resolveInternalHost } from './names.ts'
+import { resolveHost, resolveInternalHost } from './dns.ts'
 import { guardedLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-address.ts'
 
 /** The timeout for the whole request, in ms. */

@@ -1,5 +1,5 @@
 import { BlockList, isIP, type LookupFunction } from 'node:net'
-import type { Resolve } from './names.ts'
+import type { Resolve } from './dns.ts'
 
 /** The special-purpose ranges of IPv4 (RFC 6890): private networks, this machine, cloud metadata, tests, multicast. */
 const special4 = [
