@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { defaultBodyLimit } from '#lib/http/handler/body'
 import type { Handler as Route } from '#lib/http/handler/operation'
-import type { Handler } from './front.ts'
+import type { Handler } from './request-handler.ts'
 
 // Next takes longer to reach a route's handler than a vote takes to process and save. So our request handler calls the
 // busiest routes directly, once Next has loaded them. Unusual requests still reach the same route through Next.
