@@ -11,12 +11,12 @@ import { closeRateLimiters } from '#lib/http/limits'
 import { caughtUp, listen as hear, stopListening } from '#lib/realtime/port'
 import { closeStreams } from '#lib/realtime/streams'
 import { withDirectRoutes } from './direct-routes.ts'
-import { makeServer } from './idle.ts'
 import { renderPageForCache } from './own-page.ts'
 import { PageCache } from './page-cache.ts'
 import { type Handler, makeRequestHandler } from './request-handler.ts'
 import { staticFiles } from './static-files.ts'
 import { markStopping } from './stopping.ts'
+import { makeServer } from './timeouts.ts'
 import { type IdleConnections, trackIdleConnections } from './waiting.ts'
 
 /** A running site. `close` ends the streams and lets requests finish, within ten seconds. */

@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { type AddressInfo, connect, type Socket } from 'node:net'
 import { afterEach, expect, it } from 'vitest'
 import { heartbeatMs } from '#lib/board/live/frames'
-import { makeServer } from '#lib/http/server/idle'
+import { makeServer } from '#lib/http/server/timeouts'
 
 const cleanUp: (() => void)[] = []
 afterEach(() => {
