@@ -5,7 +5,7 @@ import { matchesEtag } from '#lib/http/feed'
 import { hasSeatCookie } from '#lib/http/seat-cookie'
 import { themeOf } from '#lib/http/theme'
 import type { Theme } from '#lib/http/themes'
-import { cachedPathOf } from './kept-paths.ts'
+import { cachedPathOf } from './cached-paths.ts'
 import { NonceText } from './nonce-text.ts'
 
 /**
