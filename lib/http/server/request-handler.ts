@@ -15,7 +15,7 @@ import type { PageCache } from './page-cache.ts'
 import { forwardedBy, watchForProxies } from './proxies.ts'
 import { isStopping } from './stopping.ts'
 import { RenderQueue } from './turns.ts'
-import { closeIfBodyUnread } from './unread.ts'
+import { closeIfBodyUnread } from './unread-body.ts'
 import { errorBodyFor } from './wait-page.ts'
 import { bufferPage } from './whole-page.ts'
 
