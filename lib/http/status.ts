@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { outagePage } from '#lib/http/server/outage-page'
-import { errorBodyFor } from '#lib/http/server/wait-page'
+import { errorBodyFor } from '#lib/http/server/plain-pages'
 import type { RequestContext } from './context.ts'
 import { isApi, isMultipart } from './request.ts'
 

@@ -12,11 +12,11 @@ import { clientAddress, isThisMachine, isTrusted, trustedProxies } from './addre
 import type { Verdict } from './guard.ts'
 import { checkRequest, type RequestCheckSettings } from './judge.ts'
 import type { PageCache } from './page-cache.ts'
+import { errorBodyFor } from './plain-pages.ts'
 import { forwardedBy, watchForProxies } from './proxies.ts'
 import { isStopping } from './stopping.ts'
 import { RenderQueue } from './turns.ts'
 import { closeIfBodyUnread } from './unread-body.ts'
-import { errorBodyFor } from './wait-page.ts'
 import { bufferPage } from './whole-page.ts'
 
 /** Handles a request that passed the checks. */
