@@ -11,13 +11,13 @@ import { closeRateLimiters } from '#lib/http/limits'
 import { caughtUp, listen as hear, stopListening } from '#lib/realtime/port'
 import { closeStreams } from '#lib/realtime/streams'
 import { withDirectRoutes } from './direct-routes.ts'
+import { type IdleConnections, trackIdleConnections } from './idle-connections.ts'
 import { PageCache } from './page-cache.ts'
 import { renderPageForCache } from './render-for-cache.ts'
 import { type Handler, makeRequestHandler } from './request-handler.ts'
 import { staticFiles } from './static-files.ts'
 import { markStopping } from './stopping.ts'
 import { makeServer } from './timeouts.ts'
-import { type IdleConnections, trackIdleConnections } from './waiting.ts'
 
 /** A running site. `close` ends the streams and lets requests finish, within ten seconds. */
 export type RunningServer = { url: string; close(): Promise<void> }
