@@ -9,6 +9,7 @@ import { headerOf, isApi, pathOf } from '#lib/http/request'
 import { correctStatus } from '#lib/http/status'
 import { paths } from '#lib/paths'
 import { clientAddress, isThisMachine, isTrusted, trustedProxies } from './address.ts'
+import { bufferPage } from './buffer-page.ts'
 import type { Verdict } from './guard.ts'
 import { checkRequest, type RequestCheckSettings } from './judge.ts'
 import type { PageCache } from './page-cache.ts'
@@ -17,7 +18,6 @@ import { forwardedBy, watchForProxies } from './proxies.ts'
 import { isStopping } from './stopping.ts'
 import { RenderQueue } from './turns.ts'
 import { closeIfBodyUnread } from './unread-body.ts'
-import { bufferPage } from './whole-page.ts'
 
 /** Handles a request that passed the checks. */
 export type Handler = (request: IncomingMessage, response: ServerResponse) => Promise<void>

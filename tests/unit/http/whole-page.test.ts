@@ -1,8 +1,8 @@
 import { IncomingMessage, ServerResponse } from 'node:http'
 import { Socket } from 'node:net'
 import { expect, it } from 'vitest'
+import { bufferPage } from '#lib/http/server/buffer-page'
 import { outagePage } from '#lib/http/server/outage-page'
-import { bufferPage } from '#lib/http/server/whole-page'
 import { correctStatus } from '#lib/http/status'
 
 /** What reaches Next's compression when Next sends these bytes in two chunks. */
