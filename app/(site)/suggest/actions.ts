@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
-import { redirectWithConfirmation } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { suggestionBody } from '#lib/resources/schema'
 import { suggestResource } from '#lib/resources/suggestions/commands'

@@ -2,7 +2,7 @@
 
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
-import { redirectWithConfirmation } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { subscriberIdBody } from '#lib/people/subscriptions/schema'

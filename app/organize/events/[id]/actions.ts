@@ -6,7 +6,7 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
 import { choiceFields } from '#lib/events/changes/schema'
 import { deleteDraft, publishEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
-import { redirectWithConfirmation } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
 

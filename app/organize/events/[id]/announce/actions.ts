@@ -6,7 +6,7 @@ import { runForm } from '#app/run-form'
 import type { FormState, FormValues } from '#components/desk/form-state.ts'
 import { announceEvent } from '#lib/events/announcements/commands'
 import { announcementBody } from '#lib/events/announcements/schema'
-import { redirectWithConfirmation } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
 

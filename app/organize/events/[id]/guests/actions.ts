@@ -5,7 +5,7 @@ import type { FormState } from '#components/desk/form-state.ts'
 import { addGuest, approveGuests, declineGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
 import { isActiveRsvp, type RsvpState } from '#lib/events/guests/rules'
 import { guestAddition, guestApproval, guestRemoval } from '#lib/events/guests/schema'
-import { redirectWithConfirmation } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 
 /** Adds a guest by hand. */

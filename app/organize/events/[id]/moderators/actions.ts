@@ -7,7 +7,7 @@ import { withdrawModeratorInvitation } from '#lib/events/moderators/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { roleAssignment, roleRemoval } from '#lib/events/roles/schema'
 import { moderatorBody } from '#lib/events/schema'
-import { redirectWithConfirmation } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
 

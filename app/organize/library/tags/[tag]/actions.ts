@@ -3,7 +3,7 @@
 import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/desk/form-state.ts'
 import { tagConflict, tagValues } from '#components/resources/tag-values.ts'
-import { redirectWithConfirmation } from '#lib/http/show-done'
+import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { saveTag } from '#lib/resources/tags/commands'
 import { getTag } from '#lib/resources/tags/queries'
