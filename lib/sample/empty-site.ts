@@ -3,7 +3,7 @@ import { mustRender } from '#lib/markdown/render'
 import { createSite, createTexts } from '#lib/site/store'
 import { type SiteTextKey, type SiteTexts, siteTextKeys } from '#lib/site/view'
 import { defaultSiteTexts } from '#lib/site/view-default-texts'
-import { unwrapLines } from '#prisma/seed/flowing'
+import { unwrapLines } from '#prisma/seed/unwrap-lines'
 
 /** Creates the settings and default texts of a community. Returns false if there is one already. */
 export async function createEmptySite(tx: Tx, name: string): Promise<boolean> {

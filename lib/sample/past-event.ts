@@ -6,8 +6,8 @@ import { lockSlugs, readTakenSlugs } from '#lib/events/store-slugs'
 import { newId } from '#lib/ids'
 import { mustRender } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
-import { unwrapLines } from '#prisma/seed/flowing'
 import type { SeedEvent } from '#prisma/seed/types'
+import { unwrapLines } from '#prisma/seed/unwrap-lines'
 
 const dayMs = 86_400_000
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { entries } from '#prisma/seed/entries'
-import { unwrapLines } from '#prisma/seed/flowing'
+import { unwrapLines } from '#prisma/seed/unwrap-lines'
 
 /** The tree as JSON with line breaks as spaces, as readers see it. */
 const seen = (markdown: string) => JSON.stringify(mustRenderArticle(markdown).tree).replaceAll('\\n', ' ')
