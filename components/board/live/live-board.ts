@@ -9,7 +9,6 @@ import { newId } from '#lib/ids'
 import { tabStorage } from './browser-storage.ts'
 import { createClock } from './clock.ts'
 import { createConnection, type FrameName } from './connection.ts'
-import { watchTabVisibility } from './gaze.ts'
 import { createLastSeenStore } from './last-seen.ts'
 import { createMembership } from './membership.ts'
 import { createGapTracker } from './missed.ts'
@@ -17,6 +16,7 @@ import { createOutbox, type Outcome, type PendingCommand } from './outbox.ts'
 import { pendingPhase } from './pending-phase.ts'
 import { type BoardServer, createApiServer } from './server.ts'
 import { createBoardStore, type Snapshot, type Viewer, viewerIdsOf } from './store.ts'
+import { watchTabVisibility } from './tab-visibility.ts'
 
 type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 

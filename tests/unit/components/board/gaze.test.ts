@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { watchTabVisibility } from '#components/board/live/gaze.ts'
+import { watchTabVisibility } from '#components/board/live/tab-visibility.ts'
 
 type Tab = { heard: string[]; show(): void; hide(): void }
 
