@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
-import { useStageControls } from '#components/board/parts/powers.ts'
+import { useStageControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Current } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
 import { HandButton, ownParticipantId } from './hand-button.tsx'

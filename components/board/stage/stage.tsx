@@ -8,7 +8,7 @@ import { capitalizeFirst, clockText, manualOrderSuffix } from '#components/board
 import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden-content-note.tsx'
-import { useModeratorControls, useStageControls } from '#components/board/parts/powers.ts'
+import { useModeratorControls, useStageControls } from '#components/board/parts/on-demand-controls.ts'
 import { AuthorAvatar, bylineOf } from '#components/board/topics/card.tsx'
 import { introducerTextOf } from '#components/board/topics/intro.tsx'
 import { MergedTopics } from '#components/board/topics/merged.tsx'

@@ -1,7 +1,7 @@
 import { createElement, type FunctionComponent, type ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { BoardProvider } from '#components/board/live/context.tsx'
-import { useModeratorControls } from '#components/board/parts/powers.ts'
+import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Board } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
 import { noon } from '#tests/unit/board/boards'
