@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { ratingText } from '#components/board/live/rating-text.ts'
-import { RefusalMessage } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { RATING_MS } from '#lib/board/rules/end'
 

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
-import { RefusalMessage } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 
 /**
  * Lets moderators open a closed board again.

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
-import { RefusalMessage } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 
 /**
  * Names the acting moderator, and offers the role when no moderator has been connected for a minute: first to members

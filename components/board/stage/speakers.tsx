@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { useStageControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
-import { RefusalMessage } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import type { Id } from '#lib/board/model/state'
 import { raisedHandsOf } from './hand-button.tsx'
 

@@ -12,7 +12,7 @@ import {
   thumbVotePrompt,
   turnoutText,
 } from '#components/board/live/thumb-vote-texts.ts'
-import { RefusalMessage } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { RoundView, Tally } from '#lib/board/view/view'
 import { useSecondsTo } from './use-countdown.ts'

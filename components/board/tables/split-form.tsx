@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
-import { RefusalMessage } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { MAX_TABLES } from '#lib/board/model/state'

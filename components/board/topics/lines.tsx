@@ -7,7 +7,7 @@ import { HiddenContentNote } from '#components/board/parts/hidden-content-note.t
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar } from '#components/board/parts/person-name.tsx'
-import { RefusalMessage } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { Id } from '#lib/board/model/state'
 import { addressesOf } from '#lib/board/view/links'

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { isSecondClick, useBusy } from '#components/board/parts/command-button.tsx'
-import { RefusalMessage } from '#components/board/parts/said.tsx'
+import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 
