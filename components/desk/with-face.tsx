@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Avatar } from '#components/ui/face.tsx'
+import { Avatar } from '#components/ui/avatar.tsx'
 
 /** A person in a list: their avatar, followed by `children`, which contain the name. */
 export function WithAvatar({ name, children }: { name: string; children: ReactNode }): ReactNode {

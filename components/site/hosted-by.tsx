@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
+import { Avatars } from '#components/ui/avatar.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
-import { Avatars } from '#components/ui/face.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { SiteView } from '#lib/site/view'

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { Avatar } from '#components/ui/avatar.tsx'
 import { Badge } from '#components/ui/badge.tsx'
-import { Avatar } from '#components/ui/face.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
 

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { Avatars, initialsOf } from '#components/ui/face.tsx'
+import { Avatars, initialsOf } from '#components/ui/avatar.tsx'
 import { DateTile } from '#components/ui/tile.tsx'
 
 it.each([
