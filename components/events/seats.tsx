@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Dots } from '#components/ui/pips.tsx'
+import { Dots } from '#components/ui/dots.tsx'
 import { seatModes } from '#lib/events/schema'
 import { isFull, seatsLeft, seatsTaken, waitlistExplanation } from '#lib/events/seats/view'
 import { modeNames, type Pools, type PoolView } from '#lib/events/view'

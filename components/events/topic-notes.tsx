@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Dots } from '#components/ui/pips.tsx'
+import { Dots } from '#components/ui/dots.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { counted } from '#lib/wording'
 

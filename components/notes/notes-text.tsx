@@ -5,9 +5,9 @@ import { ItemFacts } from '#components/resources/item-list.tsx'
 import { EntryRow } from '#components/search/entry-row.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
+import { Dots, maxDots } from '#components/ui/dots.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { Markdown, topHeadingLevel } from '#components/ui/markdown.tsx'
-import { Dots, maxDots } from '#components/ui/pips.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import {
   type LibraryItemsByHref,

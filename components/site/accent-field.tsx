@@ -3,8 +3,8 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { typeInto, watchField } from '#components/editor/field-value.ts'
 import { buttonClass } from '#components/ui/button-class.ts'
+import { Dots } from '#components/ui/dots.tsx'
 import { Field, type FieldProps } from '#components/ui/field.tsx'
-import { Dots } from '#components/ui/pips.tsx'
 import { accentProperties, defaultAccent } from '#lib/site/rules-accent'
 
 const swatches = {

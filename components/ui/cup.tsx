@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { maxDots } from './pips.tsx'
+import { maxDots } from './dots.tsx'
 import { DotRing } from './ring.tsx'
 
 /**

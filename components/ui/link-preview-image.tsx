@@ -1,6 +1,6 @@
 import type { CSSProperties, ReactElement, ReactNode } from 'react'
+import { maxDots } from './dots.tsx'
 import { logoDots } from './logo.tsx'
-import { maxDots } from './pips.tsx'
 
 // The light colors of tokens.css as hex codes: the image library supports neither oklch nor stylesheets.
 const colors = {

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { maxDots } from './pips.tsx'
+import { maxDots } from './dots.tsx'
 
 const radius = 88
 

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { maxDots } from './pips.tsx'
+import { maxDots } from './dots.tsx'
 import { DotRing } from './ring.tsx'
 
 /** Larger changes of the level, in thousandths, are animated. One second is less, even on a one-minute timer. */

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import { ownVoteCount } from '#components/board/voting/vote-button.tsx'
-import { Dots } from '#components/ui/pips.tsx'
+import { Dots } from '#components/ui/dots.tsx'
 import type { Id } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
 

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { Dots } from '#components/ui/pips.tsx'
+import { Dots } from '#components/ui/dots.tsx'
 import { counted } from '#lib/wording'
 import { DoneButton } from './voting-progress.tsx'
 

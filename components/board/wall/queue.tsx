@@ -6,7 +6,7 @@ import { sameItems } from '#components/board/live/index.ts'
 import { manualOrderSuffix } from '#components/board/live/texts.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
 import { type MeetingEnd, useEventEnd, useFinishLine } from '#components/board/stage/use-finish-line.ts'
-import { Dots } from '#components/ui/pips.tsx'
+import { Dots } from '#components/ui/dots.tsx'
 import { counted } from '#lib/wording'
 import { FittedPages } from './pages.tsx'
 

@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
 import { Cup } from '#components/ui/cup.tsx'
-import { Dots } from '#components/ui/pips.tsx'
+import { Dots } from '#components/ui/dots.tsx'
 import { ringDots } from '#components/ui/ring.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 
