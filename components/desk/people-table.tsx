@@ -6,7 +6,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { ListedPerson } from '#lib/people/view-organizers'
 import { OrganizeTime } from './desk-time.tsx'
-import { WithAvatar } from './with-face.tsx'
+import { WithAvatar } from './with-avatar.tsx'
 
 /** The table of members and subscribers. A subscriber without an account links to their entry in the mailing list. */
 export function PeopleTable({
