@@ -5,8 +5,8 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { AuditRow, AuditSubject } from '#lib/events/audit/view'
 import { paths } from '#lib/paths'
 import { auditActionLabel, auditActorLabel } from './audit-labels.ts'
-import { OrganizeTime } from './desk-time.tsx'
 import { mailKindLabel } from './mail-kinds.ts'
+import { OrganizeTime } from './organize-time.tsx'
 
 /** The audit log, newest first. `of` is the kind of subject that the rows are filtered by, or null for all. */
 export function AuditTable({

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
+import { OrganizeTime } from '#components/desk/organize-time.tsx'
 import { WithAvatar } from '#components/desk/with-avatar.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormAction, FormValues } from '#components/desk/form-state.ts'
+import { OrganizeTime } from '#components/desk/organize-time.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { Notice } from '#components/ui/notice.tsx'

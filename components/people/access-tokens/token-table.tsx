@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/desk/action-form.tsx'
-import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
+import { OrganizeTime } from '#components/desk/organize-time.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'

@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { OrganizeTime } from '#components/desk/desk-time.tsx'
 import type { FormAction } from '#components/desk/form-state.ts'
+import { OrganizeTime } from '#components/desk/organize-time.tsx'
 import { useForm } from '#components/desk/use-form.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { Card } from '#components/ui/card.tsx'
