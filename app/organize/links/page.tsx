@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { OrganizeNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BrokenLinkTable } from '#components/resources/broken-link-table.tsx'
 import { paths } from '#lib/paths'

@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { EventNumbers } from '#components/events/overview/event-numbers.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
-import { EventNav, OrganizeNav } from '#components/layout/desk-nav.tsx'
+import { EventNav, OrganizeNav } from '#components/layout/organize-nav.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
 
 const words = (element: ReactElement) =>

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, notFoundPage, requireMember } from '#app/guard'
-import { OrganizeNav } from '#components/layout/desk-nav.tsx'
+import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { TagForm } from '#components/resources/tag-form.tsx'
 import { tagValues } from '#components/resources/tag-values.ts'
