@@ -14,7 +14,7 @@ const config: NextConfig = {
   devIndicators: false,
   // Metadata is in the head for every client, so that a cached page also serves the bots that make link previews.
   htmlLimitedBots: /.*/,
-  // The front refuses /_next/image (lib/http/server/judge.ts); this disables the optimizer itself.
+  // The front refuses /_next/image (lib/http/server/check-request.ts); this disables the optimizer itself.
   images: { unoptimized: true },
   typedRoutes: false,
   serverExternalPackages: [
@@ -31,7 +31,7 @@ const config: NextConfig = {
     turbopackFileSystemCacheForBuild: false,
     // Nothing reads the source maps of a build, and they would be half of its size.
     turbopackSourceMaps: !build,
-    // The largest limit of any page; the front checks the size by page (lib/http/server/judge.ts).
+    // The largest limit of any page; the front checks the size by page (lib/http/server/check-request.ts).
     serverActions: { bodySizeLimit: '26mb' },
     // Few large scripts instead of many small ones: each that arrives before the first frame costs a slow phone about 10 ms.
     // Sizes are in minified bytes.

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { expect, it } from 'vitest'
-import { uploadLimit } from '#lib/http/server/judge'
+import { uploadLimit } from '#lib/http/server/check-request'
 import { needs } from '#tests/support/needs'
 
 const folder = resolve('lib/cli/deploy')

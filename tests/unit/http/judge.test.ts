@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { checkRequest, type RequestCheckSettings, type RequestHead } from '#lib/http/server/judge'
+import { checkRequest, type RequestCheckSettings, type RequestHead } from '#lib/http/server/check-request'
 
 const local: RequestCheckSettings = {
   mode: 'local',
