@@ -15,8 +15,8 @@ import type { Verdict } from './guard.ts'
 import type { PageCache } from './page-cache.ts'
 import { errorBodyFor } from './plain-pages.ts'
 import { forwardedBy, watchForProxies } from './proxies.ts'
+import { RenderQueue } from './render-queue.ts'
 import { isStopping } from './stopping.ts'
-import { RenderQueue } from './turns.ts'
 import { closeIfBodyUnread } from './unread-body.ts'
 
 /** Handles a request that passed the checks. */

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer, type Server } from 'node:http'
 import { type AddressInfo, connect, type Socket } from 'node:net'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { RenderQueue } from '#lib/http/server/turns'
+import { RenderQueue } from '#lib/http/server/render-queue'
 
 let server: Server
 let begun: string[]
