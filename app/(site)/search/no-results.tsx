@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { NoSearchResults } from '#components/search/things-to-try.tsx'
+import { NoSearchResults } from '#components/search/no-search-results.tsx'
 import { currentActor } from '#lib/auth/current'
 import { getNextBoard } from '#lib/resources/mentions/queries'
 import { getCommonTags } from '#lib/resources/tags/queries'
