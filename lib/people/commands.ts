@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { isSignInCodeFor } from '#lib/auth/code'
+import { isSignInCodeFor } from '#lib/auth/sign-in-code'
 import { checkToken, makeToken, readToken } from '#lib/auth/token'
 import { allOrNothing, clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'

@@ -1,5 +1,5 @@
 import { visitor } from '#lib/auth/actor'
-import { signInCodeFor } from '#lib/auth/code'
+import { signInCodeFor } from '#lib/auth/sign-in-code'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import type { AddressChange } from '#lib/db/generated/client'

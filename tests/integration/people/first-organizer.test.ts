@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { signInCodeFor } from '#lib/auth/code'
+import { signInCodeFor } from '#lib/auth/sign-in-code'
 import { readToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { requestSignIn, signInByCode, signInByLink } from '#lib/people/commands'

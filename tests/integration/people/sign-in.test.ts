@@ -116,7 +116,7 @@ it('refuses codes that were never sent: more requests past the limit allow no mo
     (await outbox('sign-in')).filter((mail) => !mail.droppedAt).map((mail) => JSON.stringify(mail.payload)),
   )
   expect(sent.size).toBe(3)
-  const { signInCodeFor: codeFor } = await import('#lib/auth/code')
+  const { signInCodeFor: codeFor } = await import('#lib/auth/sign-in-code')
   for (const [round, { requestId }] of asked.entries()) {
     const browser = `browser ${round}`
     expect(await getSignInRequest(visitor, requestId, browser)).toEqual({ email: ana })

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest'
-import { isSignInCodeFor, signInCodeFor } from '#lib/auth/code'
 import { sign } from '#lib/auth/key'
+import { isSignInCodeFor, signInCodeFor } from '#lib/auth/sign-in-code'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
 import { newId } from '#lib/ids'
 import { linkToken } from '#lib/text'
