@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import { type FormState, type FormValues, formValues } from '#components/desk/form-state.ts'
 import type { Actor } from '#lib/auth/actor'
-import { currentActor } from '#lib/auth/current'
+import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import type { Failure, Result } from '#lib/result'

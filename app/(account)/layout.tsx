@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { SampleNotice } from '#app/sample-notice.tsx'
 import { SiteShell } from '#components/layout/site-shell.tsx'
-import { currentActor, currentTheme } from '#lib/auth/current'
+import { currentActor, currentTheme } from '#lib/auth/current-request'
 import { currentSite } from '#lib/site/current'
 
 export default async function Layout({ children }: { children: ReactNode }): Promise<ReactNode> {

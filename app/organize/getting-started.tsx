@@ -1,7 +1,7 @@
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { Checklist } from '#components/sample/checklist.tsx'
-import { currentActor } from '#lib/auth/current'
+import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
 import { getFirstSteps } from '#lib/sample/first-steps'
 import { currentSite } from '#lib/site/current'

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { SampleNotice } from '#app/sample-notice.tsx'
 import { EditorActionsProvider } from '#components/editor/editor-actions.tsx'
 import { SiteShell } from '#components/layout/site-shell.tsx'
-import { currentActor, currentTheme } from '#lib/auth/current'
+import { currentActor, currentTheme } from '#lib/auth/current-request'
 import { currentSite } from '#lib/site/current'
 import { autosave, findLinks, preview, upload } from './editor-actions.ts'
 

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { currentActor } from '#lib/auth/current'
+import { currentActor } from '#lib/auth/current-request'
 import { isDiskFull } from '#lib/db/disk'
 import { outageMessage } from '#lib/db/outage'
 import { log } from '#lib/log'

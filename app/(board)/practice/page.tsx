@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { PracticeBoard } from '#components/board/practice-board.tsx'
-import { currentActor } from '#lib/auth/current'
+import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import '../../../components/board/board.css'

@@ -5,7 +5,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { NotesList } from '#components/notes/notes-list.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
-import { currentActor } from '#lib/auth/current'
+import { currentActor } from '#lib/auth/current-request'
 import { getNotesPage } from '#lib/notes/queries'
 import { paths } from '#lib/paths'
 

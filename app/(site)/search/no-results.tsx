@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { NoSearchResults } from '#components/search/no-search-results.tsx'
-import { currentActor } from '#lib/auth/current'
+import { currentActor } from '#lib/auth/current-request'
 import { getNextBoard } from '#lib/resources/mentions/queries'
 import { getCommonTags } from '#lib/resources/tags/queries'
 import { findWiderSearch } from '#lib/search/queries'

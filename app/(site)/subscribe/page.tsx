@@ -4,7 +4,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SubscribeForm } from '#components/layout/subscribe-form.tsx'
 import { MailSent } from '#components/people/mail-sent.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { currentDraft } from '#lib/auth/current'
+import { currentDraft } from '#lib/auth/current-request'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 

@@ -7,7 +7,7 @@ import { OfferOrRequestTalk } from '#components/people/offers/offer-or-request-t
 import { OfferReceived, OfferSent } from '#components/people/offers/offer-sent.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor, currentDraft } from '#lib/auth/current'
+import { currentActor, currentDraft } from '#lib/auth/current-request'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { asksForTalk, isOfferKind, offerFormFor } from '#lib/people/offers/view-forms'

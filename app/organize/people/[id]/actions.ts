@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/desk/form-state.ts'
-import { currentActor } from '#lib/auth/current'
+import { currentActor } from '#lib/auth/current-request'
 import { hideName } from '#lib/board/commands-hide-name'
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'

@@ -9,7 +9,7 @@ import { type FormState, type FormValues, formValues } from '#components/desk/fo
 import type { TextFormState } from '#components/editor/text-state.ts'
 import { changedPrivacySettings } from '#components/notes/board-privacy-values.ts'
 import { notesConflict, notesValues } from '#components/notes/notes-values.ts'
-import { currentActor } from '#lib/auth/current'
+import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'

@@ -5,7 +5,7 @@ import { afterConflict, afterUnpublishing, finishText, handleEditorButton } from
 import { type FormValues, formValues } from '#components/desk/form-state.ts'
 import type { TextFormState } from '#components/editor/text-state.ts'
 import { entryValues, libraryConflict } from '#components/resources/library-values.ts'
-import { currentActor } from '#lib/auth/current'
+import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { textRefOfEntry } from '#lib/notes/editor/view'
