@@ -1,4 +1,4 @@
-import { hasSignedInBefore } from '#lib/auth/known'
+import { hasSignedInBefore } from '#lib/auth/known-browser'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitMail } from '#lib/http/limits'
 import { paths } from '#lib/paths'

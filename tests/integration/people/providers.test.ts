@@ -1,7 +1,7 @@
 import { ServerResponse } from 'node:http'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { hasSignedInBefore } from '#lib/auth/known'
+import { hasSignedInBefore } from '#lib/auth/known-browser'
 import { actorOf } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import { env, type SignInProvider, setEnv } from '#lib/env'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { hasSignedInBefore, knownBrowserCookie } from '#lib/auth/known'
+import { hasSignedInBefore, knownBrowserCookie } from '#lib/auth/known-browser'
 import { actorOf, sessionCookie } from '#lib/auth/session'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'

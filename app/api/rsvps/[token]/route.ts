@@ -1,4 +1,4 @@
-import { knownBrowserCookie } from '#lib/auth/known'
+import { knownBrowserCookie } from '#lib/auth/known-browser'
 import { sessionCookie } from '#lib/auth/session'
 import { guestTopics } from '#lib/board/commands-carry'
 import { actByLink } from '#lib/events/api'

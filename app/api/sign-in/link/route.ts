@@ -1,4 +1,4 @@
-import { knownBrowserCookie } from '#lib/auth/known'
+import { knownBrowserCookie } from '#lib/auth/known-browser'
 import { sessionCookie } from '#lib/auth/session'
 import { acceptModeratorInvitations } from '#lib/events/moderators/commands'
 import { handleForm } from '#lib/http/handler/handle-form'

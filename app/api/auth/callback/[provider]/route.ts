@@ -1,4 +1,4 @@
-import { knownBrowserCookie } from '#lib/auth/known'
+import { knownBrowserCookie } from '#lib/auth/known-browser'
 import { clearPendingSignInCookie, findProvider, finishOAuth, type PendingSignIn, pendingSignIn } from '#lib/auth/oauth'
 import { sessionCookie } from '#lib/auth/session'
 import type { SignInProvider } from '#lib/env'
