@@ -1,5 +1,5 @@
 import { paths } from '#lib/paths'
-import { displayUrl, findUrls } from './addresses.ts'
+import { displayUrl, findUrls } from './urls.ts'
 
 /** A segment of text: plain text or a link. A `[[name#heading]]` link also has its `name` and optional `heading`. */
 export type TextSegment = { text: string; href?: string; name?: string; heading?: string }

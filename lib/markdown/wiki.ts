@@ -1,8 +1,8 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { paths } from '#lib/paths'
 import { withoutTracking } from '#lib/tracking'
-import { displayUrl } from './addresses.ts'
 import { splitAtLinks, type TextSegment } from './pieces.ts'
+import { displayUrl } from './urls.ts'
 
 /**
  * A rehype plugin that turns `[[name]]`, `[[name|words]]` and web addresses into links, except in code and in other

@@ -1,7 +1,7 @@
 import { formatShortDay } from '#lib/date-format'
-import { isWebUrl } from '#lib/markdown/addresses'
 import { escapeAllMarkdown, escapeMarkdown } from '#lib/markdown/escape'
 import { isTooSlowToParse } from '#lib/markdown/limits'
+import { isWebUrl } from '#lib/markdown/urls'
 import { fail, ok, type Result } from '#lib/result'
 import { counted } from '#lib/wording'
 

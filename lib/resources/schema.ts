@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { asWebUrl } from '#lib/markdown/addresses'
+import { asWebUrl } from '#lib/markdown/urls'
 import { clipped, hasVisibleText, label, optional, prose, tagList, webAddress } from '#lib/text'
 import { kindOrder, type ResourceKind } from './view.ts'
 import { type EntryKind, entryKinds } from './view-entry.ts'

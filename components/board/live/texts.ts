@@ -1,7 +1,7 @@
 import type { LineKind, Phase, ThumbValue } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 import { formatShortDay } from '#lib/date-format'
-import { asWebUrl } from '#lib/markdown/addresses'
+import { asWebUrl } from '#lib/markdown/urls'
 import { counted } from '#lib/wording'
 
 /** Wraps user text in Unicode isolates, so that its direction does not affect the text around it. */

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { isWebUrl } from '#lib/markdown/addresses'
 import { splitAtLinks } from '#lib/markdown/pieces'
+import { isWebUrl } from '#lib/markdown/urls'
 
 /** Renders user text with its URLs and `[[links]]` as links. With `whole`, a text that is one URL is linked in full. */
 export function LinkedText({ text, whole = false }: { text: string; whole?: boolean }): ReactNode {

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { findUrls, missingUrlMessage, withCleanUrls } from '#lib/markdown/addresses'
 import { isTooSlowToParse } from '#lib/markdown/limits'
+import { findUrls, missingUrlMessage, withCleanUrls } from '#lib/markdown/urls'
 import { boardRuleChanges, boardSeconds } from '#lib/site/schema-board'
 import { hasVisibleText, id, label, prose } from '#lib/text'
 import { MAX_TABLES } from './state.ts'

@@ -1,6 +1,6 @@
 import { closingRoundTitle } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
-import { urlMarkers } from '#lib/markdown/addresses'
+import { urlMarkers } from '#lib/markdown/urls'
 
 /** A line that contains a web address, with its topic and event. */
 export type LineWithAddress = { kind: string; text: string; topic: string; event: { slug: string; title: string } }

@@ -1,4 +1,4 @@
-import { findUrls, isWebUrl } from '#lib/markdown/addresses'
+import { findUrls, isWebUrl } from '#lib/markdown/urls'
 
 /** The URLs of the web addresses in a text, without duplicates or the punctuation around them. */
 export function addressesIn(text: string): string[] {

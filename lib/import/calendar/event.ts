@@ -3,7 +3,7 @@ import { dateInWords } from '#lib/import/dates'
 import { locationOf } from '#lib/import/formats/location'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/convert'
 import type { PlannedEvent, ReaderContext } from '#lib/import/model'
-import { findUrls, isWebUrl } from '#lib/markdown/addresses'
+import { findUrls, isWebUrl } from '#lib/markdown/urls'
 import { type CalendarTime, type CalendarZones, calendarTimesOf, wallTimeOf } from './times.ts'
 
 /** A VEVENT, with the line on which it begins. */

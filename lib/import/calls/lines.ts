@@ -1,4 +1,4 @@
-import { findUrls } from '#lib/markdown/addresses'
+import { findUrls } from '#lib/markdown/urls'
 import { classifyUrl } from './urls.ts'
 
 /** A sentence that explains how to join a video call, as plain text. `url` is the link in it. */

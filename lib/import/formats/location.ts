@@ -1,7 +1,7 @@
 import type { EventMode } from '#lib/events/schema'
 import { classifyUrl } from '#lib/import/calls/urls'
 import type { EventDetails } from '#lib/import/model'
-import { findUrls } from '#lib/markdown/addresses'
+import { findUrls } from '#lib/markdown/urls'
 
 const online = /\b(?:virtual|online|remote|zoom|google meet|microsoft teams|jitsi|discord|webinar)\b/i
 const inPerson = /\b(?:in[ -]person|live meet|on-?site|offline|irl)\b/i

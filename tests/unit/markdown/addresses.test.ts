@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { asWebUrl, withCleanUrls } from '#lib/markdown/addresses'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { textOf } from '#lib/markdown/excerpt'
 import { withHeadingLinks } from '#lib/markdown/headings'
 import { splitAtLinks } from '#lib/markdown/pieces'
 import { toPlainText } from '#lib/markdown/plain'
 import { mustRender } from '#lib/markdown/render'
+import { asWebUrl, withCleanUrls } from '#lib/markdown/urls'
 import { linksIn } from '#lib/markdown/wiki'
 import { withoutTracking } from '#lib/tracking'
 
