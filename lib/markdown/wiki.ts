@@ -1,7 +1,7 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { paths } from '#lib/paths'
 import { withoutTracking } from '#lib/tracking'
-import { splitAtLinks, type TextSegment } from './pieces.ts'
+import { splitAtLinks, type TextSegment } from './segments.ts'
 import { displayUrl } from './urls.ts'
 
 /**

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { splitAtLinks } from '#lib/markdown/pieces'
+import { splitAtLinks } from '#lib/markdown/segments'
 import { isWebUrl } from '#lib/markdown/urls'
 
 /** Renders user text with its URLs and `[[links]]` as links. With `whole`, a text that is one URL is linked in full. */

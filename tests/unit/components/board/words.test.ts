@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { clockText, lengthText, lineToSend, spokenTime, voteVisibilityText } from '#components/board/live/texts.ts'
-import { splitAtLinks } from '#lib/markdown/pieces'
+import { splitAtLinks } from '#lib/markdown/segments'
 
 describe('words for times', () => {
   it('rounds up to the next second', () => {
