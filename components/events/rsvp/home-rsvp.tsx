@@ -5,7 +5,7 @@ import { Card } from '#components/ui/card.tsx'
 import { Cup } from '#components/ui/cup.tsx'
 import { isFull, seatsPrompt, seatsTaken } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
-import { plainTextExcerpt } from '#lib/markdown/plain'
+import { plainTextExcerpt } from '#lib/markdown/plain-text'
 import { RsvpForm } from './rsvp-form.tsx'
 
 /** The RSVP form on the home page, beside a cup with a dot for each seat. Submitting leads to the event’s page. */

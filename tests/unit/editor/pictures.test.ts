@@ -6,7 +6,7 @@ import { Markdown } from '#components/ui/markdown.tsx'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import { toMailHtml } from '#lib/markdown/mail-html'
-import { toPlainText } from '#lib/markdown/plain'
+import { toPlainText } from '#lib/markdown/plain-text'
 import { mustRender } from '#lib/markdown/render'
 
 const url = '/pictures/4f9d8f52-0a4c-4a3e-9d43-6a2b8f6f1c11'

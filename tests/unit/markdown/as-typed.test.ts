@@ -6,7 +6,7 @@ import { detailsExcerptOf } from '#components/board/live/texts.ts'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { toMailHtml } from '#lib/markdown/mail-html'
-import { toPlainText } from '#lib/markdown/plain'
+import { toPlainText } from '#lib/markdown/plain-text'
 import { mustRender } from '#lib/markdown/render'
 
 const site = 'https://site.example.org'

@@ -4,7 +4,7 @@ import { renderArticle } from '#lib/markdown/article'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { toMailHtml } from '#lib/markdown/mail-html'
-import { toPlainText } from '#lib/markdown/plain'
+import { toPlainText } from '#lib/markdown/plain-text'
 import { renderMarkdown } from '#lib/markdown/render'
 
 const site = 'https://site.example.org'

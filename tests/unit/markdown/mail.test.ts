@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { toMailHtml } from '#lib/markdown/mail-html'
-import { plainTextExcerpt, toPlainText } from '#lib/markdown/plain'
+import { plainTextExcerpt, toPlainText } from '#lib/markdown/plain-text'
 import { mustRender } from '#lib/markdown/render'
 
 const site = 'https://site.example.org'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { mustRenderArticle } from '#lib/markdown/article'
-import { toPlainText } from '#lib/markdown/plain'
+import { toPlainText } from '#lib/markdown/plain-text'
 import { mustRender } from '#lib/markdown/render'
 import { linksIn, wikiNameOf } from '#lib/markdown/wiki'
 
