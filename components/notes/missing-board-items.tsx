@@ -8,7 +8,7 @@ import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import { isInNotes, type MissingItem, textOfMissingItem, withMissingItems } from '#lib/notes/rules-offers'
+import { isInNotes, type MissingItem, textOfMissingItem, withMissingItems } from '#lib/notes/rules-missing-items'
 import { counted, withAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 

@@ -4,7 +4,7 @@ import type { EventView } from '#lib/events/view'
 import { textOf } from '#lib/markdown/excerpt'
 import { topicSectionsOf } from '#lib/notes/topics/rules'
 import type { PictureView } from '#lib/site/pictures/view'
-import type { MissingItem } from './rules-offers.ts'
+import type { MissingItem } from './rules-missing-items.ts'
 import { quotedIn } from './rules-quotes.ts'
 
 export { excerptOf } from '#lib/markdown/excerpt'

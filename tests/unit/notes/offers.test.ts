@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type BoardNotes, type DraftLine, draftMarkdown, fullDraft } from '#lib/notes/rules'
-import { missingBoardItems, textOfMissingItem, withMissingItems } from '#lib/notes/rules-offers'
+import { missingBoardItems, textOfMissingItem, withMissingItems } from '#lib/notes/rules-missing-items'
 
 const lines: DraftLine[] = [
   { kind: 'note', text: 'Leaders *time out*' },
