@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import type { Tx } from '#lib/db/client'
 import { topicSectionsOf } from './rules.ts'
-import { assignTopicSlugs, type SavedTopic } from './rules-addresses.ts'
+import { assignTopicSlugs, type SavedTopic } from './rules-slugs.ts'
 
 /** Whether the saved topics of an event are public. */
 export async function areTopicsPublic(tx: Tx, eventId: string): Promise<boolean> {

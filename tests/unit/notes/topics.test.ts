@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { mustRender } from '#lib/markdown/render'
 import { topicSectionsOf } from '#lib/notes/topics/rules'
-import { assignTopicSlugs, type SavedTopic } from '#lib/notes/topics/rules-addresses'
+import { assignTopicSlugs, type SavedTopic } from '#lib/notes/topics/rules-slugs'
 
 const sections = (markdown: string) => topicSectionsOf(mustRender(markdown).tree)
 
