@@ -10,7 +10,7 @@ import { guessKind } from '#lib/resources/rules-kind'
 import { urlBody } from '#lib/resources/schema'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { maxPendingSuggestions } from './commands.ts'
-import { type PageMetadata, parsePageMetadata } from './rules-page.ts'
+import { type PageMetadata, parsePageMetadata } from './rules-metadata.ts'
 import * as store from './store.ts'
 import type { Suggestion, UrlLookup } from './view.ts'
 

@@ -4,7 +4,7 @@ import { deadProblems, problemOf } from '#lib/resources/link-check/view'
 import { guessKind } from '#lib/resources/rules-kind'
 import { resourceBody } from '#lib/resources/schema'
 import { parseLibraryQuery } from '#lib/resources/schema-library'
-import { parsePageMetadata } from '#lib/resources/suggestions/rules-page'
+import { parsePageMetadata } from '#lib/resources/suggestions/rules-metadata'
 import { isResourceKind } from '#lib/resources/view'
 import { resources } from '#prisma/seed/resources'
 
