@@ -4,7 +4,7 @@ import type { FormAction } from '#components/desk/form-state.ts'
 import { OrganizeTime } from '#components/desk/organize-time.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
-import type { Suppressed } from '#lib/mail/queries'
+import type { SuppressedRecipient } from '#lib/mail/queries'
 
 /** The addresses that are blocked after a bounce, each with a button to allow it again. */
 export function SuppressedList({
@@ -12,7 +12,7 @@ export function SuppressedList({
   zone,
   allow,
 }: {
-  addresses: readonly Suppressed[]
+  addresses: readonly SuppressedRecipient[]
   zone: string
   allow: FormAction
 }): ReactNode {

@@ -62,9 +62,7 @@ export async function countWaitingSuggestions(actor: Actor): Promise<number> {
  * The oldest suggestions from members and from imports, and the latest new links in published notes. Only for
  * organizers.
  */
-export async function getSuggestions(
-  actor: Actor,
-): Promise<
+export async function getSuggestions(actor: Actor): Promise<
   Result<{
     waiting: number
     imported: number

@@ -3,7 +3,7 @@ import { clockOffsetOf, createClock } from '#components/board/live/clock.ts'
 
 const noon = Date.UTC(2026, 10, 12, 12)
 
-describe('offsetOf', () => {
+describe('clockOffsetOf', () => {
   it('uses the middle of the fastest round trip', () => {
     const slow = { asked: 0, answered: 900, server: 5_900 }
     const quick = { asked: 2_000, answered: 2_020, server: 7_010 }

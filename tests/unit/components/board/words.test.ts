@@ -25,7 +25,7 @@ describe('words for times', () => {
   })
 })
 
-describe('piecesOf', () => {
+describe('splitAtLinks', () => {
   it('leaves out the period and the bracket after an address', () => {
     expect(splitAtLinks('See (https://example.org/a?b=1). Or not')).toEqual([
       { text: 'See (' },
