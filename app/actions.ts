@@ -1,6 +1,6 @@
 'use server'
 
-import { type FormState, formValues } from '#components/desk/form-state.ts'
+import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { setActionDone } from '#lib/notes/actions/commands'

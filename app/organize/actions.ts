@@ -2,7 +2,7 @@
 
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
-import type { FormState } from '#components/desk/form-state.ts'
+import type { FormState } from '#components/organize/form-state.ts'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { hideFirstSteps } from '#lib/sample/first-steps'

@@ -2,8 +2,8 @@
 
 import type { Root } from 'hast'
 import type { z } from 'zod'
-import { formValues } from '#components/desk/form-state.ts'
 import type { LinkCompletion } from '#components/editor/editor-actions.tsx'
+import { formValues } from '#components/organize/form-state.ts'
 import type { Actor } from '#lib/auth/actor'
 import { parse } from '#lib/http/handler/parse'
 import { runAction, runActionWithFile } from '#lib/http/run-action'

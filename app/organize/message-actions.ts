@@ -2,7 +2,7 @@
 
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
-import type { FormState } from '#components/desk/form-state.ts'
+import type { FormState } from '#components/organize/form-state.ts'
 import { stopMessage, writeMessage } from '#lib/events/messages/commands'
 import { getMessage } from '#lib/events/messages/queries'
 import { messageBody, messageRef } from '#lib/events/messages/schema'

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
-import { formValues } from '#components/desk/form-state.ts'
+import { formValues } from '#components/organize/form-state.ts'
 import { autosavedEvent } from '#components/ui/drafts.ts'
 import type { TextRef } from '#lib/notes/editor/schema'
 import { ok } from '#lib/result'

@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import type { FormValues } from '#components/desk/form-state.ts'
-import { OrganizeTime } from '#components/desk/organize-time.tsx'
+import type { FormValues } from '#components/organize/form-state.ts'
+import { OrganizeTime } from '#components/organize/organize-time.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'

@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
-import { serializeOpenedValues } from '#components/desk/edit-conflict.ts'
-import type { FormState, FormValues } from '#components/desk/form-state.ts'
+import { serializeOpenedValues } from '#components/organize/edit-conflict.ts'
+import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import type { Merge } from '#lib/notes/editor/queries'
 import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/versions/view'
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { OrganizeTime } from '#components/desk/organize-time.tsx'
+import { OrganizeTime } from '#components/organize/organize-time.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import type { TextHistory, VersionItem } from '#lib/site/versions/view'
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { CopyBox } from '#components/desk/copy-box.tsx'
+import { CopyBox } from '#components/organize/copy-box.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { embedSnippets } from '#lib/events/view-embed'
 import { paths } from '#lib/paths'

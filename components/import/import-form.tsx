@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { ErrorSummary } from '#components/desk/error-summary.tsx'
+import { ErrorSummary } from '#components/organize/error-summary.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import { addedInWords, type Progress, peopleCount, type Report } from '#lib/import/view'

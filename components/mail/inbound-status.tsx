@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { OrganizeTime } from '#components/desk/organize-time.tsx'
+import { OrganizeTime } from '#components/organize/organize-time.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { InboundStatus as Status } from '#lib/mail/inbound/view'
 

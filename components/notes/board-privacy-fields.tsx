@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import type { FormValues } from '#components/desk/form-state.ts'
+import type { FormValues } from '#components/organize/form-state.ts'
 import { chathamHouseCheckbox, notesHiddenCheckbox } from '#components/site/board-checkboxes.ts'
 import { Checkbox } from '#components/ui/field.tsx'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'

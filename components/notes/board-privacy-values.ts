@@ -1,4 +1,4 @@
-import type { FormValues } from '#components/desk/form-state.ts'
+import type { FormValues } from '#components/organize/form-state.ts'
 import type { Privacy } from '#lib/board/model/state'
 
 /**

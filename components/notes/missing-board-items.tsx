@@ -2,8 +2,8 @@
 
 import { Check, Plus } from 'lucide'
 import { type ReactNode, useDeferredValue, useMemo, useState } from 'react'
-import type { FormValues } from '#components/desk/form-state.ts'
 import { typeInto } from '#components/editor/field-value.ts'
+import type { FormValues } from '#components/organize/form-state.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useDeferredValue, useState } from 'react'
-import type { FormValues } from '#components/desk/form-state.ts'
+import type { FormValues } from '#components/organize/form-state.ts'
 import { Notice } from '#components/ui/notice.tsx'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { namesIn } from '#lib/notes/rules-names'

@@ -1,5 +1,5 @@
-import { type Conflict, mergeConcurrentEdit } from '#components/desk/edit-conflict.ts'
-import type { FormValues } from '#components/desk/form-state.ts'
+import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
+import type { FormValues } from '#components/organize/form-state.ts'
 import { pictureMarkdown } from '#lib/markdown/links'
 import type { NotesForEditor } from '#lib/notes/view'
 

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useForm } from '#components/desk/use-form.ts'
+import { useForm } from '#components/organize/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { FlashMessage } from '#components/ui/flash-message.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'

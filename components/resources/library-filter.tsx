@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { FilterLinks } from '#components/desk/filter-links.tsx'
+import { FilterLinks } from '#components/organize/filter-links.tsx'
 import { ListFilter } from '#components/search/list-filter.tsx'
 import { Chip, Chips } from '#components/ui/chip.tsx'
 import { tagSlug } from '#lib/paths'

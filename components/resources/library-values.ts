@@ -1,5 +1,5 @@
-import { type Conflict, mergeConcurrentEdit } from '#components/desk/edit-conflict.ts'
-import type { FormValues } from '#components/desk/form-state.ts'
+import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
+import type { FormValues } from '#components/organize/form-state.ts'
 import type { SavedResource } from '#lib/resources/view'
 import type { EntryForEditor } from '#lib/resources/view-entry'
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { FilterLinks } from '#components/desk/filter-links.tsx'
+import { FilterLinks } from '#components/organize/filter-links.tsx'
 import { paths } from '#lib/paths'
 import { type PeopleFilter, type PeopleQuery, peopleFilters } from '#lib/people/view-organizers'
 import { ListFilter } from './list-filter.tsx'

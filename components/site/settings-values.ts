@@ -1,5 +1,5 @@
-import { type Conflict, mergeConcurrentEdit } from '#components/desk/edit-conflict.ts'
-import type { FormValues } from '#components/desk/form-state.ts'
+import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
+import type { FormValues } from '#components/organize/form-state.ts'
 import type { HourCycle } from '#lib/date-format'
 import { defaultAccent } from '#lib/site/rules-accent'
 import { type Admission, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'

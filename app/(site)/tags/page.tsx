@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { Pager } from '#components/desk/pager.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
+import { Pager } from '#components/organize/pager.tsx'
 import { AdoptionCurve } from '#components/resources/adoption-curve.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'

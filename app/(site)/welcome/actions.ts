@@ -3,7 +3,7 @@
 import { refresh } from 'next/cache'
 import { cookies, headers } from 'next/headers'
 import { redirect } from 'next/navigation'
-import { type FormState, formValues } from '#components/desk/form-state.ts'
+import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { sessionToken } from '#lib/auth/session'
 import { sessionSeconds } from '#lib/auth/session-length'
 import { cookieName } from '#lib/http/cookies'

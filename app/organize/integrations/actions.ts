@@ -2,8 +2,8 @@
 
 import { refresh } from 'next/cache'
 import { runForm } from '#app/run-form'
-import type { Done } from '#components/desk/done-notice.tsx'
-import { type FormState, formValues } from '#components/desk/form-state.ts'
+import type { Done } from '#components/organize/done-notice.tsx'
+import { type FormState, formValues } from '#components/organize/form-state.ts'
 import type { TokenState } from '#components/people/access-tokens/token-form.tsx'
 import type { Actor } from '#lib/auth/actor'
 import { parse } from '#lib/http/handler/parse'

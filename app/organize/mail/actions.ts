@@ -2,7 +2,7 @@
 
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
-import type { FormState } from '#components/desk/form-state.ts'
+import type { FormState } from '#components/organize/form-state.ts'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { runAction } from '#lib/http/run-action'
 import { allowAddress, resendFailedMails, resendMail, sendTestMail, tryWaitingMails } from '#lib/mail/commands'

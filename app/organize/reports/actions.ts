@@ -2,7 +2,7 @@
 
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
-import type { FormState } from '#components/desk/form-state.ts'
+import type { FormState } from '#components/organize/form-state.ts'
 import { paths } from '#lib/paths'
 import { answerReport } from '#lib/people/reports/commands'
 import { getReport } from '#lib/people/reports/queries'

@@ -3,7 +3,7 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
-import { type FormState, formValues } from '#components/desk/form-state.ts'
+import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { settingsConflict, settingsValues } from '#components/site/settings-values.ts'
 import { switchReminder } from '#lib/events/reminders/commands'
 import { reminderSwitch } from '#lib/events/reminders/schema'

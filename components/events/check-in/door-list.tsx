@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { WithAvatar } from '#components/desk/with-avatar.tsx'
+import { WithAvatar } from '#components/organize/with-avatar.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { TextInput } from '#components/ui/field.tsx'

@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { ErrorSummary } from '#components/desk/error-summary.tsx'
-import type { FormAction } from '#components/desk/form-state.ts'
-import { useForm } from '#components/desk/use-form.ts'
+import { ErrorSummary } from '#components/organize/error-summary.tsx'
+import type { FormAction } from '#components/organize/form-state.ts'
+import { useForm } from '#components/organize/use-form.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextArea } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'

@@ -1,7 +1,7 @@
 'use client'
 
 import { Fragment, type ReactNode, useEffect, useRef } from 'react'
-import type { FormState, FormValues } from '#components/desk/form-state.ts'
+import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import { Checkbox, Select, TextArea } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { Confirmation } from '#lib/events/changes/view'

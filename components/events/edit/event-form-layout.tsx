@@ -1,10 +1,10 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { ErrorSummary } from '#components/desk/error-summary.tsx'
-import type { FormValues } from '#components/desk/form-state.ts'
-import { formValues } from '#components/desk/form-state.ts'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
+import { ErrorSummary } from '#components/organize/error-summary.tsx'
+import type { FormValues } from '#components/organize/form-state.ts'
+import { formValues } from '#components/organize/form-state.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { SavedCoverAndVenue } from '#lib/events/form/queries'

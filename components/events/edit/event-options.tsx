@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import type { FormValues } from '#components/desk/form-state.ts'
 import { RoleFields } from '#components/events/roles/role-fields.tsx'
+import type { FormValues } from '#components/organize/form-state.ts'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { fieldId, TextArea, TextInput } from '#components/ui/field.tsx'
 import { eventRoles, wantedFields } from '#lib/events/roles/rules'

@@ -1,5 +1,5 @@
-import { mergeConcurrentEdit } from '#components/desk/edit-conflict.ts'
-import type { FormState, FormValues } from '#components/desk/form-state.ts'
+import { mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
+import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import { currentZoneName, formatTimeInput } from '#lib/date-format'
 import { questionRows } from '#lib/events/form/rules'
 import type { ManagedEvent } from '#lib/events/queries'

@@ -1,6 +1,6 @@
-import { serializeOpenedValues } from '#components/desk/edit-conflict.ts'
-import type { FormState, FormValues } from '#components/desk/form-state.ts'
-import type { useForm } from '#components/desk/use-form.ts'
+import { serializeOpenedValues } from '#components/organize/edit-conflict.ts'
+import type { FormState, FormValues } from '#components/organize/form-state.ts'
+import type { useForm } from '#components/organize/use-form.ts'
 import { questionRows } from '#lib/events/form/rules'
 
 /** The result of `useForm`, which the parts of an event or series form share. */

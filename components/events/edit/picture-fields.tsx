@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { PictureField } from '#components/desk/picture-field.tsx'
+import { PictureField } from '#components/organize/picture-field.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { paths } from '#lib/paths'
 import type { PictureView } from '#lib/site/pictures/view'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { CopyBox } from '#components/desk/copy-box.tsx'
+import { CopyBox } from '#components/organize/copy-box.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 

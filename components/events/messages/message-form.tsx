@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { ErrorSummary } from '#components/desk/error-summary.tsx'
-import type { FormAction, FormValues } from '#components/desk/form-state.ts'
-import { useForm } from '#components/desk/use-form.ts'
+import { ErrorSummary } from '#components/organize/error-summary.tsx'
+import type { FormAction, FormValues } from '#components/organize/form-state.ts'
+import { useForm } from '#components/organize/use-form.ts'
 import { Checkbox, Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Pager } from '#components/desk/pager.tsx'
+import { Pager } from '#components/organize/pager.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'

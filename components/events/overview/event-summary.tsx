@@ -1,7 +1,7 @@
 import { Copy, Globe, Repeat, StickyNote } from 'lucide'
 import type { ReactNode } from 'react'
-import { CopyBox } from '#components/desk/copy-box.tsx'
 import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/guest-counts.ts'
+import { CopyBox } from '#components/organize/copy-box.tsx'
 import { Avatars } from '#components/ui/avatar.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Facts } from '#components/ui/facts.tsx'

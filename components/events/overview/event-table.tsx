@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { OrganizeTime } from '#components/desk/organize-time.tsx'
 import { EventCover } from '#components/events/event-cover.tsx'
+import { OrganizeTime } from '#components/organize/organize-time.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'

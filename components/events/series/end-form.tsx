@@ -1,10 +1,10 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { ErrorSummary } from '#components/desk/error-summary.tsx'
-import type { FormAction } from '#components/desk/form-state.ts'
-import { useForm } from '#components/desk/use-form.ts'
 import { ConfirmChange, PreviewBeforeSave } from '#components/events/edit/confirm-change.tsx'
+import { ErrorSummary } from '#components/organize/error-summary.tsx'
+import type { FormAction } from '#components/organize/form-state.ts'
+import { useForm } from '#components/organize/use-form.ts'
 import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import type { FormValues } from '#components/desk/form-state.ts'
 import { Choice } from '#components/events/edit/choice.tsx'
 import type { Fields } from '#components/events/edit/form-fields.ts'
+import type { FormValues } from '#components/organize/form-state.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { maxEventsAhead } from '#lib/events/series/rules'
 

@@ -1,10 +1,10 @@
-import type { FormState, FormValues } from '#components/desk/form-state.ts'
 import {
   copiedEventValues,
   eventAndSeriesValues,
   eventFieldLabels,
   newEventValues,
 } from '#components/events/edit/event-values.ts'
+import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import { dayAfter, dayOf } from '#lib/dates'
 import type { ManagedEvent } from '#lib/events/queries'
 import type { ManagedSeries } from '#lib/events/series/queries'

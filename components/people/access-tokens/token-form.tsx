@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { CopyBox } from '#components/desk/copy-box.tsx'
-import { type FormState, initialFormState } from '#components/desk/form-state.ts'
-import { useForm } from '#components/desk/use-form.ts'
+import { CopyBox } from '#components/organize/copy-box.tsx'
+import { type FormState, initialFormState } from '#components/organize/form-state.ts'
+import { useForm } from '#components/organize/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'

@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import type { FormAction } from '#components/desk/form-state.ts'
-import { useForm } from '#components/desk/use-form.ts'
+import type { FormAction } from '#components/organize/form-state.ts'
+import { useForm } from '#components/organize/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'

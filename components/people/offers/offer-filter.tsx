@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { FilterLinks } from '#components/desk/filter-links.tsx'
+import { FilterLinks } from '#components/organize/filter-links.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox, Select, TextInput } from '#components/ui/field.tsx'
 import { formatMonth } from '#lib/date-format'

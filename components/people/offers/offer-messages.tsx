@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { OrganizeTime } from '#components/desk/organize-time.tsx'
+import { OrganizeTime } from '#components/organize/organize-time.tsx'
 import type { OfferMessage } from '#lib/people/offers/view'
 
 /**

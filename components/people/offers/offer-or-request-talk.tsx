@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { FilterLinks } from '#components/desk/filter-links.tsx'
+import { FilterLinks } from '#components/organize/filter-links.tsx'
 import { paths } from '#lib/paths'
 
 /** The choice between offering a talk and asking for one. Plain links, since the forms differ. */

@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import type { FormAction } from '#components/desk/form-state.ts'
-import { OrganizeTime } from '#components/desk/organize-time.tsx'
-import { useForm } from '#components/desk/use-form.ts'
+import type { FormAction } from '#components/organize/form-state.ts'
+import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { useForm } from '#components/organize/use-form.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextArea } from '#components/ui/field.tsx'

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { AuditTable } from '#components/desk/audit-table.tsx'
+import { AuditTable } from '#components/organize/audit-table.tsx'
 
 const shown = (of: 'mail' | null) =>
   renderToStaticMarkup(createElement(AuditTable, { rows: [], of, zone: 'Etc/UTC', caption: '0 entries' }))

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { serializeOpenedValues } from '#components/desk/edit-conflict.ts'
 import { stateAfterEditConflict } from '#components/events/edit/event-values.ts'
 import { notesConflict } from '#components/notes/notes-values.ts'
+import { serializeOpenedValues } from '#components/organize/edit-conflict.ts'
 import { libraryConflict } from '#components/resources/library-values.ts'
 import { settingsConflict } from '#components/site/settings-values.ts'
 import { questionRows } from '#lib/events/form/rules'

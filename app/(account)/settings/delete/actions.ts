@@ -3,7 +3,7 @@
 import { cookies } from 'next/headers'
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
-import type { FormState } from '#components/desk/form-state.ts'
+import type { FormState } from '#components/organize/form-state.ts'
 import { cookieName } from '#lib/http/cookies'
 import { paths } from '#lib/paths'
 import { forgetMe } from '#lib/privacy/commands'

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
-import type { FormState } from '#components/desk/form-state.ts'
+import type { FormState } from '#components/organize/form-state.ts'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { declineUrl } from '#lib/resources/commands-resources'

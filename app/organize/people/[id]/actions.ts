@@ -2,7 +2,7 @@
 
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
-import type { FormState } from '#components/desk/form-state.ts'
+import type { FormState } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { hideName } from '#lib/board/commands-hide-name'
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'

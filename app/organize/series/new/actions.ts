@@ -1,8 +1,8 @@
 'use server'
 
 import { redirect } from 'next/navigation'
-import { formValues } from '#components/desk/form-state.ts'
 import type { SeriesState } from '#components/events/series/series-values.ts'
+import { formValues } from '#components/organize/form-state.ts'
 import { previewOrCreateSeries, readEventForm } from '#lib/events/form/submit'
 import { paths } from '#lib/paths'
 

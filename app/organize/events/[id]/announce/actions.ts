@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
-import type { FormState, FormValues } from '#components/desk/form-state.ts'
+import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import { announceEvent } from '#lib/events/announcements/commands'
 import { announcementBody } from '#lib/events/announcements/schema'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'

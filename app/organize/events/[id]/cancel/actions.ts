@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
-import type { FormState } from '#components/desk/form-state.ts'
+import type { FormState } from '#components/organize/form-state.ts'
 import { choiceFields } from '#lib/events/changes/schema'
 import { cancelEvent } from '#lib/events/commands'
 import { cancelBody } from '#lib/events/schema'

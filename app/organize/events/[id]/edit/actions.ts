@@ -2,8 +2,8 @@
 
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
-import { type FormState, type FormValues, formValues } from '#components/desk/form-state.ts'
 import { eventValues, stateAfterEditConflict } from '#components/events/edit/event-values.ts'
+import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { previewRequest } from '#lib/events/changes/queries'
 import { choicesBody } from '#lib/events/changes/schema'

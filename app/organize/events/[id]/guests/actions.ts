@@ -1,7 +1,7 @@
 'use server'
 
 import { runForm } from '#app/run-form'
-import type { FormState } from '#components/desk/form-state.ts'
+import type { FormState } from '#components/organize/form-state.ts'
 import { addGuest, approveGuests, declineGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
 import { isActiveRsvp, type RsvpState } from '#lib/events/guests/rules'
 import { guestAddition, guestApproval, guestRemoval } from '#lib/events/guests/schema'

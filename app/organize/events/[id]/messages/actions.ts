@@ -1,7 +1,7 @@
 'use server'
 
 import { runForm } from '#app/run-form'
-import type { FormState } from '#components/desk/form-state.ts'
+import type { FormState } from '#components/organize/form-state.ts'
 import { switchReminder } from '#lib/events/reminders/commands'
 import { reminderSwitch } from '#lib/events/reminders/schema'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'

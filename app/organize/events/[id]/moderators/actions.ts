@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
-import type { FormState } from '#components/desk/form-state.ts'
+import type { FormState } from '#components/organize/form-state.ts'
 import { withdrawModeratorInvitation } from '#lib/events/moderators/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { roleAssignment, roleRemoval } from '#lib/events/roles/schema'

@@ -2,8 +2,8 @@
 
 import { refresh } from 'next/cache'
 import { afterConflict, afterUnpublishing, finishText, handleEditorButton } from '#app/organize/text-steps'
-import { type FormValues, formValues } from '#components/desk/form-state.ts'
 import type { TextFormState } from '#components/editor/text-state.ts'
+import { type FormValues, formValues } from '#components/organize/form-state.ts'
 import { entryValues, libraryConflict } from '#components/resources/library-values.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'

@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
-import { type FormState, formValues } from '#components/desk/form-state.ts'
+import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { libraryConflict, resourceValues } from '#components/resources/library-values.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'

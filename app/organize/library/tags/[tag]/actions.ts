@@ -1,7 +1,7 @@
 'use server'
 
 import { runForm } from '#app/run-form'
-import { type FormState, formValues } from '#components/desk/form-state.ts'
+import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { tagConflict, tagValues } from '#components/resources/tag-values.ts'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
