@@ -16,12 +16,12 @@ import {
 } from '#tests/pictures/scenes'
 import { enter, shoot, type Wanted } from '#tests/pictures/shoot'
 import { everybody, live, refuse, type State, usual, visit, wider } from '#tests/pictures/state'
-import { organizeStates } from '#tests/pictures/states-desk'
 import { formStates } from '#tests/pictures/states-forms'
 import { mediaStates } from '#tests/pictures/states-media'
 import { ownBoards } from '#tests/pictures/states-own'
 import type { Looker } from '#tests/support/pages'
 import { awaitMail, freshAddress, linkTo } from '#tests/support/site'
+import { organizeStates } from './states-organize.ts'
 
 /** Takes screenshots of pages that are full, refused, closed, canceled or unavailable. Returns the number of pictures. */
 export async function takeStates(

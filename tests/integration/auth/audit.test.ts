@@ -4,8 +4,8 @@ import { db } from '#lib/db/client'
 import { getAuditLog } from '#lib/events/audit/queries'
 import { setRole } from '#lib/people/commands'
 import { importsOf, readSources } from '#tests/support/architecture-files'
-import { type Case, organizeCommands } from '#tests/support/desk-commands'
 import { aMember, codeOf, valued } from '#tests/support/factories'
+import { type Case, organizeCommands } from '#tests/support/organize-commands'
 import { allowLog } from '#tests/support/strict-log'
 
 allowLog('a webhook did not take a message')

@@ -15,8 +15,8 @@ import { notesBody } from '#lib/notes/schema'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
 import { aMeeting } from '#tests/support/closed-meeting'
-import { anEntry } from '#tests/support/desk-commands-library'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
+import { anEntry } from '#tests/support/organize-commands-library'
 
 const png = Uint8Array.from(
   await sharp({ create: { width: 60, height: 40, channels: 3, background: 'red' } })

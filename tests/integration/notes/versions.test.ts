@@ -14,8 +14,8 @@ import { textRefOfEntry } from '#lib/notes/editor/view'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { createEntry, saveEntry, upsertEntry } from '#lib/resources/commands-entries'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
-import { anEntry } from '#tests/support/desk-commands-library'
 import { aMember, codeOf, valued } from '#tests/support/factories'
+import { anEntry } from '#tests/support/organize-commands-library'
 
 const start = 'One\n\nTwo\n\nThree'
 

@@ -7,8 +7,8 @@ import { addResource, editResource, removeResource } from '#lib/resources/comman
 import { getWikiLinkPath } from '#lib/resources/mentions/queries'
 import { getEntry, getEntryForEditor, getManagedResource, listEntries } from '#lib/resources/queries'
 import { getLibrary } from '#lib/resources/queries-library'
-import { anEntry, aResource } from '#tests/support/desk-commands-library'
 import { aMember, codeOf, valued } from '#tests/support/factories'
+import { anEntry, aResource } from '#tests/support/organize-commands-library'
 
 const gone = '00000000-0000-4000-8000-000000000000'
 

@@ -41,12 +41,12 @@ import { entryBody, resourceBody } from '#lib/resources/schema'
 import type { Result } from '#lib/result'
 import { removeLogo, saveLogo, saveSiteSettings } from '#lib/site/commands'
 import { siteSettings } from '#lib/site/schema'
-import { guestCommands } from '#tests/support/desk-commands-guests'
-import { integrationCommands } from '#tests/support/desk-commands-integrations'
-import { libraryCommands } from '#tests/support/desk-commands-library'
-import { pictureCommands } from '#tests/support/desk-commands-pictures'
-import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/factories'
-import { seriesInput } from '#tests/support/series'
+import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from './factories.ts'
+import { guestCommands } from './organize-commands-guests.ts'
+import { integrationCommands } from './organize-commands-integrations.ts'
+import { libraryCommands } from './organize-commands-library.ts'
+import { pictureCommands } from './organize-commands-pictures.ts'
+import { seriesInput } from './series.ts'
 
 /**
  * An organizer's command that can run once: its audit log entry, and the result of a second run: the code of a refusal, `ok`

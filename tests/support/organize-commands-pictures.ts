@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { removeCover, saveCover } from '#lib/events/pictures/commands'
-import type { Case } from '#tests/support/desk-commands'
-import { aMember, anEvent, valued } from '#tests/support/factories'
+import { aMember, anEvent, valued } from './factories.ts'
+import type { Case } from './organize-commands.ts'
 
 const png = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=='
 /** The smallest PNG, with what it shows. */

@@ -12,8 +12,8 @@ import {
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { saveVenue } from '#lib/events/venue/commands'
 import { newId } from '#lib/ids'
-import type { Case } from '#tests/support/desk-commands'
-import { anEvent, aPerson, fromNow, hour } from '#tests/support/factories'
+import { anEvent, aPerson, fromNow, hour } from './factories.ts'
+import type { Case } from './organize-commands.ts'
 
 async function aGuest(change: object = {}) {
   const [{ id: eventId }, { id: personId }] = [await anEvent(), await aPerson('Gus')]

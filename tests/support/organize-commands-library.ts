@@ -8,8 +8,8 @@ import { startLinkCheck, stopLinkCheck } from '#lib/resources/link-check/command
 import { entryBody, resourceBody } from '#lib/resources/schema'
 import { approveSuggestion, suggestResource } from '#lib/resources/suggestions/commands'
 import { saveTag } from '#lib/resources/tags/commands'
-import type { Case } from '#tests/support/desk-commands'
-import { aMember, aPerson, valued } from '#tests/support/factories'
+import { aMember, aPerson, valued } from './factories.ts'
+import type { Case } from './organize-commands.ts'
 
 const anyId = () => ({ asymmetricMatch: (given: unknown) => typeof given === 'string' && given.length === 36 })
 

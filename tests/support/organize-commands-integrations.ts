@@ -3,8 +3,8 @@ import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { makeAccessToken, revokeAccessToken } from '#lib/people/access-tokens/commands'
 import { addWebhook, removeWebhook, resendWebhook, testWebhook } from '#lib/site/webhooks/commands'
-import type { Case } from '#tests/support/desk-commands'
-import { aPerson } from '#tests/support/factories'
+import { aPerson } from './factories.ts'
+import type { Case } from './organize-commands.ts'
 
 async function aWebhook() {
   const { id } = await db().webhook.create({ data: { id: newId(), url: 'https://127.0.0.1/', kinds: [] } })

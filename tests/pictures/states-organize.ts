@@ -1,8 +1,8 @@
 import type { Client } from 'pg'
 import { paths } from '#lib/paths'
-import { ahead, aMeeting, aPerson, aSeat, long } from '#tests/pictures/scenes'
-import { refuse, type State, visit } from '#tests/pictures/state'
 import type { Looker } from '#tests/support/pages'
+import { ahead, aMeeting, aPerson, aSeat, long } from './scenes.ts'
+import { refuse, type State, visit } from './state.ts'
 
 const organizer: Looker[] = ['organizer']
 
