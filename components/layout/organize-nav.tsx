@@ -73,8 +73,8 @@ export function EventNav({ id, active, edits }: { id: string; active: EventPageK
 /** Lists the sections, with `children` below the open one. If no section is open, renders only `children`. */
 function Nav({ open, children }: { open: string | null; children: ReactNode }): ReactNode {
   return (
-    <div className="desk-side">
-      <nav aria-label="Organize" className="desk-nav">
+    <div className="organize-side">
+      <nav aria-label="Organize" className="organize-nav">
         {open === null
           ? children
           : sections.map(({ name, icon, pages: [{ href }] }) => (

@@ -3,7 +3,7 @@ import { cx } from '#components/ui/cx.ts'
 import { contentId } from './skip-link.tsx'
 
 /**
- * The content between header and footer. Widths: `text` for reading, `narrow` for a form, `desk` for the organizers’ pages.
+ * The content between header and footer. Widths: `text` for reading, `narrow` for a form, `organize` for the organizers’ pages.
  */
 export function Page({
   width = 'wide',
@@ -11,14 +11,14 @@ export function Page({
   className,
   children,
 }: {
-  width?: 'wide' | 'text' | 'narrow' | 'desk'
+  width?: 'wide' | 'text' | 'narrow' | 'organize'
   /** Reduces the top padding, for pages that start with a picture. */
   tight?: boolean
   className?: string
   children: ReactNode
 }): ReactNode {
   const classes = cx(
-    'frame flex-1 pb-20 has-[>.desk-side]:pt-1.5 min-[75rem]:has-[>.desk-side]:pt-6',
+    'frame flex-1 pb-20 has-[>.organize-side]:pt-1.5 min-[75rem]:has-[>.organize-side]:pt-6',
     tight ? 'pt-2 sm:pt-6' : 'pt-10 sm:pt-14',
     width !== 'wide' && `frame-${width}`,
   )
@@ -46,17 +46,17 @@ export function PageHeader({
   return (
     <header
       className={cx(
-        'mb-8 flex flex-wrap items-end justify-between gap-x-8 gap-y-5 sm:mb-10 [.desk-side~&]:mb-5',
+        'mb-8 flex flex-wrap items-end justify-between gap-x-8 gap-y-5 sm:mb-10 [.organize-side~&]:mb-5',
         className,
       )}
     >
       <div className="min-w-0 max-w-[44rem]">
         {kicker ? <p className="fact mb-2 text-muted">{kicker}</p> : null}
-        <h1 dir="auto" className="heading-tight text-display wrap-anywhere [.desk-side~header_&]:text-title">
+        <h1 dir="auto" className="heading-tight text-display wrap-anywhere [.organize-side~header_&]:text-title">
           {title}
         </h1>
         {lead ? (
-          <p className="mt-4 text-lead text-balance text-muted [.desk-side~header_&]:mt-2 [.desk-side~header_&]:text-body max-sm:[.desk-side~header_&]:text-fine">
+          <p className="mt-4 text-lead text-balance text-muted [.organize-side~header_&]:mt-2 [.organize-side~header_&]:text-body max-sm:[.organize-side~header_&]:text-fine">
             {lead}
           </p>
         ) : null}
@@ -81,9 +81,9 @@ export function Section({
   children: ReactNode
 }): ReactNode {
   return (
-    <section id={id} className={cx('mt-12 first:mt-0 sm:mt-16 [.desk-side~&]:mt-10', className)}>
+    <section id={id} className={cx('mt-12 first:mt-0 sm:mt-16 [.organize-side~&]:mt-10', className)}>
       <div className="mb-5 flex flex-wrap items-baseline justify-between gap-x-6 gap-y-1">
-        <h2 className="text-title [main:has(>.desk-side)_&]:text-lead">{title}</h2>
+        <h2 className="text-title [main:has(>.organize-side)_&]:text-lead">{title}</h2>
         {aside ? <div className="fact text-muted">{aside}</div> : null}
       </div>
       {children}

@@ -75,7 +75,7 @@ export type Done = keyof typeof doneMessages
 
 /**
  * The success message for the action that the URL names (`?done=`). CSS hides it once a later action fails, if the page
- * has the class `group/desk`.
+ * has the class `group/organize`.
  */
 export function DoneNotice({ done }: { done: string | string[] | undefined }): ReactNode {
   if (typeof done !== 'string' || !Object.hasOwn(doneMessages, done)) return null
@@ -83,7 +83,7 @@ export function DoneNotice({ done }: { done: string | string[] | undefined }): R
     <FlashMessage
       key={newId()}
       title={doneMessages[done as Done]}
-      className="mb-8 group-has-[:is(.notice-error,[aria-invalid])]/desk:hidden"
+      className="mb-8 group-has-[:is(.notice-error,[aria-invalid])]/organize:hidden"
     />
   )
 }

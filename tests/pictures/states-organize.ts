@@ -31,7 +31,7 @@ export async function organizeStates(db: Client, known: { offerId: string; mailI
   }
   return [
     {
-      name: 'desk-test-mail',
+      name: 'organize-test-mail',
       by: organizer,
       go: async (page) => {
         await visit(page, tried || paths.organizeMail())
@@ -41,7 +41,7 @@ export async function organizeStates(db: Client, known: { offerId: string; mailI
       },
     },
     {
-      name: 'desk-entry',
+      name: 'organize-entry',
       by: organizer,
       go: async (page) => {
         await visit(page, paths.organizeLibrary())
@@ -50,7 +50,7 @@ export async function organizeStates(db: Client, known: { offerId: string; mailI
       },
     },
     {
-      name: 'desk-question',
+      name: 'organize-question',
       by: organizer,
       go: async (page) => {
         await visit(page, paths.settings())

@@ -171,7 +171,7 @@ async function events(db: Client): Promise<State[]> {
       go: (page: Page) => visit(page, paths.event(slug)),
     })),
     ...seen.map(([name, { id }]) => ({
-      name: `desk-event-${name}`,
+      name: `organize-event-${name}`,
       by: ['organizer'] as Looker[],
       go: (page: Page) => visit(page, paths.organizeEvent(id)),
     })),

@@ -27,8 +27,8 @@ export const domains = [
 ] as const
 export type Domain = (typeof domains)[number]
 
-/** The folders under components/ in order: each may use those before it. `desk` has what several organizer pages share. */
-export const componentFolders: readonly string[] = ['ui', 'layout', 'desk', 'editor', ...domains]
+/** The folders under components/ in order: each may use those before it. `organize` has what several organizer pages share. */
+export const componentFolders: readonly string[] = ['ui', 'layout', 'organize', 'editor', ...domains]
 
 /**
  * The kinds of files in a domain: pure (browser-safe), store, queries and commands (for app/), mail templates, and inner

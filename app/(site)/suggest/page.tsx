@@ -19,7 +19,7 @@ export default async function SuggestPage({ searchParams }: PageProps<'/suggest'
   const actor = await requireMember(paths.suggest(typed))
   const [found, waiting] = await Promise.all([typed ? lookUpUrl(actor, typed) : null, getOwnSuggestions(actor)])
   return (
-    <Page width="text" className="group/desk">
+    <Page width="text" className="group/organize">
       <DoneNotice done={done} />
       <PageHeader
         kicker={<TextLink href={paths.resources()}>Library</TextLink>}

@@ -1,7 +1,7 @@
 import * as board from '#lib/board/api'
 import * as announcements from '#lib/events/announcements/api'
 import * as events from '#lib/events/api'
-import * as eventsDesk from '#lib/events/api-organizers'
+import * as eventsForOrganizers from '#lib/events/api-organizers'
 import * as checkIn from '#lib/events/check-in/api'
 import * as join from '#lib/events/join/api'
 import * as messages from '#lib/events/messages/api'
@@ -15,11 +15,11 @@ import { makeOpenApiDocument } from '#lib/http/handler/openapi'
 import * as imported from '#lib/import/api'
 import * as mail from '#lib/mail/api'
 import * as notes from '#lib/notes/api'
-import * as notesDesk from '#lib/notes/api-organizers'
+import * as notesForOrganizers from '#lib/notes/api-organizers'
 import * as notesRequests from '#lib/notes/requests/api'
 import * as topics from '#lib/notes/topics/api'
 import * as people from '#lib/people/api'
-import * as peopleDesk from '#lib/people/api-subscribers'
+import * as subscribers from '#lib/people/api-subscribers'
 import * as privacy from '#lib/privacy/api'
 import * as resources from '#lib/resources/api'
 import { ok } from '#lib/result'
@@ -30,7 +30,7 @@ const document = makeOpenApiDocument({
   ...site,
   ...events,
   ...announcements,
-  ...eventsDesk,
+  ...eventsForOrganizers,
   ...venue,
   ...messages,
   ...reminders,
@@ -40,12 +40,12 @@ const document = makeOpenApiDocument({
   ...pictures,
   ...board,
   ...people,
-  ...peopleDesk,
+  ...subscribers,
   ...mail,
   ...notesRequests,
   ...notes,
   ...topics,
-  ...notesDesk,
+  ...notesForOrganizers,
   ...resources,
   ...search,
   ...privacy,

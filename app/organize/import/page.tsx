@@ -23,7 +23,7 @@ export default async function ImportPage({ searchParams }: PageProps<'/organize/
   const event = found.value
   const { timeZone } = await currentSite()
   return (
-    <Page className="group/desk">
+    <Page className="group/organize">
       <OrganizeNav active={event ? 'events' : 'import'} />
       <PageHeader
         title={event ? 'Import guests' : 'Import'}

@@ -28,7 +28,7 @@ export default async function IntegrationsPage({
   const { webhooks, deliveries } = loaded.value
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   return (
-    <Page className="group/desk">
+    <Page className="group/organize">
       <OrganizeNav active="integrations" />
       <DoneNotice done={(await searchParams).done} />
       <PageHeader title="Integrations" lead="Connect other programs to this site." />

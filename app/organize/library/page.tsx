@@ -36,7 +36,7 @@ export default async function OrganizeLibraryPage({
     countWaitingSuggestions(actor),
   ])
   return (
-    <Page className="group/desk">
+    <Page className="group/organize">
       <OrganizeNav active="library" />
       <DoneNotice done={asked.done} />
       <PageHeader

@@ -31,7 +31,7 @@ export default async function OffersPage({ searchParams }: PageProps<'/organize/
   // The page's forms send these along, to return to the same filter and page of the list.
   const shown = Object.fromEntries(new URL(paths.organizeOffers(wish), 'http://here').searchParams)
   return (
-    <Page className="group/desk">
+    <Page className="group/organize">
       <OrganizeNav active="offers" />
       <DoneNotice done={asked.done} />
       <PageHeader title="Offers" lead="People who’d like to volunteer, speak, learn, or lend a room." />

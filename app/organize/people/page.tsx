@@ -28,7 +28,7 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
   const { counts, page, pages } = people.value
   const { search: q, show } = wish
   return (
-    <Page className="group/desk">
+    <Page className="group/organize">
       <OrganizeNav active="people" />
       <DoneNotice done={asked.done} />
       <PageHeader title="People" lead="Members and subscribers. Organizers come first, then everyone by name." />

@@ -22,7 +22,7 @@ export default async function ReportsPage({ searchParams }: PageProps<'/organize
   if (!reports.ok) return refusedPage(reports.failure)
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   return (
-    <Page className="group/desk">
+    <Page className="group/organize">
       <OrganizeNav active="reports" />
       <DoneNotice done={asked.done} />
       <PageHeader

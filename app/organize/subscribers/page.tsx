@@ -29,7 +29,7 @@ export default async function SubscribersPage({
   const { search: q, show } = wish
   const waiting = await getUnconfirmedImports(actor, q)
   return (
-    <Page className="group/desk">
+    <Page className="group/organize">
       <OrganizeNav active="subscribers" />
       <DoneNotice done={asked.done} />
       <PageHeader

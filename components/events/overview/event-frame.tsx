@@ -27,7 +27,7 @@ export function EventFrame({
   children: ReactNode
 }): ReactNode {
   return (
-    <Page className="group/desk">
+    <Page className="group/organize">
       {alone ? null : <EventNav id={event.id} active={room} edits={edits} />}
       <DoneNotice done={done} />
       {room === 'overview' ? null : (

@@ -36,7 +36,7 @@ async function aConfirmedOffer() {
   await deliver()
   valued(await confirmOffer(linkIn((await mailbox('ana@example.org'))[0])))
   const [found] = valued(await getOffers(olga, newOnes)).offers
-  if (!found) throw new Error('The offer is not at the desk.')
+  if (!found) throw new Error('The offer is not in Organize.')
   return { olga, id: found.id }
 }
 

@@ -37,7 +37,7 @@ export default async function DeadLinksPage({
     ? `Checked ${checked.toLocaleString('en')} of ${counted(total, 'link')} so far. You can leave this page.`
     : lastAt && `We checked ${counted(total, 'link')} on ${formatDay(lastAt, (await currentSite()).timeZone)}.`
   return (
-    <Page className="group/desk">
+    <Page className="group/organize">
       <OrganizeNav active="dead-links" />
       <DoneNotice done={asked.done} />
       <PageHeader

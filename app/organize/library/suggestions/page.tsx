@@ -24,7 +24,7 @@ export default async function SuggestionsPage({
   const pasted = await getPastedAddresses(actor)
   const ofBoards = pasted.ok ? pasted.value : []
   return (
-    <Page className="group/desk">
+    <Page className="group/organize">
       <OrganizeNav active="suggestions" />
       <DoneNotice done={(await searchParams).done} />
       <PageHeader title="Suggestions" />

@@ -23,7 +23,7 @@ export default async function DeliveryStatusPage({ params }: PageProps<'/organiz
   const { kind, recipient, fate } = mail.value
   const open = fate === 'waiting' || fate === 'retrying'
   return (
-    <Page width="desk">
+    <Page width="organize">
       <OrganizeNav active="mail" />
       <PageHeader
         title={mailKindLabel(kind)}

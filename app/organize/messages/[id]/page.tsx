@@ -23,7 +23,7 @@ export default async function SubscriberMessagePage({
   const found = await getMessage(actor, { eventId: null, id, page: pageNumber.parse(page) })
   if (!found.ok) return refusedPage(found.failure)
   return (
-    <Page className="group/desk">
+    <Page className="group/organize">
       <OrganizeNav active="subscribers" />
       <DoneNotice done={done} />
       <PageHeader

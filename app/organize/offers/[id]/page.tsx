@@ -46,7 +46,7 @@ export default async function OrganizeOfferPage({
   const matches = offer.kind === 'speaker' ? await getTalkMatches(actor, id) : []
   const speaks = isTalkOffer(offer)
   return (
-    <Page width="desk" className="group/desk">
+    <Page width="organize" className="group/organize">
       <OrganizeNav active="offers" />
       <DoneNotice done={done} />
       <PageHeader

@@ -34,7 +34,7 @@ export default async function PersonPage({
   const since = <OrganizeTime at={person.createdAt} zone={zone} hours={false} />
   const removed = person.removedAt ? <OrganizeTime at={person.removedAt} zone={zone} /> : null
   return (
-    <Page width="desk" className="group/desk">
+    <Page width="organize" className="group/organize">
       <OrganizeNav active="people" />
       <DoneNotice done={(await searchParams).done} />
       <PageHeader title={person.name || 'No name yet'} />

@@ -35,7 +35,7 @@ export default async function SeriesPage({
   const pattern = patternOf(series.rule)
   const until = pattern.until ? `, until ${formatDay(new Date(pattern.until), 'UTC')}` : ''
   return (
-    <Page className="group/desk">
+    <Page className="group/organize">
       <OrganizeNav active="events" />
       <DoneNotice done={done} />
       <PageHeader kicker="Series" title={seriesName(series.title)} lead={`${describePattern(pattern)}${until}.`} />

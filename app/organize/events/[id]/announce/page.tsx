@@ -26,7 +26,7 @@ export default async function AnnouncePage({
   const { event, standing, mail, topics } = found.value
   const recipients = standing.state === 'open' ? standing.recipients : standing.state === 'sent' ? standing.late : 0
   return (
-    <Page width="desk" className="group/desk">
+    <Page width="organize" className="group/organize">
       <OrganizeNav active="events" />
       <DoneNotice done={(await searchParams).done} />
       <PageHeader kicker="Tell subscribers" title={event.title} />

@@ -27,7 +27,7 @@ export default async function CancelPage({ params }: PageProps<'/organize/events
   const refusal =
     event.status === 'cancelled' ? 'This event is already canceled.' : possible.ok ? null : possible.failure.message
   return (
-    <Page width="desk">
+    <Page width="organize">
       <OrganizeNav active="events" />
       <PageHeader kicker="Cancel event" title={event.title} lead={<EventStatusLine event={event} now={now} />} />
       {refusal || !possible.ok ? (

@@ -52,7 +52,7 @@ export default async function EditEntryPage({
   if (!entry.ok) return refusedPage(entry.failure)
   const { title, status, slug } = entry.value
   return (
-    <Page className="group/desk">
+    <Page className="group/organize">
       <OrganizeNav active="library" />
       <DoneNotice done={done} />
       <PageHeader

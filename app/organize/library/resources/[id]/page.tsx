@@ -37,7 +37,7 @@ export default async function EditResourcePage({
   const like = searchText.parse(asked.q) || resource.value.title
   const lookalikes = await getPossibleDuplicates(actor, id, like)
   return (
-    <Page className="group/desk">
+    <Page className="group/organize">
       <OrganizeNav active="library" />
       <DoneNotice done={asked.done} />
       <PageHeader

@@ -19,7 +19,7 @@ export default async function ErasePage({ params }: PageProps<'/organize/people/
   if (!person.ok) return refusedPage(person.failure)
   const { name, email } = person.value
   return (
-    <Page width="desk">
+    <Page width="organize">
       <OrganizeNav active="people" />
       <PageHeader
         kicker="Erase their data"
