@@ -25,7 +25,7 @@ async function openNotes(page: Page, markdown: string) {
   await signInAs(page, 'organizer')
   const organizer = `/organize/events/${id}/notes`
   await page.goto(organizer)
-  return { desk: organizer, address: `/notes/${slug}` }
+  return { organizer, address: `/notes/${slug}` }
 }
 
 const loaded = (page: Page) => expect(page.locator('.cm-editor')).toBeVisible()
@@ -106,7 +106,7 @@ test('what was typed offline is autosaved later, returns in another tab, and is 
   context,
   request,
 }) => {
-  const { desk: organizer, address } = await openNotes(page, 'In the open')
+  const { organizer, address } = await openNotes(page, 'In the open')
   await press(page, 'Save and publish')
   await expect(page.getByText('Published. Everyone')).toBeVisible()
   await loaded(page)
@@ -133,7 +133,7 @@ test('what was typed offline is autosaved later, returns in another tab, and is 
 test('one press of Discard ends a restored version and the other fields, in the tab and on the server', async ({
   page,
 }) => {
-  const { desk: organizer } = await openNotes(page, 'Ben\nsaid so')
+  const { organizer } = await openNotes(page, 'Ben\nsaid so')
   await loaded(page)
   await field(page).fill('Someone said so')
   await press(page, 'Save draft')
@@ -160,7 +160,7 @@ test('one press of Discard ends a restored version and the other fields, in the 
 })
 
 test('Discard also ends the tab’s changes if it is pressed before the scripts have loaded', async ({ page }) => {
-  const { desk: organizer } = await openNotes(page, 'Saved')
+  const { organizer } = await openNotes(page, 'Saved')
   await loaded(page)
   await field(page).fill('Typed')
   await page.getByLabel('Slides').fill('https://example.org/slides')
@@ -223,7 +223,7 @@ test('a note-taker finds the editor on the event’s page, and saves a draft', a
 })
 
 test('what was typed before the scripts arrived stays, and typing goes on at the cursor', async ({ page }) => {
-  const { desk: organizer } = await openNotes(page, 'Saved')
+  const { organizer } = await openNotes(page, 'Saved')
   const loadScripts = await openWithoutScriptsYet(page, organizer)
   await field(page).press('ControlOrMeta+Home')
   await page.keyboard.type('Early ')
@@ -235,7 +235,7 @@ test('what was typed before the scripts arrived stays, and typing goes on at the
 })
 
 test('a save waits for a picture that is still uploading', async ({ page }) => {
-  const { desk: organizer } = await openNotes(page, 'Words')
+  const { organizer } = await openNotes(page, 'Words')
   await loaded(page)
   const arrival = Promise.withResolvers<void>()
   await page.route(`**${organizer}`, async (route) => {
@@ -277,7 +277,7 @@ for (const javaScriptEnabled of [true, false])
       context,
       request,
     }) => {
-      const { desk: organizer, address } = await openNotes(page, 'One\n\nTwo')
+      const { organizer, address } = await openNotes(page, 'One\n\nTwo')
       // A save first, since the page is then shown at another address.
       await press(page, 'Save draft')
       await expect(page.getByText('Saved.', { exact: true })).toBeVisible()
