@@ -42,14 +42,14 @@ export async function readEventAccess(eventId: string, personId: string | null):
   const [row = null] = await db().$queryRaw<EventAccess[]>`
     ${prepared} SELECT CASE WHEN online THEN e."joinUrl" END AS "joinUrl",
            CASE WHEN online THEN nullif(e."joinDetails", '') END AS "joinDetails",
-           CASE WHEN desk OR NOT e."separateSeats" OR r."mode" IS DISTINCT FROM 'online' THEN v."doorCode" END AS "doorCode"
+           CASE WHEN host OR NOT e."separateSeats" OR r."mode" IS DISTINCT FROM 'online' THEN v."doorCode" END AS "doorCode"
       FROM "Event" e LEFT JOIN "Venue" v ON v."place" = e."place" AND e."mode" <> 'online'
       LEFT JOIN "Rsvp" r ON r."eventId" = e."id" AND r."personId" = ${personId}::uuid AND r."status" = 'going',
       LATERAL (SELECT ${personId}::uuid IS NULL OR EXISTS (
-        SELECT 1 FROM "EventModerator" m WHERE m."eventId" = e."id" AND m."personId" = ${personId}::uuid) AS desk) who,
-      LATERAL (SELECT e."mode" <> 'in-person' AND (desk OR NOT e."separateSeats" OR r."mode" = 'online') AS online) how
+        SELECT 1 FROM "EventModerator" m WHERE m."eventId" = e."id" AND m."personId" = ${personId}::uuid) AS host) who,
+      LATERAL (SELECT e."mode" <> 'in-person' AND (host OR NOT e."separateSeats" OR r."mode" = 'online') AS online) how
      WHERE e."id" = ${eventId}::uuid AND e."status" = 'published' AND e."overAt" + make_interval(secs => ${staysOpenMs / 1_000}) > clock_timestamp()
-       AND (desk OR r."id" IS NOT NULL)`
+       AND (host OR r."id" IS NOT NULL)`
   return row
 }
 
