@@ -17,7 +17,7 @@ import { NotesForm } from './notes-form.tsx'
 /** The editor for an event's notes, or a notice if they aren't started yet or can't be edited. */
 export function NotesWorkspace({
   who,
-  desk,
+  loaded,
   history,
   record = null,
   write,
@@ -27,7 +27,7 @@ export function NotesWorkspace({
 }: {
   /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
-  desk: NotesForEditor
+  loaded: NotesForEditor
   history: TextHistory
   record?: BoardPrivacyInfo | null
   write: TextFormAction
@@ -36,15 +36,15 @@ export function NotesWorkspace({
   /** Whether the event has ended. The notes are not emailed before that. */
   isOver?: boolean
 }): ReactNode {
-  const { event, notes, board, missing, mayPublish } = desk
-  if (!notes) return <NotesNotStarted desk={desk} begin={begin} />
+  const { event, notes, board, missing, mayPublish } = loaded
+  if (!notes) return <NotesNotStarted loaded={loaded} begin={begin} />
   if (!mayPublish && notes.status === 'published') return <PublishedNotice unsaved={history.resumed?.markdown} />
   return (
     <NotesForm
       {...{ who, notes, board, missing, history, record, mayPublish }}
       action={write}
       eventId={event.id}
-      came={desk.came}
+      came={loaded.came}
     >
       {thanks && mayPublish ? (
         <Recipients {...thanks} eventId={event.id} isDraft={notes.status === 'draft'} isOver={isOver} />
@@ -94,8 +94,8 @@ function Recipients({
   )
 }
 
-function NotesNotStarted({ desk, begin }: { desk: NotesForEditor; begin: FormAction }): ReactNode {
-  const { event, board, notYet } = desk
+function NotesNotStarted({ loaded, begin }: { loaded: NotesForEditor; begin: FormAction }): ReactNode {
+  const { event, board, notYet } = loaded
   if (notYet) return <EmptyState>{notYet}</EmptyState>
   const words =
     board === 'closed'

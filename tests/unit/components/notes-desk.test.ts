@@ -5,7 +5,7 @@ import { NotesWorkspace } from '#components/notes/notes-workspace.tsx'
 
 it('shows a note-taker their unsaved text after an organizer has published the notes', () => {
   const shown = (resumed: { markdown: string } | null) => {
-    const props = { desk: { notes: { status: 'published' }, mayPublish: false }, history: { resumed } }
+    const props = { loaded: { notes: { status: 'published' }, mayPublish: false }, history: { resumed } }
     return renderToStaticMarkup(
       createElement(NotesWorkspace, props as unknown as ComponentProps<typeof NotesWorkspace>),
     )

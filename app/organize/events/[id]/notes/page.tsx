@@ -92,7 +92,7 @@ export default async function EditNotesPage({
       <ResetOnSave at={at}>
         <NotesWorkspace
           who={actor.id}
-          desk={organizer.value}
+          loaded={organizer.value}
           history={await getTextHistory(actor, { textKind: 'notes', textId: event.id })}
           record={await getBoardPrivacyInfo(actor, id)}
           write={writeNotes}
