@@ -31,22 +31,22 @@ test('a guest gets the link again, and the organizer sees what a new time means 
     await expect(plain.getByRole('link', { name })).toBeVisible()
 
   await signInAs(plain, 'organizer')
-  for (const [desk, start, end] of [
+  for (const [organizerPage, start, end] of [
     [page, '10:00', '11:00'],
     [plain, '10:30', '11:30'],
   ] as const) {
-    await desk.goto(`/organize/events/${id}/edit`)
-    await desk.getByLabel('Time zone').fill('America/Los_Angeles')
-    await desk.getByLabel('Start', { exact: true }).fill(start)
-    await desk.getByLabel('End', { exact: true }).fill(end)
-    const save = desk.getByRole('button', { name: 'Save', exact: true })
+    await organizerPage.goto(`/organize/events/${id}/edit`)
+    await organizerPage.getByLabel('Time zone').fill('America/Los_Angeles')
+    await organizerPage.getByLabel('Start', { exact: true }).fill(start)
+    await organizerPage.getByLabel('End', { exact: true }).fill(end)
+    const save = organizerPage.getByRole('button', { name: 'Save', exact: true })
     await save.click()
-    await expect(desk.getByText(/The next day [23]:[03]0\sAM in Tokyo for 1 guest\./).first()).toBeVisible()
-    await expect(desk.getByLabel('Email guests')).toBeChecked()
-    if (desk === plain) await desk.getByLabel('Email guests').uncheck()
-    await desk.getByLabel('Note in the email').fill(`We start at ${start}.`)
-    await desk.getByRole('button', { name: 'Confirm and save' }).click()
-    await expect(desk.getByText('Saved.')).toBeVisible()
+    await expect(organizerPage.getByText(/The next day [23]:[03]0\sAM in Tokyo for 1 guest\./).first()).toBeVisible()
+    await expect(organizerPage.getByLabel('Email guests')).toBeChecked()
+    if (organizerPage === plain) await organizerPage.getByLabel('Email guests').uncheck()
+    await organizerPage.getByLabel('Note in the email').fill(`We start at ${start}.`)
+    await organizerPage.getByRole('button', { name: 'Confirm and save' }).click()
+    await expect(organizerPage.getByText('Saved.')).toBeVisible()
   }
   expect((await awaitMail(request, email, /^Changed/)).text).toContain('We start at 10:00.')
   await plain.close()

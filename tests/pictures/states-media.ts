@@ -18,7 +18,7 @@ export async function mediaStates(db: Client): Promise<State[]> {
     'board-talking': (page) => live(page, talking.slug),
     notes: (page) => visit(page, paths.notes(notedEvent)),
     entry: (page) => visit(page, entry),
-    desk: (page) => visit(page, paths.organize(), 200),
+    organizerPage: (page) => visit(page, paths.organize(), 200),
     settings: (page) => visit(page, paths.settings()),
   }
   const forced: State[] = Object.entries(pages).map(([name, go]) => ({
