@@ -4,7 +4,7 @@ import { paleColorStyle } from './pale-color.ts'
 
 type Size = 'small' | 'medium' | 'large'
 
-const avatarClass = (size: Size) => cx('face', size !== 'medium' && `face-${size}`)
+const avatarClass = (size: Size) => cx('avatar', size !== 'medium' && `avatar-${size}`)
 
 /** The first letters of a name's first and last word, ignoring parentheses. Without letters, its first character. */
 export function initialsOf(name: string): string {
@@ -45,13 +45,13 @@ export function Avatars({
   const shown = names.slice(0, most)
   if (shown.length === 0) return null
   return (
-    <span aria-hidden="true" className="faces">
+    <span aria-hidden="true" className="avatars">
       {shown.map((name, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two people can have the same name
         <Avatar key={at} name={name} size={size} />
       ))}
       {total > shown.length ? (
-        <span className={cx(avatarClass(size), 'face-more')} data-initials={`+${total - shown.length}`} />
+        <span className={cx(avatarClass(size), 'avatar-more')} data-initials={`+${total - shown.length}`} />
       ) : null}
     </span>
   )

@@ -61,7 +61,7 @@ test('only guests who agreed have a face, and no one under the Chatham House Rul
   expect(await page.content()).not.toContain('Bo Quill')
   await page.goto(await anEvening('Without faces', { chathamHouse: true }))
   await expect(page.getByText('Chatham House: share what was said')).toBeVisible()
-  await expect(page.locator('main .face')).toHaveCount(0)
+  await expect(page.locator('main .avatar')).toHaveCount(0)
 })
 
 test('the next event leads home and Events, and home leads to the practice board', async ({ page }) => {

@@ -23,7 +23,7 @@ test('Organize leads with the next event, and its navigation works without JavaS
   await expect(nav.getByRole('link', { name: 'Guests' })).toHaveAttribute('aria-current', 'page')
   expect((await nav.boundingBox())?.height).toBeLessThan(100)
   await nav.getByRole('link', { name: 'People' }).click()
-  await expect(page.getByRole('table').locator('.face').first()).toBeVisible()
+  await expect(page.getByRole('table').locator('.avatar').first()).toBeVisible()
 
   await page.goto('/organize?q=distributed')
   await expect(page).toHaveURL(/\/organize\/events\?q=distributed/)

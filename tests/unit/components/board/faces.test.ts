@@ -23,7 +23,7 @@ function anaIsBusy(board: Board): Board {
   return act(written, by('ana'), { type: 'raise-hand', participantId: 'ana' })
 }
 
-describe('faces', () => {
+describe('avatars', () => {
   it('show beside the names of authors, hands and participants', () => {
     expect(avatarsIn(card(withTopics(), 'bo'))).toEqual(['A'])
     expect(avatarsIn(drawn(anaIsBusy(aBoard()), 'bo', everything))).toEqual(['A', 'A', 'A', 'A', 'B', 'M'])
