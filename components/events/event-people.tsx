@@ -13,21 +13,21 @@ import type { SiteView } from '#lib/site/view'
 export function EventPeople({
   event,
   site,
-  gathering: { names, faces },
+  gathering: { names, showsAvatars },
   past,
 }: {
   event: EventView
   site: SiteView
-  gathering: Pick<TopicsAndGuests, 'names' | 'faces'>
+  gathering: Pick<TopicsAndGuests, 'names' | 'showsAvatars'>
   past: boolean
 }): ReactNode {
   const count = event.status === 'cancelled' ? '' : attendanceText(event, past)
   return (
     <div className="event-people">
-      <HostedBy site={site} faces={faces} />
+      <HostedBy site={site} showsAvatars={showsAvatars} />
       {names.length > 0 || count ? (
         <div className="people-row">
-          {faces && names.length > 0 ? (
+          {showsAvatars && names.length > 0 ? (
             <Avatars names={names} total={event.going} most={3} />
           ) : (
             <span className="people-mark">

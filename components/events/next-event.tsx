@@ -18,7 +18,7 @@ import { WhenRow } from './when.tsx'
  */
 export function NextEvent({
   event,
-  gathering: { board, names, faces },
+  gathering: { board, names, showsAvatars },
   readerZone,
   children,
 }: {
@@ -42,7 +42,7 @@ export function NextEvent({
           <WhereRow event={event} words={placeInWords(event)} map={false} />
           <div className="next-event-foot">
             <p className="people-row">
-              {faces ? <Avatars names={names} total={event.going} most={3} /> : null}
+              {showsAvatars ? <Avatars names={names} total={event.going} most={3} /> : null}
               {numbers.join(' · ')}
             </p>
             {children}

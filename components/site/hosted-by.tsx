@@ -6,8 +6,8 @@ import { paths } from '#lib/paths'
 import type { SiteView } from '#lib/site/view'
 
 /** The "Hosted by" line: the hosts from the site’s settings with their avatars, or else the community with its logo. */
-export function HostedBy({ site, faces }: { site: SiteView; faces: boolean }): ReactNode {
-  const names = faces ? site.hosts.split(/,? and |[,&]/).filter((name) => name.trim()) : []
+export function HostedBy({ site, showsAvatars }: { site: SiteView; showsAvatars: boolean }): ReactNode {
+  const names = showsAvatars ? site.hosts.split(/,? and |[,&]/).filter((name) => name.trim()) : []
   return (
     <p className="people-row">
       {names.length > 0 ? (

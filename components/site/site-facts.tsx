@@ -40,7 +40,7 @@ export function SiteFacts({ site }: { site: SiteView }): ReactNode {
             </p>
           </div>
         ))}
-        {site.hosts ? <HostedBy site={site} faces /> : null}
+        {site.hosts ? <HostedBy site={site} showsAvatars /> : null}
       </Card>
       {site.topics.length > 0 ? (
         <div>

@@ -12,7 +12,7 @@ export type TopicsAndGuests = {
   /** The guests who chose to be named. None once the event is over. */
   names: string[]
   /** Whether names are shown with avatars. False under the Chatham House Rule. */
-  faces: boolean
+  showsAvatars: boolean
 }
 
 /** The topics and guest names of an event. The caller has checked that the actor may see the event. */
@@ -22,5 +22,5 @@ export async function getTopicsAndGuests(actor: Actor, eventId: string): Promise
     getPrivacy(actor, eventId),
     getGuestNames(actor, eventId),
   ])
-  return { board, privacy, names, faces: !privacy.chathamHouse }
+  return { board, privacy, names, showsAvatars: !privacy.chathamHouse }
 }

@@ -16,7 +16,7 @@ export function RoleList({
   roles,
   acts,
   over,
-  faces,
+  showsAvatars,
 }: {
   event: { id: string; slug: string }
   roles: readonly RoleView[]
@@ -24,7 +24,7 @@ export function RoleList({
   acts: RoleActions | null
   /** Whether the event is past or canceled, so that no role can be given back. */
   over: boolean
-  faces: boolean
+  showsAvatars: boolean
 }): ReactNode {
   const needsPeople = roles.some(({ open }) => open > 0)
   return (
@@ -37,7 +37,7 @@ export function RoleList({
                 <p className="font-semibold">{roleNames[view.role].one}</p>
                 <p className="text-muted wrap-anywhere">{roleDescription(view)}</p>
               </div>
-              {faces ? <Avatars names={view.names} most={3} /> : null}
+              {showsAvatars ? <Avatars names={view.names} most={3} /> : null}
               {acts && view.open > 0 && !view.mine ? (
                 <ActionForm action={acts.claim} fields={hiddenFieldsOf(event, view)} className={formClass}>
                   <SubmitButton variant="secondary" size="small">

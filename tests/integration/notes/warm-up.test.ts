@@ -102,7 +102,7 @@ it('puts topics that were left over, and a published takeaway, in the invitation
   expect(mail?.text).toContain('- Left over\n\nFrom last time: “Add jitter.” Read the notes:')
 })
 
-it('names only guests who agreed, gives topics no author, and shows no faces under the Chatham House Rule', async () => {
+it('names only guests who agreed, gives topics no author, and shows no avatars under the Chatham House Rule', async () => {
   const { eventId } = await aClosedMeeting()
   const event = await anEvent()
   const guests = { Ana: { named: true }, Bo: { named: false }, Cy: { named: true, nameHidden: true } }
@@ -112,9 +112,9 @@ it('names only guests who agreed, gives topics no author, and shows no faces und
       data: { id: newId(), eventId: event.id, personId, status: 'going', named, queuedAt: new Date() },
     })
   }
-  expect(await getTopicsAndGuests(visitor, event.id)).toMatchObject({ names: ['Ana'], faces: true })
+  expect(await getTopicsAndGuests(visitor, event.id)).toMatchObject({ names: ['Ana'], showsAvatars: true })
   await db().event.update({ where: { id: event.id }, data: { chathamHouse: true } })
-  expect((await getTopicsAndGuests(visitor, event.id)).faces).toBe(false)
+  expect((await getTopicsAndGuests(visitor, event.id)).showsAvatars).toBe(false)
   const { board } = await getTopicsAndGuests(await aMember('Olive', 'organizer'), eventId)
   expect(board?.topics.map((topic) => Object.keys(topic).join())).toEqual([
     'id,title,votes,mine',

@@ -57,9 +57,9 @@ it('shows a past event with its first photo, or else its cover, and marks one th
 })
 
 const site = { name: 'Tea', hosts: 'Inês Carvalho and Bo Li', logoVersion: null } as SiteView
-const gathering = (names: string[], shown: boolean) => ({ board: null, names, faces: shown }) as TopicsAndGuests
+const gathering = (names: string[], shown: boolean) => ({ board: null, names, showsAvatars: shown }) as TopicsAndGuests
 
-it('gives faces to hosts and named guests, only counts the others, and has none where faces may not show', () => {
+it('gives avatars to hosts and named guests, only counts the others, and has none where avatars may not show', () => {
   const event = anEvent({ going: 5 })
   const onPage = (of: TopicsAndGuests) => createElement(EventPeople, { event, site, gathering: of, past: false })
   const onCard = (of: TopicsAndGuests) =>

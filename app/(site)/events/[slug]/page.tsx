@@ -127,7 +127,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     over || event.hasNotes ? null : getWarmUp(actor, event.id),
     event.hasNotes ? getHighlights(actor, event.id) : null,
   ])
-  const { board, privacy, faces } = gathering
+  const { board, privacy, showsAvatars } = gathering
   // After the RSVP form was sent, the page shows that result instead of the remembered seat.
   const remembered =
     over || formDraft || sent === '1' ? null : await getRememberedSeat(actor, await currentCookies(), event.id)
@@ -253,7 +253,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
               roles={roles}
               acts={actor.kind === 'member' && !preview ? { claim, giveBack, showName } : null}
               over={over}
-              faces={faces}
+              showsAvatars={showsAvatars}
             />
           </Section>
         ) : null}
