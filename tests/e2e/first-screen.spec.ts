@@ -53,13 +53,13 @@ for (const title of ['Node.js vs. Deno…', 'What we learned from a year of inci
     expect(await sidewaysFindings(page)).toEqual([])
   })
 
-test('only guests who agreed have a face, and no one under the Chatham House Rule', async ({ page }) => {
-  await page.goto(await anEvening('With faces'))
+test('only guests who agreed have an avatar, and no one under the Chatham House Rule', async ({ page }) => {
+  await page.goto(await anEvening('With avatars'))
   const avatar = (initials: string) => page.locator(`[data-initials="${initials}"]`)
   for (const [initials, count] of Object.entries({ AR: 1, KM: 1, BQ: 0 }))
     await expect(avatar(initials)).toHaveCount(count)
   expect(await page.content()).not.toContain('Bo Quill')
-  await page.goto(await anEvening('Without faces', { chathamHouse: true }))
+  await page.goto(await anEvening('Without avatars', { chathamHouse: true }))
   await expect(page.getByText('Chatham House: share what was said')).toBeVisible()
   await expect(page.locator('main .avatar')).toHaveCount(0)
 })

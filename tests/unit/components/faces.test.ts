@@ -19,7 +19,7 @@ it.each([
   expect(initialsOf(name)).toBe(initials)
 })
 
-it('shows five faces, and counts the other people', () => {
+it('shows five avatars, and counts the other people', () => {
   const names = ['Ana', 'Bo', 'Cy', 'Di', 'Ed', 'Flo']
   const html = renderToStaticMarkup(createElement(Avatars, { names, total: 12 }))
   expect([...html.matchAll(/data-initials="(.*?)"/g)].map(([, text]) => text)).toEqual([...'ABCDE', '+7'])

@@ -65,7 +65,7 @@ it('asks participants for a takeaway until they have one, and shows their own fi
   expect(round('mo', one)).toMatch(/Brew Ana Hide$/)
 })
 
-it('shows no name or face beside a takeaway under the Chatham House Rule', () => {
+it('shows no name or avatar beside a takeaway under the Chatham House Rule', () => {
   const board = say(closed(withTopics(aBoard({ chathamHouse: true }))), 'ana', 'Brew')
   expect(shownTo('mo', board, ClosingRound, {})).not.toMatch(/\bAna\b|data-initials/)
   expect(round('ana', board)).toMatch(/Brew You Edit Take back$/)
