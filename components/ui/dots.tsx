@@ -27,11 +27,11 @@ export function Dots({
   const kinds = Array.from({ length: total }, (_, at) => (at < filled ? (at < own ? 'on own' : 'on') : undefined))
   const tens = Array.from({ length: Math.ceil(total / 10) }, (_, ten) => kinds.slice(ten * 10, ten * 10 + 10))
   return (
-    <span role="img" aria-label={label} className={cx('pips', size === 'large' && 'pips-large', className)}>
-      {tens.map((pips, ten) => (
+    <span role="img" aria-label={label} className={cx('dots', size === 'large' && 'dots-large', className)}>
+      {tens.map((dots, ten) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: groups of dots have no identity but their position
         <span key={ten}>
-          {pips.map((kind, at) => (
+          {dots.map((kind, at) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: dots have no identity but their position
             <i key={at} className={kind} />
           ))}
@@ -55,7 +55,7 @@ function DotsBar({
   const share = Math.min(100, Math.round((filled / total) * 1000) / 10)
   return (
     <span role="img" aria-label={label} className={cx('inline-flex max-w-full items-center gap-3', className)}>
-      <svg className="pips-bar" aria-hidden="true">
+      <svg className="dots-bar" aria-hidden="true">
         <rect width="100%" height="100%" className="fill-rim-soft" />
         <rect width={`${share}%`} height="100%" className="fill-rim" />
       </svg>

@@ -55,9 +55,9 @@ test('forced colors still show filled marks, the current page, and readable text
     expect(plated).toBe(0)
   }
   await page.goto(`/events/${slug}`)
-  const filled = await ground('.pips i.on')
+  const filled = await ground('.dots i.on')
   await page.goto(`/events/${(await aMeeting('Empty seats', { capacity: 5 })).slug}`)
-  expect(await ground('.pips i:not(.on)')).not.toBe(filled)
+  expect(await ground('.dots i:not(.on)')).not.toBe(filled)
 })
 
 test.describe('with reduced motion on a phone', () => {

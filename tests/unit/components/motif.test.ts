@@ -10,8 +10,8 @@ function count(html: string, part: string): number {
   return html.split(part).length - 1
 }
 
-describe('pips', () => {
-  it('draws filled pips first, own ones leading, with an aria-label', () => {
+describe('dots', () => {
+  it('draws filled dots first, own ones leading, with an aria-label', () => {
     const html = renderToStaticMarkup(createElement(Dots, { filled: 3, total: 5, own: 1, label: '3 of 5 seats taken' }))
     expect(count(html, '<i')).toBe(5)
     expect(html).toContain('<i class="on own"></i><i class="on"></i><i class="on"></i><i></i><i></i>')

@@ -33,7 +33,7 @@ it("only shows one's own votes while votes are hidden", () => {
   const voting = act(topics({ stacking: true }), by('mo'), { type: 'set-phase', phase: 'voting' })
   const two = vote(vote(vote(voting, 'ana'), 'ana'), 'bo')
   expect(card('ana', two)).toContain('aria-label="Your 2 votes"')
-  expect(card('mo', two)).not.toContain('class="pips')
+  expect(card('mo', two)).not.toContain('class="dots')
 })
 
 it('gives screen readers the number of votes in words, once', () => {
