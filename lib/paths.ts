@@ -135,7 +135,7 @@ export const paths = {
   organizePerson: (id: string) => `/organize/people/${encodePart(id)}`,
   organizeErase: (id: string) => `/organize/people/${encodePart(id)}/erase`,
   organizeMail: (params: { page?: number } = {}) => `/organize/mail${query(params)}`,
-  organizeMailFate: (id: string) => `/organize/mail/${encodePart(id)}`,
+  organizeMailStatus: (id: string) => `/organize/mail/${encodePart(id)}`,
   organizeReports: (params: { page?: number } = {}) => `/organize/reports${query(params)}`,
   organizeOffers: ({ kind, stepFree, ...params }: OffersQuery = {}) =>
     `/organize/offers${query({ ...params, kind: kind === 'all' ? '' : kind, stepFree: stepFree ? 'on' : '' })}`,

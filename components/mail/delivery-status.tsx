@@ -13,21 +13,21 @@ const statusNotices = {
 
 /** A notice with an email's delivery status and the mail server's response, if there is one. */
 export function DeliveryStatusNotice({ mail, mailbox }: { mail: MailDelivery; mailbox: string | null }): ReactNode {
-  const { tone, title } = statusNotices[mail.fate]
+  const { tone, title } = statusNotices[mail.status]
   return (
     <Notice tone={tone} title={title}>
-      {mail.fate === 'waiting' ? <p>This takes a few seconds.</p> : null}
-      {mail.fate === 'sent' && mail.response ? (
+      {mail.status === 'waiting' ? <p>This takes a few seconds.</p> : null}
+      {mail.status === 'sent' && mail.response ? (
         <p>
           The mail server said: <span className="fact wrap-anywhere">{mail.response}</span>
         </p>
       ) : null}
-      {mail.fate === 'sent' && mailbox ? (
+      {mail.status === 'sent' && mailbox ? (
         <p>
           This site runs in local mode: <TextLink href={mailbox}>the email is here</TextLink>.
         </p>
       ) : null}
-      {mail.fate === 'sent' && !mailbox ? <p>Nothing after 5 minutes? Check your spam folder.</p> : null}
+      {mail.status === 'sent' && !mailbox ? <p>Nothing after 5 minutes? Check your spam folder.</p> : null}
       {mail.lastError ? <p className="wrap-anywhere">{mail.lastError}</p> : null}
     </Notice>
   )

@@ -49,7 +49,7 @@ function Subject({ row: { subject, subjectId, title, detail } }: { row: AuditRow
   if (subject === 'offer' && subjectId) return <TextLink href={paths.organizeOffer(subjectId)}>an offer</TextLink>
   if (subject === 'site') return <span className="text-muted">the site</span>
   if (subject === 'mail' && subjectId)
-    return <TextLink href={paths.organizeMailFate(subjectId)}>{mailKindLabel(String(detail.kind))}</TextLink>
+    return <TextLink href={paths.organizeMailStatus(subjectId)}>{mailKindLabel(String(detail.kind))}</TextLink>
   if (subject === 'person' && known && subjectId)
     return <TextLink href={paths.organizePerson(subjectId)}>{known}</TextLink>
   if (subject === 'person') return known ?? <span className="text-muted">A deleted account</span>

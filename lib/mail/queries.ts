@@ -61,7 +61,7 @@ export type MailDelivery = {
   id: string
   kind: string
   recipient: string
-  fate: DeliveryStatus
+  status: DeliveryStatus
   attempts: number
   at: Date
   /** The mail server’s response when it accepted the email. */
@@ -76,7 +76,7 @@ export async function getDeliveryStatus(actor: Actor, id: string): Promise<Resul
   if (!mail) return fail('not-found', 'no-such-mail', 'We can’t find that email. We keep delivery records for 30 days.')
   const { kind, recipient, attempts, response, lastError, createdAt, sentAt, failedAt, droppedAt } = mail
   const at = sentAt ?? failedAt ?? droppedAt ?? createdAt
-  return ok({ id, kind, recipient, fate: deliveryStatusOf(mail), attempts, at, response, lastError })
+  return ok({ id, kind, recipient, status: deliveryStatusOf(mail), attempts, at, response, lastError })
 }
 
 /** The sender’s address, the mail server (null in local mode), and the DNS records that delivery depends on. */

@@ -21,7 +21,7 @@ export async function organizeStates(db: Client, known: { offerId: string; mailI
     'offers-rooms': paths.organizeOffers({ kind: 'host' }),
     offer: paths.organizeOffer(offerId),
     mail: paths.organizeMail(),
-    'mail-fate': paths.organizeMailFate(mailId),
+    'mail-status': paths.organizeMailStatus(mailId),
     people: paths.organizePeople(),
     'people-none': paths.organizePeople({ q: 'nobody of that name' }),
     person: paths.organizePerson(person),

@@ -13,7 +13,7 @@ import { paths } from '#lib/paths'
 export async function again(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, mailChoice, {
     command: (actor, { mailId }) => resendMail(actor, mailId),
-    done: ({ mailId }) => redirect(paths.organizeMailFate(mailId)),
+    done: ({ mailId }) => redirect(paths.organizeMailStatus(mailId)),
   })
 }
 
@@ -35,7 +35,7 @@ export async function tryNow(): Promise<FormState> {
 export async function tryOut(): Promise<FormState> {
   const sent = await runAction(sendTestMail)
   if (!sent.ok) return { failure: sent.failure, values: {} }
-  redirect(paths.organizeMailFate(sent.value.mailId))
+  redirect(paths.organizeMailStatus(sent.value.mailId))
 }
 
 /** Allows emails again to an address that had bounced. */

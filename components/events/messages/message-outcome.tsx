@@ -45,10 +45,10 @@ export function MessageOutcome({
         rows={rows.map((row) => ({
           key: row.id,
           cells: [
-            <TextLink key="to" href={paths.organizeMailFate(row.id)}>
+            <TextLink key="to" href={paths.organizeMailStatus(row.id)}>
               <span className="wrap-anywhere">{row.recipient}</span>
             </TextLink>,
-            deliveryStatusLabels[row.fate],
+            deliveryStatusLabels[row.status],
             row.reason ? (
               <span key="reason" className="wrap-anywhere">
                 {row.reason}

@@ -71,7 +71,11 @@ export async function getMessageForApi(
     email: { subject: mail.subject, text: mail.text, html: mail.html },
     outcome: outcome && {
       ...outcome.counts,
-      recipients: outcome.rows.map(({ recipient, fate, reason }) => ({ email: recipient, state: fate, error: reason })),
+      recipients: outcome.rows.map(({ recipient, status, reason }) => ({
+        email: recipient,
+        state: status,
+        error: reason,
+      })),
       page: outcome.page,
       pages: outcome.pages,
     },

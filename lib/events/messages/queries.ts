@@ -48,7 +48,7 @@ export async function getMessages(actor: Actor, eventId: string | null): Promise
 }
 
 /** One recipient of a message, and what happened to the email. */
-export type RecipientDelivery = { id: string; recipient: string; fate: DeliveryStatus; reason: string | null }
+export type RecipientDelivery = { id: string; recipient: string; status: DeliveryStatus; reason: string | null }
 
 /** A message with all that its page shows. `saved` is null until it is saved for the first time. */
 export type MessageView = {
@@ -126,7 +126,7 @@ async function deliveryReportOf(id: string, wanted: number): Promise<NonNullable
   const rows = found.map((mail) => ({
     id: mail.id,
     recipient: mail.recipient,
-    fate: deliveryStatusOf(mail),
+    status: deliveryStatusOf(mail),
     reason: mail.lastError,
   }))
   return { counts, rows, page, pages }

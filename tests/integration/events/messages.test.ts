@@ -270,7 +270,7 @@ it('says why an email failed', async () => {
     const view = valued(await getMessage(olga, { eventId: event.id, id: message.id, page: 1 }))
     expect(view.outcome).toMatchObject({
       counts: { failed: 1 },
-      rows: [{ recipient: 'ana@example.org', fate: 'failed', reason: expect.stringContaining('no such user') }],
+      rows: [{ recipient: 'ana@example.org', status: 'failed', reason: expect.stringContaining('no such user') }],
     })
   } finally {
     await smtp.close()

@@ -91,11 +91,11 @@ it('resends a failed mail once, with the same Message-ID', async () => {
   expect(pressed.map(codeOf)).toEqual(['ok', 'ok', 'ok'])
   expect(await db().auditEntry.count()).toBe(1)
   expect((await jobs()).length).toBe(before)
-  expect(valued(await getDeliveryStatus(olga, id))).toMatchObject({ fate: 'waiting' })
+  expect(valued(await getDeliveryStatus(olga, id))).toMatchObject({ status: 'waiting' })
   await deliver()
   expect(smtp.messages).toHaveLength(1)
   expect(smtp.messages[0]).toContain(`<${id}@127.0.0.1>`)
-  expect(valued(await getDeliveryStatus(olga, id))).toMatchObject({ fate: 'sent', lastError: null })
+  expect(valued(await getDeliveryStatus(olga, id))).toMatchObject({ status: 'sent', lastError: null })
   expect(codeOf(await resendMail(olga, id))).toBe('mail-sent')
   expect(valued(await getFailedMails(olga)).mails).toEqual([])
 })
@@ -106,7 +106,7 @@ it('drops an outdated mail instead of resending it, and says so', async () => {
   valued(await resendMail(olga, id))
   await deliver()
   expect(smtp.messages).toEqual([])
-  expect(valued(await getDeliveryStatus(olga, id))).toMatchObject({ fate: 'dropped' })
+  expect(valued(await getDeliveryStatus(olga, id))).toMatchObject({ status: 'dropped' })
   expect(codeOf(await resendMail(olga, id))).toBe('mail-dropped')
 })
 
@@ -139,12 +139,12 @@ it('never resends a sign-in mail', async () => {
 it("sends test mails, three an hour, and shows the server's response", async () => {
   const { mailId } = valued(await sendTestMail(olga))
   expect(valued(await getDeliveryStatus(olga, mailId))).toMatchObject({
-    fate: 'waiting',
+    status: 'waiting',
     recipient: 'olga@example.org',
   })
   await deliver()
   expect(valued(await getDeliveryStatus(olga, mailId))).toMatchObject({
-    fate: 'sent',
+    status: 'sent',
     response: expect.stringMatching(/^250/),
   })
   expect(smtp.messages[0]).toMatch(/^To: olga@example.org/im)
@@ -159,7 +159,7 @@ it('shows why the server rejected a test mail', async () => {
   const { mailId } = valued(await sendTestMail(olga))
   await expect(deliver()).rejects.toThrow('was not accepted')
   expect(valued(await getDeliveryStatus(olga, mailId))).toMatchObject({
-    fate: 'retrying',
+    status: 'retrying',
     lastError: expect.stringContaining('has no SPF'),
   })
 })

@@ -16,12 +16,12 @@ export const metadata: Metadata = { title: 'Organize: email', robots: { index: f
 
 export default async function DeliveryStatusPage({ params }: PageProps<'/organize/mail/[id]'>): Promise<ReactNode> {
   const { id } = await params
-  const actor = await requireMember(paths.organizeMailFate(id))
+  const actor = await requireMember(paths.organizeMailStatus(id))
   const [mail, sender] = await Promise.all([getDeliveryStatus(actor, id), getSender(actor)])
   if (!sender.ok) return refusedPage(sender.failure)
   if (!mail.ok) return refusedPage(mail.failure)
-  const { kind, recipient, fate } = mail.value
-  const open = fate === 'waiting' || fate === 'retrying'
+  const { kind, recipient, status } = mail.value
+  const open = status === 'waiting' || status === 'retrying'
   return (
     <Page width="organize">
       <OrganizeNav active="mail" />
@@ -34,7 +34,7 @@ export default async function DeliveryStatusPage({ params }: PageProps<'/organiz
         }
       />
       <DeliveryStatusNotice mail={mail.value} mailbox={env().mode === 'local' ? paths.localMail() : null} />
-      {open ? <DeliveryStatusPoller href={paths.organizeMailFate(id)} /> : null}
+      {open ? <DeliveryStatusPoller href={paths.organizeMailStatus(id)} /> : null}
       {kind === 'test' ? (
         <Section title="If it didn’t arrive">
           <SenderRecords {...sender.value} />
