@@ -246,7 +246,7 @@ test.describe('a participant on a phone', () => {
     await open(page, room.url)
     await page.route('**/_next/**/*.js', (route) => route.abort())
     await room.moderate({ type: 'set-phase', phase: 'closed' })
-    const failure = page.locator('.said', { hasText: 'We couldn’t load part of this page.' })
+    const failure = page.locator('.refusal', { hasText: 'We couldn’t load part of this page.' })
     await expect(failure).toBeVisible()
     await page.context().setOffline(true)
     await expect(page.locator('.connection.on')).toBeHidden()

@@ -61,7 +61,7 @@ export function NameForm({ close }: { close: () => void }): ReactNode {
             Join as someone else
           </Button>
           {errors.leave ? (
-            <p role="alert" className="said">
+            <p role="alert" className="refusal">
               {errors.leave}
             </p>
           ) : null}

@@ -52,7 +52,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
   return (
     <form className="grid gap-5" noValidate onSubmit={(event) => void save(event)}>
       <p className="text-muted">Changes apply to this board right away, for everyone.</p>
-      {errors.form ? <p className="said">{errors.form.join(' ')}</p> : null}
+      {errors.form ? <p className="refusal">{errors.form.join(' ')}</p> : null}
       <BoardRuleFields field={field} values={values} />
       <div className="dialog-foot">
         <Button type="submit" aria-busy={busy}>

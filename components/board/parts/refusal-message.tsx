@@ -13,7 +13,7 @@ export function RefusalMessage({ place, id }: { place: string; id?: string }): R
   const refusal = useBoard((state) => state.refusals[place])
   if (!refusal) return null
   return (
-    <p id={id} className="said">
+    <p id={id} className="refusal">
       <Icon of={TriangleAlert} />
       <span>{refusal.message}</span>
     </p>

@@ -26,7 +26,7 @@ export function NotesWithheld(): ReactNode {
         </Button>
       ) : null}
       {error ? (
-        <p role="alert" className="said">
+        <p role="alert" className="refusal">
           {error}
         </p>
       ) : null}

@@ -139,7 +139,7 @@ export function LineForm({
       ) : null}
       {line ? null : <NoteVisibilityHint id={`${errorId}-readers`} />}
       {error ? (
-        <p id={errorId} className="said">
+        <p id={errorId} className="refusal">
           <Icon of={TriangleAlert} />
           <span>{error}</span>
         </p>
