@@ -6,7 +6,7 @@ import { TextLink } from './text-link.tsx'
 /** Breadcrumb links to the parent pages, outermost first. Pass it as the `kicker` of a `PageHeader`. */
 export function BackLink({ to }: { to: readonly (readonly [label: string, href: string])[] }): ReactNode {
   return (
-    <span className="way-back">
+    <span className="back-link">
       <Icon of={ArrowLeft} />
       {to.map(([label, href], at) => (
         <Fragment key={href}>
