@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 export function BusyDots({ on }: { on: boolean }): ReactNode {
   if (!on) return null
   return (
-    <span aria-hidden="true" className="at-work">
+    <span aria-hidden="true" className="busy">
       <i />
       <i />
       <i />
