@@ -5,11 +5,11 @@ import { Client } from '#tests/faults/client'
 import { noDamage, runGremlins } from '#tests/faults/gremlins'
 import { type Sent, sayingOf } from '#tests/faults/history'
 import { aQuickBoard, Host } from '#tests/faults/host'
-import { checkBoard, checkCarried, checkClients } from '#tests/faults/judge'
 import { aBoard, anEarlierBoard, aPerson, boardNow, type Earlier, type Role } from '#tests/faults/people'
 import { faultsOf, stepsOf } from '#tests/faults/plan'
 import { comeToRest } from '#tests/faults/rest'
 import type { Site } from '#tests/faults/site'
+import { checkBoard, checkCarried, checkClients } from './check-results.ts'
 
 /** For each role, the number of clients on three boards. The last is split into tables. A run under a minute has half of them. */
 const CROWD: readonly [Role, number, number, number][] = [

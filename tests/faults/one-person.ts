@@ -3,9 +3,9 @@ import { type Board, type Id, votesSpent } from '#lib/board/model/state'
 import { paths } from '#lib/paths'
 import { agentOf, ask } from '#tests/faults/ask'
 import { limitsHold } from '#tests/faults/checks/limits'
-import { readLog } from '#tests/faults/judge'
 import { aBoard, aPerson, boardNow, type Person } from '#tests/faults/people'
 import type { Site } from '#tests/faults/site'
+import { readLog } from './check-results.ts'
 
 const ROUNDS = 12
 const TOPICS = 5

@@ -10,10 +10,10 @@ import { clientsHoldTheView, type Holding } from '#tests/faults/checks/held'
 import { nothingIsOverdue } from '#tests/faults/checks/tables'
 import type { Client } from '#tests/faults/client'
 import { keyOf, rowsById, sayingOf } from '#tests/faults/history'
-import { readLog } from '#tests/faults/judge'
 import { boardNow } from '#tests/faults/people'
 import { worksAtBoth } from '#tests/faults/recovered'
 import type { Site } from '#tests/faults/site'
+import { readLog } from './check-results.ts'
 
 /** Time in ms for all clients to reconnect and show the latest state. */
 const REST_MS = 120_000

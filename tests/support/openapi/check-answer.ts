@@ -1,7 +1,7 @@
 import { Ajv2020 } from 'ajv/dist/2020.js'
 import formats from 'ajv-formats'
-import type { Document, Operation } from '#tests/support/openapi/document'
-import type { Answer } from '#tests/support/openapi/send'
+import type { Document, Operation } from './document.ts'
+import type { Answer } from './send.ts'
 
 /** Returns how a response differs from the document; null if it matches. */
 export type Check = (operation: Operation, answer: Answer) => string | null

@@ -9,9 +9,9 @@ import { garbledIsInvalid, refusedIsNotKept } from '#tests/faults/checks/refused
 import { logIsTheTables } from '#tests/faults/checks/replayed'
 import { logIsWhole, logNamesTheSenders } from '#tests/faults/checks/strangers'
 import { tablesHold } from '#tests/faults/checks/tables'
-import type { Client } from '#tests/faults/client'
-import type { LogLine } from '#tests/faults/history'
-import { boardNow, type Earlier, type Person } from '#tests/faults/people'
+import type { Client } from './client.ts'
+import type { LogLine } from './history.ts'
+import { boardNow, type Earlier, type Person } from './people.ts'
 
 /** Compares the log and the tables of a board with what its clients sent and received. */
 export async function checkBoard(boardId: Id, start: Board, all: readonly Client[]): Promise<string[]> {
