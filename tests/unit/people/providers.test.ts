@@ -29,6 +29,6 @@ it.each([
   [{ email: ['ana@example.org'], email_verified: true }, 'no-address'],
   [{ email: 'a\u00ADna@example.org', email_verified: true }, 'no-address'],
   [{ email: ' ana@example.org', email_verified: true }, 'no-address'],
-])('judges %j', (profile, expected) => {
+])('checks %j', (profile, expected) => {
   expect(checked(profile)).toEqual(expected)
 })

@@ -9,7 +9,7 @@ it.each([
   ['ended', { endedAt: now }, false],
   ['expired', { expiresAt: now }, false],
   ['out of tries', { tries: signInTries }, false],
-])('judges a request that is %s', (_state, change, counts) =>
+])('checks a request that is %s', (_state, change, counts) =>
   expect(isSignInRequestOpen({ ...open, ...change }, now)).toBe(counts),
 )
 

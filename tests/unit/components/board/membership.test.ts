@@ -71,7 +71,7 @@ it('tries again with the next letter while the site is unreachable, and stops af
 })
 
 it('joins first if an anonymous topic was sent before its author had joined, and sends it again', async () => {
-  const { handleRefusal: judge, joins } = aPage([{ ok: true }])
-  expect(judge(justCame).message).toContain('You just joined')
+  const { handleRefusal, joins } = aPage([{ ok: true }])
+  expect(handleRefusal(justCame).message).toContain('You just joined')
   expect(joins).toEqual(['Bo'])
 })
