@@ -8,8 +8,8 @@ import { StageNotes } from '#components/board/stage/notes.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
 import type { Board, Instant } from '#lib/board/model/state'
 import { aBoard, act, by, discussingTea, minutes, noon, votingOnTea, withTopics } from '#tests/unit/board/boards'
-import { drawn } from '#tests/unit/components/board/drawn'
 import { shownTo, wordsOf } from './cards.ts'
+import { drawn } from './drawn.ts'
 
 const press = (key: string, more: Partial<ShortcutKeyPress> = {}) =>
   findShortcut({ key, code: '', shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, ...more })?.action

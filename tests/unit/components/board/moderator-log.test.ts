@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { expect, it } from 'vitest'
 import { ModeratorLog } from '#components/board/dialogs/moderator-log.tsx'
 import { act, by, discussingTea, minutes, noon } from '#tests/unit/board/boards'
-import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
+import { drawn, wordsOf } from './drawn.ts'
 
 const mo = by('mo')
 const removed = act(discussingTea(), mo, { type: 'remove-participant', participantId: 'bo' }, noon + minutes(3))

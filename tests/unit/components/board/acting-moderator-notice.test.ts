@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import { ActingModeratorNotice } from '#components/board/stage/acting-moderator-notice.tsx'
 import { aBoard, act, by } from '#tests/unit/board/boards'
-import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
+import { drawn, wordsOf } from './drawn.ts'
 
 /** The notice after a minute without a moderator. */
 function Away(): ReactNode {

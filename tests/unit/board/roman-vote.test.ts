@@ -15,7 +15,7 @@ import {
   site,
   votingOnTea,
   withTopics,
-} from '#tests/unit/board/boards'
+} from './boards.ts'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
 const opened = noon + minutes(5)

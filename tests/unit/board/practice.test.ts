@@ -6,7 +6,7 @@ import { nextTimer } from '#lib/board/view/next-timer'
 import { newPracticeBoard, nextSimulatedCommand, practiceModeratorId, simulatedIds } from '#lib/board/view/practice'
 import { newId } from '#lib/ids'
 import { defaultBoard } from '#lib/site/view'
-import { act, type CommandDraft, site } from '#tests/unit/board/boards'
+import { act, type CommandDraft, site } from './boards.ts'
 
 const start = Date.UTC(2026, 3, 1, 12)
 
