@@ -62,7 +62,7 @@ export async function organizeStates(db: Client, known: { offerId: string; mailI
     { name: 'refused-site', by: organizer, go: (page) => refuse(page, paths.organizeSettings(), { Name: '' }) },
     { name: 'event-draft', by: organizer, go: (page) => page.goto(paths.event(draft.slug)) },
     ...Object.entries(rooms).map(([name, address]) => ({
-      name: `desk-${name}`,
+      name: `organize-${name}`,
       by: organizer,
       go: (page: Parameters<State['go']>[0]) => visit(page, address),
     })),

@@ -24,7 +24,7 @@ export async function aRunningMeeting() {
   const notes = () => db().notes.findUniqueOrThrow({ where: { eventId } })
   const lastAct = () => db().boardAct.findFirstOrThrow({ where: { undone: false }, orderBy: { position: 'desc' } })
   return {
-    ...{ ...meeting, zora, zoraId, rooms, fraud, send, desk: organizerActor, notes },
+    ...{ ...meeting, zora, zoraId, rooms, fraud, send, organizerActor, notes },
     close: () => send({ type: 'set-phase', phase: 'closed' }),
     undo: async () => send({ type: 'undo', actId: (await lastAct()).id }),
     draft: async () => (await notes()).markdown,

@@ -29,11 +29,11 @@ async function aClosingRound(titles = ['Clocks']) {
   const hide = async () => send(olga, { type: 'hide', what: 'line', targetId: (await db().line.findFirstOrThrow()).id })
   const organizerActor = async () => accepted(await getNotesForEditor(organizer, eventId))
   const draft = async () => (await organizerActor()).notes?.markdown
-  return { ...meeting, zora, send, say, hide, desk: organizerActor, draft }
+  return { ...meeting, zora, send, say, hide, organizerActor, draft }
 }
 
 it('keeps an unsaved draft up to date with the closing round', async () => {
-  const { zora, send, say, hide, desk: organizerActor, draft } = await aClosingRound()
+  const { zora, send, say, hide, organizerActor, draft } = await aClosingRound()
   const first = await draft()
   await say('Clocks *drift*')
   expect(await draft()).toBe(`## Takeaways\n\n- Clocks \\*drift\\*\n\n${first}`)
@@ -72,7 +72,7 @@ it('adds takeaways to the text of an editor who opened the draft before them', a
 })
 
 it.each([saveDraft, publishNotes])('leaves saved notes alone, and tells editors what they lack (%#)', async (save) => {
-  const { eventId, organizer, say, desk: organizerActor } = await aClosingRound()
+  const { eventId, organizer, say, organizerActor } = await aClosingRound()
   accepted(await save(organizer, eventId, { markdown: 'My words', revision: 0 }))
   await say('Clocks drift')
   const { notes, missing } = await organizerActor()
@@ -80,7 +80,7 @@ it.each([saveDraft, publishNotes])('leaves saved notes alone, and tells editors 
 })
 
 it('warns editors of a takeaway that was hidden after they saved it', async () => {
-  const { eventId, organizer, say, hide, desk: organizerActor } = await aClosingRound()
+  const { eventId, organizer, say, hide, organizerActor } = await aClosingRound()
   await say('Rudeness')
   accepted(await saveDraft(organizer, eventId, { markdown: '- Rudeness', revision: 1 }))
   await hide()

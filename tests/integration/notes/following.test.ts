@@ -102,7 +102,7 @@ it('emails no draft of a board that was closed before its event, but that of the
 })
 
 it('warns of a name that was hidden after someone saved it', async () => {
-  const { zoraId, send, close, save, desk: organizer } = await aRunningMeeting()
+  const { zoraId, send, close, save, organizerActor: organizer } = await aRunningMeeting()
   await close()
   await save('Thanks, Zoran')
   await send({ type: 'hide', what: 'person', targetId: zoraId })
@@ -113,7 +113,7 @@ it('warns of a name that was hidden after someone saved it', async () => {
 
 it('offers what the board has to notes that were saved before it closed, and emails no claim of a draft', async () => {
   const meeting = await aRunningMeeting()
-  const { eventId, close, save, desk: organizer, draft } = meeting
+  const { eventId, close, save, organizerActor: organizer, draft } = meeting
   await db().notes.create({ data: { eventId, markdown: '', tree: { type: 'root', children: [] }, fromBoard: true } })
   await save('Twelve people came.')
   expect((await organizer()).missing).toEqual([])
