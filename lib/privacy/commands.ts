@@ -26,9 +26,9 @@ const wrongAddress = (message: string) => fail('invalid', 'other-address', messa
 /**
  * Deletes the actor's account: all stored data about them, and their name wherever it appears. Requires a recent sign-in,
  * which proves access to the mailbox, and the typed address, which confirms the intent.
- * @param wish.words - whether to delete the text of their topics and notes too
+ * @param input.words - whether to delete the text of their topics and notes too
  */
-export async function forgetMe(actor: Actor, wish: { email: string; words: boolean }): Promise<Result<null>> {
+export async function forgetMe(actor: Actor, input: { email: string; words: boolean }): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   const checkAllowed = async (tx: Tx): Promise<Result<Person>> => {
     const organizers = await lockOrganizers(tx)
@@ -36,31 +36,31 @@ export async function forgetMe(actor: Actor, wish: { email: string; words: boole
     const began = await store.readSessionStart(tx, actor.sessionId)
     if (!person || !began) return signInFirst()
     if (!isRecent(began, await clockTimestamp(tx))) return signInAgain()
-    if (person.email !== wish.email) return wrongAddress('That’s not your email address. Type the one shown above.')
+    if (person.email !== input.email) return wrongAddress('That’s not your email address. Type the one shown above.')
     return checkMayLeave(person, organizers)
   }
   // The audit entry has no actor, since the person no longer exists. Its subject id is needed to delete the person
   // again after a restore.
-  return deletePerson(actor.id, wish.words, checkAllowed, visitor)
+  return deletePerson(actor.id, input.words, checkAllowed, visitor)
 }
 
 /** Deletes a person at their request to an organizer. The audit log keeps who did it. */
 export async function forgetPerson(
   actor: Actor,
-  wish: { personId: string; email: string; words: boolean },
+  input: { personId: string; email: string; words: boolean },
 ): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('erase someone’s data')
-  if (wish.personId === actor.id)
+  if (input.personId === actor.id)
     return fail('conflict', 'not-yourself', 'To delete your own account, go to your settings.')
   const checkAllowed = async (tx: Tx): Promise<Result<Person>> => {
     const organizers = await lockOrganizers(tx)
     if (!organizers.includes(actor.id)) return organizersOnly('erase someone’s data')
-    const person = await store.lockForDeletion(tx, wish.personId)
+    const person = await store.lockForDeletion(tx, input.personId)
     if (!person) return noSuchPerson()
-    if (person.email !== wish.email) return wrongAddress('That’s not their email address. Type the one shown above.')
+    if (person.email !== input.email) return wrongAddress('That’s not their email address. Type the one shown above.')
     return checkMayLeave(person, organizers)
   }
-  return deletePerson(wish.personId, wish.words, checkAllowed, actor)
+  return deletePerson(input.personId, input.words, checkAllowed, actor)
 }
 
 function checkMayLeave(person: Person, organizers: readonly string[]): Result<Person> {

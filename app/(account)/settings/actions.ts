@@ -43,11 +43,11 @@ export async function saveProfileForm(_before: ProfileState, form: FormData): Pr
 /** Requests a change of email address. Both addresses get an email. */
 export async function askForAddress(_before: FormState, form: FormData): Promise<FormState> {
   const values = formValues(form)
-  const wish = parse(addressBody, values)
-  if (!wish.ok) return { failure: wish.failure, values }
+  const input = parse(addressBody, values)
+  if (!input.ok) return { failure: input.failure, values }
   const limited = await limitMail(requestContext().address)
   if (!limited.ok) return { failure: limited.failure, values }
-  const done = await runAction((actor) => requestAddressChange(actor, wish.value))
+  const done = await runAction((actor) => requestAddressChange(actor, input.value))
   if (!done.ok) return { failure: done.failure, values }
   redirect(`${paths.settings()}#address`)
 }

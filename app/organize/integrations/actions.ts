@@ -19,8 +19,8 @@ import { webhookBody, webhookChoice } from '#lib/site/webhooks/schema'
 /** Creates an access token. The page shows it only once. */
 export async function makeToken(_before: TokenState, form: FormData): Promise<TokenState> {
   const values = formValues(form)
-  const wish = parse(tokenBody, values)
-  const made = wish.ok ? await runAction((actor) => makeAccessToken(actor, wish.value.name)) : wish
+  const input = parse(tokenBody, values)
+  const made = input.ok ? await runAction((actor) => makeAccessToken(actor, input.value.name)) : input
   if (!made.ok) return { failure: made.failure, values, token: null }
   refresh()
   return { failure: null, values: {}, token: made.value.token }

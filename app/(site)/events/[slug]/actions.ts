@@ -67,13 +67,13 @@ export async function publishDraft(_before: FormState, form: FormData): Promise<
 async function runRsvpCommand(
   form: FormData,
   choice: 'yes' | 'no',
-  command: (actor: Actor, eventId: string, wish: SeatChoices) => Promise<Result<unknown>>,
+  command: (actor: Actor, eventId: string, input: SeatChoices) => Promise<Result<unknown>>,
 ): Promise<never> {
   const read = Form.safeParse(Object.fromEntries(form))
   if (!read.success) redirect(paths.events())
-  const { eventId, slug, subscribe, series, ...wish } = read.data
+  const { eventId, slug, subscribe, series, ...input } = read.data
   const done = await runAction(async (actor) => {
-    const answered = await command(actor, eventId, wish)
+    const answered = await command(actor, eventId, input)
     const counted = answered.ok && series ? await setOwnRegularStatus(actor, series, 'on') : answered
     return counted.ok && subscribe ? switchSubscription(actor, 'on', 'rsvp') : counted
   })
@@ -110,7 +110,7 @@ export async function showName(_before: FormState, form: FormData): Promise<Form
 
 async function changeRole(
   form: FormData,
-  command: (actor: Actor, wish: Role) => Promise<Result<null>>,
+  command: (actor: Actor, input: Role) => Promise<Result<null>>,
 ): Promise<FormState> {
   return runForm(form, Role, {
     command,

@@ -15,9 +15,9 @@ export const GET = handle(readRoles, async ({ actor, params }) => {
   return event ? ok({ roles: await getEventRoles(actor, event.id) }) : noSuchEvent()
 })
 
-function runRoleAction(actor: Actor, eventId: string, wish: OwnRoleAction): Promise<Result<null>> {
-  if (wish.action === 'name') return setNamedInRole(actor, eventId, wish.role, wish.named)
-  return (wish.action === 'claim' ? claimRole : giveUpRole)(actor, eventId, wish.role)
+function runRoleAction(actor: Actor, eventId: string, input: OwnRoleAction): Promise<Result<null>> {
+  if (input.action === 'name') return setNamedInRole(actor, eventId, input.role, input.named)
+  return (input.action === 'claim' ? claimRole : giveUpRole)(actor, eventId, input.role)
 }
 
 /** Claims a role for the signed-in member, gives it back, or lets the event's page name them. */

@@ -17,10 +17,10 @@ export const GET = handle(readNotes, async ({ actor, params }) => {
   return ok({ notes: { status, revision, markdown, updatedAt, ...extras }, hiddenWords })
 })
 
-function runNotesAction(actor: Actor, eventId: string, wish: NotesAction): Promise<Result<null>> {
-  if (wish.action === 'begin') return startNotes(actor, eventId)
-  if (wish.action === 'unpublish') return unpublishNotes(actor, eventId, null)
-  return wish.action === 'publish' ? publishNotes(actor, eventId, wish) : saveNotes(actor, eventId, wish)
+function runNotesAction(actor: Actor, eventId: string, input: NotesAction): Promise<Result<null>> {
+  if (input.action === 'begin') return startNotes(actor, eventId)
+  if (input.action === 'unpublish') return unpublishNotes(actor, eventId, null)
+  return input.action === 'publish' ? publishNotes(actor, eventId, input) : saveNotes(actor, eventId, input)
 }
 
 /** Begins, saves, publishes or unpublishes the notes. */

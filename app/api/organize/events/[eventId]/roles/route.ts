@@ -11,11 +11,11 @@ import type { Result } from '#lib/result'
 /** Who does what at an event, for organizers and its moderators. */
 export const GET = handle(listEventRoles, ({ actor, params }) => getManagedRoles(actor, params.eventId))
 
-function runRoleAction(actor: Actor, eventId: string, wish: RoleAction): Promise<Result<null>> {
-  if (wish.action === 'assign') return assignRole(actor, eventId, wish)
-  return wish.action === 'remove'
-    ? removeRole(actor, eventId, wish)
-    : withdrawModeratorInvitation(actor, eventId, wish.email)
+function runRoleAction(actor: Actor, eventId: string, input: RoleAction): Promise<Result<null>> {
+  if (input.action === 'assign') return assignRole(actor, eventId, input)
+  return input.action === 'remove'
+    ? removeRole(actor, eventId, input)
+    : withdrawModeratorInvitation(actor, eventId, input.email)
 }
 
 /** Gives someone a role, takes it back, or withdraws an invitation. */

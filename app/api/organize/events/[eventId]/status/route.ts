@@ -6,11 +6,13 @@ import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 import { ok, type Result } from '#lib/result'
 
-function runStatusAction(actor: Actor, eventId: string, wish: EventStatusAction): Promise<Result<unknown>> {
-  if (wish.action === 'publish') return publishEvent(actor, eventId)
-  if (wish.action === 'unpublish') return unpublishEvent(actor, eventId)
-  if (wish.action === 'delete') return deleteDraft(actor, eventId)
-  return wish.action === 'cancel' ? cancelEvent(actor, eventId, wish.reason, wish) : restoreEvent(actor, eventId, wish)
+function runStatusAction(actor: Actor, eventId: string, input: EventStatusAction): Promise<Result<unknown>> {
+  if (input.action === 'publish') return publishEvent(actor, eventId)
+  if (input.action === 'unpublish') return unpublishEvent(actor, eventId)
+  if (input.action === 'delete') return deleteDraft(actor, eventId)
+  return input.action === 'cancel'
+    ? cancelEvent(actor, eventId, input.reason, input)
+    : restoreEvent(actor, eventId, input)
 }
 
 /** Publishes, unpublishes, cancels, restores or deletes an event. */
