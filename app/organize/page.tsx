@@ -31,12 +31,16 @@ export const metadata: Metadata = { title: 'Organize', robots: { index: false } 
 export default async function OrganizePage({ searchParams }: PageProps<'/organize'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organize())
   if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
-  const wish = await searchParams
-  const wanted = pageNumber.parse(wish.page)
+  const listQuery = await searchParams
+  const wanted = pageNumber.parse(listQuery.page)
   // Bookmarks from when the list of events had this address.
-  if (wish.q || wish.upcoming)
+  if (listQuery.q || listQuery.upcoming)
     redirect(
-      paths.organizeEvents({ q: [wish.q].flat()[0] ?? '', upcoming: pageNumber.parse(wish.upcoming), page: wanted }),
+      paths.organizeEvents({
+        q: [listQuery.q].flat()[0] ?? '',
+        upcoming: pageNumber.parse(listQuery.upcoming),
+        page: wanted,
+      }),
     )
   const [next, problems, toDos, suggestions, actions, turnout] = await Promise.all([
     getNextEvent(actor).then(async (view) => view && { view, event: await getManagedEvent(actor, view.id) }),
@@ -54,7 +58,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
   return (
     <Page>
       <OrganizeNav active="home" />
-      <DoneNotice done={wish.done} />
+      <DoneNotice done={listQuery.done} />
       <PageHeader title="Organize" actions={create} />
       <GettingStarted />
       {turnout.page > 1 ? null : (

@@ -15,11 +15,11 @@ import {
 import type { Filter } from '#lib/search/queries'
 
 type Props = {
-  wish: LibraryFilters
+  listQuery: LibraryFilters
   /** The sort order if the URL specifies none. */
   usualSort: LibrarySort
   choices: LibraryChoices
-  href: (wish: LibraryFilters) => string
+  href: (listQuery: LibraryFilters) => string
 }
 
 const discussedLabel = 'Discussed at our events'
@@ -34,17 +34,17 @@ export function LibraryFilter({
   ...props
 }: Props & { library: Library; search: Filter | null }): ReactNode {
   const { href } = props
-  const wish = { ...props.wish, page: undefined }
+  const listQuery = { ...props.listQuery, page: undefined }
   const all = library.kinds.reduce((sum, { count }) => sum + count, 0)
   const kinds = library.kinds.map(({ kind, count }) => ({ kind, count, label: libraryKinds[kind].many }))
-  const unsearched = href({ ...wish, q: undefined })
+  const unsearched = href({ ...listQuery, q: undefined })
   return (
     <>
       {/* The key resets the uncontrolled search field when the URL changes. */}
-      <div key={href(wish)} className="min-w-0">
+      <div key={href(listQuery)} className="min-w-0">
         <ListFilter
           label="Search the library"
-          typed={wish.q ?? ''}
+          typed={listQuery.q ?? ''}
           filter={search}
           action={href({})}
           otherFilters={Object.fromEntries(new URLSearchParams(unsearched.split('?')[1]))}
@@ -55,21 +55,21 @@ export function LibraryFilter({
             label="Types"
             links={[{ kind: undefined, count: all, label: 'All' }, ...kinds].map(({ kind, ...link }) => ({
               ...link,
-              href: href({ ...wish, kind }),
-              current: kind === wish.kind,
+              href: href({ ...listQuery, kind }),
+              current: kind === listQuery.kind,
             }))}
           />
         </div>
-        <ActiveFilters {...props} wish={wish} />
+        <ActiveFilters {...props} listQuery={listQuery} />
       </div>
-      <MoreFilters {...props} wish={wish} />
+      <MoreFilters {...props} listQuery={listQuery} />
     </>
   )
 }
 
-function ActiveFilters({ wish, choices, href }: Props): ReactNode {
-  if (!isFiltered(wish)) return null
-  const { kind, q, tag, year, discussed } = wish
+function ActiveFilters({ listQuery, choices, href }: Props): ReactNode {
+  if (!isFiltered(listQuery)) return null
+  const { kind, q, tag, year, discussed } = listQuery
   const labels = {
     kind: kind && libraryKinds[kind].many,
     q: q && `“${q}”`,
@@ -81,7 +81,7 @@ function ActiveFilters({ wish, choices, href }: Props): ReactNode {
     <Chips label="Active filters" className="mb-4">
       {Object.entries(labels).map(([name, label]) =>
         label ? (
-          <Chip key={name} href={href({ ...wish, [name]: undefined })} removable>
+          <Chip key={name} href={href({ ...listQuery, [name]: undefined })} removable>
             <bdi>{label}</bdi>
           </Chip>
         ) : null,
@@ -90,24 +90,28 @@ function ActiveFilters({ wish, choices, href }: Props): ReactNode {
   )
 }
 
-function MoreFilters({ wish, usualSort, choices, href }: Props): ReactNode {
-  const { sort = usualSort } = wish
-  const tag = wish.tag && tagSlug(wish.tag)
+function MoreFilters({ listQuery, usualSort, choices, href }: Props): ReactNode {
+  const { sort = usualSort } = listQuery
+  const tag = listQuery.tag && tagSlug(listQuery.tag)
   // Tag counts cover the whole library, so hide them while another filter is active.
-  const showsCounts = !isFiltered({ ...wish, tag: undefined })
+  const showsCounts = !isFiltered({ ...listQuery, tag: undefined })
   /** A chip that sets a filter, or removes it if it is set. */
   const toggle = (name: keyof LibraryFilters, value: unknown, current: boolean, label: string, count?: number) => (
-    <Chip key={String(value)} href={href({ ...wish, [name]: current ? undefined : value })} {...{ current, count }}>
+    <Chip
+      key={String(value)}
+      href={href({ ...listQuery, [name]: current ? undefined : value })}
+      {...{ current, count }}
+    >
       <bdi>{label}</bdi>
     </Chip>
   )
   const groups = {
     'Sort by': Object.entries(librarySorts).map(([each, label]) => toggle('sort', each, each === sort, label)),
-    Show: [toggle('discussed', true, Boolean(wish.discussed), discussedLabel)],
+    Show: [toggle('discussed', true, Boolean(listQuery.discussed), discussedLabel)],
     Tag: choices.tags.map(({ key, name, uses }) =>
       toggle('tag', key, key === tag, name, showsCounts ? uses : undefined),
     ),
-    'Year published': choices.years.map((year) => toggle('year', year, year === wish.year, String(year))),
+    'Year published': choices.years.map((year) => toggle('year', year, year === listQuery.year, String(year))),
   }
   return (
     <details className="fold fold-row library-more">

@@ -13,11 +13,11 @@ const filterLabels: Record<PeopleFilter, string> = {
 
 /** Searches people by name, email address or tag, and filters them by role. Works without JavaScript. */
 export function PeopleSearch({
-  wish: { search, show },
+  listQuery: { search, show },
   similar,
   counts,
 }: {
-  wish: PeopleQuery
+  listQuery: PeopleQuery
   /** True if nothing matched exactly, so the list shows people with similar names. */
   similar: boolean
   counts: Record<PeopleFilter, number>

@@ -32,8 +32,8 @@ export const metadata: Metadata = {
 }
 
 export default async function EventsPage({ searchParams }: PageProps<'/events'>): Promise<ReactNode> {
-  const wish = await searchParams
-  const [aheadPage, pastPage] = [pageNumber.parse(wish.upcoming), pageNumber.parse(wish.page)]
+  const listQuery = await searchParams
+  const [aheadPage, pastPage] = [pageNumber.parse(listQuery.upcoming), pageNumber.parse(listQuery.page)]
   const isFirstPage = aheadPage === 1 && pastPage === 1
   const actor = await currentActor()
   const [site, next, ahead, past] = await Promise.all([

@@ -20,7 +20,7 @@ import { type Filter, filterList } from '#lib/search/queries'
 
 type Props = PageProps<'/resources'>
 
-const href = ({ kind, ...wish }: LibraryFilters) => paths.resources(kind, wish)
+const href = ({ kind, ...listQuery }: LibraryFilters) => paths.resources(kind, listQuery)
 
 export async function generateMetadata({ searchParams }: Props): Promise<Metadata> {
   const { kind, page } = parseLibraryQuery(await searchParams) ?? {}
@@ -32,12 +32,12 @@ export async function generateMetadata({ searchParams }: Props): Promise<Metadat
 }
 
 export default async function ResourcesPage({ searchParams }: Props): Promise<ReactNode> {
-  const wish = parseLibraryQuery(await searchParams)
-  if (!wish) return notFoundPage('Our library has no section like that.')
+  const listQuery = parseLibraryQuery(await searchParams)
+  if (!listQuery) return notFoundPage('Our library has no section like that.')
   const actor = await currentActor()
-  const search = await searchFor(actor, wish.q ?? '')
-  const [library, choices] = await Promise.all([getLibrary(actor, wish, search?.ids), getLibraryChoices(actor)])
-  const isEmpty = library.found === 0 && !isFiltered(wish)
+  const search = await searchFor(actor, listQuery.q ?? '')
+  const [library, choices] = await Promise.all([getLibrary(actor, listQuery, search?.ids), getLibraryChoices(actor)])
+  const isEmpty = library.found === 0 && !isFiltered(listQuery)
   return (
     <Page>
       <PageHeader
@@ -62,14 +62,14 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
         <EmptyState>Nothing here yet. We add what comes up at our table.</EmptyState>
       ) : (
         <div className="library">
-          <LibraryFilter {...{ wish, library, choices, search, href }} usualSort="recent" />
+          <LibraryFilter {...{ listQuery, library, choices, search, href }} usualSort="recent" />
           {library.found > 0 ? (
             <section>
               <h2 className="sr-only">
-                {wish.kind ? libraryKinds[wish.kind].many : 'Everything'} {library.found}
+                {listQuery.kind ? libraryKinds[listQuery.kind].many : 'Everything'} {library.found}
               </h2>
               <ItemList items={library.items} />
-              <Pager page={library.page} pages={library.pages} href={(page) => href({ ...wish, page })} />
+              <Pager page={library.page} pages={library.pages} href={(page) => href({ ...listQuery, page })} />
             </section>
           ) : (
             <EmptyState

@@ -26,9 +26,9 @@ export const metadata: Metadata = { title: 'Organize: events', robots: { index: 
 export default async function OrganizeEventsPage({ searchParams }: PageProps<'/organize/events'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeEvents())
   if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
-  const wish = await searchParams
-  const [aheadPage, pastPage] = [pageNumber.parse(wish.upcoming), pageNumber.parse(wish.page)]
-  const { q } = searchQuery.parse({ q: [wish.q].flat()[0] })
+  const listQuery = await searchParams
+  const [aheadPage, pastPage] = [pageNumber.parse(listQuery.upcoming), pageNumber.parse(listQuery.page)]
+  const { q } = searchQuery.parse({ q: [listQuery.q].flat()[0] })
   const filter = await filterList(actor, q, ['event'])
   const [ahead, past, series, toApprove] = await Promise.all([
     getEventsPage(actor, 'upcoming', aheadPage, filter?.ids),

@@ -28,10 +28,10 @@ export default async function OrganizeLibraryPage({
   const actor = await requireMember(paths.organizeLibrary())
   if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
   const asked = await searchParams
-  const wish = parseLibraryQuery(asked) ?? {}
-  const search = await filterList(actor, wish.q ?? '', ['resource', 'page'])
+  const listQuery = parseLibraryQuery(asked) ?? {}
+  const search = await filterList(actor, listQuery.q ?? '', ['resource', 'page'])
   const [library, choices, waiting] = await Promise.all([
-    getLibrary(actor, { ...wish, sort: wish.sort ?? 'added' }, search?.ids),
+    getLibrary(actor, { ...listQuery, sort: listQuery.sort ?? 'added' }, search?.ids),
     getLibraryChoices(actor),
     countWaitingSuggestions(actor),
   ])
@@ -51,19 +51,19 @@ export default async function OrganizeLibraryPage({
         }
       />
       <WaitingSuggestions count={waiting} />
-      {library.found > 0 || isFiltered(wish) ? (
-        <LibraryFilter {...{ wish, library, choices, search, href }} usualSort="added" />
+      {library.found > 0 || isFiltered(listQuery) ? (
+        <LibraryFilter {...{ listQuery, library, choices, search, href }} usualSort="added" />
       ) : null}
       {library.found > 0 ? (
         <ItemTable items={library.items} />
       ) : (
         <EmptyState>
-          {isFiltered(wish)
+          {isFiltered(listQuery)
             ? 'Nothing found. Try fewer words or filters.'
             : 'Nothing here yet. Add a book, a talk, or a tool, or write a page.'}
         </EmptyState>
       )}
-      <Pager page={library.page} pages={library.pages} href={(page) => href({ ...wish, page })} />
+      <Pager page={library.page} pages={library.pages} href={(page) => href({ ...listQuery, page })} />
     </Page>
   )
 }

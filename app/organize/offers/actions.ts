@@ -13,8 +13,8 @@ export async function move(_before: FormState, form: FormData): Promise<FormStat
   return runForm(form, offerChange, {
     command: changeOffer,
     done: ({ state }, _value, values) => {
-      const wish = offerListQuery.parse({ ...values, state: values.shown })
-      redirect(paths.organizeOffers({ ...wish, done: `offer-${state}` }))
+      const listQuery = offerListQuery.parse({ ...values, state: values.shown })
+      redirect(paths.organizeOffers({ ...listQuery, done: `offer-${state}` }))
     },
   })
 }

@@ -22,27 +22,27 @@ export const metadata: Metadata = { title: 'Organize: offers', robots: { index: 
 export default async function OffersPage({ searchParams }: PageProps<'/organize/offers'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeOffers())
   const asked = await searchParams
-  const wish = offerListQuery.parse(asked)
-  const found = await getOffers(actor, wish)
+  const listQuery = offerListQuery.parse(asked)
+  const found = await getOffers(actor, listQuery)
   if (!found.ok) return refusedPage(found.failure)
   const { offers, counts, pages, unconfirmed } = found.value
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   const matches = await getTalkMatches(actor)
   // The page's forms send these along, to return to the same filter and page of the list.
-  const shown = Object.fromEntries(new URL(paths.organizeOffers(wish), 'http://here').searchParams)
+  const shown = Object.fromEntries(new URL(paths.organizeOffers(listQuery), 'http://here').searchParams)
   return (
     <Page className="group/organize">
       <OrganizeNav active="offers" />
       <DoneNotice done={asked.done} />
       <PageHeader title="Offers" lead="People who’d like to volunteer, speak, learn, or lend a room." />
-      <OfferFilter wish={wish} counts={counts} now={new Date()} />
+      <OfferFilter listQuery={listQuery} counts={counts} now={new Date()} />
       <OfferTable
-        caption={`${offerStateNames[wish.state]}, latest first`}
+        caption={`${offerStateNames[listQuery.state]}, latest first`}
         offers={offers}
         zone={zone}
         next={(offer) => <NextOfferStateButton offer={offer} shown={shown} action={move} />}
       />
-      <Pager page={found.value.page} pages={pages} href={(page) => paths.organizeOffers({ ...wish, page })} />
+      <Pager page={found.value.page} pages={pages} href={(page) => paths.organizeOffers({ ...listQuery, page })} />
       {matches.length > 0 ? (
         <Section title="Talks that match">
           <TalkMatches matches={matches} fields={shown} zone={zone} action={match} />

@@ -21,22 +21,22 @@ export const metadata: Metadata = { title: 'Organize: people', robots: { index: 
 export default async function PeoplePage({ searchParams }: PageProps<'/organize/people'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizePeople())
   const asked = await searchParams
-  const wish = peopleQuery.parse(asked)
-  const people = await getPeople(actor, wish)
+  const listQuery = peopleQuery.parse(asked)
+  const people = await getPeople(actor, listQuery)
   if (!people.ok) return refusedPage(people.failure)
   const { timeZone } = await currentSite()
   const { counts, page, pages } = people.value
-  const { search: q, show } = wish
+  const { search: q, show } = listQuery
   return (
     <Page className="group/organize">
       <OrganizeNav active="people" />
       <DoneNotice done={asked.done} />
       <PageHeader title="People" lead="Members and subscribers. Organizers come first, then everyone by name." />
       <AddOrganizer key={String(asked.at)} action={add} />
-      <PeopleSearch wish={wish} similar={people.value.similar} counts={counts} />
+      <PeopleSearch listQuery={listQuery} similar={people.value.similar} counts={counts} />
       <PeopleTable
         people={people.value.people}
-        caption={caption(people.value, wish)}
+        caption={caption(people.value, listQuery)}
         self={actor.id}
         zone={actor.timeZone ?? timeZone}
       />

@@ -22,11 +22,11 @@ export default async function SubscribersPage({
 }: PageProps<'/organize/subscribers'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeSubscribers())
   const asked = await searchParams
-  const wish = subscribersQuery.parse(asked)
-  const found = await getSubscribers(actor, wish)
+  const listQuery = subscribersQuery.parse(asked)
+  const found = await getSubscribers(actor, listQuery)
   if (!found.ok) return refusedPage(found.failure)
   const { subscribers, counts, unconfirmed, page, pages } = found.value
-  const { search: q, show } = wish
+  const { search: q, show } = listQuery
   const waiting = await getUnconfirmedImports(actor, q)
   return (
     <Page className="group/organize">
@@ -53,7 +53,7 @@ export default async function SubscribersPage({
           </>
         }
       />
-      <SubscriberSearch wish={wish} counts={counts} />
+      <SubscriberSearch listQuery={listQuery} counts={counts} />
       {waiting.count > 0 ? (
         <details className="fold mb-6">
           <summary>Asked, but not confirmed yet: {waiting.count.toLocaleString('en-US')}</summary>
@@ -69,7 +69,7 @@ export default async function SubscribersPage({
       ) : null}
       <SubscriberTable
         subscribers={subscribers}
-        wish={wish}
+        listQuery={listQuery}
         found={found.value.found}
         zone={actor.timeZone ?? (await currentSite()).timeZone}
         remove={remove}

@@ -26,13 +26,13 @@ const sortLabels: Record<GuestSort, string> = { order: 'By status', name: 'By na
 /** Searches, filters and sorts the guest list. Plain forms and links, which work without JavaScript. */
 export function GuestFilter({
   eventId,
-  wish: { search: q, show, sort },
+  listQuery: { search: q, show, sort },
   found: { similar, counts },
   past,
   addresses,
 }: {
   eventId: string
-  wish: GuestListOptions
+  listQuery: GuestListOptions
   found: GuestsPage
   past: boolean
   /** Whether the viewer sees email addresses. */

@@ -25,7 +25,7 @@ import { counted } from '#lib/wording'
 export function GuestTable({
   eventId,
   found,
-  wish,
+  listQuery,
   zone,
   past,
   seat,
@@ -33,7 +33,7 @@ export function GuestTable({
 }: {
   eventId: string
   found: GuestsPage
-  wish: GuestListOptions
+  listQuery: GuestListOptions
   zone: string
   past: boolean
   /** The action that gives a waitlisted guest a seat. Null if the viewer may not change the list. */
@@ -41,13 +41,13 @@ export function GuestTable({
   /** Whether the viewer sees email addresses. */
   addresses: boolean
 }): ReactNode {
-  const { search: q, show, sort, page } = wish
+  const { search: q, show, sort, page } = listQuery
   const numbered = show === 'waitlisted' && sort === 'order' && !q
   const separate = found.guests.some(({ mode }) => mode !== null)
   const hasPlusOnes = found.guests.some(({ plusOnes }) => plusOnes > 0)
   return (
     <Table
-      caption={caption(found, wish)}
+      caption={caption(found, listQuery)}
       middle
       showCaption={found.found > 0}
       empty={<EmptyState>{q ? 'No guest found. Try a part of the name.' : 'No one here.'}</EmptyState>}

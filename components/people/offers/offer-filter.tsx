@@ -12,26 +12,26 @@ const kindLabels = { all: 'All', volunteer: 'Volunteers', speaker: 'Talks', lear
 
 /** Filters the list of offers. Plain links and a plain form, which work without JavaScript. */
 export function OfferFilter({
-  wish,
+  listQuery,
   counts,
   now,
 }: {
-  wish: OfferListQuery
+  listQuery: OfferListQuery
   counts: OfferPage['counts']
   now: Date
 }): ReactNode {
-  const { page: _page, ...kept } = wish
+  const { page: _page, ...kept } = listQuery
   return (
-    <details className="fold mb-4" open={wish.state !== 'new' || wish.kind !== 'all'}>
+    <details className="fold mb-4" open={listQuery.state !== 'new' || listQuery.kind !== 'all'}>
       <summary className="mb-2">
-        Filter: {offerStateNames[wish.state]}, {kindLabels[wish.kind].toLowerCase()}
+        Filter: {offerStateNames[listQuery.state]}, {kindLabels[listQuery.kind].toLowerCase()}
       </summary>
       <FilterLinks
         label="Where they stand"
         links={offerStates.map((state) => ({
           label: offerStateNames[state],
           href: paths.organizeOffers({ ...kept, state: state === 'new' ? '' : state }),
-          current: state === wish.state,
+          current: state === listQuery.state,
           count: counts[state],
         }))}
       />
@@ -39,17 +39,23 @@ export function OfferFilter({
         label="What they offer"
         links={offerFilters.map((kind) => ({
           label: kindLabels[kind],
-          href: paths.organizeOffers({ state: wish.state === 'new' ? '' : wish.state, kind }),
-          current: kind === wish.kind,
+          href: paths.organizeOffers({ state: listQuery.state === 'new' ? '' : listQuery.state, kind }),
+          current: kind === listQuery.kind,
         }))}
       />
-      {wish.kind === 'host' ? <RoomFilter wish={wish} now={now} /> : null}
+      {listQuery.kind === 'host' ? <RoomFilter listQuery={listQuery} now={now} /> : null}
     </details>
   )
 }
 
 /** Filters offered rooms by size, month and step-free access. */
-function RoomFilter({ wish: { state, people, month, stepFree }, now }: { wish: OfferListQuery; now: Date }): ReactNode {
+function RoomFilter({
+  listQuery: { state, people, month, stepFree },
+  now,
+}: {
+  listQuery: OfferListQuery
+  now: Date
+}): ReactNode {
   return (
     <search>
       <form method="get" action={paths.organizeOffers()} className="mb-6 flex flex-wrap items-end gap-x-4 gap-y-4">

@@ -9,10 +9,10 @@ const filterLabels: Record<SubscriberFilter, string> = { subscribed: 'Subscribed
 
 /** Searches subscribers by part of a name or email address. A plain form, which works without JavaScript. */
 export function SubscriberSearch({
-  wish: { search, show },
+  listQuery: { search, show },
   counts,
 }: {
-  wish: SubscribersQuery
+  listQuery: SubscribersQuery
   counts: Record<SubscriberFilter, number>
 }): ReactNode {
   const links = subscriberFilters.map((each) => ({

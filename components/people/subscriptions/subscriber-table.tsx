@@ -10,13 +10,13 @@ import { type Subscriber, type SubscribersQuery, sourceLabel } from '#lib/people
 /** Subscribers with their proof of consent: when, in which form, and from which IP address. */
 export function SubscriberTable({
   subscribers,
-  wish: { search, show },
+  listQuery: { search, show },
   found,
   zone,
   remove,
 }: {
   subscribers: readonly Subscriber[]
-  wish: SubscribersQuery
+  listQuery: SubscribersQuery
   found: number
   zone: string
   remove: FormAction

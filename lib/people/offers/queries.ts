@@ -11,8 +11,8 @@ import type { ListedOffer, OfferPage, OfferView, TalkMatch } from './view.ts'
 import type { OfferKind } from './view-forms.ts'
 
 /** A page of confirmed offers, for organizers. */
-export async function getOffers(actor: Actor, wish: OfferListOptions): Promise<Result<OfferPage>> {
-  return isOrganizer(actor) ? ok(await listOffers(wish)) : organizersOnly('see offers')
+export async function getOffers(actor: Actor, listQuery: OfferListOptions): Promise<Result<OfferPage>> {
+  return isOrganizer(actor) ? ok(await listOffers(listQuery)) : organizersOnly('see offers')
 }
 
 /** The offers planned for an event. Empty unless the actor is an organizer. */

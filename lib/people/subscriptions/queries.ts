@@ -66,8 +66,8 @@ export async function getUnsubscribeLink(_actor: Actor, text: string): Promise<U
 }
 
 /** A page of subscribers, for organizers. */
-export async function getSubscribers(actor: Actor, wish: SubscribersQuery): Promise<Result<SubscribersPage>> {
-  return isOrganizer(actor) ? ok(await store.searchSubscribers(wish)) : organizersOnly('see subscribers')
+export async function getSubscribers(actor: Actor, listQuery: SubscribersQuery): Promise<Result<SubscribersPage>> {
+  return isOrganizer(actor) ? ok(await store.searchSubscribers(listQuery)) : organizersOnly('see subscribers')
 }
 
 /** All subscriptions, also ended ones, for the CSV file. */

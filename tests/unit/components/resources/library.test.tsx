@@ -48,11 +48,11 @@ it('counts the uses of a tag', () => {
 })
 
 describe('the filters', () => {
-  const filters = (wish: LibraryFilters) =>
+  const filters = (listQuery: LibraryFilters) =>
     linksOf(
       renderToStaticMarkup(
         <LibraryFilter
-          {...{ wish, search: null, usualSort: 'recent' }}
+          {...{ listQuery, search: null, usualSort: 'recent' }}
           library={{ items: [], found: 0, kinds: [], page: 1, pages: 1 }}
           choices={{ tags: [{ key: 'raft', name: 'Raft', uses: 4 }], years: [2014] }}
           href={({ kind, ...rest }) => paths.resources(kind, rest)}

@@ -34,8 +34,8 @@ export default async function GuestsPage({
   const { id } = await params
   const actor = await requireMember(paths.organizeGuests(id))
   const asked = await searchParams
-  const wish = guestListQuery.parse(asked)
-  const [found, list] = await Promise.all([getManagedEvent(actor, id), getGuests(actor, id, wish)])
+  const listQuery = guestListQuery.parse(asked)
+  const [found, list] = await Promise.all([getManagedEvent(actor, id), getGuests(actor, id, listQuery)])
   if (!found.ok) return refusedPage(found.failure)
   if (!list.ok) return refusedPage(list.failure)
   const event = found.value
@@ -51,7 +51,7 @@ export default async function GuestsPage({
   const walkIns = await getWalkIns(actor, id)
   const declines = leaving?.state === 'to-approve'
   const toApprove = past || leaving ? [] : await getGuestsToApprove(actor, id)
-  const { search: q, show, sort } = wish
+  const { search: q, show, sort } = listQuery
   const href = (page: number) => paths.organizeGuests(id, { q, show, sort, page })
   return (
     <EventFrame event={event} room="guests" edits={edits} now={now} done={asked.done}>
@@ -70,7 +70,7 @@ export default async function GuestsPage({
             declines={declines}
             eventId={id}
             guest={leaving}
-            back={href(wish.page)}
+            back={href(listQuery.page)}
           />
         </Section>
       ) : null}
@@ -78,11 +78,11 @@ export default async function GuestsPage({
         <EmptyState>{nobody(event.status, past)}</EmptyState>
       ) : (
         <>
-          <GuestFilter eventId={id} wish={wish} found={guests} past={past} addresses={addresses} />
+          <GuestFilter eventId={id} listQuery={listQuery} found={guests} past={past} addresses={addresses} />
           <GuestTable
             eventId={id}
             found={guests}
-            wish={wish}
+            listQuery={listQuery}
             zone={event.timeZone}
             past={past}
             seat={changes ? seat : null}
