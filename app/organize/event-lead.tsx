@@ -20,14 +20,14 @@ export async function EventLead({ event, loadedView, children }: Props): Promise
   const actor = await currentActor()
   const now = new Date()
   const past = event.overAt <= now
-  const [view, standing, topics, ratings] = await Promise.all([
+  const [view, announcement, topics, ratings] = await Promise.all([
     loadedView ?? getEvent(actor, event.slug),
     getAnnouncementState(actor, event),
     getTopicCount(actor, event.id),
     past ? getEventRatings(actor, event.id) : null,
   ])
   if (!view) return children
-  const invited = standing && (standing.state === 'sent' ? standing.mailed : 0)
+  const invited = announcement && (announcement.state === 'sent' ? announcement.mailed : 0)
   const next = <NextStep event={event} edits={mayEditEvents(actor)} now={now} />
   return (
     <Card
@@ -49,7 +49,7 @@ export async function EventLead({ event, loadedView, children }: Props): Promise
           {past || event.boardIsClosed ? (
             next
           ) : (
-            <AnnouncePrompt timeZone={event.timeZone} eventId={event.id} standing={standing}>
+            <AnnouncePrompt timeZone={event.timeZone} eventId={event.id} announcement={announcement}>
               {next}
             </AnnouncePrompt>
           )}

@@ -45,14 +45,14 @@ export async function getAnnouncement(
   actor: Actor,
   id: string,
   teaser: TopicTeaser,
-): Promise<Result<{ event: Event; standing: AnnouncementState; mail: RenderedMail; topics: string }>> {
+): Promise<Result<{ event: Event; announcement: AnnouncementState; mail: RenderedMail; topics: string }>> {
   if (!mayEditEvents(actor)) return organizersOnly('email subscribers')
   const event = isId(id) ? await findEvent(id) : null
-  const standing = event && (await getAnnouncementState(actor, event))
-  if (!event || !standing) return noSuchEvent()
-  const isDone = standing.state === 'sent' && standing.late === 0
+  const announcement = event && (await getAnnouncementState(actor, event))
+  if (!event || !announcement) return noSuchEvent()
+  const isDone = announcement.state === 'sent' && announcement.late === 0
   const { blocks, topics } = isDone
     ? { blocks: await approvedTeaser(event, teaser), topics: event.inviteTopics }
     : await previewTeaser(event, teaser)
-  return ok({ event, standing, mail: await announcementMail(event, null, blocks), topics })
+  return ok({ event, announcement, mail: await announcementMail(event, null, blocks), topics })
 }

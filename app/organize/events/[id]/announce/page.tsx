@@ -23,15 +23,16 @@ export default async function AnnouncePage({
   const actor = await requireMember(paths.organizeAnnounce(id))
   const found = await getAnnouncement(actor, id, teaserMailBlocks)
   if (!found.ok) return refusedPage(found.failure)
-  const { event, standing, mail, topics } = found.value
-  const recipients = standing.state === 'open' ? standing.recipients : standing.state === 'sent' ? standing.late : 0
+  const { event, announcement, mail, topics } = found.value
+  const recipients =
+    announcement.state === 'open' ? announcement.recipients : announcement.state === 'sent' ? announcement.late : 0
   return (
     <Page width="organize" className="group/organize">
       <OrganizeNav active="events" />
       <DoneNotice done={(await searchParams).done} />
       <PageHeader kicker="Tell subscribers" title={event.title} />
       <p className="mb-6">
-        {announcementStatusText(standing, event.timeZone)}{' '}
+        {announcementStatusText(announcement, event.timeZone)}{' '}
         <TextLink href={paths.organizeEvent(id)}>Back to the event</TextLink>
       </p>
       <MailPreview mail={mail} />
@@ -44,12 +45,12 @@ export default async function AnnouncePage({
           </>
         )}
       </p>
-      {standing.state === 'open' || recipients > 0 ? (
+      {announcement.state === 'open' || recipients > 0 ? (
         <AnnounceCard
           who={actor.id}
           values={{ id, topics, note: event.inviteNote, inviteDays: String(event.inviteDays ?? '') }}
           recipients={recipients}
-          late={standing.state === 'sent'}
+          late={announcement.state === 'sent'}
           action={announce}
         />
       ) : null}

@@ -37,18 +37,18 @@ export default async function MessagesPage({
   const { reminders, kept } = await getReminders(actor, event)
   const outdated = await getOutdatedMails(actor, id)
   const post = await getEventPost(actor, id)
-  const standing = await getAnnouncementState(actor, event)
+  const announcement = await getAnnouncementState(actor, event)
   const comments = await getFeedbackComments(actor, id)
   const asked = await searchParams
   return (
     <EventFrame event={event} room="messages" edits now={new Date()} done={asked.done}>
-      {standing ? (
+      {announcement ? (
         <Section title="Invitation">
           <p>
-            {announcementStatusText(standing, event.timeZone)}{' '}
+            {announcementStatusText(announcement, event.timeZone)}{' '}
             <TextLink href={paths.organizeAnnounce(id)}>
-              {standing.state === 'sent' && standing.late > 0
-                ? `Invite ${subscriberCountText(standing.late, 'new')}`
+              {announcement.state === 'sent' && announcement.late > 0
+                ? `Invite ${subscriberCountText(announcement.late, 'new')}`
                 : 'Review the email'}
             </TextLink>
           </p>

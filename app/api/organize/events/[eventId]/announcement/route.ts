@@ -11,7 +11,7 @@ export const GET = handle(readAnnouncement, async ({ actor, params }) => {
   const found = await getAnnouncement(actor, params.eventId, teaserMailBlocks)
   if (!found.ok) return found
   const { subject, text, html } = found.value.mail
-  return ok({ ...found.value.standing, email: { subject, text, html }, topics: found.value.topics })
+  return ok({ ...found.value.announcement, email: { subject, text, html }, topics: found.value.topics })
 })
 
 /** Announces an event to subscribers. */
