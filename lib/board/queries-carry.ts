@@ -82,10 +82,10 @@ export type CarryQuestions = {
 /** The topics for the "Still interested?" question on the page of an RSVP link. The caller has checked the link. */
 export async function getCarryQuestions(
   _actor: Actor,
-  { eventId, personId, speaks }: { eventId: string; personId: string; speaks: boolean },
+  { eventId, personId, mayActForGuest }: { eventId: string; personId: string; speaks: boolean },
 ): Promise<CarryQuestions> {
   const waiting = await readWaitingTopics(db(), eventId, personId)
-  if (!speaks) return { count: waiting.length, waiting: [], brought: [] }
+  if (!mayActForGuest) return { count: waiting.length, waiting: [], brought: [] }
   const [brought, joined] = await Promise.all([
     readCarriedTopics(db(), eventId, personId),
     hasJoined(db(), eventId, personId),

@@ -163,7 +163,7 @@ export type RsvpLinkView = {
   /** Whether Confirm would also sign this visitor in. */
   first: boolean
   /** Whether this visitor may change the name and propose a topic. People with an account have to sign in for that. */
-  speaks: boolean
+  mayActForGuest: boolean
   /** Whether they chose to be named on the event's page. Only for visitors who may change that. */
   named: boolean
   /** Whether to ask "Still coming?". */
@@ -184,7 +184,7 @@ export async function getRsvpLink(actor: Actor, text: string): Promise<Result<Rs
   if (!event || !maySeeEvent(actor, event)) return noSuchEvent()
   const person = link.rsvp ? link.person : await findPersonByEmail(db(), link.email)
   const rsvp = link.rsvp ?? (person && (await findRsvp(db(), link.eventId, person.id)))
-  const { first: confirmSignsIn, speaks: mayActForGuest } = await linkHolderRights(actor, link, person, rsvp)
+  const { first: confirmSignsIn, mayActForGuest } = await linkHolderRights(actor, link, person, rsvp)
   const isConfirmed = link.request?.confirmedAt !== null
   return ok({
     state: link.rsvp && person && isConfirmed ? guestState(link.rsvp, person) : 'unconfirmed',
@@ -203,7 +203,7 @@ export async function getRsvpLink(actor: Actor, text: string): Promise<Result<Rs
     subscribe: link.request?.confirmedAt === null && link.request.subscribe,
     place: event.mine?.place ?? null,
     first: confirmSignsIn,
-    speaks: mayActForGuest,
+    mayActForGuest,
     named: mayActForGuest && person !== null && (await isNamed(event.id, person.id)),
     asksStillComing:
       link.rsvp !== null && row.status === 'published' && asksStillComing(link.rsvp, row.startsAt, new Date()),
@@ -237,7 +237,7 @@ async function linkHolderRights(
   const hasSignedIn = person?.hasSignedIn ?? false
   return {
     first: confirmSignsIn,
-    speaks: mayLinkActForGuest({ hasRole: role, hasSignedIn, isTheirs, signsIn: confirmSignsIn }),
+    mayActForGuest: mayLinkActForGuest({ hasRole: role, hasSignedIn, isTheirs, signsIn: confirmSignsIn }),
   }
 }
 

@@ -32,8 +32,8 @@ async function anaComes() {
   const token = tokenIn(mail, 'rsvp')
   const answer = (action: 'bring' | 'let-go', topicId: string, actor: Actor = visitor, id: string = newId()) =>
     actByRsvpLink(actor, token, { action, boardId: old, topicId, id }, 'a test')
-  const asked = async (speaks = true) =>
-    getCarryQuestions(visitor, { eventId: event.id, personId: ana.personId, speaks })
+  const asked = async (mayActForGuest = true) =>
+    getCarryQuestions(visitor, { eventId: event.id, personId: ana.personId, mayActForGuest })
   const here = () =>
     db().topic.findMany({ where: { boardId: event.id, status: { not: 'removed' } }, orderBy: { position: 'asc' } })
   return { old, event, ana, mo, tea: tea.id, naps: naps.id, mail, token, answer, asked, here }
@@ -44,7 +44,7 @@ it('asks in the mail with the invitation, without naming anonymous topics', asyn
   expect(mail?.text).toContain('Still interested?')
   expect(mail?.text).toContain('“Tea”\nand 1 more')
   expect(mail?.text).not.toContain('Naps')
-  expect(valued(await getRsvpLink(visitor, token))).toMatchObject({ state: 'going', speaks: true })
+  expect(valued(await getRsvpLink(visitor, token))).toMatchObject({ state: 'going', mayActForGuest: true })
 })
 
 it('does not ask people without remaining topics', async () => {

@@ -40,9 +40,9 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const attended = asAttended(event)
   const past = isPast(event, new Date())
   const board = await getTopicsOf(actor, event.id)
-  const { personId, speaks, state } = link.value
+  const { personId, mayActForGuest, state } = link.value
   const asks = personId !== null && !past && event.status === 'published' && (state === 'going' || isOnWaitlist(state))
-  const questions = asks ? await getCarryQuestions(actor, { eventId: event.id, personId, speaks }) : null
+  const questions = asks ? await getCarryQuestions(actor, { eventId: event.id, personId, mayActForGuest }) : null
   const draft = await currentDraft('rsvp-link', draftId)
   const access = await getLinkAccess(actor, link.value)
   const directions = access ? await getDirections(actor, attended) : ''
@@ -102,7 +102,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
                 label: 'You',
                 value: (
                   <>
-                    {speaks ? <bdi className="block wrap-anywhere">{link.value.name}</bdi> : null}
+                    {mayActForGuest ? <bdi className="block wrap-anywhere">{link.value.name}</bdi> : null}
                     <span className="wrap-anywhere">{link.value.email}</span>
                   </>
                 ),
