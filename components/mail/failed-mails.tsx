@@ -71,7 +71,7 @@ export function ResendAll({ count, action }: { count: number; action: FormAction
 }
 
 function ResendButton({ mail, again }: { mail: FailedMail; again: FormAction }): ReactNode {
-  if (!mail.mayGoAgain)
+  if (!mail.mayResend)
     return (
       <span className="block max-w-[12rem] text-fine text-muted">
         Sign-in emails aren’t resent. People ask for a new one.

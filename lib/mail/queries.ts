@@ -23,7 +23,7 @@ import {
 } from './store.ts'
 import { listSuppressed, type SuppressedRecipient } from './store-suppressed.ts'
 
-export type FailedMail = FailedRow & { mayGoAgain: boolean }
+export type FailedMail = FailedRow & { mayResend: boolean }
 
 /** A page of emails that could not be delivered, with the reasons. For organizers, who never see the content. */
 export async function getFailedMails(
@@ -35,7 +35,7 @@ export async function getFailedMails(
   return ok({
     ...found,
     resendable,
-    mails: found.mails.map((mail) => ({ ...mail, mayGoAgain: mayResend(mail.kind) })),
+    mails: found.mails.map((mail) => ({ ...mail, mayResend: mayResend(mail.kind) })),
   })
 }
 

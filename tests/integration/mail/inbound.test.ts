@@ -112,7 +112,7 @@ it('stops emails to an address that bounced, except those that someone asks for'
       reason: expect.stringMatching(one.reason),
     })),
   )
-  expect(valued(await getFailedMails(olga)).mails).toMatchObject([{ id: mailId, mayGoAgain: true }])
+  expect(valued(await getFailedMails(olga)).mails).toMatchObject([{ id: mailId, mayResend: true }])
   const [rsvp] = await rsvpsOf(event)
   valued(await cancelByLink(linkOf(event, rsvp?.id ?? '', ana.email)))
   await deliver()

@@ -53,7 +53,7 @@ it("shows the server's reason for a failed mail, without addresses and links", a
   await aFailedMail()
   const [failed] = valued(await getFailedMails(olga)).mails
   expect(failed).toMatchObject({
-    mayGoAgain: true,
+    mayResend: true,
     lastError: expect.stringContaining('550 5.7.1 (address) see (link)'),
   })
 })
@@ -131,7 +131,7 @@ it('never resends a sign-in mail', async () => {
   valued(await requestSignIn({ email: 'ana@example.org' }, 'a browser'))
   const [mail] = await outbox('sign-in')
   await db().outgoingMail.updateMany({ data: { failedAt: new Date(), lastError: 'Refused.' } })
-  expect(valued(await getFailedMails(olga)).mails).toMatchObject([{ mayGoAgain: false }])
+  expect(valued(await getFailedMails(olga)).mails).toMatchObject([{ mayResend: false }])
   expect(codeOf(await resendMail(olga, mail?.id ?? ''))).toBe('never-again')
   expect(await outbox('sign-in')).toMatchObject([{ failedAt: expect.any(Date) }])
 })
