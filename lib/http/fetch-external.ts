@@ -13,7 +13,7 @@ export type FetchLimits = {
   allows: (address: string) => boolean
   resolve: Resolve
   /** The timeout for the whole request, including redirects, in ms. */
-  patienceMs: number
+  timeoutMs: number
   /** How much of a page is read, in bytes. */
   maxBytes: number
 }
@@ -21,7 +21,7 @@ export type FetchLimits = {
 const defaultLimits: FetchLimits = {
   allows: isPublicAddress,
   resolve: resolveHost,
-  patienceMs: 5_000,
+  timeoutMs: 5_000,
   maxBytes: 1_000_000,
 }
 
@@ -35,7 +35,7 @@ const errorWithCode = (message: string, code: string) => Object.assign(new Error
  * @throws an error with a `code`, such as NOT_PUBLIC, ETIMEDOUT, BAD_REDIRECT or ENOTFOUND
  */
 export async function fetchExternalPage(url: string, limits: Partial<FetchLimits> = {}): Promise<ExternalPage> {
-  const { patienceMs: timeoutMs, maxBytes, ...guard } = { ...defaultLimits, ...limits }
+  const { timeoutMs: timeoutMs, maxBytes, ...guard } = { ...defaultLimits, ...limits }
   const signal = AbortSignal.timeout(timeoutMs)
   const cookies: Cookies = new Map()
   try {

@@ -61,7 +61,7 @@ it('stops reading a page after 1 MB, and reads nothing of other files', async ()
 
 it.each(['/silent', '/unfinished'])('gives up on a page that is %s', async (path) => {
   const { url } = await aWebServer((request, response) => request.url === '/unfinished' && response.write('<title>'))
-  await expect(fetchExternalPage(url + path, { ...onlyLoopback, patienceMs: 100 })).rejects.toMatchObject({
+  await expect(fetchExternalPage(url + path, { ...onlyLoopback, timeoutMs: 100 })).rejects.toMatchObject({
     code: 'ETIMEDOUT',
   })
 })
