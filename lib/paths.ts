@@ -97,7 +97,7 @@ export const paths = {
   organizeNewResource: (url: string, title?: string) => `/organize/library/resources/new${query({ url, title })}`,
   logo: (version: number, as?: 'icon' | 'app' | 'banner') => `/logo${query({ v: String(version), as })}`,
   mailCover: (eventId: string) => `/covers/${encodePart(eventId)}`,
-  table: (name: string) => `/covers/tables/${encodePart(name)}`,
+  generatedCover: (name: string) => `/covers/tables/${encodePart(name)}`,
   storedPicture: (id: string) => `/pictures/${encodePart(id)}`,
   search: (typed = '', page = 1) => `/search${query({ q: typed, page })}`,
   getInvolved: () => '/get-involved',

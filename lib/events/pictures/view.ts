@@ -29,7 +29,7 @@ export function coverSpecOf({ title, generatedCover }: Omit<EventWithCover, 'cov
 
 /** The URL of a generated cover's SVG. It holds only color, seed and number, so it reveals nothing about drafts. */
 export function generatedCoverUrl({ accent, seed, number }: CoverSpec): string {
-  return paths.table(`${(accent ?? defaultAccent).slice(1)}-${seed}${number ? `-${number}` : ''}.svg`)
+  return paths.generatedCover(`${(accent ?? defaultAccent).slice(1)}-${seed}${number ? `-${number}` : ''}.svg`)
 }
 
 /** Parses a generated cover's file name; null if it isn't one. */
