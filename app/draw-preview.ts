@@ -27,8 +27,11 @@ export function answerWithPreview(
       ? await getPhotoAsJpeg(visitor, photo)
       : event?.cover && (await getCoverImage(visitor, event.id))
     const logo = await getPreviewLogo(visitor)
-    return LinkPreviewImage(facts, cover ? { logo, cover } : { logo, table: drawCover(generatedCover, 'preview') })
+    return LinkPreviewImage(
+      facts,
+      cover ? { logo, cover } : { logo, generatedCover: drawCover(generatedCover, 'preview') },
+    )
   }
-  const shown = { ...facts, table: generatedCover, upload: (photo ?? event?.cover)?.url }
+  const shown = { ...facts, generatedCover: generatedCover, upload: (photo ?? event?.cover)?.url }
   return answerWithPicture(request, shown, draw, isForPost(request) ? linkedInPostSize : pictureSize)
 }

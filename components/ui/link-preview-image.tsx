@@ -37,7 +37,7 @@ type Image = { bytes: Uint8Array; type: string; width: number; height: number }
  * The images of a preview. `generatedCover` is the generated cover, an SVG that fills the background. An uploaded `cover` is
  * shown on the accent color instead.
  */
-type Images = { logo?: Image | null; cover?: Image | null; table?: string }
+type Images = { logo?: Image | null; cover?: Image | null; generatedCover?: string }
 
 // Each font subset is its own family, because the image library reads only one file per family.
 const fontFamilyOf = (name: string): string =>
@@ -50,7 +50,7 @@ const shadow = '7px 9px 0 rgba(0, 0, 0, 0.2)'
 /** The link preview image for other sites, 1200 × 630 pixels, rendered by next/og: a text card beside the cover. */
 export function LinkPreviewImage(
   facts: LinkPreviewContent,
-  { logo, cover, table: generatedCover }: Images = {},
+  { logo, cover, generatedCover: generatedCover }: Images = {},
 ): ReactElement {
   const { accent = colors.rim } = facts
   return (
