@@ -6,62 +6,62 @@ import { paths } from '#lib/paths'
 
 /** The sections of Organize, each with its pages. A section links to its first page. */
 const sections = [
-  { name: 'Home', icon: House, pages: [{ room: 'home', label: 'Home', href: paths.organize() }] },
-  { name: 'Events', icon: CalendarDays, pages: [{ room: 'events', label: 'Events', href: paths.organizeEvents() }] },
+  { name: 'Home', icon: House, pages: [{ key: 'home', label: 'Home', href: paths.organize() }] },
+  { name: 'Events', icon: CalendarDays, pages: [{ key: 'events', label: 'Events', href: paths.organizeEvents() }] },
   {
     name: 'People',
     icon: Users,
     pages: [
-      { room: 'people', label: 'All people', href: paths.organizePeople() },
-      { room: 'subscribers', label: 'Mailing list', href: paths.organizeSubscribers() },
-      { room: 'offers', label: 'Offers', href: paths.organizeOffers() },
-      { room: 'reports', label: 'Reports', href: paths.organizeReports() },
+      { key: 'people', label: 'All people', href: paths.organizePeople() },
+      { key: 'subscribers', label: 'Mailing list', href: paths.organizeSubscribers() },
+      { key: 'offers', label: 'Offers', href: paths.organizeOffers() },
+      { key: 'reports', label: 'Reports', href: paths.organizeReports() },
     ],
   },
   {
     name: 'Library',
     icon: BookOpen,
     pages: [
-      { room: 'library', label: 'Contents', href: paths.organizeLibrary() },
-      { room: 'suggestions', label: 'Suggestions', href: paths.organizeSuggestions() },
-      { room: 'dead-links', label: 'Dead links', href: paths.organizeDeadLinks() },
-      { room: 'links', label: 'Broken [[links]]', href: paths.organizeBrokenLinks() },
+      { key: 'library', label: 'Contents', href: paths.organizeLibrary() },
+      { key: 'suggestions', label: 'Suggestions', href: paths.organizeSuggestions() },
+      { key: 'dead-links', label: 'Dead links', href: paths.organizeDeadLinks() },
+      { key: 'links', label: 'Broken [[links]]', href: paths.organizeBrokenLinks() },
     ],
   },
   {
     name: 'Settings',
     icon: Settings,
     pages: [
-      { room: 'settings', label: 'Site', href: paths.organizeSettings() },
-      { room: 'mail', label: 'Email delivery', href: paths.organizeMail() },
-      { room: 'integrations', label: 'Integrations', href: paths.organizeIntegrations() },
-      { room: 'import', label: 'Import', href: paths.organizeImport() },
-      { room: 'audit', label: 'Audit log', href: paths.organizeAudit() },
+      { key: 'settings', label: 'Site', href: paths.organizeSettings() },
+      { key: 'mail', label: 'Email delivery', href: paths.organizeMail() },
+      { key: 'integrations', label: 'Integrations', href: paths.organizeIntegrations() },
+      { key: 'import', label: 'Import', href: paths.organizeImport() },
+      { key: 'audit', label: 'Audit log', href: paths.organizeAudit() },
     ],
   },
 ] as const
 
-export type OrganizePageKey = (typeof sections)[number]['pages'][number]['room']
+export type OrganizePageKey = (typeof sections)[number]['pages'][number]['key']
 export type EventPageKey = 'overview' | 'guests' | 'door' | 'moderators' | 'messages' | 'notes' | 'edit'
 
-type OrganizePage = { room: string; label: string; href: string }
+type OrganizePage = { key: string; label: string; href: string }
 
 /** The navigation of Organize. Subpages, such as one person's page, pass their parent page as `active`. */
 export function OrganizeNav({ active }: { active: OrganizePageKey }): ReactNode {
-  const { name, pages } = sections.find((one) => one.pages.some(({ room }) => room === active)) ?? sections[0]
+  const { name, pages } = sections.find((one) => one.pages.some(({ key }) => key === active)) ?? sections[0]
   return <Nav open={name}>{pages.length > 1 ? <PageLinks label={name} pages={pages} active={active} /> : null}</Nav>
 }
 
 /** The Organize navigation on an event's pages. Moderators see only the event's pages that they may open. */
 export function EventNav({ id, active, edits }: { id: string; active: EventPageKey; edits: boolean }): ReactNode {
   const pages = [
-    { room: 'overview', label: 'Overview', href: paths.organizeEvent(id) },
-    { room: 'guests', label: 'Guests', href: paths.organizeGuests(id) },
-    { room: 'door', label: 'Check-in', href: paths.organizeDoor(id) },
-    { room: 'moderators', label: 'Roles', href: paths.organizeModerators(id) },
-    ...(edits ? [{ room: 'messages', label: 'Emails', href: paths.organizeMessages(id) }] : []),
-    { room: 'notes', label: 'Notes', href: paths.organizeNotes(id) },
-    ...(edits ? [{ room: 'edit', label: 'Edit', href: paths.organizeEdit(id) }] : []),
+    { key: 'overview', label: 'Overview', href: paths.organizeEvent(id) },
+    { key: 'guests', label: 'Guests', href: paths.organizeGuests(id) },
+    { key: 'door', label: 'Check-in', href: paths.organizeDoor(id) },
+    { key: 'moderators', label: 'Roles', href: paths.organizeModerators(id) },
+    ...(edits ? [{ key: 'messages', label: 'Emails', href: paths.organizeMessages(id) }] : []),
+    { key: 'notes', label: 'Notes', href: paths.organizeNotes(id) },
+    ...(edits ? [{ key: 'edit', label: 'Edit', href: paths.organizeEdit(id) }] : []),
   ]
   return (
     <Nav open={edits ? 'Events' : null}>
@@ -102,9 +102,9 @@ function PageLinks({
 }): ReactNode {
   return (
     <ul aria-label={label}>
-      {pages.map(({ room, label: words, href }) => (
-        <li key={room}>
-          <NavLink href={href} current={room === active}>
+      {pages.map(({ key, label: words, href }) => (
+        <li key={key}>
+          <NavLink href={href} current={key === active}>
             {words}
           </NavLink>
         </li>
