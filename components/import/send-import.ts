@@ -1,5 +1,5 @@
 import type { ImportOptions } from '#lib/import/schema'
-import { mostBytes, type Progress, progressType, type Report, tooManyBytes } from '#lib/import/view'
+import { maxBytes, type Progress, progressType, type Report, tooManyBytes } from '#lib/import/view'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
 
@@ -22,7 +22,7 @@ async function zipOf(files: readonly File[]): Promise<File> {
 
 /** Encodes files as one upload. They are read only once, so that the import gets what the preview showed. */
 export async function encodeFiles(files: readonly File[]): Promise<Result<Upload>> {
-  if (files.reduce((sum, { size }) => sum + size, 0) > mostBytes)
+  if (files.reduce((sum, { size }) => sum + size, 0) > maxBytes)
     return fail('too-large', 'list-too-large', tooManyBytes)
   const file = files.length > 1 ? await zipOf(files).catch(() => null) : files[0]
   if (!file) return cannotOpen

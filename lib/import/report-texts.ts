@@ -7,12 +7,12 @@ import type { Item } from './model.ts'
 import type { ReportText } from './view.ts'
 
 /** The character budget for full texts in one report. Beyond it, only the beginning of each text is included. */
-const mostCharacters = 2_000_000
+const maxCharacters = 2_000_000
 const excerptLength = 600
 
 /** Returns a function that lists an item's texts for the preview. All its calls share one report's character budget. */
 export function textLister(): (item: Item) => ReportText[] {
-  let left = mostCharacters
+  let left = maxCharacters
   return (item) =>
     textsOf(item).flatMap(([label, written, kind = 'text']) => {
       if (!written) return []

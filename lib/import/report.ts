@@ -10,7 +10,7 @@ import type { Plan } from './plan.ts'
 import { textLister } from './report-texts.ts'
 import { itemKinds, maxListedRows, type Report, type ReportItem } from './view.ts'
 
-const mostProblems = 1000
+const maxProblems = 1000
 
 /** A plan's people or items after they were compared with the site. */
 export type Comparison = {
@@ -35,7 +35,7 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
   const applicable = plan.problems.filter((problem) => !compared.withdrawn?.has(problem))
   const problems = [...applicable, ...(compared.problems ?? plan.exported?.remarks ?? [])]
   const textsOf = textLister()
-  const more = problems.length - mostProblems
+  const more = problems.length - maxProblems
   return {
     found: {
       people:
@@ -47,7 +47,7 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
       topics: found('topic').length,
     },
     problems: [
-      ...problems.slice(0, mostProblems).map(({ code: _code, ...problem }) => problem),
+      ...problems.slice(0, maxProblems).map(({ code: _code, ...problem }) => problem),
       ...(more > 0
         ? [{ file: plan.source.name ?? file, line: null, message: `We left ${more} more remarks out of this list.` }]
         : []),

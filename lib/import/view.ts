@@ -3,9 +3,9 @@ import { counted, withAnd } from '#lib/wording'
 import type { ItemKind, Origin, Outcome, PlannedText, TextKind } from './model.ts'
 import type { importReport } from './schema-report.ts'
 
-export const mostRows = 50_000
+export const maxRows = 50_000
 /** The upload limit. Even in base64, this size passes the proxies configured in lib/cli/deploy. */
-export const mostBytes = 20_000_000
+export const maxBytes = 20_000_000
 export const tooManyRows = 'This list has more than 50,000 rows. Split it, and import each part.'
 export const tooManyBytes =
   'This file is over 20 MB. Take out what you don’t need, or split it. Import a larger ZIP, such as an export, on the command line.'

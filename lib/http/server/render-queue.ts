@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 
 /** How many pages render at once, and how many may wait. */
-const defaultSize = { atOnce: 8, mostWaiting: 300 }
+const defaultSize = { atOnce: 8, maxWaiting: 300 }
 /**
  * After this many ms, a page gives up its render slot, because its client may be slow or it may be waiting for
  * something else.
@@ -27,7 +27,7 @@ export class RenderQueue {
   enqueue(turn: Turn): void {
     const { response } = turn
     if (!response.socket) response.once('socket', () => this.enqueue(turn))
-    else if (this.#waiting.length >= this.#size.mostWaiting) sendOverloaded(response)
+    else if (this.#waiting.length >= this.#size.maxWaiting) sendOverloaded(response)
     else {
       this.#waiting.push(turn)
       this.#next()

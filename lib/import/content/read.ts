@@ -12,8 +12,8 @@ import {
   itemKinds,
   kindNames,
   limits,
+  maxBytes,
   megabytes,
-  mostBytes,
   type Progress,
   type Report,
   tooManyBytes,
@@ -152,5 +152,5 @@ function skipReasonOf(file: string, size: number, { vaults }: Source): string | 
   if (!hasKnownExtension(file)) return 'We don’t read this kind of file, so we left it out.'
   if (repositoryFile.test(file) && !vaults.some((vault) => isWithin(file, vault)))
     return 'This seems to be about the files, not the community. To import it, choose it by itself.'
-  return size > mostBytes ? tooManyBytes : null
+  return size > maxBytes ? tooManyBytes : null
 }

@@ -1,7 +1,7 @@
 import { open, readdir, readFile, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import type { Source } from '#lib/import/model'
-import { mostBytes, tooManyBytes } from '#lib/import/view'
+import { maxBytes, tooManyBytes } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { FileListing } from './listing.ts'
 import { catchUnreadable, UnreadableError } from './refusal.ts'
@@ -11,7 +11,7 @@ const isArchive = (name: string, start: Buffer) =>
   !/\.xlsx$/i.test(name) && /^504b0(?:304|506)/.test(start.toString('hex', 0, 4))
 
 function oneFile(path: string, size: number, read: () => Promise<Buffer>): Result<Source> {
-  if (size > mostBytes) return fail('too-large', 'list-too-large', tooManyBytes)
+  if (size > maxBytes) return fail('too-large', 'list-too-large', tooManyBytes)
   return ok({ name: null, files: [{ path, size, read }], vaults: [], problems: [] })
 }
 

@@ -6,8 +6,8 @@ import { maxRowsRead, type Row, tooLong, unreadable } from './rules.ts'
 
 export type Sheet = { name: string; rows: Row[] }
 
-const mostUnpacked = 120 * 1024 * 1024
-const mostCells = 10_000_000
+const maxUnpacked = 120 * 1024 * 1024
+const maxCells = 10_000_000
 
 /** The sheets of an .xlsx file. */
 export async function readExcel(bytes: Buffer): Promise<Result<Sheet[]>> {
@@ -35,7 +35,7 @@ function checkSize(bytes: Buffer): Result<null> {
   const sheets = unzipSync(bytes, {
     filter: ({ name, originalSize }) => {
       unpacked += originalSize
-      return unpacked <= mostUnpacked && name.includes('worksheets/')
+      return unpacked <= maxUnpacked && name.includes('worksheets/')
     },
   })
   let cells = 0
@@ -53,7 +53,7 @@ function checkSize(bytes: Buffer): Result<null> {
     }
     cells += width * height
   }
-  return unpacked > mostUnpacked || cells > mostCells
+  return unpacked > maxUnpacked || cells > maxCells
     ? fail('too-large', 'list-too-large', 'This workbook is too large. Save the sheet with your list as CSV.')
     : ok(null)
 }

@@ -1,4 +1,4 @@
-import { mostRows, tooManyRows } from '#lib/import/view'
+import { maxRows, tooManyRows } from '#lib/import/view'
 import { fail } from '#lib/result'
 
 /** A row that is not empty, with the line on which it starts. Its cells are trimmed. */
@@ -8,7 +8,7 @@ export type Row = { line: number; cells: string[] }
 export const headerSearchRows = 30
 
 /** Readers stop after this many rows. */
-export const maxRowsRead = mostRows + headerSearchRows
+export const maxRowsRead = maxRows + headerSearchRows
 
 /** The refusal of a list with too many rows. */
 export function tooLong(): ReturnType<typeof fail> {

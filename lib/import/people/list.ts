@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { type Mailbox, readAddresses } from '#lib/import/formats/addresses'
 import { type Row, tooLong, unreadable } from '#lib/import/formats/rules'
 import type { ImportOptions } from '#lib/import/schema'
-import { type Columns, columnKinds, mostRows } from '#lib/import/view'
+import { type Columns, columnKinds, maxRows } from '#lib/import/view'
 import { personName } from '#lib/people/schema'
 import { fail, ok, type Result } from '#lib/result'
 import { emailAddress, prose } from '#lib/text'
@@ -23,15 +23,15 @@ type RowStatus = Pick<PersonEntry, 'status' | 'note'>
 type ListedPerson = Mailbox & RowStatus & { line: number }
 
 const defaultStatus: RowStatus = { status: 'yes', note: '' }
-const mostColumns = 500
+const maxColumns = 500
 
 /** Reads the people in a table. Columns that the organizer chose override the guessed ones. */
 export async function listFromTable(all: readonly Row[], options: ListOptions): Promise<Result<PeopleList>> {
   const header = findHeader(all)
   const below = header ? all.slice(all.indexOf(header) + 1) : all
   const width = all.reduce((most, { cells }) => Math.max(most, cells.findLastIndex(Boolean) + 1), 0)
-  if (width > mostColumns)
-    return unreadable(`This table has more than ${mostColumns} columns. Delete the ones you don’t need.`)
+  if (width > maxColumns)
+    return unreadable(`This table has more than ${maxColumns} columns. Delete the ones you don’t need.`)
   const titles = Array.from({ length: width }, (_, at) => header?.cells[at] ?? '')
   const sample = below.filter(hasAt).slice(0, 1000)
   const guessed = guessColumns(titles, sample, width)
@@ -113,7 +113,7 @@ const afterAddress = (line: string) =>
 /** Reads the people in plain lines of email addresses. */
 export async function listFromText(text: string, options: ListOptions): Promise<Result<PeopleList>> {
   // Allow two @ per person, since an address can also be given as the name.
-  if (text.split('@', 2 * mostRows + 2).length > 2 * mostRows + 1) return tooLong()
+  if (text.split('@', 2 * maxRows + 2).length > 2 * maxRows + 1) return tooLong()
   // A line can carry a status, as in `ana@example.org (unsubscribed)`.
   const statusOf = (words: string) => statusIn(words, Boolean(options.eventId))
   const withStatus = ({ name, address }: Mailbox, remark: string): Mailbox & RowStatus => {
@@ -133,7 +133,7 @@ export async function listFromText(text: string, options: ListOptions): Promise<
 }
 
 async function entriesOf(written: readonly ListedPerson[], { eventId }: ListOptions): Promise<Result<PersonEntry[]>> {
-  if (written.length > mostRows) return tooLong()
+  if (written.length > maxRows) return tooLong()
   const entries: PersonEntry[] = []
   const firsts = new Map<string, PersonEntry>()
   for (const one of written) {

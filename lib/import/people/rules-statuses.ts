@@ -2,7 +2,7 @@ import { type ColumnRules, findOptOutWords, type Status, statusIn, yesOrNoIn } f
 import { anyDate, anyOther, type Decision, longestValue, type StatusValue } from './view.ts'
 
 /** The most values that the preview lists for a column. Beyond that, unknown values are grouped as one. */
-const mostListed = 12
+const maxListed = 12
 
 const isBlank = (cell: string) => /^(?:|-|null|\\N|n\/a|0000-00-00.*)$/i.test(cell)
 const isNo = (status: Status | undefined) => status === 'no' || status === 'unsubscribed'
@@ -46,7 +46,7 @@ function couldBeStatus({ asks, inverts }: ColumnRules, values: Map<string, Tally
     filled.filter(({ value }) => test(value)).length >= filled.length / 2
   if (asks === 'unless-codes' && mostly((value) => /^[A-Z]{2}$/.test(value))) return false
   const statuses = filled.map(({ value }) => statusIn(value, forGuests))
-  const isFew = filled.length <= mostListed
+  const isFew = filled.length <= maxListed
   if (isFew && statuses.some((status) => status && status !== 'yes')) return true
   // A value that every row has doesn't distinguish anyone.
   const isMixed = values.size > 1
@@ -110,7 +110,7 @@ export function readStatuses(
   if (!isStatus && decisions.length === 0 && guesses.every(({ guessed }) => !guessed || guessed[0] === 'yes'))
     return null
   const decided = new Map(decisions.map(({ value, means }) => [value === undefined ? null : valueKeyOf(value), means]))
-  const hasMany = guesses.filter(({ guessed }) => guessed?.[1] !== anyDate).length > mostListed
+  const hasMany = guesses.filter(({ guessed }) => guessed?.[1] !== anyDate).length > maxListed
   const listed = new Map<string, StatusValue>()
   const statuses = new Map<string, Status>()
   for (const { key, value, count, guessed } of guesses) {

@@ -15,7 +15,7 @@ beforeEach(async () => {
   open = []
   finish = []
   gone = 0
-  const turns = new RenderQueue({ atOnce: 2, mostWaiting: 6 })
+  const turns = new RenderQueue({ atOnce: 2, maxWaiting: 6 })
   server = createServer((request, response) => {
     const begin = () => {
       begun.push(request.url ?? '')
