@@ -16,8 +16,8 @@ export async function GET(request: Request): Promise<Response> {
     const { searchParams } = new URL(request.url)
     const kind = copyKinds.find((name) => name === searchParams.get('as'))
     const { bytes, type } = kind ? await copyPicture(logo.bytes, kind) : logo
-    const kept = searchParams.get('v') === String(logo.version) ? 'forever' : 'asked'
-    return fileResponse(request, { bytes, type, version: `${kind ?? 'logo'}-${logo.version}`, caching: kept })
+    const caching = searchParams.get('v') === String(logo.version) ? 'forever' : 'asked'
+    return fileResponse(request, { bytes, type, version: `${kind ?? 'logo'}-${logo.version}`, caching: caching })
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

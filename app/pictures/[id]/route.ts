@@ -14,8 +14,8 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     const picture = await getPicture(await actorOf(request.headers.get('cookie')), id, size)
     if (!picture) return pictureNotFound()
     const { bytes, isPublic } = picture
-    const kept = isPublic ? 'forever' : 'privately'
-    return fileResponse(request, { bytes, type: 'image/webp', version: `${id}-${size}`, caching: kept })
+    const caching = isPublic ? 'forever' : 'privately'
+    return fileResponse(request, { bytes, type: 'image/webp', version: `${id}-${size}`, caching: caching })
   } catch (error) {
     return unexpectedErrorResponse(error)
   }
