@@ -16,8 +16,8 @@ export const metadata: Metadata = {
 
 export default async function SubscribePage({ searchParams }: PageProps<'/subscribe'>): Promise<ReactNode> {
   const { said, draft } = await searchParams
-  const kept = await currentDraft('subscribe', draft)
-  const sent = said === 'sent' && !kept
+  const formDraft = await currentDraft('subscribe', draft)
+  const sent = said === 'sent' && !formDraft
   return (
     <Page width="narrow">
       <PageHeader title="Invite me to future events" lead="One email when we announce a new event. That’s all." />
@@ -27,7 +27,7 @@ export default async function SubscribePage({ searchParams }: PageProps<'/subscr
             We sent you a link. Open it and confirm, and you’re on the list.
           </MailSent>
         ) : (
-          <SubscribeForm source="page" draft={kept} />
+          <SubscribeForm source="page" draft={formDraft} />
         )}
       </Card>
     </Page>

@@ -66,7 +66,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
     writesNotes,
   }
   const { idea, all, said, draft } = await searchParams
-  const [earlier, frequent, { logoVersion }, callUrl, joinPath, next, kept, actions] = await Promise.all([
+  const [earlier, frequent, { logoVersion }, callUrl, joinPath, next, formDraft, actions] = await Promise.all([
     getEarlierTopicsFor(claim, event.id, { ...view, kind }),
     view.proposing ? getFrequentTopics(actor, event.id) : [],
     currentSite(),
@@ -101,7 +101,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
           <NotesRequestForm
             slug={slug}
             email={actor.kind === 'member' ? actor.email : undefined}
-            draft={kept}
+            draft={formDraft}
             sent={said === 'sent'}
             mailbox={env().mode === 'local' ? paths.localMail() : null}
           />
