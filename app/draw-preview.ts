@@ -32,6 +32,6 @@ export function answerWithPreview(
       cover ? { logo, cover } : { logo, generatedCover: drawCover(generatedCover, 'preview') },
     )
   }
-  const shown = { ...facts, generatedCover: generatedCover, upload: (photo ?? event?.cover)?.url }
+  const shown = { ...facts, generatedCover, upload: (photo ?? event?.cover)?.url }
   return answerWithPicture(request, shown, draw, isForPost(request) ? linkedInPostSize : pictureSize)
 }

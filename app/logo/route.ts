@@ -17,7 +17,7 @@ export async function GET(request: Request): Promise<Response> {
     const kind = copyKinds.find((name) => name === searchParams.get('as'))
     const { bytes, type } = kind ? await copyPicture(logo.bytes, kind) : logo
     const caching = searchParams.get('v') === String(logo.version) ? 'forever' : 'asked'
-    return fileResponse(request, { bytes, type, version: `${kind ?? 'logo'}-${logo.version}`, caching: caching })
+    return fileResponse(request, { bytes, type, version: `${kind ?? 'logo'}-${logo.version}`, caching })
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

@@ -50,7 +50,7 @@ const shadow = '7px 9px 0 rgba(0, 0, 0, 0.2)'
 /** The link preview image for other sites, 1200 × 630 pixels, rendered by next/og: a text card beside the cover. */
 export function LinkPreviewImage(
   facts: LinkPreviewContent,
-  { logo, cover, generatedCover: generatedCover }: Images = {},
+  { logo, cover, generatedCover }: Images = {},
 ): ReactElement {
   const { accent = colors.rim } = facts
   return (

@@ -75,14 +75,21 @@ export type CarryQuestions = {
   /** How many topics there are. None are named if the link does not prove who the person is. */
   count: number
   /** `revealsAuthor`: carrying the topic over now would reveal them as the author of an anonymous topic. */
-  waiting: { boardId: string; topicId: string; title: string; details: string; anonymous: boolean; tells: boolean }[]
+  waiting: {
+    boardId: string
+    topicId: string
+    title: string
+    details: string
+    anonymous: boolean
+    revealsAuthor: boolean
+  }[]
   brought: { id: string; title: string; own: boolean; by: string | null }[]
 }
 
 /** The topics for the "Still interested?" question on the page of an RSVP link. The caller has checked the link. */
 export async function getCarryQuestions(
   _actor: Actor,
-  { eventId, personId, mayActForGuest }: { eventId: string; personId: string; speaks: boolean },
+  { eventId, personId, mayActForGuest }: { eventId: string; personId: string; mayActForGuest: boolean },
 ): Promise<CarryQuestions> {
   const waiting = await readWaitingTopics(db(), eventId, personId)
   if (!mayActForGuest) return { count: waiting.length, waiting: [], brought: [] }
@@ -93,7 +100,7 @@ export async function getCarryQuestions(
   return {
     count: waiting.length,
     waiting: waiting.map(({ boardId, topicId, title, details, anonymous }) => ({
-      ...{ boardId, topicId, title, details, anonymous, tells: anonymous && !joined },
+      ...{ boardId, topicId, title, details, anonymous, revealsAuthor: anonymous && !joined },
     })),
     brought: brought.map(({ id, title, own, by, nameHidden }) => ({
       id,

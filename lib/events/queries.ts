@@ -221,7 +221,7 @@ async function linkHolderRights(
   { request, rsvp }: RsvpLink,
   person: Person | null,
   known: Rsvp | null,
-): Promise<{ first: boolean; speaks: boolean }> {
+): Promise<{ first: boolean; mayActForGuest: boolean }> {
   const role = person !== null && (await hasPrivilegedRole(db(), person))
   const confirmSignsIn =
     request !== null &&

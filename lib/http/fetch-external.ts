@@ -35,7 +35,7 @@ const errorWithCode = (message: string, code: string) => Object.assign(new Error
  * @throws an error with a `code`, such as NOT_PUBLIC, ETIMEDOUT, BAD_REDIRECT or ENOTFOUND
  */
 export async function fetchExternalPage(url: string, limits: Partial<FetchLimits> = {}): Promise<ExternalPage> {
-  const { timeoutMs: timeoutMs, maxBytes, ...guard } = { ...defaultLimits, ...limits }
+  const { timeoutMs, maxBytes, ...guard } = { ...defaultLimits, ...limits }
   const signal = AbortSignal.timeout(timeoutMs)
   const cookies: Cookies = new Map()
   try {

@@ -15,7 +15,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     if (!picture) return pictureNotFound()
     const { bytes, isPublic } = picture
     const caching = isPublic ? 'forever' : 'privately'
-    return fileResponse(request, { bytes, type: 'image/webp', version: `${id}-${size}`, caching: caching })
+    return fileResponse(request, { bytes, type: 'image/webp', version: `${id}-${size}`, caching })
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

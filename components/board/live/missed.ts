@@ -20,14 +20,15 @@ export type SeenView = Pick<BoardView, 'phase' | 'cancelled'> & {
 export type LastSeen = { view: SeenView; at: number }
 
 /** One line of "While you were away". It is shown as long as `isStillTrue` returns true. */
-export type MissedLine = { text: string; holds(view: BoardView, me: Me | null): boolean }
+export type MissedLine = { text: string; isStillTrue(view: BoardView, me: Me | null): boolean }
 
 /** Summarizes what happened between two views in up to three lines, most important first. All expire with the phase. */
 export function missedBetween(before: SeenView, after: BoardView): MissedLine[] {
   const lines = [phaseLine, resetLine, topicLine, notesLine, proposedLine].flatMap((line) => line(before, after) ?? [])
-  return lines.slice(0, maxLines).map(({ text, holds: isStillTrue }) => ({
+  return lines.slice(0, maxLines).map(({ text, isStillTrue }) => ({
     text,
-    holds: (view, me) => view.phase === after.phase && view.cancelled === after.cancelled && isStillTrue(view, me),
+    isStillTrue: (view, me) =>
+      view.phase === after.phase && view.cancelled === after.cancelled && isStillTrue(view, me),
   }))
 }
 
@@ -39,8 +40,8 @@ const phaseTexts = {
 }
 
 function phaseLine(before: SeenView, after: BoardView): MissedLine | null {
-  if (!before.cancelled && after.cancelled) return { text: 'This event was canceled.', holds: () => true }
-  return before.phase === after.phase ? null : { text: phaseTexts[after.phase], holds: () => true }
+  if (!before.cancelled && after.cancelled) return { text: 'This event was canceled.', isStillTrue: () => true }
+  return before.phase === after.phase ? null : { text: phaseTexts[after.phase], isStillTrue: () => true }
 }
 
 /** Whether votes were reset between two versions of the log, and not restored by Undo. */
@@ -54,11 +55,11 @@ export function votesWereReset(before: SeenView['acts'], after: readonly ActView
 function resetLine(before: SeenView, { acts, voting, settings }: BoardView): MissedLine | null {
   if (!votesWereReset(before.acts, acts)) return null
   const isStillReset = (view: BoardView) => votesWereReset(before.acts, view.acts)
-  if (!voting) return { text: 'Votes were reset.', holds: isStillReset }
+  if (!voting) return { text: 'Votes were reset.', isStillTrue: isStillReset }
   const { votesEach } = settings
   return {
     text: `Votes were reset. You have ${counted(votesEach, 'new vote')}.`,
-    holds: (view, me) => isStillReset(view) && view.voting && (me?.votesLeft ?? votesEach) === votesEach,
+    isStillTrue: (view, me) => isStillReset(view) && view.voting && (me?.votesLeft ?? votesEach) === votesEach,
   }
 }
 
@@ -75,7 +76,7 @@ function topicLine(before: SeenView, after: BoardView): MissedLine | null {
   const mentioned = now ? [...done, now] : done
   const isStillTrue = ({ topics }: BoardView) =>
     mentioned.every(({ id, status }) => topics.some((topic) => topic.id === id && topic.status === status))
-  return text ? { text, holds: isStillTrue } : null
+  return text ? { text, isStillTrue } : null
 }
 
 function topicsAsSubject(topics: readonly TopicView[]): string {
@@ -98,7 +99,7 @@ function notesLine(before: SeenView, after: BoardView): MissedLine | null {
   const plain = `${counted(added.length, 'note')} ${added.length === 1 ? 'was' : 'were'} added.`
   return {
     text: agreed.length > 0 ? `New in the notes: ${agreed.join(', ')}.` : plain,
-    holds: ({ lines }) => allShown(added, lines),
+    isStillTrue: ({ lines }) => allShown(added, lines),
   }
 }
 
@@ -106,7 +107,7 @@ function proposedLine(before: SeenView, after: BoardView): MissedLine | null {
   const known = new Set(before.topics.flatMap(({ id, merged = [] }) => [id, ...merged.map((other) => other.id)]))
   const added = after.topics.filter(({ id, secret, hidden }) => !known.has(id) && !secret && !hidden)
   return added.length > 0
-    ? { text: `${topicsAsSubject(added)} proposed.`, holds: ({ topics }) => allShown(added, topics) }
+    ? { text: `${topicsAsSubject(added)} proposed.`, isStillTrue: ({ topics }) => allShown(added, topics) }
     : null
 }
 

@@ -167,7 +167,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
   }
 
   function stillTrue(missed: readonly MissedLine[]): readonly MissedLine[] {
-    const holding = missed.filter(({ holds: stillApplies }) => stillApplies(server.view, server.me))
+    const holding = missed.filter(({ isStillTrue: stillApplies }) => stillApplies(server.view, server.me))
     return holding.length === missed.length ? missed : holding
   }
 

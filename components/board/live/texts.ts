@@ -38,10 +38,10 @@ export const phaseNames: Record<Phase, string> = {
   closed: 'Closed',
 }
 
-export const thumbChoices: readonly { value: ThumbValue; sign: string; word: string; asks: string }[] = [
-  { value: 'up', sign: '▲', word: 'More time', asks: 'Thumb up: more time' },
-  { value: 'sideways', sign: '▬', word: 'Either', asks: 'Thumb sideways: either is fine' },
-  { value: 'down', sign: '▼', word: 'Move on', asks: 'Thumb down: move on' },
+export const thumbChoices: readonly { value: ThumbValue; sign: string; word: string; accessibleLabel: string }[] = [
+  { value: 'up', sign: '▲', word: 'More time', accessibleLabel: 'Thumb up: more time' },
+  { value: 'sideways', sign: '▬', word: 'Either', accessibleLabel: 'Thumb sideways: either is fine' },
+  { value: 'down', sign: '▼', word: 'Move on', accessibleLabel: 'Thumb down: move on' },
 ]
 
 export const lineNames: Record<LineKind, string> = {

@@ -123,7 +123,7 @@ export function MoreButtons({ current }: { current: Current }): ReactNode {
   return (
     <div className="stage-more needs-script">
       <div className="stage-more-row">
-        {minuteButtons.map(({ seconds, sign, asks }) => (
+        {minuteButtons.map(({ seconds, sign, accessibleLabel }) => (
           <CommandButton
             key={sign}
             {...timed}
@@ -131,7 +131,7 @@ export function MoreButtons({ current }: { current: Current }): ReactNode {
             repeatable
             place="minute"
             order={{ type: 'extend-timebox', timeboxId, seconds }}
-            aria-label={`${sign}: ${asks}`}
+            aria-label={`${sign}: ${accessibleLabel}`}
           >
             {sign}
           </CommandButton>
@@ -160,8 +160,8 @@ export function MoreButtons({ current }: { current: Current }): ReactNode {
 }
 
 const minuteButtons = [
-  { seconds: -60, sign: '−1 min', asks: 'take off one minute' },
-  { seconds: 60, sign: '+1 min', asks: 'add one minute' },
+  { seconds: -60, sign: '−1 min', accessibleLabel: 'take off one minute' },
+  { seconds: 60, sign: '+1 min', accessibleLabel: 'add one minute' },
 ]
 
 /** Buttons to call on a person or lower their hand. */

@@ -27,13 +27,13 @@ export function ThumbBar(): ReactNode {
       </p>
       {round.open ? (
         <fieldset aria-labelledby="thumb-bar-title">
-          {thumbChoices.map(({ value, sign, word, asks }) => (
+          {thumbChoices.map(({ value, sign, word, accessibleLabel }) => (
             <button
               key={value}
               type="button"
               className="thumb"
               aria-pressed={own === value}
-              aria-label={asks}
+              aria-label={accessibleLabel}
               onClick={() => void run({ type: 'thumb', timeboxId, value }, 'thumbs')}
             >
               <span aria-hidden="true">{sign}</span>

@@ -38,14 +38,14 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
         className={open ? 'thumbs-row open needs-script' : 'thumbs-row needs-script'}
         aria-labelledby="thumbs-title"
       >
-        {thumbChoices.map(({ value, sign, word, asks }) => (
+        {thumbChoices.map(({ value, sign, word, accessibleLabel }) => (
           <button
             key={value}
             type="button"
             className={counts ? `thumb counted thumb-${value}` : 'thumb'}
             data-key={`thumb-${value}`}
             aria-pressed={own === value}
-            aria-label={counts ? `${asks}: ${counts[value]}` : asks}
+            aria-label={counts ? `${accessibleLabel}: ${counts[value]}` : accessibleLabel}
             aria-disabled={open ? undefined : true}
             onClick={() => void run({ type: 'thumb', timeboxId, value }, 'thumbs')}
           >

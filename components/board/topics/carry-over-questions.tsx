@@ -40,7 +40,7 @@ export function CarryOverQuestions({
           back.
         </p>
       )}
-      {waiting.map(({ boardId, topicId, title, details, anonymous, tells }, at) => (
+      {waiting.map(({ boardId, topicId, title, details, anonymous, revealsAuthor }, at) => (
         <div key={topicId} className="grid gap-3">
           <h3 dir="auto" className="wrap-anywhere text-lead">
             {title}
@@ -53,7 +53,7 @@ export function CarryOverQuestions({
           {anonymous ? (
             <p className="text-muted">
               You proposed this anonymously.
-              {tells ? (
+              {revealsAuthor ? (
                 <>
                   {' '}
                   To keep it that way, bring it back on <TextLink href={paths.board(slug)}>the board</TextLink>.
@@ -62,7 +62,7 @@ export function CarryOverQuestions({
             </p>
           ) : null}
           <div className="flex flex-wrap gap-3">
-            {tells ? null : (
+            {revealsAuthor ? null : (
               <AnswerForm token={token} action="bring" boardId={boardId} topicId={topicId} id={ids[at]}>
                 Bring it back<span className="sr-only">: {title}</span>
               </AnswerForm>

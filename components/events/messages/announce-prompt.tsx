@@ -10,42 +10,44 @@ import { subscriberCountText } from './announce-words.ts'
 export function AnnouncePrompt({
   eventId,
   timeZone,
-  standing,
+  announcement,
   children,
 }: {
   eventId: string
   timeZone: string
   /** The status of the invitation to subscribers. Null for people who cannot edit events. */
-  standing: AnnouncementState | null
+  announcement: AnnouncementState | null
   children: ReactNode
 }): ReactNode {
-  if (standing?.state === 'open' && standing.recipients > 0)
+  if (announcement?.state === 'open' && announcement.recipients > 0)
     return (
       <div className="grid justify-items-start gap-3">
         <p>
-          {standing.sendsAt
-            ? `We’ll invite subscribers on ${formatShortDay(standing.sendsAt, timeZone)}. You can also do it now.`
+          {announcement.sendsAt
+            ? `We’ll invite subscribers on ${formatShortDay(announcement.sendsAt, timeZone)}. You can also do it now.`
             : 'Your subscribers haven’t heard of this event yet.'}
         </p>
-        <ButtonLink href={paths.organizeAnnounce(eventId)} variant={standing.sendsAt ? 'secondary' : 'primary'}>
-          Invite {subscriberCountText(standing.recipients)}
+        <ButtonLink href={paths.organizeAnnounce(eventId)} variant={announcement.sendsAt ? 'secondary' : 'primary'}>
+          Invite {subscriberCountText(announcement.recipients)}
         </ButtonLink>
         <p className="text-fine text-muted">You’ll see the email first.</p>
       </div>
     )
   const statusText =
-    standing?.state !== 'sent'
+    announcement?.state !== 'sent'
       ? 'There are no subscribers to invite.'
-      : standing.finished
-        ? `Emailed to ${subscriberCountText(standing.mailed)}.`
+      : announcement.finished
+        ? `Emailed to ${subscriberCountText(announcement.mailed)}.`
         : 'We’re emailing subscribers now.'
   return (
     <>
       {children}
-      {standing?.state === 'sent' && standing.late > 0 ? (
-        <TextLink href={paths.organizeAnnounce(eventId)}>Invite {subscriberCountText(standing.late, 'new')}</TextLink>
+      {announcement?.state === 'sent' && announcement.late > 0 ? (
+        <TextLink href={paths.organizeAnnounce(eventId)}>
+          Invite {subscriberCountText(announcement.late, 'new')}
+        </TextLink>
       ) : null}
-      {standing ? (
+      {announcement ? (
         <p className="text-fine text-muted">
           {statusText}{' '}
           <TextLink href={paths.organizePost(eventId)} className="whitespace-nowrap">

@@ -32,7 +32,7 @@ function confirmExplanation(event: EventPageView, mode: string | null, plusOnes:
 /** What was typed into the RSVP form, line by line. */
 function summaryOf({
   event,
-  speaks,
+  mayActForGuest,
   name,
   email,
   mode,
@@ -42,12 +42,12 @@ function summaryOf({
   subscribe,
 }: RsvpLinkView): string[][] {
   return [
-    [speaks ? name : ''],
+    [mayActForGuest ? name : ''],
     [email],
     [event.pools && mode ? modeNames[mode] : ''],
     [plusOnes > 0 ? plusOnesLabel(plusOnes) : ''],
     ...(answers ?? []).map(({ question, answer }) => [question, answer]),
-    ['Topic:', (speaks && topic) || ''],
+    ['Topic:', (mayActForGuest && topic) || ''],
     [subscribe ? 'Invitations to future events' : ''],
   ].filter((parts) => parts.every(Boolean))
 }
@@ -122,7 +122,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
         {link.first && !signedInAs ? ' This also signs you in, so you can vote.' : null}
       </p>
       {losesTopic ? <p>The board is closed, so we can’t add your topic.</p> : null}
-      {link.speaks ? null : <SignInToEdit link={link} />}
+      {link.mayActForGuest ? null : <SignInToEdit link={link} />}
       <div className="group/details grid gap-2">
         <ul className="font-semibold wrap-anywhere group-has-open/details:hidden">
           {summaryOf(shown).map(([first, second]) => (
@@ -149,10 +149,10 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
               errors={draft?.failure.fields?.plusOnes}
             />
             <QuestionFields questions={link.event.questions} answers={link.answers ?? []} draft={draft} />
-            {link.speaks ? (
+            {link.mayActForGuest ? (
               <NameAndTopic link={link} draft={draft} board={board} topicLabel="What should we talk about?" />
             ) : null}
-            {link.speaks ? (
+            {link.mayActForGuest ? (
               <ShowNameCheckbox checked={draft?.values.named ? draft.values.named !== 'off' : link.named} />
             ) : null}
             {link.subscribe ? (

@@ -39,7 +39,7 @@ export function NameAndTopic({
 }): ReactNode {
   const fields = draft?.failure.fields
   const isHeld = link.state === 'to-approve' || (link.state === 'unconfirmed' && link.event.approves)
-  if (!link.speaks) return <SignInToEdit link={link} />
+  if (!link.mayActForGuest) return <SignInToEdit link={link} />
   return (
     <>
       {link.known ? null : (

@@ -81,7 +81,7 @@ export function RsvpLinkCard(props: RsvpLinkCardProps): ReactNode {
 
 function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
   const { token, link, done, changing, joinUrl, ticket } = props
-  if (changing && link.speaks)
+  if (changing && link.mayActForGuest)
     return (
       <RsvpActionForm token={token} action="change">
         <input type="hidden" name="id" value={props.changeId} />
@@ -158,7 +158,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
         <div className="mt-3 grid gap-5">
           <SeatSwitch token={token} event={link.event} />
           <RsvpDetailsForm {...props} />
-          {link.speaks ? (
+          {link.mayActForGuest ? (
             <ButtonLink href={`${paths.rsvp(token)}?change=1`} variant="secondary" wide>
               Change name or add a topic
             </ButtonLink>
@@ -201,7 +201,7 @@ function RsvpDetailsForm({ token, link, draft }: RsvpLinkCardProps): ReactNode {
   const currentPlusOnes = mine?.plusOnes ?? 0
   // A guest keeps their plus-ones, even if the organizer lowers the limit.
   const most = Math.max(plusOnes, currentPlusOnes)
-  if (most === 0 && questions.length === 0 && !link.speaks) return null
+  if (most === 0 && questions.length === 0 && !link.mayActForGuest) return null
   const named = draft?.values.named
   return (
     <RsvpActionForm token={token} action="save">
@@ -211,7 +211,7 @@ function RsvpDetailsForm({ token, link, draft }: RsvpLinkCardProps): ReactNode {
         errors={draft?.failure.fields?.plusOnes}
       />
       <QuestionFields questions={questions} answers={mine?.answers} draft={draft} />
-      {link.speaks ? <ShowNameCheckbox checked={named ? named !== 'off' : link.named} /> : null}
+      {link.mayActForGuest ? <ShowNameCheckbox checked={named ? named !== 'off' : link.named} /> : null}
       <SubmitButton variant="secondary" wide>
         Save
       </SubmitButton>

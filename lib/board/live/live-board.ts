@@ -34,7 +34,7 @@ export class LiveBoard {
   }
 
   /** Whether the database has, or may have, a newer state. */
-  get behind(): boolean {
+  get isStale(): boolean {
     return this.#stale || this.board === null || this.board.version < this.#wanted
   }
 
@@ -57,7 +57,7 @@ export class LiveBoard {
    * @param seen - the version that a client got from another process, whose notification may not have arrived yet
    */
   async ready(seen = 0): Promise<Board | null> {
-    const isOutdated = () => this.behind || (this.board?.version ?? 0) < seen
+    const isOutdated = () => this.isStale || (this.board?.version ?? 0) < seen
     // If a notification arrives during the read, reads again, up to three times.
     for (let tries = 0; isOutdated() && tries < 3; tries++) {
       this.#reading ??= this.#read().finally(() => {

@@ -245,11 +245,11 @@ export class Room {
   }
 
   #catchUpSoon(): void {
-    if (this.live.behind) this.#after('read', readDelayMs, () => this.#catchUp())
+    if (this.live.isStale) this.#after('read', readDelayMs, () => this.#catchUp())
   }
 
   #catchUp(): void {
-    if (!this.live.behind) return
+    if (!this.live.isStale) return
     this.live.ready().then(
       (board) => {
         if (!board) for (const reader of [...this.readers.keys()]) this.dismiss(reader, 'gone')

@@ -64,14 +64,13 @@ async function moveOffer(actor: Actor, seen: SeenOffer, planOf: (offer: Offer) =
     if (offer.email !== read.email || !events.has(offer.eventId)) return offerChanged('changed this offer')
     const to = events.get(plan.eventId)
     if (plan.eventId && !to) return noSuchOfferEvent()
-    if (mayActForGuest && person?.removedAt)
-      return fail('conflict', 'removed', 'That person is blocked. Unblock them first.')
+    if (speaks && person?.removedAt) return fail('conflict', 'removed', 'That person is blocked. Unblock them first.')
     const saved = await savePlan(tx, actor, offer, plan, seen)
     if (!saved.ok || !person) return saved
     const from = events.get(eventIdOfTalk(offer))
     if (from && !(await listTalks(tx, from.event.id)).some(({ speaker }) => speaker.id === person.id))
       await revokeRole(tx, actor, from, person, 'speaker')
-    if (mayActForGuest && to) {
+    if (speaks && to) {
       await giveRole(tx, actor, to, person, 'speaker')
       await seatSpeaker(tx, to, person)
     }

@@ -77,7 +77,7 @@ it('carries a topic over under their name with Yes, or anonymously if it was, an
 
 it('does not carry an anonymous topic over if joining with it would reveal its author, and says so before', async () => {
   const { event, ana, answer, asked, here, tea, naps } = await anaComes()
-  const tells = async () => (await asked()).waiting.map(({ title, tells: shows }) => [title, shows])
+  const tells = async () => (await asked()).waiting.map(({ title, revealsAuthor: shows }) => [title, shows])
   expect(await tells()).toEqual([
     ['Tea', false],
     ['Naps', true],

@@ -41,32 +41,32 @@ const shown = (change: object, changing = false) =>
 
 it('asks for name and topic only if the link may change them, else for sign-in', () => {
   for (const html of [
-    shown({ speaks: false }),
-    shown({ speaks: false }, true),
-    shown({ speaks: false, state: 'unconfirmed', topic: 'Tea' }),
+    shown({ mayActForGuest: false }),
+    shown({ mayActForGuest: false }, true),
+    shown({ mayActForGuest: false, state: 'unconfirmed', topic: 'Tea' }),
   ]) {
     expect(html).not.toMatch(/name="(?:name|topic)"|Change name/)
     expect(html).toMatch(/<bdi>Ana<\/bdi>.*href="\/sign-in\?to=[^"]*chat.*Sign in to edit/s)
   }
-  expect(shown({ speaks: false, state: 'unconfirmed', topic: 'Tea' })).toMatch(
+  expect(shown({ mayActForGuest: false, state: 'unconfirmed', topic: 'Tea' })).toMatch(
     /<q dir="auto">Tea<\/q>.*Not posted yet.*Sign in to post it.*Confirm</s,
   )
-  expect(shown({ speaks: true })).toContain('Change name')
-  expect(shown({ speaks: true, state: 'unconfirmed' })).toMatch(/name="name".*name="topic"/s)
-  expect(shown({ speaks: true }, true)).not.toContain('Sign in to edit')
+  expect(shown({ mayActForGuest: true })).toContain('Change name')
+  expect(shown({ mayActForGuest: true, state: 'unconfirmed' })).toMatch(/name="name".*name="topic"/s)
+  expect(shown({ mayActForGuest: true }, true)).not.toContain('Sign in to edit')
 })
 
 const nameBox = (html: string) => /<input type="checkbox"[^>]*name="named"[^>]*>/.exec(html)?.[0]
 
 it('lets guests choose whether the event’s page shows their name, unless the link may not change it', () => {
   for (const state of ['unconfirmed', 'going', 'waitlisted']) {
-    expect(shown({ speaks: false, state })).not.toContain('Show my name')
-    expect(nameBox(shown({ speaks: true, state, named: false }))).not.toMatch(/ checked|^$/)
-    expect(nameBox(shown({ speaks: true, state, named: true }))).toContain(' checked')
+    expect(shown({ mayActForGuest: false, state })).not.toContain('Show my name')
+    expect(nameBox(shown({ mayActForGuest: true, state, named: false }))).not.toMatch(/ checked|^$/)
+    expect(nameBox(shown({ mayActForGuest: true, state, named: true }))).toContain(' checked')
   }
-  expect(shown({ speaks: true, state: 'cancelled', undo: { from: 'seat', seat: true, roles: [] } })).not.toContain(
-    'Show my name',
-  )
+  expect(
+    shown({ mayActForGuest: true, state: 'cancelled', undo: { from: 'seat', seat: true, roles: [] } }),
+  ).not.toContain('Show my name')
 })
 
 it('says which roles someone gives up, also when it asks “Still coming?”', () => {
@@ -79,7 +79,7 @@ it('says which roles someone gives up, also when it asks “Still coming?”', (
 it('gives the deadline of an offered seat in the event’s time zone and the guest’s', () => {
   const offered = { offeredUntil: '2026-12-11T04:00:00Z', plusOnes: 0, wanted: null }
   const offer = {
-    speaks: false,
+    mayActForGuest: false,
     state: 'waitlisted',
     event: { ...event, timeZone: 'America/Los_Angeles', mine: offered },
   }
@@ -100,14 +100,15 @@ it('gives the deadline of an offered seat in the event’s time zone and the gue
 it('says so if the seats that someone chose are taken, before they confirm', () => {
   const taken = { capacity: 1, going: 1, waiting: 0, offered: 0 }
   const pools = { 'in-person': taken, online: { ...taken, going: 0 } }
-  const confirming = (mode: string) => shown({ speaks: true, state: 'unconfirmed', mode, event: { ...event, pools } })
+  const confirming = (mode: string) =>
+    shown({ mayActForGuest: true, state: 'unconfirmed', mode, event: { ...event, pools } })
   expect(confirming('in-person')).toContain('All in-person seats are taken. Confirm to join the waitlist')
   expect(confirming('online')).toContain('Confirm to save your seat.')
 })
 
 it('lets people decline an offered seat right below the button that accepts it', () => {
   const offered = { offeredUntil: '2026-12-11T04:00:00Z', plusOnes: 0, wanted: null }
-  const at = { speaks: true, state: 'offered', event: { ...event, timeZone: 'UTC', mine: offered } }
+  const at = { mayActForGuest: true, state: 'offered', event: { ...event, timeZone: 'UTC', mine: offered } }
   expect(shown(at)).toMatch(/Accept the seat.*I can’t make it.*Show my name/s)
   const switching = { ...at, state: 'going', event: { ...at.event, mine: { ...offered, wanted: 'online' } } }
   expect(shown(switching)).toMatch(/Accept the seat.*Show my name.*I can’t make it/s)
@@ -128,7 +129,7 @@ it('asks before it releases a seat that others wait for', () => {
 
 it('unfolds the details before Confirm only if something is missing', () => {
   const questions = [{ text: 'Lunch?', choices: ['Soup'], formerTexts: [], withdrawn: false }]
-  const request = { state: 'unconfirmed', speaks: true, answers: [], event: { ...event, questions } }
+  const request = { state: 'unconfirmed', mayActForGuest: true, answers: [], event: { ...event, questions } }
   const isOpen = (change: object) => /<details[^>]* open/.test(shown({ ...request, ...change }))
   expect(isOpen({})).toBe(false)
   for (const change of [{ name: '' }, { answers: null }, { answers: [{ question: 'Lunch?', answer: 'Fish' }] }])
