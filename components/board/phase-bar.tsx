@@ -80,7 +80,7 @@ function NextPhase({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
   const to = phase === 'collecting' ? 'voting' : 'discussing'
   return (
     <div className="phase-next">
-      <CommandButton once place="phase" order={{ type: 'set-phase', phase: to, from }}>
+      <CommandButton once place="phase" command={{ type: 'set-phase', phase: to, from }}>
         {to === 'voting' ? 'Start voting' : 'Start the discussion'}
       </CommandButton>
       <p className="phase-advice">
@@ -136,7 +136,7 @@ function useCloseBoard(): () => void {
       kind: 'confirm',
       title: 'Close this board?',
       text: `${early()}${running}This ends the discussion and starts the closing round: everyone can add one takeaway. We’ll draft the notes. A moderator can reopen the board later.`,
-      choices: [{ yes: 'Close board', order: { type: 'set-phase', phase: 'closed', from } }],
+      choices: [{ yes: 'Close board', command: { type: 'set-phase', phase: 'closed', from } }],
       place: 'phase',
     })
 }

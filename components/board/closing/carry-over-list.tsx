@@ -44,7 +44,7 @@ export function CarryOverList(): ReactNode {
               size="small"
               variant="secondary"
               place="stayed"
-              order={{ type: 'drop-topic', topicId: null }}
+              command={{ type: 'drop-topic', topicId: null }}
             >
               Drop all
             </CommandButton>
@@ -54,7 +54,7 @@ export function CarryOverList(): ReactNode {
               size="small"
               variant="secondary"
               place="stayed"
-              order={{ type: 'carry-topic', topicId: null }}
+              command={{ type: 'carry-topic', topicId: null }}
             >
               Carry all over
             </CommandButton>
@@ -89,7 +89,7 @@ function CarryOverItem({ topic: { id: topicId, title, dropped, votes, hidden } }
         variant={dropped ? 'secondary' : 'quiet'}
         className="needs-script"
         place={place}
-        order={{ type: dropped ? 'carry-topic' : 'drop-topic', topicId }}
+        command={{ type: dropped ? 'carry-topic' : 'drop-topic', topicId }}
         aria-label={dropped ? `Carry over ${title}` : `Drop ${title}`}
       >
         {dropped ? 'Carry over' : 'Drop'}

@@ -107,7 +107,7 @@ function Takeaway({
           {own && !hidden ? (
             <>
               {children}
-              <CommandButton size="small" variant="quiet" place={place} order={{ type: 'remove-takeaway' }}>
+              <CommandButton size="small" variant="quiet" place={place} command={{ type: 'remove-takeaway' }}>
                 Take back
               </CommandButton>
             </>

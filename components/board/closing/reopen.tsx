@@ -20,7 +20,7 @@ export function ReopenButton({ className, until }: { className?: string; until?:
         variant="secondary"
         className="needs-script"
         place="reopen"
-        order={{ type: 'reopen' }}
+        command={{ type: 'reopen' }}
       >
         Reopen the board
       </CommandButton>

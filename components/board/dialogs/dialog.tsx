@@ -146,13 +146,13 @@ function Content({ dialog, close }: { dialog: DialogKind; close: () => void }): 
         <>
           <p>{dialog.text}</p>
           <div className="flex flex-wrap gap-3">
-            {dialog.choices.map(({ yes, order }) => (
+            {dialog.choices.map(({ yes, command }) => (
               <Button
                 key={yes}
                 variant="danger"
                 onClick={() => {
                   close()
-                  void run(order, dialog.place)
+                  void run(command, dialog.place)
                 }}
               >
                 {yes}

@@ -54,11 +54,11 @@ export function Invite({ address, slug }: { address: string; slug: string }): Re
       </div>
       {moderator ? (
         <div className="flex flex-wrap gap-3">
-          <CommandButton variant="secondary" place="invite" order={{ type: locked ? 'unlock-board' : 'lock-board' }}>
+          <CommandButton variant="secondary" place="invite" command={{ type: locked ? 'unlock-board' : 'lock-board' }}>
             {locked ? 'Unlock board' : 'Lock board'}
           </CommandButton>
           {code ? (
-            <CommandButton variant="secondary" place="invite" order={{ type: 'renew-code' }}>
+            <CommandButton variant="secondary" place="invite" command={{ type: 'renew-code' }}>
               Change code
             </CommandButton>
           ) : null}

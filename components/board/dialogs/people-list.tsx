@@ -64,7 +64,7 @@ function PersonActions({
   const keepsContent = useBoard(({ view }) => view.settings.chathamHouse)
   const openDialog = useDialog()
   if (!may) return null
-  const order = { type: 'remove-participant', participantId: id } as const
+  const command = { type: 'remove-participant', participantId: id } as const
   const remove = () =>
     openDialog({
       kind: 'confirm',
@@ -75,8 +75,10 @@ function PersonActions({
           : 'Their topics and notes stay unless you remove those too. Anonymous topics always stay.'
       } You can let them back in.`,
       choices: [
-        { yes: 'Remove', order },
-        ...(keepsContent ? [] : [{ yes: 'Remove with topics and notes', order: { ...order, words: true as const } }]),
+        { yes: 'Remove', command },
+        ...(keepsContent
+          ? []
+          : [{ yes: 'Remove with topics and notes', command: { ...command, words: true as const } }]),
       ],
       place: 'board',
     })
@@ -85,7 +87,7 @@ function PersonActions({
       kind: 'confirm',
       title: 'Step down as a moderator?',
       text: 'You can’t run this board anymore. Another moderator can add you back.',
-      choices: [{ yes: 'Step down', order: { type: 'end-moderator', participantId: id } }],
+      choices: [{ yes: 'Step down', command: { type: 'end-moderator', participantId: id } }],
       place: 'board',
     })
   return (
@@ -99,7 +101,7 @@ function PersonActions({
           size="small"
           variant="secondary"
           place="people"
-          order={{ type: 'end-moderator', participantId: id }}
+          command={{ type: 'end-moderator', participantId: id }}
           aria-label={`Remove ${name} as moderator`}
         >
           Remove as moderator
@@ -109,7 +111,7 @@ function PersonActions({
           size="small"
           variant="secondary"
           place="people"
-          order={{ type: 'make-moderator', participantId: id }}
+          command={{ type: 'make-moderator', participantId: id }}
           aria-label={`Make moderator: ${name}`}
         >
           Make moderator
@@ -143,7 +145,7 @@ function RemovedPeople(): ReactNode {
                 size="small"
                 variant="secondary"
                 place="people"
-                order={{ type: 'readmit-participant', participantId: person.id }}
+                command={{ type: 'readmit-participant', participantId: person.id }}
                 aria-label={`Let ${person.name} back in`}
               >
                 Let back in

@@ -14,7 +14,7 @@ export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
   const opener = useRef<Element | null>(null)
   const open = useCallback(
     (dialog: DialogKind) => {
-      const asked = dialog.kind === 'confirm' ? dialog.choices[0]?.order : undefined
+      const asked = dialog.kind === 'confirm' ? dialog.choices[0]?.command : undefined
       // The command would be refused, so show the reason instead of asking for confirmation.
       if (dialog.kind === 'confirm' && asked && !takes(asked)) {
         void run(asked, dialog.askedAt ?? dialog.place)

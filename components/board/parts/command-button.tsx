@@ -31,13 +31,13 @@ function matchesDraft(command: BoardCommand, draft: CommandDraft): boolean {
  * after each click.
  */
 export function CommandButton({
-  order: draft,
+  command: draft,
   place,
   once = false,
   repeatable = false,
   children,
   ...rest
-}: { order: CommandDraft; place: string; once?: boolean; repeatable?: boolean } & Omit<
+}: { command: CommandDraft; place: string; once?: boolean; repeatable?: boolean } & Omit<
   ComponentProps<typeof Button>,
   'onClick'
 >): ReactNode {

@@ -22,7 +22,7 @@ export type DialogKind =
       kind: 'confirm'
       title: string
       text: string
-      choices: { yes: string; order: CommandDraft }[]
+      choices: { yes: string; command: CommandDraft }[]
       /** Where a refusal is shown. If the command is refused before the dialog opens, `askedAt` is used instead. */
       place: string
       askedAt?: string

@@ -28,7 +28,7 @@ export function HideButton({
       size="small"
       variant="secondary"
       place={place}
-      order={{ type: hidden ? 'restore' : 'hide', what, targetId }}
+      command={{ type: hidden ? 'restore' : 'hide', what, targetId }}
       aria-label={`${word} ${name}`}
     >
       {word}

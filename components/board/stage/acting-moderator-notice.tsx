@@ -34,7 +34,7 @@ export function ActingModeratorNotice(): ReactNode {
             : ''}
       </p>
       {away && may ? (
-        <CommandButton size="small" className="needs-script" place="stand-in" order={{ type: 'take-over' }}>
+        <CommandButton size="small" className="needs-script" place="stand-in" command={{ type: 'take-over' }}>
           Take over as moderator
         </CommandButton>
       ) : null}

@@ -41,11 +41,11 @@ export function MainButtons({ current }: { current: Current }): ReactNode {
           data-key="go"
           place="clock"
           aria-disabled={over || undefined}
-          order={{ type: paused ? 'resume-timebox' : 'pause-timebox', timeboxId }}
+          command={{ type: paused ? 'resume-timebox' : 'pause-timebox', timeboxId }}
         >
           {paused ? 'Resume' : 'Pause'}
         </CommandButton>
-        <CommandButton data-key="next" place="next" order={{ type: 'finish-topic', timeboxId }}>
+        <CommandButton data-key="next" place="next" command={{ type: 'finish-topic', timeboxId }}>
           {next}
         </CommandButton>
       </div>
@@ -66,12 +66,12 @@ function DecisionButtons({ current }: { current: Current }): ReactNode {
         variant="secondary"
         data-key="continue"
         place="clock"
-        order={{ type: 'continue-topic', timeboxId }}
+        command={{ type: 'continue-topic', timeboxId }}
       >
         Add {lengthText(more)}
       </CommandButton>
       {isCountingDown ? (
-        <CommandButton variant="secondary" data-key="hold" place="clock" order={{ type: 'hold-outcome', timeboxId }}>
+        <CommandButton variant="secondary" data-key="hold" place="clock" command={{ type: 'hold-outcome', timeboxId }}>
           Stop countdown
         </CommandButton>
       ) : null}
@@ -92,7 +92,7 @@ function NextSpeaker({ topicId }: { topicId: Id }): ReactNode {
       data-key="floor"
       place="hands"
       once
-      order={{ type: 'call-on', topicId, participantId: next?.id ?? null }}
+      command={{ type: 'call-on', topicId, participantId: next?.id ?? null }}
       aria-label={who && `${word}: ${who.name}`}
       aria-disabled={!who || undefined}
     >
@@ -130,13 +130,13 @@ export function MoreButtons({ current }: { current: Current }): ReactNode {
             data-key={seconds > 0 ? 'minute-more' : 'minute-less'}
             repeatable
             place="minute"
-            order={{ type: 'extend-timebox', timeboxId, seconds }}
+            command={{ type: 'extend-timebox', timeboxId, seconds }}
             aria-label={`${sign}: ${accessibleLabel}`}
           >
             {sign}
           </CommandButton>
         ))}
-        <CommandButton {...timed} data-key="end" place="next" order={{ type: 'end-timebox', timeboxId }}>
+        <CommandButton {...timed} data-key="end" place="next" command={{ type: 'end-timebox', timeboxId }}>
           Start thumb vote
         </CommandButton>
         {moderator ? (
@@ -144,7 +144,7 @@ export function MoreButtons({ current }: { current: Current }): ReactNode {
             {...quiet}
             data-key="park"
             place="next"
-            order={{ type: 'park-topic', topicId }}
+            command={{ type: 'park-topic', topicId }}
             aria-label="Park this topic. You can bring it back later."
           >
             Park
@@ -171,14 +171,14 @@ export function RaisedHandButtons({ topicId, person }: { topicId: Id; person: Pe
   const look = { size: 'small', variant: 'quiet', place: 'hands' } as const
   return (
     <>
-      <CommandButton {...look} order={{ type: 'call-on', topicId, participantId }} aria-label={`Call on ${name}`}>
+      <CommandButton {...look} command={{ type: 'call-on', topicId, participantId }} aria-label={`Call on ${name}`}>
         <PersonName person={person} />
       </CommandButton>
       <PersonStatus id={participantId} />
       <CommandButton
         {...look}
         className="hand-lower needs-script"
-        order={{ type: 'lower-hand', topicId, participantId }}
+        command={{ type: 'lower-hand', topicId, participantId }}
         aria-label={`Lower ${name}’s hand`}
       >
         <Icon of={X} />
@@ -198,7 +198,7 @@ export function StartButtons({ topicId }: { topicId: Id | undefined }): ReactNod
           <div className="hand-bar needs-script">
             <RefusalMessage place={place} />
             <div className="bar-row bar-thirds">
-              <CommandButton className="start" data-key="go" place={place} order={{ type: 'start-topic', topicId }}>
+              <CommandButton className="start" data-key="go" place={place} command={{ type: 'start-topic', topicId }}>
                 Start ({lengthText(seconds)})
               </CommandButton>
             </div>

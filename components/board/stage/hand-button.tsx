@@ -31,7 +31,7 @@ export function HandButton({ topicId, variant }: { topicId: Id; variant: 'second
       className={up ? 'hand up' : 'hand'}
       data-key="hand"
       place="hands"
-      order={{ type: up ? 'lower-hand' : 'raise-hand', topicId, participantId: me }}
+      command={{ type: up ? 'lower-hand' : 'raise-hand', topicId, participantId: me }}
     >
       <Icon of={Hand} />
       {up ? 'Lower hand' : 'Raise hand'}

@@ -41,7 +41,7 @@ export function PhaseTimerMenu(): ReactNode {
         {running ? 'Change timer…' : 'Set a timer…'}
       </Button>
       {running ? (
-        <CommandButton size="small" variant="quiet" place="phase" order={{ type: 'stop-clock', clockId: running }}>
+        <CommandButton size="small" variant="quiet" place="phase" command={{ type: 'stop-clock', clockId: running }}>
           Stop timer
         </CommandButton>
       ) : null}

@@ -41,7 +41,7 @@ function RaiseForm({ topicId }: { topicId: Id }): ReactNode {
         variant="secondary"
         place="hands"
         aria-disabled={!id || undefined}
-        order={{ type: 'raise-hand', topicId, participantId: id }}
+        command={{ type: 'raise-hand', topicId, participantId: id }}
       >
         Raise
       </CommandButton>

@@ -20,7 +20,7 @@ export function UndoButton({
       variant={variant}
       data-key="undo"
       place="undo"
-      order={{ type: 'undo', actId }}
+      command={{ type: 'undo', actId }}
       aria-label={`Undo: ${text}`}
     >
       Undo

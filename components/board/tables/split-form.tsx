@@ -48,7 +48,7 @@ export function SplitTablesForm({ slug, address }: { slug: string; address: stri
         <CommandButton
           place="split"
           aria-disabled={count === tables || undefined}
-          order={{ type: 'set-tables', count }}
+          command={{ type: 'set-tables', count }}
         >
           {count === 1 ? 'Go back to one table' : `Split into ${count} tables`}
         </CommandButton>

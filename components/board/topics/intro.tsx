@@ -42,7 +42,7 @@ export function IntroButton({ topic }: { topic: TopicView }): ReactNode {
       variant="quiet"
       className="needs-script"
       place={`topic ${topicId}`}
-      order={{ type: mine ? 'withdraw-intro' : 'offer-intro', topicId }}
+      command={{ type: mine ? 'withdraw-intro' : 'offer-intro', topicId }}
       aria-label={mine ? `Don’t introduce ${title}` : `Introduce ${title}`}
     >
       {mine ? 'Don’t introduce' : 'Introduce'}

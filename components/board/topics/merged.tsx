@@ -39,7 +39,7 @@ export function MergedTopics({
                 variant="quiet"
                 className="needs-script"
                 place={`topic ${intoId}`}
-                order={{ type: 'unmerge-topic', topicId: id }}
+                command={{ type: 'unmerge-topic', topicId: id }}
                 aria-label={`Unmerge ${title}`}
               >
                 Unmerge

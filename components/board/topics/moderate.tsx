@@ -86,7 +86,7 @@ function OpenTopicMenuItems({ topic: { id: topicId, title } }: { topic: TopicVie
         size="small"
         variant="secondary"
         place={`topic ${topicId}`}
-        order={{ type: 'park-topic', topicId }}
+        command={{ type: 'park-topic', topicId }}
         aria-label={`Park ${title}`}
       >
         Park
@@ -113,7 +113,7 @@ export function UnparkButton({ topic: { id: topicId, title } }: { topic: TopicVi
       variant="secondary"
       className="needs-script"
       place={`topic ${topicId}`}
-      order={{ type: 'unpark-topic', topicId }}
+      command={{ type: 'unpark-topic', topicId }}
       aria-label={`Put ${title} back among the topics`}
     >
       Back to the list

@@ -52,7 +52,7 @@ export function RemoveTopicButton({
           kind: 'confirm',
           title: mine ? 'Withdraw your topic?' : 'Remove this topic?',
           text: `“${bidiIsolate(title)}” comes off the board. Everyone who voted for it gets their vote back.`,
-          choices: [{ yes: word, order: { type: mine ? 'withdraw-topic' : 'remove-topic', topicId } }],
+          choices: [{ yes: word, command: { type: mine ? 'withdraw-topic' : 'remove-topic', topicId } }],
           place: `topic ${topicId}`,
         })
       }

@@ -38,7 +38,7 @@ export function RemoveLineButton({ line, mine, author }: { line: LineView; mine:
         kind: 'confirm',
         title: 'Remove this note?',
         text,
-        choices: [{ yes: 'Remove note', order: command }],
+        choices: [{ yes: 'Remove note', command }],
         place,
       })
       return

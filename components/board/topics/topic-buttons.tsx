@@ -24,7 +24,7 @@ export function TopicButtons({ topic }: { topic: TopicView }): ReactNode {
           variant="secondary"
           data-home="stage"
           place={`topic ${topicId}`}
-          order={{ type: 'start-topic', topicId }}
+          command={{ type: 'start-topic', topicId }}
           aria-label={`Start discussing ${title}`}
         >
           Start

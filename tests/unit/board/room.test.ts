@@ -13,7 +13,7 @@ afterEach(() => vi.useRealTimers())
 /** A room that has this board as its latest state, and so never reads the database. */
 function roomWith(board: Board): Room {
   const room = new Room('board', new Presence())
-  vi.spyOn(room.live, 'behind', 'get').mockReturnValue(false)
+  vi.spyOn(room.live, 'isStale', 'get').mockReturnValue(false)
   room.live.accept(board)
   return room
 }

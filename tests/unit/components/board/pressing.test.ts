@@ -34,7 +34,7 @@ const nameOf = ({ 'aria-label': label, children }: Props): string =>
     .filter((part) => typeof part === 'string')
     .join('')
 
-type UnderWay = { order: CommandDraft; place: string }[]
+type UnderWay = { command: CommandDraft; place: string }[]
 
 function Page({
   underWay,
@@ -47,8 +47,8 @@ function Page({
 }) {
   const live = useBoardLive()
   met(live)
-  const pending = underWay.map(({ order, place }, at) => ({
-    ...{ command: { id: `c${at}`, ...order } as BoardCommand, place },
+  const pending = underWay.map(({ command, place }, at) => ({
+    ...{ command: { id: `c${at}`, ...command } as BoardCommand, place },
     ...{ state: 'sending' as const, version: null },
   }))
   if (pending.length > 0) live.store.setPending(pending, false)
@@ -135,16 +135,16 @@ it('shows progress on the pressed button only, not on others at the same place',
     ...underWay: UnderWay
   ) => inHands(who, board, part, props, underWay).busy()
   const three = act(withTopics(), site, { type: 'join', participantId: 'cy', personId: 'person-cy', name: 'Cy' })
-  const make = { order: { type: 'make-moderator' as const, participantId: 'bo' }, place: 'people' }
+  const make = { command: { type: 'make-moderator' as const, participantId: 'bo' }, place: 'people' }
   expect(busy('mo', three, [PeopleList, { close: () => undefined }], make)).toEqual(['Make moderator: Bo'])
-  const call = { order: { type: 'call-on' as const, topicId: 'tea', participantId: 'bo' }, place: 'hands' }
+  const call = { command: { type: 'call-on' as const, topicId: 'tea', participantId: 'bo' }, place: 'hands' }
   expect(busy('mo', talking, [Stage, {}], call)).toEqual(['Call on Bo'])
   const go = {
-    order: { type: 'set-phase' as const, from: 'voting' as const, phase: 'discussing' as const },
+    command: { type: 'set-phase' as const, from: 'voting' as const, phase: 'discussing' as const },
     place: 'phase',
   }
   expect(busy('mo', voting, [PhaseBar, {}], go)).toEqual(['Discussing'])
-  const park = { order: { type: 'park-topic' as const, topicId: 'tea' }, place: 'topic tea' }
+  const park = { command: { type: 'park-topic' as const, topicId: 'tea' }, place: 'topic tea' }
   expect(busy('mo', voting, [VoteButton, tea], park)).toEqual([])
 })
 
@@ -155,7 +155,7 @@ it('names what was shown when it was pressed: the timebox, the topic, or the pha
   const speakers = inHands('mo', talking, Stage, {})
   speakers.click('Next speaker: Ana', 1)
   expect(speakers.sent()).toMatchObject([{ type: 'call-on', topicId: 'tea' }])
-  const go = { order: { type: 'set-phase' as const, phase: 'discussing' as const }, place: 'phase' }
+  const go = { command: { type: 'set-phase' as const, phase: 'discussing' as const }, place: 'phase' }
   const phases = inHands('mo', voting, PhaseBar, {}, [go])
   phases.click('Collecting', 1)
   expect(phases.sent().at(-1)).toEqual({ type: 'set-phase', phase: 'collecting', from: 'discussing' })
