@@ -55,7 +55,7 @@ export async function ensureNextMeeting(now: Date = new Date()): Promise<void> {
     const going = guestsOf(guests, meetings.length)
     await addGuests(tx, next, going)
     for (const [at, event] of added.entries()) await addGuests(tx, event, guests.slice(at, 6 - 2 * at))
-    await runOnBoard(tx, next.id, [], (ledger) => fillBoard(ledger, going))
+    await runOnBoard(tx, next.id, [], (batch) => fillBoard(batch, going))
   })
 }
 
@@ -98,14 +98,14 @@ async function startSeries(tx: Tx, soonest: Date): Promise<Series> {
 }
 
 /** Adds the sample's topics and a few early votes, as regular board commands. */
-function fillBoard(ledger: CommandBatch, members: readonly Member[]): void {
+function fillBoard(batch: CommandBatch, members: readonly Member[]): void {
   const ids = topics.map((topic, at) => {
     const member = members[at % members.length]
-    return member && runAs(ledger, member, { type: 'propose', ...topic })
+    return member && runAs(batch, member, { type: 'propose', ...topic })
   })
-  const { votesEach } = ledger.board.settings
-  if (!ledger.board.voting) return
+  const { votesEach } = batch.board.settings
+  if (!batch.board.voting) return
   for (const [at, member] of members.entries())
     for (const topic of earlyVotes[at]?.slice(0, votesEach) ?? [])
-      runAs(ledger, member, { type: 'vote', topicId: ids[topic] })
+      runAs(batch, member, { type: 'vote', topicId: ids[topic] })
 }

@@ -12,13 +12,13 @@ export type Member = { id: string; name: string; moderates?: boolean }
 
 /** Sends a regular board command as a sample person, and returns its id. Throws if the board refuses it. */
 export function runAs(
-  ledger: CommandBatch,
+  batch: CommandBatch,
   { id: personId, name, moderates = false }: Member,
   command: object,
 ): string {
   const id = newId()
   const who = { personId, name, nameHidden: false, organizer: false, moderator: moderates, going: true }
-  const done = ledger.command(boardCommand.parse({ id, ...command }), who, { sessionId: null, guest: null })
+  const done = batch.command(boardCommand.parse({ id, ...command }), who, { sessionId: null, guest: null })
   if (!done.ok) throw new Error(`The board refused a command of the sample data: ${done.failure.code}`)
   return id
 }
@@ -60,11 +60,11 @@ export class SimulatedBoard {
 
   /** Runs a command like `runAs`, at the simulated time. */
   run(member: Member, command: object): string {
-    const ledger = new CommandBatch(this.#id, { board: this.#board, status: 'published', now: this.#now }, new Map())
-    ledger.setSources(this.#sources)
-    const id = runAs(ledger, member, command)
-    this.#board = ledger.board
-    this.#entries.push(...ledger.entries)
+    const batch = new CommandBatch(this.#id, { board: this.#board, status: 'published', now: this.#now }, new Map())
+    batch.setSources(this.#sources)
+    const id = runAs(batch, member, command)
+    this.#board = batch.board
+    this.#entries.push(...batch.entries)
     return id
   }
 

@@ -21,17 +21,17 @@ export function findRunningSite(port: number): RunningSite | null {
 export function registerRunningSite(port: number, build: string): () => void {
   // The variable may be inherited from another command, such as `npm test`, whose supervisor would restart that
   // command.
-  const keeper = Number(process.env.QUORUM_KEEPER) === process.ppid ? process.ppid : 0
+  const supervisor = Number(process.env.QUORUM_KEEPER) === process.ppid ? process.ppid : 0
   const site: RunningSite = {
     signature: processSignature(process.pid),
-    keeper: keeper ? processSignature(keeper) : null,
+    keeper: supervisor ? processSignature(supervisor) : null,
     build,
   }
   const file = fileOf(port)
   mkdirSync(dataFolder(modeOf(process.env)), { recursive: true })
   writeFileSync(`${file}.${process.pid}`, JSON.stringify(site))
   renameSync(`${file}.${process.pid}`, file)
-  if (keeper) recordSiteForCommands(site.signature, port)
+  if (supervisor) recordSiteForCommands(site.signature, port)
   return () => {
     if (findRunningSite(port)?.signature === site.signature) rmSync(file, { force: true })
   }
