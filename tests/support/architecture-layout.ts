@@ -82,7 +82,7 @@ export const kernel =
 
 /** The part of the kernel that also runs in browsers: no clock, no IO. */
 export const browserKernel =
-  /^lib\/(?:result|ids|dates|date-format|zone-places|paths|html|wording|text|slugs|tracking|auth\/actor|markdown\/(?:addresses|as-typed|comments|escape|excerpt|footnotes|headings|limits|links|mail-html|pieces|plain|render|wiki)|http\/(?:handler\/operation|themes))\.ts$/
+  /^lib\/(?:result|ids|dates|date-format|zone-places|paths|html|wording|text|slugs|tracking|auth\/actor|markdown\/(?:as-typed|comments|escape|excerpt|footnotes|headings|limits|links|mail-html|plain-text|render|segments|urls|wiki)|http\/(?:handler\/operation|themes))\.ts$/
 
 /**
  * Files of domains that all domains may use: the mail outbox, and the search SQL for pg_trgm. Sending and mail queries are

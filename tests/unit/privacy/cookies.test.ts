@@ -9,7 +9,7 @@ it('the privacy page lists every cookie that the code sets', () => {
     for (const [, given = ''] of text.matchAll(/(?:setCookie|jar\.set)\(\s*([^,]+),/g)) {
       const literal = /^(?:cookieName\()?'([\w-]+)'/.exec(given)?.[1]
       if (literal) named.add(literal)
-      else if (given.startsWith('cookieOf(')) named.add('guest')
+      else if (given.startsWith('cookieNameOf(')) named.add('guest')
       else if (given.startsWith('`seat-')) named.add('seat')
       else if (given === 'name') named.add(/const name = '([\w-]+)'/.exec(text)?.[1] ?? `unknown in ${path}`)
       else if (!given.startsWith('name: ')) named.add(`unknown in ${path}: ${given}`)
