@@ -1,7 +1,7 @@
 // The parameters that social networks, ads and newsletters add to links. `url_key` in prisma/sql/links.sql ignores the first two
 // groups; a test compares them. Stored keys depend on it, so a change to these needs a migration.
 
-/** Patterns of parameter names, by where they are known to be only for tracking. */
+/** Patterns of tracking parameters, grouped by the sites on which they can be removed safely. */
 export const trackingNames = {
   anySite:
     'utm_.*|(?:fb|g|d|ms|tw|tt|y)cli?k?id|[gw]braid|mc_[ce]id|_hs(?:enc|mi)|_g[al]|igsh(?:id)?|mkt_tok|ref_src|li_fat_id',

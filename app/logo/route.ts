@@ -16,7 +16,7 @@ export async function GET(request: Request): Promise<Response> {
     const { searchParams } = new URL(request.url)
     const kind = copyKinds.find((name) => name === searchParams.get('as'))
     const { bytes, type } = kind ? await copyPicture(logo.bytes, kind) : logo
-    const caching = searchParams.get('v') === String(logo.version) ? 'forever' : 'asked'
+    const caching = searchParams.get('v') === String(logo.version) ? 'forever' : 'revalidate'
     return fileResponse(request, { bytes, type, version: `${kind ?? 'logo'}-${logo.version}`, caching })
   } catch (error) {
     return unexpectedErrorResponse(error)

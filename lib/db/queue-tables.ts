@@ -73,8 +73,8 @@ export async function unlockAllJobs(client: Client): Promise<void> {
   await client.query('UPDATE graphile_worker._private_job_queues SET locked_at = NULL, locked_by = NULL')
 }
 
-/** A subquery for the `id` of each worker that holds jobs and locked the latest one more than `$2` seconds ago. */
-export const jobHoldersSql = `
+/** A subquery for the `id` of each worker that holds jobs and locked the latest one more than `seconds` ago, a placeholder. */
+export const jobHoldersSql = (seconds: `$${number}`): string => `
   SELECT locked_by AS id FROM graphile_worker._private_jobs
    WHERE locked_by IS NOT NULL GROUP BY locked_by
-  HAVING max(locked_at) < clock_timestamp() - make_interval(secs => $2)`
+  HAVING max(locked_at) < clock_timestamp() - make_interval(secs => ${seconds})`

@@ -6,7 +6,7 @@ import { outageRetrySeconds } from './status.ts'
 export type Feed = { type: string; text: string; own?: true }
 
 /** Whether the client already has the version with this ETag. */
-export function isKnown(request: Request, etag: string): boolean {
+export function clientHasEtag(request: Request, etag: string): boolean {
   return matchesEtag(request.headers.get('if-none-match'), etag)
 }
 
@@ -36,7 +36,7 @@ export async function feedResponse(request: Request, read: () => Promise<Feed | 
     const etag = `"${createHash('sha256').update(feed.text).digest('base64url').slice(0, 22)}"`
     const cacheControl = feed.own ? 'private, no-cache' : 'public, max-age=300'
     const headers = { etag, 'cache-control': cacheControl, ...(feed.own && { 'x-robots-tag': 'noindex' }) }
-    if (isKnown(request, etag)) return new Response(null, { status: 304, headers })
+    if (clientHasEtag(request, etag)) return new Response(null, { status: 304, headers })
     return new Response(feed.text, { headers: { ...headers, 'content-type': feed.type } })
   } catch (error) {
     return outageResponse(error)

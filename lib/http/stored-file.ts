@@ -1,4 +1,4 @@
-import { isKnown } from './feed.ts'
+import { clientHasEtag } from './feed.ts'
 
 /** A stored picture. */
 export type StoredFile = {
@@ -7,22 +7,22 @@ export type StoredFile = {
   /** Changes with the content. */
   version: string
   /**
-   * How it may be cached: `forever` if the URL's content never changes, `asked` with revalidation, `privately` only by
+   * How it may be cached: `forever` if the URL's content never changes, `revalidate` with revalidation, `private` only by
    * the browser.
    */
-  caching: 'forever' | 'asked' | 'privately'
+  caching: 'forever' | 'revalidate' | 'private'
 }
 
 const cacheControl: Readonly<Record<StoredFile['caching'], string>> = {
   forever: 'public, max-age=31536000, immutable',
-  asked: 'no-cache',
-  privately: 'private, no-cache',
+  revalidate: 'no-cache',
+  private: 'private, no-cache',
 }
 
 /** Answers with a stored picture, or 304 if the client has this version. */
 export function fileResponse(request: Request, { bytes, type, version, caching }: StoredFile): Response {
   const etag = `"${version}"`
   const headers = { 'cache-control': cacheControl[caching], etag, 'x-content-type-options': 'nosniff' }
-  if (isKnown(request, etag)) return new Response(null, { status: 304, headers })
+  if (clientHasEtag(request, etag)) return new Response(null, { status: 304, headers })
   return new Response(bytes, { headers: { ...headers, 'content-type': type } })
 }

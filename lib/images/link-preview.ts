@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { ImageResponse } from 'next/og'
 import type { ReactElement } from 'react'
-import { isKnown } from '#lib/http/feed'
+import { clientHasEtag } from '#lib/http/feed'
 import { lruCache } from '#lib/lru'
 
 /** The size that other sites expect of a link preview. */
@@ -78,7 +78,7 @@ export async function answerWithPicture(
     .digest('base64url')
     .slice(0, 22)
   const headers = { etag: `"${key}"`, 'cache-control': 'public, max-age=300' }
-  if (isKnown(request, headers.etag)) return new Response(null, { status: 304, headers })
+  if (clientHasEtag(request, headers.etag)) return new Response(null, { status: 304, headers })
   const picture = pictureCache(key, () => enqueueRender(async () => drawPicture(await draw(), size)))
   return picture
     ? new Response(await picture, { headers: { ...headers, 'content-type': 'image/png' } })

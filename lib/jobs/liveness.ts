@@ -88,7 +88,7 @@ export async function releaseDeadWorkers(url: string): Promise<number> {
   await client.connect()
   try {
     const { rows } = await client.query<{ id: string; free: boolean }>(
-      `SELECT id, pg_try_advisory_lock($1, hashtext(id)) AS free FROM (${jobHoldersSql}) AS holders`,
+      `SELECT id, pg_try_advisory_lock($1, hashtext(id)) AS free FROM (${jobHoldersSql('$2')}) AS holders`,
       [livenessLockNamespace, graceSeconds],
     )
     const dead = rows.filter((row) => row.free).map((row) => row.id)

@@ -30,7 +30,7 @@ export type DeliveryCause =
 /** The setting that names a mail server. */
 export type MailSetting = 'MAIL_URL' | 'MAIL_BROADCAST_URL'
 
-/** A failure as `OutgoingMail` stores it. `lastError` is text for people; code reads only the other fields. */
+/** A failure as `OutgoingMail` stores it. `lastError` is text for people; code never parses it. */
 export type MailFailure = {
   lastError: string
   errorCause?: DeliveryCause

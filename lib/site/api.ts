@@ -10,7 +10,10 @@ const status = z
 
 const details = z.strictObject({
   status,
-  process: z.strictObject({ uptime: seconds.describe('In seconds.'), streams: seconds }),
+  process: z.strictObject({
+    uptime: seconds.describe('In seconds.'),
+    streams: seconds.describe('The number of open board streams.'),
+  }),
   database: z
     .enum(['up', 'read-only', 'down'])
     .describe('`read-only` if writes fail: the disk is full, or the database is a standby.'),

@@ -10,7 +10,7 @@ type Context = { params: Promise<{ eventId: string }> }
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   try {
     const cover = await getCoverImage(visitor, (await params).eventId)
-    return cover ? fileResponse(request, { ...cover, caching: 'asked' }) : pictureNotFound()
+    return cover ? fileResponse(request, { ...cover, caching: 'revalidate' }) : pictureNotFound()
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

@@ -14,7 +14,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     const picture = await getPicture(await actorOf(request.headers.get('cookie')), id, size)
     if (!picture) return pictureNotFound()
     const { bytes, isPublic } = picture
-    const caching = isPublic ? 'forever' : 'privately'
+    const caching = isPublic ? 'forever' : 'private'
     return fileResponse(request, { bytes, type: 'image/webp', version: `${id}-${size}`, caching })
   } catch (error) {
     return unexpectedErrorResponse(error)

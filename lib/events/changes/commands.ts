@@ -35,8 +35,8 @@ export async function planChange(
   choices?: Choices,
 ): Promise<Consequences> {
   const situation = await store.readChangeContext(tx, change, now)
-  const helpers = situation.roleHolders.filter(({ email }) => !actor || !isOwnEmail(actor, email))
-  return consequencesOf(change, { ...situation, roleHolders: helpers }, choices)
+  const roleHolders = situation.roleHolders.filter(({ email }) => !actor || !isOwnEmail(actor, email))
+  return consequencesOf(change, { ...situation, roleHolders: roleHolders }, choices)
 }
 
 /**

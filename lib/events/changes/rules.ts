@@ -157,10 +157,10 @@ type NoticeInput = Choices & { headline: ChangeKind; before: EventVersion; after
 
 function deletionNotices(
   { title, overAt }: EventVersion,
-  { now, roleHolders: helpers }: ChangeContext,
+  { now, roleHolders }: ChangeContext,
   { emailGuests }: Choices,
 ): Notice[] {
-  const recipients = new Set(now < overAt && emailGuests !== false ? helpers.map(({ email }) => email) : [])
+  const recipients = new Set(now < overAt && emailGuests !== false ? roleHolders.map(({ email }) => email) : [])
   return [...recipients].map((to) => ({ group: 'role', mail: { kind: 'event-deleted', to, payload: { title } } }))
 }
 
@@ -187,16 +187,16 @@ function notificationsOf(input: NoticeInput, situation: ChangeContext): Pick<Con
 }
 
 /** One email for each person. Someone with both an RSVP and a role gets the guest's email. */
-function noticesOf(input: NoticeInput, { guests, roleHolders: helpers }: ChangeContext): Notice[] {
+function noticesOf(input: NoticeInput, { guests, roleHolders }: ChangeContext): Notice[] {
   const { headline, after } = input
   if (headline === 'published')
-    return helpers.map((helper) => ({ group: 'role', mail: publishedMail(after.id, helper) }))
+    return roleHolders.map((helper) => ({ group: 'role', mail: publishedMail(after.id, helper) }))
   const toGuests = guests.flatMap((guest) => guestNotice(input, guest) ?? [])
   if (input.emailGuests === false) return toGuests
   const seated = guests.filter(({ status }) => status === 'going').map(({ person }) => person.email)
   const covered = new Set([...seated, ...toGuests.map(({ mail }) => mail.to)])
   const known = asKnownToGuests(input.before)
-  const toRoleHolders = [...Map.groupBy(helpers, ({ email }) => email)].flatMap(([to, roles]): Notice[] => {
+  const toRoleHolders = [...Map.groupBy(roleHolders, ({ email }) => email)].flatMap(([to, roles]): Notice[] => {
     const moderates = roles.some(({ role }) => role === 'moderator')
     const matters = changesOf(known, after).some((what) => moderates || (what !== 'link' && what !== 'details'))
     if (covered.has(to) || (headline === 'changed' && !matters)) return []

@@ -19,7 +19,7 @@ export const coverAndVenueBody = z.object({
   coverRemoved: optionalBoolean,
   photoRemoved: optionalBoolean,
   /**
-   * The values when the form was opened. Only changed ones are saved, so a door code is never copied to a new place.
+   * The values when the form was opened. Only changed ones are saved, so a door code is never copied to a new place automatically.
    */
   coverAltWas: texts.coverAlt,
   photoAltWas: texts.photoAlt,

@@ -43,6 +43,7 @@ export async function setNamed(tx: Tx, where: { eventId: string; personId: strin
 /**
  * SQL that joins the person `p` to the RSVP `r`. Every guest list must get its names this way. For viewers who may not
  * see email addresses, it hides them, also from search, and shows the name typed at check-in instead of the account's.
+ * Otherwise they could type any address at check-in, and learn whose it is.
  */
 export function joinPerson(viewer: Actor): Prisma.Sql {
   const people = maySeeAddresses(viewer)

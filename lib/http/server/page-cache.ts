@@ -31,16 +31,16 @@ const maxPageLength = 500_000
 /** The body is a Buffer for a PNG or JPEG picture, which has no nonce and is compressed already. */
 type Page = { body: NonceText | Buffer; headers: RenderedPage['headers']; nonce: string }
 /** A cache entry. `began` is null while its render waits for the previous one to finish. */
-type CacheEntry = { page: Promise<Page | null>; began: { drops: number; at: number } | null }
+type CacheEntry = { page: Promise<Page | null>; began: { generation: number; at: number } | null }
 
 /**
  * Answers from memory: pages for visitors without a session or a remembered seat, and covers and link previews for everyone. No
  * answer is older than the last change in the database.
  */
 export class PageCache {
-  readonly #slots = new Map<string, CacheEntry>()
+  readonly #entries = new Map<string, CacheEntry>()
   readonly #sources: Sources
-  #drops = 0
+  #generation = 0
 
   constructor(sources: Sources) {
     this.#sources = sources
@@ -48,7 +48,7 @@ export class PageCache {
 
   /** Invalidates all pages, including those that are being rendered. */
   invalidate(): void {
-    this.#drops += 1
+    this.#generation += 1
   }
 
   /** Answers the request from the cache if possible. If it returns false, the caller renders the page as usual. */
@@ -58,7 +58,7 @@ export class PageCache {
     // A response without a socket belongs to a pipelined request, and such responses would pile up in memory.
     if (!key || !response.socket) return false
     const name = JSON.stringify(key)
-    if (!this.#slots.has(name)) {
+    if (!this.#entries.has(name)) {
       // Only cache a path after it has answered 200, so that made-up URLs don't cost a second render.
       response.once('finish', () => response.statusCode === 200 && this.#admit(name))
       return false
@@ -69,29 +69,29 @@ export class PageCache {
   }
 
   #admit(name: string): void {
-    if (!this.#slots.has(name)) this.#store(name, { page: Promise.resolve(null), began: { drops: -1, at: 0 } })
+    if (!this.#entries.has(name)) this.#store(name, { page: Promise.resolve(null), began: { generation: -1, at: 0 } })
   }
 
   /**
    * Stores an entry. The map is ordered by last render, so a full cache evicts the page that was rendered longest ago.
    */
   #store(name: string, slot: CacheEntry): void {
-    this.#slots.delete(name)
-    this.#slots.set(name, slot)
-    const [oldest = ''] = this.#slots.keys()
-    if (this.#slots.size > maxCachedPages) this.#slots.delete(oldest)
+    this.#entries.delete(name)
+    this.#entries.set(name, slot)
+    const [oldest = ''] = this.#entries.keys()
+    if (this.#entries.size > maxCachedPages) this.#entries.delete(oldest)
   }
 
   #current(name: string, key: PageKey): Promise<Page | null> | null {
-    const last = this.#slots.get(name)
+    const last = this.#entries.get(name)
     if (!last) return null
     const { began } = last
-    if (!began || (began.drops === this.#drops && performance.now() - began.at < pageTtlMs)) return last.page
+    if (!began || (began.generation === this.#generation && performance.now() - began.at < pageTtlMs)) return last.page
     const render = async () => {
-      slot.began = { drops: this.#drops, at: performance.now() }
+      slot.began = { generation: this.#generation, at: performance.now() }
       const rendered = await this.#sources.render(key).catch(() => null)
       if (rendered && rendered.body.length <= maxPageLength) return pageOf(rendered)
-      this.#slots.delete(name)
+      this.#entries.delete(name)
       return null
     }
     const slot: CacheEntry = { page: last.page.then(render), began: null }

@@ -35,9 +35,9 @@ export const by = (id: string): BoardActor => ({ id, moderator: id === 'mo' })
 
 let made = 0
 /** Completes a command with an id and the current topic, timebox or clock. */
-export function command(board: Board, order: CommandDraft): BoardCommand | SystemCommand {
+export function command(board: Board, draft: CommandDraft): BoardCommand | SystemCommand {
   made += 1
-  return { id: `command-${made}`, ...aimsOf(order.type, board), ...order } as BoardCommand | SystemCommand
+  return { id: `command-${made}`, ...aimsOf(draft.type, board), ...draft } as BoardCommand | SystemCommand
 }
 
 /** A new board that Ana (a guest, if guests are allowed), Bo and the moderator Mo have joined. */
@@ -47,22 +47,22 @@ export function aBoard(changes: Partial<Settings> = {}): Board {
   const bo: CommandDraft = { type: 'join', participantId: 'bo', personId: 'person-bo', name: 'Bo' }
   const mo: CommandDraft = { type: 'join', participantId: 'mo', personId: 'person-mo', name: 'Mo' }
   const orders = empty.settings.admission === 'guests' ? [ana, bo, mo] : [bo, mo]
-  return orders.reduce((board, order) => act(board, site, order), empty)
+  return orders.reduce((board, draft) => act(board, site, draft), empty)
 }
 
 /**
  * The events of a command, or the code of its refusal. Leaves out the entry in the moderator log, which acts.test.ts
  * checks.
  */
-export function answer(board: Board, who: BoardActor, order: CommandDraft, now: Instant = noon): BoardEvent[] | string {
-  const result = decide(board, command(board, order), who, now)
+export function answer(board: Board, who: BoardActor, draft: CommandDraft, now: Instant = noon): BoardEvent[] | string {
+  const result = decide(board, command(board, draft), who, now)
   return result.ok ? result.value.filter(({ type }) => type !== 'acted') : result.failure.code
 }
 
 /** The board after a command, which must be accepted. */
-export function act(board: Board, who: BoardActor, order: CommandDraft, now: Instant = noon): Board {
-  const result = decide(board, command(board, order), who, now)
-  if (!result.ok) throw new Error(`${order.type} was refused: ${result.failure.code}`)
+export function act(board: Board, who: BoardActor, draft: CommandDraft, now: Instant = noon): Board {
+  const result = decide(board, command(board, draft), who, now)
+  if (!result.ok) throw new Error(`${draft.type} was refused: ${result.failure.code}`)
   return applyEvents(board, result.value, now)
 }
 
