@@ -36,7 +36,7 @@ export async function planChange(
 ): Promise<Consequences> {
   const situation = await store.readChangeContext(tx, change, now)
   const roleHolders = situation.roleHolders.filter(({ email }) => !actor || !isOwnEmail(actor, email))
-  return consequencesOf(change, { ...situation, roleHolders: roleHolders }, choices)
+  return consequencesOf(change, { ...situation, roleHolders }, choices)
 }
 
 /**

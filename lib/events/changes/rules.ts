@@ -190,7 +190,7 @@ function notificationsOf(input: NoticeInput, situation: ChangeContext): Pick<Con
 function noticesOf(input: NoticeInput, { guests, roleHolders }: ChangeContext): Notice[] {
   const { headline, after } = input
   if (headline === 'published')
-    return roleHolders.map((helper) => ({ group: 'role', mail: publishedMail(after.id, helper) }))
+    return roleHolders.map((holder) => ({ group: 'role', mail: publishedMail(after.id, holder) }))
   const toGuests = guests.flatMap((guest) => guestNotice(input, guest) ?? [])
   if (input.emailGuests === false) return toGuests
   const seated = guests.filter(({ status }) => status === 'going').map(({ person }) => person.email)
