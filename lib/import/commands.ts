@@ -24,7 +24,7 @@ const notAnOrganizer = () => organizersOnly('import')
 
 /**
  * Imports an uploaded file or archive, as `importSource` does.
- * @param clientLeft - cancels a dry run; a real import continues
+ * @param clientLeft - aborts when the client disconnects, which cancels a dry run but not a real import
  */
 export async function importFile(
   actor: Actor | null,

@@ -40,7 +40,7 @@ export function findDate(line: string): FoundDate | null {
   return null
 }
 
-/** Like `findDate`, for a value that is labeled as a date. There, 14.3.24 is a date rather than a version number. */
+/** Like `findDate`, for a value labeled as a date. Also accepts 14.3.24, which elsewhere could be a version number. */
 export function findLabeledDate(value: string): FoundDate | null {
   const [text, start, year] = /(?<![\d.])(\d\d?\.\d\d?\.)(\d\d)(?!\.?\d)/.exec(value.slice(0, 200)) ?? []
   const padded = text ? findDate(`${start}20${year}`) : null
@@ -89,7 +89,9 @@ export function findDay(line: string, year: number): FoundDate | null {
   return found ? { text: found.text, dates: [dayFrom(year, found.month, found.day)].filter(isDate) } : null
 }
 
-/** A month without a day, such as "June 2018" or "2018-06". If the year is known, also a line that is just "June". */
+/**
+ * Finds a month without a day, such as "June 2018" or "2018-06". With `year`, a line that is just "June" counts too.
+ */
 export function findMonth(line: string, year?: number): FoundDate | null {
   const found = firstMatch(year ? [...monthForms, ...onlyMonthName] : monthForms, line)
   return found
@@ -112,11 +114,13 @@ export function findDateInPath(path: string): FoundDate | null {
     const found = inWords(part)
     if (found) return found
   }
-  // As in 2024/03/02/notes.md, or 2024/March 2.md.
+  // Handle a year in a folder's name, as in 2024/03/02/notes.md or 2024/March 2.md.
   return year ? (findDate(parts.join('/')) ?? inWords(`${parts.at(-1)} ${year}`)) : null
 }
 
-/** The date orders that a text proves: true for day first (31/01/2024), false for month first (01/31/2024). */
+/**
+ * The order of each unambiguous date in a text: true for day first (31/01/2024), false for month first (01/31/2024).
+ */
 export function dateOrdersIn(text: string): boolean[] {
   return [...text.matchAll(new RegExp(yearLast, 'g'))].flatMap(([, one, , other]) => {
     const [first = 0, second = 0] = [one, other].map(Number)
@@ -200,7 +204,9 @@ export function eventTimeOf(date: string, text: string, line: number | null, rea
   }
 }
 
-/** Abbreviations that nearly everyone uses for one zone. CST and IST are not among them. */
+/**
+ * Time zone abbreviations that are unambiguous in practice. CST and IST are missing, since each has several meanings.
+ */
 const abbreviations: readonly [RegExp, string][] = [
   [/^P[SD]?T$/, 'America/Los_Angeles'],
   [/^MDT$/, 'America/Denver'],

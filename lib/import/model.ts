@@ -16,11 +16,13 @@ export type Origin = { file: string; line: number | null }
 /** Something that was left out or changed, and why. */
 export type Problem = Origin & {
   message: string
-  /** `old-link`: the option `replaceLinks` would change a link. `guests-only`: an event keeps its call for its guests. */
+  /**
+   * `old-link`: the option `replaceLinks` would change a link. `guests-only`: call details are shown only to guests.
+   */
   code?: 'old-link' | 'guests-only'
 }
 
-/** A problem without its place in the files. */
+/** A `Problem` without its file and line. */
 export type Remark = Omit<Problem, keyof Origin>
 
 /** The kinds that a Markdown or plain text file can be read as. */
@@ -32,7 +34,7 @@ export type Link = { label: string; url: string }
 /** `key` identifies an item, whichever file it is in. An item whose key was imported before is not imported again. */
 type Planned<Kind extends string> = Origin & { kind: Kind; key: string; title: string }
 
-/** One of the site's texts, or a setting that is a text. */
+/** An imported site text, such as About, or a text setting, such as the community's name. */
 export type PlannedText = Planned<'text'> & {
   field: SiteTextKey | 'name' | 'frequency' | 'topics'
   text: string
@@ -55,17 +57,19 @@ export type PlannedEvent = Planned<'event'> &
     startTime?: string | undefined
     endTime?: string | undefined
     links: Link[]
-    /** Calendar events of one day are distinct. Events from other files may be a known event under another title. */
+    /**
+     * Whether it is from a calendar file. Only other events can match an event of the same day with a different title.
+     */
     fromCalendar?: boolean
     /** The title was generated from the date alone, such as "Meetup on March 2, 2024". */
     hasPlaceholderTitle?: boolean | undefined
     /** The meeting's notes, in Markdown. */
     notes?: string | undefined
-    /** Its notes become a draft, even if the event is published. */
+    /** Whether the event's notes are saved as a draft, even if the event is published. */
     notesHeld?: boolean
-    /** The file says that it is canceled, or a draft. */
+    /** Set if the file marks the event as canceled or as a draft. */
     status?: 'cancelled' | 'draft' | undefined
-    /** The key of its series, and the day that the series' rule gives it. */
+    /** The key of the event's series, and its date according to the recurrence rule, even if it was moved. */
     series?: { key: string; date: string } | undefined
   }
 
@@ -126,7 +130,10 @@ export type ItemKind = Item['kind']
 /** A preview row for a record in a Quorum export. */
 export type ExportedItem = Planned<ItemKind> & { date?: string | undefined; hasNotes?: boolean | undefined }
 
-/** The files that someone chose. `name` is that of the folder or archive, and null for a single file. */
+/**
+ * The files to import. `name` is that of the folder or archive; null for a single file. `vaults` are the folders that
+ * are Obsidian vaults.
+ */
 export type Source = { name: string | null; files: SourceFile[]; vaults: string[]; problems: Problem[] }
 
 /** An ambiguity that the organizer must resolve, and where it first occurs. */
@@ -141,7 +148,7 @@ export type ReaderContext = {
   now: Date
   /** Whether 02-03-2024 has the day first; null if unknown. */
   dayFirst: boolean | null
-  /** The zone for times without one. If it's only a guess, a format reader that needs it asks the organizer. */
+  /** The time zone for times that name none. It may be a guess, so a reader that relies on it must call `ask`. */
   timeZone: string
   /** The path of the file that a link in this file leads to; null if it's not part of the import. */
   find: (target: string) => string | null
@@ -157,7 +164,7 @@ export type Verdict<T = Item> = {
   item: T
   outcome: Outcome
   note: string
-  /** Set on a text that is left out only because the site has its own. */
+  /** Set on a site text that is skipped only because the site already has its own version. */
   siteHasOwn?: true
 }
 

@@ -25,7 +25,7 @@ export type Plan = {
   files: Report['files']
 }
 
-/** Reads files into a plan. Refuses them if they hold nothing. */
+/** Reads files into a plan of what to import. Refuses them if they contain nothing to import. */
 export function readPlan(
   source: Source,
   options: ImportOptions,

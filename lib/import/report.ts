@@ -18,11 +18,11 @@ export type Comparison = {
   verdicts?: readonly Verdict<Item | ExportRow>[]
   boards?: Report['boards']
   problems?: Problem[]
-  /** The plan's remarks that don't apply to this site. */
+  /** The warnings from reading the files that turned out not to apply to this site. */
   withdrawn?: ReadonlySet<Problem>
 }
 
-/** Builds the report on a plan, with the results of comparing it with the site if there are any. */
+/** Builds an import's report from its plan and, if given, from the plan's comparison with the site. */
 export function reportOf(plan: Plan, compared: Comparison = {}): Report {
   const planned: readonly Verdict<Item | ExportRow>[] = plan.exported?.verdicts ?? plan.verdicts
   const { entries = plan.people?.entries ?? [], verdicts = planned, boards = [] } = compared

@@ -33,7 +33,7 @@ export type KnownEvent = {
   hasNotes: boolean
 }
 
-/** The events on these days, except skipped ones. An empty draft does not count as notes. */
+/** The events on these days, except skipped dates of a series. `hasNotes` is false for an empty draft. */
 export function listEventsOn(tx: Tx, dates: readonly string[]): Promise<KnownEvent[]> {
   return tx.$queryRaw`
     SELECT e."id", e."title", e."date", e."startTime", e."status" = 'cancelled' AS "isCancelled",

@@ -4,7 +4,9 @@ import type { ItemKind, Origin, Outcome, PlannedText, TextKind } from './model.t
 import type { importReport } from './schema-report.ts'
 
 export const maxRows = 50_000
-/** The upload limit. Even in base64, this size passes the proxies configured in lib/cli/deploy. */
+/**
+ * The upload limit. Even in base64, a file of this size fits the body limit of the reverse proxies in lib/cli/deploy.
+ */
 export const maxBytes = 20_000_000
 export const tooManyRows = 'This list has more than 50,000 rows. Split it, and import each part.'
 export const tooManyBytes =
@@ -14,18 +16,18 @@ export const otherFormat = `We can’t read this kind of file. ${saveAsAdvice}`
 
 /** The limits of one import. */
 export const limits = {
-  /** The number of files in a folder or archive, their total size, and the size of each. */
+  /** The most files in a folder or archive. The next two limit their total size and the size of each. */
   files: 20_000,
   unpackedBytes: 500_000_000,
   fileBytes: 50_000_000,
-  /** The size of all text that is read, and of one Markdown file. */
+  /** The total size of all text files. `markdownBytes` limits one Markdown file. */
   textBytes: 50_000_000,
   markdownBytes: 5_000_000,
   /** The limit for HTML is lower, since parsing it blocks other requests. */
   htmlBytes: 1_000_000,
-  /** The number of dates of one recurring event. */
+  /** The most dates that one recurring event may have. */
   dates: 2000,
-  /** Lengths in characters, as in the site's forms. */
+  /** The longest event description and the longest text, in characters, as in the site's forms. */
   summary: 4000,
   text: 40_000,
   items: { text: 1000, event: 10_000, series: 1000, resource: 50_000, entry: 10_000, tag: 10_000, topic: 1000 },

@@ -3,7 +3,8 @@ import { setImmediate as pause } from 'node:timers/promises'
 import { fail, type Result } from '#lib/result'
 
 /**
- * The longest time that an import blocks the event loop. It is short because a vote takes several turns of the loop.
+ * The longest time that an import blocks the event loop. It is short because handling one vote on a live board takes
+ * several iterations of the loop.
  */
 const maxBusyMs = 4
 let busySince = 0
@@ -21,7 +22,7 @@ export async function yieldIfBusy(): Promise<void> {
   busySince = performance.now()
 }
 
-/** Runs the work of a preview. Once the signal is aborted, the work ends at its next `yieldIfBusy`. */
+/** Runs an import preview that `signal` can cancel. Once aborted, `work` stops at its next `yieldIfBusy`. */
 export async function untilAborted<T>(signal: AbortSignal, work: () => Promise<Result<T>>): Promise<Result<T>> {
   try {
     return await signals.run(signal, work)

@@ -6,7 +6,7 @@ import type { PlannedEvent, ReaderContext } from '#lib/import/model'
 import { findUrls, isWebUrl } from '#lib/markdown/urls'
 import { type CalendarTime, type CalendarZones, calendarTimesOf, wallTimeOf } from './times.ts'
 
-/** A VEVENT, with the line on which it begins. */
+/** A calendar entry (VEVENT), with its start time and its line number in the file. */
 export type CalendarEntry = { event: ical.Component; line: number; start: CalendarTime }
 
 const dayMs = 86_400_000

@@ -33,7 +33,7 @@ export async function expandRecurrence(
   for (const part of ['BYHOUR', 'BYMINUTE', 'BYSECOND'] as const) delete rule.parts[part]
   rule.interval = Math.min(rule.interval, 1000)
   const days = new Set([first])
-  // `until` also limits the search of ical.js for the first matching year.
+  // Without `until`, ical.js would search without limit for the first year that matches the rule.
   rule.until = ical.Time.fromDateString(`${Math.min(2999, Number(last.slice(0, 4)) + 50)}-01-01`)
   try {
     const iterator = new BoundedIterator({ rule, dtstart: ical.Time.fromDateString(first) })

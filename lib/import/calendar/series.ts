@@ -9,7 +9,10 @@ import { type CalendarEntry, eventBuilder, propertyText } from './event.ts'
 import { expandRecurrence, findSeriesPattern } from './recurrence.ts'
 import { type CalendarTime, type CalendarZones, calendarTimesOf } from './times.ts'
 
-/** One date of a recurrence rule. `actual` is the planned event, its changed version, or null if it is excluded. */
+/**
+ * One occurrence of a recurring event. `planned` follows the rule. `actual` is the same event, a modified one, or null
+ * if the calendar excludes that date.
+ */
 type Slot = { planned: PlannedEvent; actual: PlannedEvent | null }
 
 /**

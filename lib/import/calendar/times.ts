@@ -6,7 +6,7 @@ import type { ReaderContext } from '#lib/import/model'
 /** A time as a calendar writes it. `time` is null for a whole day, and `zone` is empty if it has none. */
 export type CalendarTime = { date: string; time: string | null; zone: string }
 
-/** The valid times in all properties of this name. */
+/** Parses the valid dates and times in all of an entry's properties with this name, such as EXDATE. */
 export function calendarTimesOf(event: ical.Component, name: string): CalendarTime[] {
   return event.getAllProperties(name).flatMap((property) =>
     (property.jCal.slice(3) as unknown[]).flatMap((value) => {
@@ -41,7 +41,7 @@ export class CalendarZones {
   /** The IANA name of a zone; null if it has none. */
   #nameOf(zone: string): string | null {
     if (!this.#names.has(zone)) {
-      // Thunderbird puts a path before the name.
+      // Thunderbird prefixes the zone's name with a path.
       const name =
         /(?:^|\/)((?:Africa|America|Asia|Atlantic|Australia|Europe|Indian|Pacific|US|Canada)\/.+)/.exec(zone)?.[1] ?? ''
       const read = isTimeZone(name) ? readZone(name) : null

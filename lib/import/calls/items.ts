@@ -7,7 +7,7 @@ import { yieldIfBusy } from '#lib/import/yielding'
 import { type CallClues, type CallFinding, isCall, rememberSecrets, removeCallDetails } from './lines.ts'
 import { classifyUrl } from './urls.ts'
 
-/** Removes video call details from the fields of one item, and collects them in `findings`. */
+/** Removes video call details from the fields of one imported item, and collects them in `findings`. */
 class CallExtractor {
   readonly findings: CallFinding[] = []
   readonly clues: CallClues
@@ -18,7 +18,7 @@ class CallExtractor {
 
   text(markdown: string, more: Partial<CallClues> = {}): string {
     if (!markdown) return markdown
-    // Scan no further: longer text is truncated or rejected later.
+    // Scan only this many characters: a longer text is truncated or rejected later.
     const most = 2 * limits.text
     const { rest, findings } = removeCallDetails(markdown.slice(0, most), { ...this.clues, ...more })
     for (const finding of findings) this.findings.push(finding)
@@ -26,7 +26,7 @@ class CallExtractor {
     return rest + markdown.slice(most)
   }
 
-  /** Removes call details from a title or place, treating each of its parts as a line. */
+  /** Removes call details from a title or place. Splits it at punctuation first, so that the other parts stay. */
   line(text: string, more: Partial<CallClues> = {}): string {
     const parts = text.slice(0, 2000).split(/(?<=[,;|] | [-–] )| (?=\(|https?:)/)
     const before = this.findings.length
@@ -39,7 +39,7 @@ class CallExtractor {
   }
 }
 
-/** The context of the search. `secrets` are the call details found so far in the item's file. */
+/** The context for finding call details. `secrets` are those found so far in the item's file. */
 type CallContext = { secrets: Set<string>; now: Date; mode: EventMode | undefined }
 
 /**
@@ -57,7 +57,7 @@ export async function extractCallDetails(
     for (const item of own) {
       await yieldIfBusy()
       const remark = extractFromItem(item, setting)
-      // All dates of a recurring event come from one line of the file, so report each remark once.
+      // All dates of a recurring event come from one line of the file, so report each warning once.
       if (!remark || reported.has(`${item.line} ${remark.message}`)) continue
       reported.add(`${item.line} ${remark.message}`)
       const message = `“${item.title.slice(0, 60).toWellFormed()}”: ${remark.message}`
@@ -128,7 +128,7 @@ function moveCallToGuestFields(
   const place = item.place && search.line(item.place, { isInvitation: true })
   const title = search.line(item.title)
   const notes = item.kind === 'event' && item.notes ? search.text(item.notes) : undefined
-  // Past events in a README are not invitations: their calls are over, and their links lead to slides and recordings.
+  // Don't expect a call link in a past event from a README: its links lead to slides and recordings.
   const isInvitation = item.kind === 'series' || item.fromCalendar || item.date >= dayOf(now, item.timeZone)
   const lacksLink = (text = '') =>
     Boolean(isOnline && isInvitation && !given) &&
@@ -150,7 +150,7 @@ function moveCallToGuestFields(
   Object.assign(item, { title: title || 'Event without a title', summary, place: where, joinUrl })
   if (all.some(isCall) || modeIn(place ?? '') === 'online')
     item.mode = where || item.mode === 'hybrid' ? 'hybrid' : 'online'
-  // An event without a call has no guests-only field, so the passcode is dropped.
+  // Drop the passcode: an event without a call has no field that only its guests can see.
   else if (!isOnline) return { message: `We left out what looks like a passcode: ${quoteFindings(findings)}` }
   item.joinDetails = [...new Set([item.joinDetails, ...findings.map(({ text }) => text)])]
     .filter((text) => text && text !== joinUrl)

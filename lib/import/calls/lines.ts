@@ -8,11 +8,11 @@ export type CallFinding = { text: string; url?: string | undefined; isSure: bool
 export type CallClues = {
   /** The call links, hosts and passcodes found so far in the same file. The search adds to this set. */
   secrets: Set<string>
-  /** Whether the item has a call. */
+  /** Whether the imported item is known to have a video call. */
   hasCall: boolean
-  /** Set only for events: whether it has a place. Without a place, an invitation to join refers to a call. */
+  /** Whether the event has a venue; undefined for other items. Without one, "join us at…" refers to a call. */
   hasPlace?: boolean
-  /** Whether the text is an invitation, so that a code anywhere in it belongs to its call. */
+  /** Whether the text is an invitation, in which case any passcode in it is taken to be the call's. */
   isInvitation?: boolean
   /** Whether the event is online but has no call link yet, so that any link could be the call's. */
   lacksLink?: boolean
@@ -41,7 +41,7 @@ const callWord =
   /\b(?:zoom|jitsi|(?:ms|microsoft|on|via) teams|webex|bbb|bigbluebutton|google meet|hangout|visio(?:conf\S*)?|video ?(?:call|chat|konferenz|conference|llamada)|(?:meeting|call|video)[ -]?(?:link|url|room)|dial[ -]in|(?:the|our) call)\b|^\W*(?:call|meet|teams)\W*$/i
 const remoteWord = /\b(?:online|remote(?:ly)?|virtu\p{L}+|en ligne|en línea)/iu
 const joinWord = /\b(?:join|where|location|room|teiln|beitr|rejoi|particip|unirse)|^\W*link\W*$/i
-/** Words that show a link is not a call link. `otherLabel` has the labels of values that are not passcodes. */
+/** Matches words that show a link is not a call link. `nonPasscodeLabel` matches labels such as "date" or "price". */
 const otherLink =
   /\b(?:agenda|slides?|record\w+|watch|rsvp|regist\w+|sign[ -]?up|tickets?|slack|discord|mailing list|newsletter|forum|blog|map|source|for more|learn more)\b/i
 const otherLabel =
@@ -54,7 +54,8 @@ const maxLineDistance = 3
 
 type Sentence = { written: string; text: string; urls: string[]; line: Line; finding?: CallFinding }
 /**
- * `row` counts only non-empty lines, and jumps ahead at a heading. `isTop` marks the first lines before any heading.
+ * A line of the scanned text. `row` measures distances: it skips empty lines, and jumps ahead at a heading. `isTop`
+ * marks the first lines before any heading.
  */
 type Line = { at: number; start: string; sentences: Sentence[]; row: number; isCode: boolean; isTop: boolean }
 
@@ -70,7 +71,7 @@ export function removeCallDetails(markdown: string, clues: CallClues): { rest: s
   const belowLinks = new Set(
     sentences.filter(({ urls }) => urls.some((url) => classifyUrl(url) === 'unknown')).map(({ line }) => line.row + 1),
   )
-  // Scan forward, backward and forward again, since each finding makes the sentences around it suspect.
+  // Scan forward, backward and forward again, since a call detail makes the sentences near it likelier to be one.
   for (const order of [sentences, sentences.toReversed(), sentences]) {
     for (const sentence of order.filter(({ finding, text }) => !finding && text)) {
       const { line } = sentence
@@ -152,7 +153,7 @@ function findPasscode(
     return { text, isSure: clues.hasCall || hasNumber }
   if (hasNumber && callWord.test(words)) return { text, isSure: true }
   if (!(isNear || isBelowLink) || urls.length > 0) return undefined
-  // In any language, a code is a single word after a short label, or a long number.
+  // Detect a passcode in any language by its shape: a single word after a short label, or a long number.
   const [, label = '', colon, value = ''] = /^(.{0,40}?)(?:\s*([:：])\s*|\s|^)([^\s:：@/]{4,24})$/u.exec(words) ?? []
   const looksRandom = /\d{5}|\d\p{L}+\d|^\d{4}$/u.test(value)
   const isLabeled = colon !== undefined && /\p{L}/u.test(label)
@@ -168,7 +169,7 @@ function linesOf(markdown: string): Line[] {
     const isFence = /^[\s>]*(?:```|~~~)/.test(whole)
     if (isFence) isCode = !isCode
     const start = isFence ? whole : (/^(?:[ \t>]|(?:[-*+]|\d+[.)]|#+|\[[ x]\]) )*/.exec(whole)?.[0] ?? '')
-    // A heading with a URL starts no section: it may be the call's link, turned into a heading because a list follows.
+    // A heading with a URL starts no section: it may be a call link that was taken for the title of the list below.
     const beginsSection = start.includes('#') && !/https?:/.test(whole)
     if (whole.length > start.length) row += beginsSection ? maxLineDistance + 1 : 1
     isTop &&= row < 15 && !beginsSection

@@ -12,12 +12,12 @@ const publicPath =
   /^\/$|\/(?:maps?|events?|blog|posts?|articles?|guides?|news|downloads?|docs|wiki|20\d\d\/\d\d)(?:\/|$)|\.(?:html?|php|aspx|pdf|pptx?|md|png|jpe?g|gif|webp|mp4|zip)$/i
 
 /**
- * `call`: certainly a video call. `likelyRoomUrl`: looks like one. `public`: a page that anyone may see. `unknown`: anything
- * else.
+ * What a URL leads to. `call`: certainly a video call. `room`: probably one. `public`: a page that anyone may see.
+ * `unknown`: anything else.
  */
 export type UrlKind = 'call' | 'room' | 'public' | 'unknown'
 
-/** Classifies a URL by itself. For an `unknown` one, the caller decides from the surrounding text. */
+/** Classifies a URL without looking at its context. For `unknown`, the caller decides from the surrounding text. */
 export function classifyUrl(url: string): UrlKind {
   if (knownCallUrl.test(url)) return 'call'
   const { hostname, pathname = '/', search, hash } = URL.parse(url) ?? {}

@@ -52,8 +52,8 @@ export async function importCommunity(
 }
 
 /**
- * The export's email addresses that were deleted or changed on this site. A retirement that the export also records
- * doesn't count: that person had signed up again.
+ * The export's email addresses whose owners deleted their account or changed address on this site. Ignores a deletion
+ * or change that the export also records, since that person signed up again afterwards.
  */
 async function findRetiredEmails(tx: Tx, lists: Lists): Promise<Set<string>> {
   const before = new Map(lists['retired-emails'].map(({ hash, retiredAt }) => [hash, new Date(retiredAt)]))
@@ -82,7 +82,7 @@ async function writeCommunity(
     const { logo: _file, ...settings } = community.site
     await store.replaceSite(tx, settings)
     await saveLogo(tx, logo.value, new Date())
-    // Clear the texts that the export lacks, so that they don't keep this site's defaults.
+    // Clear the texts that the export lacks, or this site's default texts would show in their place.
     for (const key of siteTextKeys)
       if (!community.lists.texts.some((text) => text.key === key)) await saveText(tx, key, renderExportedText('', key))
   }
@@ -100,8 +100,8 @@ async function writeCommunity(
 }
 
 /**
- * The keys of the records that the site has or imported before. Once the site has events or a library, its settings and
- * non-empty texts count as known too, so they are not replaced.
+ * The keys of the exported records that this site already has or imported before. Once the site has events or a
+ * library, the keys of its settings and non-empty texts are included, so that those are not replaced.
  */
 async function findKnown(tx: Tx, { rows, peopleKey, lists }: CommunityPlan): Promise<Set<string>> {
   const known = await readImported(tx, [peopleKey, ...rows.map(({ key }) => key)])

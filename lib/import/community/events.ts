@@ -55,8 +55,8 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
 }
 
 /**
- * An event's privacy settings. An export of 0.3.0 stores them with the board, and a check-in didn't give access to the
- * board's notes then.
+ * An event's privacy settings. Exports of version 0.3.0 store them with the board. In that version, checking in didn't
+ * give access to the board's notes, so `checkInsRead` is false for their events with a board.
  */
 function privacyOf(
   event: Omit<RecordOf<'events'>, 'formerSlugs' | 'boundLinks'>,
@@ -83,7 +83,7 @@ async function writeGuests(tx: Tx, lists: Lists, now: Date): Promise<void> {
   const withIds = <Row extends { email: string }>(rows: readonly Row[]) =>
     rows.flatMap(({ email, ...row }) => (ids.has(email) ? { ...row, personId: ids.get(email) } : []))
   const starts = new Map(lists.events.map(({ id, startsAt }) => [id, new Date(startsAt)]))
-  // Mark due reminders as sent, since the old site was responsible for them.
+  // Mark reminders that are already due as sent, since the site that made the export was responsible for them.
   const reminded = (startsAt = now) =>
     Object.fromEntries(reminders.map((one) => [`${one}Reminder`, isReminderDue(one, startsAt, now) ? startsAt : null]))
   await insertRows(tx, 'Rsvp', withIds(lists.rsvps.map((rsvp) => ({ ...rsvp, ...reminded(starts.get(rsvp.eventId)) }))))
@@ -91,7 +91,7 @@ async function writeGuests(tx: Tx, lists: Lists, now: Date): Promise<void> {
   await insertRows(tx, 'EventModerator', withIds(lists.moderators))
   await insertRows(tx, 'EventRole', withIds(lists.roles))
   await insertRows(tx, 'SeriesRegular', withIds(lists.regulars))
-  // Schedule the job that frees a held seat when its offer expires. It reschedules itself for later offers.
+  // Schedule the job that frees a seat when its waitlist offer expires. The job reschedules itself for later offers.
   const offers = lists.rsvps.flatMap(({ eventId, offeredUntil }) =>
     offeredUntil ? { eventId, runAt: new Date(offeredUntil) } : [],
   )
@@ -115,8 +115,8 @@ async function markAnnounced(tx: Tx, { events, subscribers }: Lists, now: Date):
 }
 
 /**
- * Writes boards. An export has no participants, so all texts and votes go to one nameless participant, as after a
- * deletion. Further nameless participants preserve the attendance count.
+ * Inserts the boards. An export has no participants, so one nameless participant owns all topics, notes and votes. More
+ * nameless participants are added to preserve the attendance count.
  */
 async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lists, now: Date): Promise<void> {
   const authorId = newId()
@@ -152,7 +152,7 @@ async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lis
   await insertRows(
     tx,
     'Topic',
-    // Exports of 0.3.0 have no `takenBack`, so it is inferred from the placeholder title.
+    // Exports of version 0.3.0 lack `takenBack`, so recognize a withdrawn topic by its placeholder title.
     topics.map(({ votes: _votes, takenBack, ...topic }) =>
       onBoard({ ...topic, takenBack: takenBack ?? (topic.title === takenBackTitle && topic.details === '') }),
     ),

@@ -14,7 +14,7 @@ const row = (kind: ItemKind, key: string, title: string, ...details: (string | n
   detail: details.filter(Boolean).join(' · '),
 })
 
-/** The rows of an export's preview. It lists only the open topics of boards that haven't started. */
+/** The rows that the import preview shows for an export. Topics appear only if open, on a board that hasn't started. */
 export function previewRowsOf(
   site: SiteRecord | null,
   lists: Lists,
@@ -59,13 +59,16 @@ export function emailsIn({ people, subscribers }: Lists): Set<string> {
   return new Set([...people, ...subscribers].map(({ email }) => email))
 }
 
-/** The lists without anything about these email addresses. */
+/** An export's lists without the records that belong to these email addresses. */
 export function withoutPeople(lists: Lists, emails: ReadonlySet<string>): Lists {
   const stays = (record: object) => !('email' in record && emails.has(String(record.email)))
   return Object.fromEntries(Object.entries(lists).map(([name, records]) => [name, records.filter(stays)])) as Lists
 }
 
-/** The preview's remarks about an export's people. `retired` is the number already removed from the lists. */
+/**
+ * The preview's messages about an export's people. `retired` counts those left out because they deleted their account
+ * or changed their address here.
+ */
 export function peopleRemarksOf(lists: Lists, retired: number, file: string): Problem[] {
   const { size } = emailsIn(lists)
   const organizers = lists.people.filter(({ role }) => role === 'organizer').map(({ email }) => email)
@@ -76,7 +79,7 @@ export function peopleRemarksOf(lists: Lists, retired: number, file: string): Pr
   ].flatMap((message) => (message ? { file, line: null, message } : []))
 }
 
-/** The unique keys of each list. The fields of a compound key are separated by spaces. */
+/** The unique keys of each list in an export. The fields of a compound key are separated by spaces. */
 const uniqueKeys: [ListName, string][] = [
   ['people', 'email'],
   ['subscribers', 'email'],

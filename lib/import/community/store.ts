@@ -17,7 +17,7 @@ export async function insertRows(tx: Tx, table: Prisma.ModelName, rows: readonly
       ON CONFLICT DO NOTHING`
 }
 
-/** Locks these people until commit, only against deletion and a change of email address. */
+/** Prevents these people from being deleted or changing their email address until commit. Other updates can proceed. */
 export async function lockPeopleAgainstDeletion(tx: Tx, emails: string[]): Promise<void> {
   await tx.$executeRaw`SELECT 1 FROM "Person" WHERE "email" IN (SELECT unnest(${emails}::text[])) ORDER BY "id" FOR KEY SHARE`
 }
@@ -72,7 +72,7 @@ export async function readPersonIds(tx: Tx): Promise<Map<string, string>> {
   return new Map(people.map(({ id, email }) => [email, id]))
 }
 
-/** Replaces the site's settings. A site that was not set up yet moves on to the stage `starting`. */
+/** Replaces the site's settings. If the site was not set up yet, its setup stage becomes `starting`. */
 export async function replaceSite(tx: Tx, site: Omit<SiteRecord, 'logo'>): Promise<void> {
   await tx.site.upsert({
     where: { id: 1 },

@@ -5,18 +5,20 @@ import type { ExportedItem, Problem, SourceFile, Verdict } from '#lib/import/mod
 export type ExportRow = ExportedItem & { detail: string }
 
 /**
- * An export, and which of its rows the organizer selected. `remarks` describe its people before any comparison with the
- * site.
+ * An export to import. `verdicts` say which preview rows the organizer selected. `remarks` are the messages about its
+ * people, before they are compared with the site's.
  */
 export type ExportPlan = { community: CommunityPlan; verdicts: Verdict<ExportRow>[]; file: string; remarks: Problem[] }
 
 /** The parsed and validated contents of a Quorum export. */
 export type CommunityPlan = {
-  /** What the preview lists. RSVPs, roles, notes and boards come with their event. */
+  /** The rows of the import preview. RSVPs, roles, notes and boards have none: they are imported with their event. */
   rows: ExportRow[]
   /** The number of distinct email addresses. */
   people: number
-  /** One key for all the export's people, so that a second import doesn't restore anyone who was deleted. */
+  /**
+   * One key that marks all the export's people as imported, so that a second import restores no one who was deleted.
+   */
   peopleKey: string
   site: SiteRecord | null
   logo: SourceFile | null
@@ -24,7 +26,7 @@ export type CommunityPlan = {
   pictures: (RecordOf<'pictures'> & { large: SourceFile; small: SourceFile })[]
 }
 
-/** Builds the key of each kind of row. Keys are stable across sites, since exports keep their ids. */
+/** Builds the key that marks an exported record as imported. Exports keep ids, so it is the same on every site. */
 export const keyOf = {
   site: 'quorum site',
   text: ({ key }: RecordOf<'texts'>): string => `quorum text ${key}`,

@@ -29,7 +29,7 @@ type ItemOf<K extends ItemKind> = Extract<Item, { kind: K }>
 
 const batchSize = 2000
 
-/** The verdicts on the items of one kind that are still to be imported. */
+/** Filters to the items of one kind whose outcome is `new`, that is, which are still to be imported. */
 function newOfKind<K extends ItemKind>(verdicts: readonly Verdict[], kind: K): Verdict<ItemOf<K>>[] {
   return verdicts.filter(
     (verdict): verdict is Verdict<ItemOf<K>> => verdict.outcome === 'new' && verdict.item.kind === kind,
@@ -37,8 +37,8 @@ function newOfKind<K extends ItemKind>(verdicts: readonly Verdict[], kind: K): V
 }
 
 /**
- * The key that records an item as imported. It includes a text's content and a resource's status, so that a later
- * import can still bring a different text or publish a suggested link.
+ * The key that marks an item as imported. It includes a site text's content and a resource's status, so that a later
+ * import can still bring a changed text, or publish a link that was only suggested.
  */
 function importedKeyOf(item: Item): string {
   if (item.kind === 'text') return `${item.key}:${item.text}`
@@ -82,7 +82,7 @@ export async function importItems(
     await yieldIfBusy()
   }
 
-  // Resources come first, so that links in texts can be bound to them.
+  // Write resources first, so that `[[links]]` in the texts can resolve to them.
   const resources = newOfKind(verdicts, 'resource')
   for (let at = 0; at < resources.length; at += batchSize) {
     const batch = resources.slice(at, at + batchSize)
@@ -108,7 +108,7 @@ export async function importItems(
     await advance(1)
   })
 
-  // The site and the board come last, since their locks block other requests.
+  // Write site texts and board topics last, since the locks on the Site row and the board block other requests.
   if (newOfKind(verdicts, 'text').length > 0) {
     await lockSite(tx)
     await compareTexts(tx, newOfKind(verdicts, 'text'), options.replaceTexts ?? false)
@@ -135,14 +135,14 @@ export async function importItems(
 
 const noBoard = 'Topics need the board of an upcoming event. Create the event first.'
 
-/** The plan's "only guests see the call" remarks that no longer apply, since only those events' notes are saved. */
+/** Finds the warnings "only guests see the call" that are obsolete, since the event exists and gets only the notes. */
 function remarksOnUnusedCalls({ verdicts, problems }: Plan, places: EventTargets): Set<Problem> {
   const keys = new Set([...places].flatMap(([{ key }, { exists: isThere }]) => (isThere ? key : [])))
   const origins = new Set(verdicts.flatMap(({ item }) => (keys.has(item.key) ? formatOrigin(item) : [])))
   return new Set(problems.filter((problem) => origins.has(formatOrigin(problem)) && problem.code === 'guests-only'))
 }
 
-/** Marks items as `known` if they were imported before or the site already has them, and matches events. */
+/** Marks items as `known` if they were imported before or the site has them. Returns where each event is saved. */
 async function compareWithSite(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]): Promise<EventTargets> {
   const imported = await store.readImported(
     tx,
@@ -157,7 +157,7 @@ async function compareWithSite(tx: Tx, verdicts: readonly Verdict[], problems: P
       own.title === title && own.startTime === startTime && patternOf(own.rule).weekday === pattern.weekday
     if (series.some(isSame)) verdict.outcome = 'known'
   }
-  // An existing series has already created its upcoming dates, and they may have been edited since.
+  // Skip the upcoming dates of a series that the site has: they already exist, and may have been edited.
   const ownSeries = new Map(
     verdicts.flatMap(({ item, outcome }) =>
       item.kind === 'series' && outcome === 'known' ? [[item.key, item.from]] : [],

@@ -41,7 +41,7 @@ export function takePrivateReason(data: FrontMatter, firstLines: readonly string
       (key, value) =>
         (privateKey.test(key) && !falseValue.test(value)) || (publicKey.test(key) && !trueValue.test(value)),
     ) ??
-    // Hugo's settings for not publishing a page.
+    // Hugo doesn't publish a page with `render: never` or a future `publishDate`.
     findEntry(
       (key, value) =>
         (/^(?:_?build|render)$/.test(key) && value === 'never') || (key === 'publishdate' && new Date(value) > now),
@@ -62,8 +62,8 @@ export function takePrivateReason(data: FrontMatter, firstLines: readonly string
 }
 
 /**
- * Keeps the items of private files unpublished: events and pages become drafts, and resources become suggestions.
- * Pictures are only as public as their text. Returns the items that can't be drafts, and so must be left out.
+ * Keeps the items of private files unpublished: events and pages become drafts, and resources become suggestions. Their
+ * pictures stay private with them. Returns the items that can't be drafts, and so must be left out.
  * @param reasons - why each file is private, by path
  * @param asDrafts - the organizer wants events and pages as drafts
  */
@@ -74,7 +74,7 @@ export function unpublishPrivateItems(
   problems: Problem[],
 ): Set<Item> {
   const leftOut = new Set<Item>()
-  // This is the world's most advanced time zone, so a later day is in the future everywhere.
+  // Kiritimati is the first time zone to reach each day, so any later day is in the future everywhere.
   const today = dayOf(now, 'Pacific/Kiritimati')
   for (const [file, own] of Map.groupBy(items, (item) => item.file)) {
     const page = own.find((item) => item.kind === 'entry')
@@ -84,7 +84,7 @@ export function unpublishPrivateItems(
       (folder && `is in the folder “${folder}”`) ??
       ((page?.day ?? '') > today && 'is dated in the future')
     if (reason) problems.push({ file, line: null, message: `This file ${reason}, so nothing of it becomes public.` })
-    // The tag and links of a draft page quote its text, so they stay unpublished too.
+    // For a draft page, also unpublish the tag and resources from its file, since they quote its text.
     else if (!page || !(asDrafts || page.status)) continue
     for (const item of own)
       if (item.kind === 'event' || item.kind === 'entry' || item.kind === 'resource') item.status = 'draft'
@@ -95,8 +95,8 @@ export function unpublishPrivateItems(
 }
 
 /**
- * Makes an event a draft if its notes have several email addresses, as minutes often list the attendees'. A single
- * address is more likely a contact.
+ * Makes an event a draft if its notes have several email addresses, which are probably those of attendees. A single
+ * address is more likely a public contact.
  */
 function draftIfListsEmails(event: PlannedEvent, problems: Problem[]): void {
   if (event.status || !event.notes?.includes('@')) return

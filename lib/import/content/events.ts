@@ -19,15 +19,15 @@ import { withAnd } from '#lib/wording'
 import { unwrapOrAbort, type WriteContext, writeInBatches } from './writing.ts'
 
 /**
- * Maps each planned event to the event it is saved as. With `exists`, that event already exists or is imported
- * earlier, and only gets the notes.
+ * Maps each event in the files to the id it is saved under. `exists` means that the site or an earlier item of this
+ * import already has that event, so only the notes are saved.
  */
 export type EventTargets = Map<PlannedEvent, { id: string; exists: boolean }>
 
 /**
- * Matches planned events with those on the site or in an imported calendar. Notes rarely have the calendar's title, so
- * they go to the only uncanceled event of their day. That event stays as it is, so the rest of the notes' file is
- * reported in `problems`.
+ * Matches the events in the files with those on the site or in an imported calendar. Notes rarely have the event's
+ * title, so they also match the only uncanceled event of their day. A matched event gets only the notes; what else
+ * their file has is reported in `problems`.
  */
 export async function matchEventsWithSite(
   tx: Tx,
@@ -80,8 +80,8 @@ export async function matchEventsWithSite(
 }
 
 /**
- * Marks notes that must stay drafts, and reports why. The notes of a new event are also checked against the other
- * events of that day, since they may be about one that already has notes.
+ * Keeps notes as drafts if their event's privacy settings forbid publishing them, and reports why. The notes of a new
+ * event are also checked against the other events of that day, since they may really be about one of those.
  */
 async function markConfidentialNotes(
   tx: Tx,
@@ -106,7 +106,7 @@ async function markConfidentialNotes(
   }
 }
 
-/** Removes an event's description, links and call details, and lists them for a message; empty if there were none. */
+/** Removes an event's description, links and call details. Returns a phrase that names what was removed, or ''. */
 function stripAllButNotes(event: PlannedEvent): string {
   const { summary, links, joinUrl, joinDetails = '' } = event
   Object.assign(event, { summary: '', links: [], joinUrl: undefined, joinDetails: undefined })
@@ -143,7 +143,7 @@ export async function writeSeries(
 }
 
 /**
- * Creates events and their notes, each in its final state.
+ * Creates events and their notes, directly as drafts, published or canceled.
  * @param seriesIds - the ids of the new series, by their keys
  * @param before - runs before an event's texts are rendered
  */
@@ -183,7 +183,7 @@ function rowsOf(
   // Backdate the event, so that feeds don't show old events and notes as news.
   const at = new Date(Math.min(row.endsAt.getTime(), now.getTime()))
   const inSeries = seriesId && event.series && { seriesId, seriesDate: event.series.date }
-  // In a series, a canceled date stays canceled even in a draft import: publishing the draft would revive it.
+  // Keep a series' canceled date canceled even when importing as drafts, or publishing it would undo the cancellation.
   const state =
     event.status === 'cancelled' && (!isDraft || inSeries)
       ? ({ status: 'cancelled', updatedAt: at } as const)

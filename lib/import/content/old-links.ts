@@ -66,8 +66,8 @@ function checkTextLinks(item: PlannedText, replaces: boolean): string[] {
 }
 
 /**
- * Reports or removes an event's links to old event pages. Past calendar events are skipped: they all have one, and it
- * is harmless.
+ * Reports or removes an event's links to its page on Meetup, Luma or Eventbrite. Skips past events from a calendar,
+ * which all have such a link, and where it does no harm.
  */
 function checkEventLinks(event: PlannedEvent, replaces: boolean, now: Date): string[] {
   if (event.fromCalendar && event.date < dayOf(now, event.timeZone)) return []

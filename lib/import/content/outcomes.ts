@@ -9,7 +9,7 @@ import { findOldLinks } from './old-links.ts'
 import { matchMeetings, mergeEventFacts } from './same-meeting.ts'
 import { assignUniqueTitles, resolveFileLinks } from './titles.ts'
 
-/** Returns a test for whether `skip` lists an item: by key, kind, file and line, file, or folder. */
+/** Returns a test for whether the import option `skip` names an item: by key, kind, `file:line`, file, or folder. */
 export function skipMatcher(
   skip: readonly string[] = [],
 ): (item: Pick<ExportedItem, 'file' | 'line'> & Partial<ExportedItem>) => boolean {
@@ -42,7 +42,7 @@ export async function decideOutcomes(
       isSkipped(item) || (item.kind !== 'text' && (options.draft || ('status' in item && item.status === 'draft'))),
   )
   const firsts = new Map<string, Item>()
-  // Of duplicates, the first wins. Sort READMEs last, as they often describe only their folder, and suggestions too.
+  // The first duplicate wins, so sort last: READMEs, which often describe only their folder, and suggested links.
   const rank = (item: Item) =>
     Number(item.kind === 'resource' ? Boolean(item.status) : item.kind === 'text' && /^readme\./i.test(item.file))
   const verdicts = all

@@ -59,7 +59,7 @@ export async function readContent(
     privateFiles: new Map(),
   }
   const { texts, orders, zones } = await loadTexts(source, content)
-  // If all files that show a date order or time zone agree, it also applies to the ambiguous files.
+  // Ambiguous dates and times use the date order or time zone of the other files, if those all agree.
   const dayFirst = options.dates ? options.dates === 'day-first' : (onlyOne(orders) ?? null)
   const zone = options.timeZone ?? onlyOne(zones)
   const find = fileFinder(source.files.map(({ path }) => path))
@@ -145,7 +145,7 @@ async function loadTexts(source: Source, { problems, pictures }: Content) {
   return { texts, orders, zones }
 }
 
-/** Why a file in a folder is skipped; null if it is read. Empty for a picture, which a text may use. */
+/** The warning for a skipped file in a folder; null if it is read. '' for a picture, which is skipped silently. */
 function skipReasonOf(file: string, size: number, { vaults }: Source): string | null {
   if (pictureFile.test(file)) return ''
   if (/\.xlsx$/i.test(file)) return 'If this is a list of people, import it by itself, and say whether they agreed.'

@@ -5,13 +5,15 @@ import { urlBody } from '#lib/resources/schema'
 import { addManyResources, type NewResource } from '#lib/resources/store-batch'
 import { addManySuggestions, deleteSettledSuggestions } from '#lib/resources/suggestions/store'
 
-/** A planned resource as the library takes it. */
+/** Converts an imported link to the input for adding a resource to the library. */
 export function resourceRow({ title, url, type, author, year, description, tags }: PlannedResource): NewResource {
   const kind = type ?? guessKind(url ?? '', title, description)
   return { title, url: url ?? null, kind, author: author ?? null, year: year ?? null, line: description, tags }
 }
 
-/** Excludes would-be suggestions without a valid URL, since suggestions are approved and dismissed by URL. */
+/**
+ * Excludes links that would become library suggestions but lack a valid URL, since a suggestion is identified by it.
+ */
 export function checkSuggestions(verdicts: readonly Verdict<PlannedResource>[]): void {
   const note = 'It isn’t for the public yet, and a suggestion needs a web address of up to 500 characters.'
   for (const verdict of verdicts)
@@ -19,7 +21,7 @@ export function checkSuggestions(verdicts: readonly Verdict<PlannedResource>[]):
       Object.assign(verdict, { outcome: 'excluded', note })
 }
 
-/** Adds resources to the library. Those with a `status` become suggestions instead. */
+/** Adds resources to the library. Those with a `status` become suggestions for organizers to review instead. */
 export async function writeResources(tx: Tx, verdicts: readonly Verdict<PlannedResource>[]): Promise<void> {
   const { open = [], waiting = [] } = Object.groupBy(verdicts, ({ item }) => (item.status ? 'waiting' : 'open'))
   const rowsOf = (some: typeof verdicts) => some.map(({ item }) => resourceRow(item))

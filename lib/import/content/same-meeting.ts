@@ -3,7 +3,7 @@ import type { PlannedEvent } from '#lib/import/model'
 const documentWords =
   /(?<!\p{L})(?:(?:meeting )?(?:agenda|minutes|notes)|recap|tagesordnung|protokoll)(?: (?:of|for|from))?(?!\p{L})/giu
 
-/** A title, normalized for comparison and without words like "Agenda" or "Minutes". Empty for a placeholder. */
+/** An event's title, normalized and without words like "Agenda" or "Minutes". Empty if the title was generated. */
 const subjectOf = ({ title, hasPlaceholderTitle }: PlannedEvent) =>
   (hasPlaceholderTitle ? '' : title)
     .replace(documentWords, '')
@@ -21,7 +21,7 @@ function mayBeSameMeeting(one: PlannedEvent, other: PlannedEvent): boolean {
 /** A day with more events than this is not searched for matches. */
 const maxEventsPerDay = 20
 
-/** Gives events the same key if they are about the same meeting. One that matches several meetings keeps its own. */
+/** Gives events about the same meeting the same key, so that they are merged. Ambiguous matches keep their own key. */
 export function matchMeetings(events: readonly PlannedEvent[]): void {
   const texts = events.filter(({ fromCalendar }) => !fromCalendar)
   for (const ofDay of Map.groupBy(texts, ({ date }) => date).values()) {
@@ -37,7 +37,7 @@ export function matchMeetings(events: readonly PlannedEvent[]): void {
   }
 }
 
-/** Merges a duplicate's title, time, place, status and links into an event. The caller merges description and notes. */
+/** Merges a duplicate's title, time, place, status and links into `first`. The caller merges description and notes. */
 export function mergeEventFacts(first: PlannedEvent, again: PlannedEvent): void {
   if (!subjectOf(first) || (subjectOf(again) && again.title.length < first.title.length))
     Object.assign(first, { title: again.title, hasPlaceholderTitle: again.hasPlaceholderTitle })

@@ -8,7 +8,7 @@ import { unwrapOrAbort, type WriteContext } from './writing.ts'
 
 const collapseSpaces = (text: string) => text.replace(/\s+/g, ' ').trim()
 
-/** Excludes the texts that the site has already customized, unless the organizer wants them replaced. */
+/** Skips imported site texts where the site has its own version, unless the organizer chose to replace those. */
 export async function compareTexts(
   tx: Tx,
   verdicts: readonly Verdict<PlannedText>[],
@@ -28,7 +28,8 @@ export async function compareTexts(
 }
 
 /**
- * Saves texts and settings as one revision, so that an open settings form detects the change. The site must be locked.
+ * Saves site texts and settings as one new revision, so that an open settings form detects the change. The caller must
+ * hold the lock on the Site row.
  */
 export async function writeTexts({ tx, now }: WriteContext, items: readonly PlannedText[]): Promise<void> {
   await createSite(tx, { name: defaultSite.name, stage: 'empty' })

@@ -68,7 +68,7 @@ export async function resolveFileLinks(items: readonly Item[], isHidden: (item: 
   }
 }
 
-/** Applies `change` to each of an item's Markdown texts that can have links to files or pictures. */
+/** Applies `change` to each of an item's Markdown fields that can link to files or pictures. */
 export function changeTexts(item: Item, change: (markdown: string) => string): void {
   if (item.kind === 'entry') item.markdown = change(item.markdown)
   if (item.kind === 'text') item.text = change(item.text)

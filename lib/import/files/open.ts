@@ -23,7 +23,7 @@ export function openUpload(name: string, bytes: Buffer): Promise<Result<Source>>
   })
 }
 
-/** A file, a folder or an archive on this machine. */
+/** Opens a file, folder or archive on this machine for importing. */
 export function openPath(path: string): Promise<Result<Source>> {
   const name = basename(path)
   return catchUnreadable(async () => {

@@ -12,7 +12,7 @@ export function refusalAt(problem: Problem, code = 'unreadable-file'): { ok: fal
   return { ok: false, failure: { ...failure, problem } }
 }
 
-/** Thrown to abort an import from deep inside, such as while unpacking a damaged archive. */
+/** Aborts an import from nested code that can't return a `Result`, such as while unpacking a damaged archive. */
 export class UnreadableError extends Error {
   readonly refusal: ReturnType<typeof refusalAt>
   constructor(file: string, message: string, code?: 'import-too-large') {

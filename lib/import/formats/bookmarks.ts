@@ -5,7 +5,7 @@ import { yieldIfBusy } from '#lib/import/yielding'
 import { linkOf } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
 
-/** How the HTML export of a browser, a bookmark service, or Pocket begins. */
+/** Matches the start of an HTML bookmarks file from a browser, a bookmark service, or Pocket. */
 export const bookmarksStart =
   /^(?:<\?xml[^>]*>\s*)?<!DOCTYPE NETSCAPE-Bookmark|^<[\s\S]*<title>\s*(?:Pocket Export|Instapaper: Export)/i
 
@@ -27,8 +27,8 @@ export async function readBookmarks(text: string, { file }: ReaderContext): Prom
   const folders: string[] = []
   let heading: TextBuffer = { text: '' }
   /**
-   * `into` collects the current text, and `noted` the text after a `<DD>`. The format leaves most tags unclosed, so the
-   * next tag ends a text.
+   * `activeBuffer` receives the text being parsed, and `noteBuffer` is the last link's description, which follows a
+   * `<DD>`. The format leaves most tags unclosed, so a text ends at the next tag.
    */
   let [into, noted]: (TextBuffer | undefined)[] = []
   let [line, seen] = [1, 0]

@@ -64,7 +64,8 @@ async function readSameId(
 }
 
 /**
- * Splits a calendar into components to parse separately, so that a damaged one has a line number and affects no other.
+ * Splits a calendar into its events, time zones and tasks. Each is parsed separately, so that a damaged one can be
+ * reported by line number and skipped.
  */
 function* componentsOf(
   text: string,
@@ -86,7 +87,9 @@ function* componentsOf(
     reading.warn(lines.length, 'The file ends too early. Events after this line are missing.')
 }
 
-/** Matches a property that we don't use, and in which iCloud writes invalid line breaks. */
+/**
+ * Matches Apple's location property, which is removed before parsing, since iCloud writes invalid line breaks in it.
+ */
 const appleLocation = /^X-APPLE-STRUCTURED-LOCATION.*\n(?:(?![A-Z][A-Z-]+[:;]).*\n)*/gm
 
 function parse(source: string, line: number, reading: ReaderContext): ical.Component | null {

@@ -33,7 +33,7 @@ const parts: readonly [RegExp, SitePart][] = [
   [/^about(?: us| the (?:group|meetup|community))?$|^who we are$|^welcome/i, 'about'],
 ]
 
-/** The part of a community's site that a heading or file name refers to; undefined if none. */
+/** The part of the site, such as `about` or `conduct`, that a heading or file name stands for; undefined if none. */
 export function sitePartOf(title: string): SitePart | undefined {
   const words = trimmedTextOf([
     {
@@ -103,7 +103,7 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
   }
 
   const read = (section: Section, outer: SitePart): void => {
-    // Don't interpret the subsections of a legal text: a code of conduct has headings about many things.
+    // Keep a legal text in one piece: a heading such as "Events" in a code of conduct is not another part of the site.
     const isWhole = /^(?:conduct|privacy|imprint)$/.test(outer)
     const dateLine = isWhole ? undefined : dated.get(section)
     // A date in the body doesn't turn the whole README, or a part such as About, into an event.
@@ -125,7 +125,7 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
     const kept = remaining.flatMap((blocks, at) => (introduces(at) ? [] : blocks))
     const field = part === 'events' || part === 'resources' || part === 'frequency' ? 'about' : part
     const all = texts.get(field) ?? []
-    // Drop the heading that only names the text, since the site's page has its own.
+    // Drop a heading that only names the text, such as "About", since the site's page adds its own.
     const isLabel = (section === top && (isName || ofFile)) || (named === field && all.length === 0)
     const heading = section.heading && !isLabel && kept.length > 0 ? [section.heading] : []
     texts.set(field, all.concat(heading, kept))
@@ -140,7 +140,7 @@ export function readCommunity(document: Document, { dated, years }: Meetings): I
   return items
 }
 
-/** Whether a list is the topics that a community often discusses. */
+/** Whether a Markdown list names the topics that a community often discusses. `lead` is the text above it. */
 function listsTopics({ children }: List, lead: string): boolean {
   const isPlain = (text: string) => text.length <= 60 && !text.includes('\n')
   return /^(?:\w+ )?topics\b/i.test(lead) && children.length <= 40 && children.map(textOf).every(isPlain)

@@ -8,7 +8,7 @@ const chunkSize = 64 * 1024
 
 /**
  * Parses text delimited by commas, semicolons, tabs or pipes into rows.
- * @param isKey - recognizes the cell that each row should have, which helps to detect the delimiter
+ * @param isKey - recognizes a cell that each row should have, such as an email address, to detect the delimiter
  */
 export async function readCsv(text: string, isKey = looksLikeAddress): Promise<Result<Row[]>> {
   const delimiter = delimiterOf(text.slice(0, chunkSize), isKey)
@@ -50,7 +50,7 @@ export async function readCsv(text: string, isKey = looksLikeAddress): Promise<R
 const unclosedQuote = (line: number) =>
   unreadable(`A quotation mark in line ${line} is never closed. Delete it and try again.`)
 
-/** Detects the delimiter: the one that yields the most key cells, or else the most frequent one. */
+/** Detects the delimiter: the one that yields the most cells that pass `isKey`, or else the most frequent one. */
 function delimiterOf(sample: string, isKey: (cell: string) => boolean): string {
   const lines = sample.replaceAll('"', '').split('\n')
   const score = (delimiter: string) => {

@@ -9,12 +9,14 @@ import { readLinkTable } from './link-table.ts'
 import { readMarkdown } from './markdown.ts'
 import { readTrello } from './trello.ts'
 
-/** `as` is the kind that a text was read as, which the organizer can override. */
+/**
+ * The items read from a file. `as` is how a text file was interpreted, such as `notes`; the organizer can override it.
+ */
 type ReadResult = { items: Item[]; as?: TextKind }
 
 type Format = {
   extensions?: RegExp
-  /** Matches the start of the content. It takes precedence over the extension, since file names often mislead. */
+  /** Matches the start of a file in this format. It takes precedence over the extension, which is often wrong. */
   start?: RegExp
   read: (text: string, reading: ReaderContext, chosen?: TextKind) => Promise<ReadResult>
 }

@@ -19,7 +19,7 @@ const titlePattern = /^(?![a-z_]+$).*\p{L}{2}/u
 /** How many characters are sampled to detect a table of links. */
 const sampleSize = 65_536
 
-/** `names` are the lowercase column headers. The detected URL and title columns are named `url` and `title`. */
+/** A CSV table of links. `names` are its lowercase headers, with the detected columns renamed `url` and `title`. */
 type Table = { names: string[]; rows: Row[]; isOfPeople: boolean }
 
 /**
@@ -62,7 +62,7 @@ function tableOf(all: readonly Row[]): Table | null {
 /** Whether a CSV text lists links, and not people. */
 export async function isLinkTable(text: string): Promise<boolean> {
   if (!/https?:\/\/|www\./i.test(text.slice(0, sampleSize))) return false
-  // Neutralize quoted cells, since the sample may end inside one, or a quotation mark may never be closed.
+  // Remove delimiters from quoted cells, since the sample may end inside one, or a quotation mark may never be closed.
   const lines = text.slice(0, sampleSize).split('\n', 200).join('\n')
   const rows = await readCsv(
     lines.replace(/"[^"]*"?/g, (quoted) => (isUrl(quoted.slice(1, -1)) ? quoted : quoted.replace(/["\n,;|\t]/g, ' '))),

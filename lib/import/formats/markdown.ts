@@ -48,7 +48,7 @@ function guessKind(document: Document, { dated }: Meetings): TextKind {
   )
   const isHome = /^(?:readme|_?index)(?:\.\w+)?$/i.test(file)
   if (ownParts.length >= (isHome ? 1 : 3) && !/^awesome\b/i.test(top?.title ?? '')) return 'community'
-  // An essay can have months as headings too.
+  // Month headings alone don't mean meetings, since an essay can have them too.
   const isEssay = root.children.length === 1 && !isGenericTitle(top?.title ?? '') && !isMeeting && !inMeetingFolder
   const hasMeetings = dated.size >= 2 && !goesByMonth && !(isEssay && onlyMonths)
   const introduces = top && !dated.has(top) && top.blocks.length > 0 && !isGenericTitle(top.title)

@@ -41,7 +41,9 @@ export const weekday = /\b(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun
 /** Matches the start of a line whose date is not this meeting's, such as "Next" or "Last edited". */
 const otherDate = /^(?:next|due|deadline|created|last (?:edited|updated|modified)|updated|modified)\b/i
 
-/** Labeled facts at the top of a text: in lines, list items or table rows such as "When: March 2, 2024". */
+/**
+ * Finds the date, time and place at the top of a text, in lines, list items or table rows like "When: March 2, 2024".
+ */
 export function factsIn(blocks: readonly RootContent[]): LabeledFacts {
   const facts: LabeledFacts = {}
   const top = blocks.slice(0, 8)
@@ -83,7 +85,7 @@ function firstDated(
   return null
 }
 
-/** Finds the month in a name, unless the month is only its subject, as in "Plans for June 2024". */
+/** Finds a meeting's month in a title or file name. Ignores a month that is only the subject: "Plans for June 2024". */
 function monthOfName(name: string, year?: number): FoundDate | null {
   const month = findMonth(name, year)
   const before = month ? name.slice(0, name.indexOf(month.text)) : ''
@@ -100,7 +102,7 @@ export function dateOfFile({ data, blocks, reading }: Document): DateLine | null
   const ofPath = (written: FoundDate | null | undefined) => written && { text: '', line: null, written }
   const year = findYear(reading.file)
   const path = reading.file.replace(/\.[a-z]+$/i, '')
-  // Use the archive's name only for a README or index: its month is often just when the archive was made.
+  // Use the imported folder's or archive's name only for a README or index: it often says only when it was created.
   const names = [path, ...path.split('/'), /^(?:readme|index)$/i.test(path) ? reading.root : '']
   return (
     firstDated(labeled, findLabeledDate) ??
@@ -116,7 +118,7 @@ export function dateOfFile({ data, blocks, reading }: Document): DateLine | null
   )
 }
 
-/** The context for a date without a year: a year mentioned above it, or else the date of the previous meeting. */
+/** What supplies the year for a date without one: a year mentioned above it, or else the previous meeting's date. */
 type DateContext = { year?: number | undefined; date?: string | undefined }
 
 const halfYear = 183 * 86_400_000
@@ -153,12 +155,12 @@ function dateOfSection({ title, line, blocks }: Section, above: DateContext): Da
   return day ?? (month && !listsDates() ? month : null)
 }
 
-/** The sections of a text that are meetings, with further information about its dates. */
+/** The meetings found in a text. `dated` maps each section that is a meeting to its date. */
 export type Meetings = {
   dated: Map<Section, DateLine>
   /** The year that applies to each section, from a heading or line above it. */
   years: Map<Section, number | undefined>
-  /** For each meeting and the root: how many subsections have other dates, but were not treated as meetings. */
+  /** For each meeting and for the whole text: how many of its subsections have another date, yet stayed part of it. */
   within: Map<Section, number>
 }
 
@@ -194,8 +196,8 @@ export async function findMeetings(document: Document): Promise<Meetings> {
     return section === root ? [] : [[section, own]]
   }
 
-  // The file's date applies to the root only if it comes before the first heading. A month in the path may cover
-  // several meetings.
+  // The file's date counts for the whole text only if it comes before the first heading. Even then, a month in the path
+  // may cover several meetings.
   const ofFile = dateOfFile(document)
   const isOfAll = ofFile && (ofFile.line ?? 0) < (root.children[0]?.line ?? 0)
   const named = [data.get('year'), data.get('title')].map((value) => value?.values.join(' ') ?? '')

@@ -52,10 +52,10 @@ export const isGenericTitle = (title: string): boolean => genericTitle.test(titl
 /** Whether a file is the announcement of an event, rather than its notes. */
 function isAnnouncementFile({ data, reading, root }: Document, hasPlace: boolean): boolean {
   const [top] = root.children
-  // Notes often begin with the section "Agenda".
+  // Ignore a heading that is just "Agenda", since notes often begin with that section.
   const heading = root.children.length === 1 && !/^agenda$/i.test(top?.title ?? '') ? top?.title : ''
   const names = [baseNameOf(reading.file), `${data.get('title')?.values.join(' ') ?? ''} ${heading}`]
-  // The most specific name decides, since a folder of notes can hold agendas.
+  // The file's name or title takes precedence over its folders' names, since a folder of notes can hold agendas.
   const decidingName = [...names, ...reading.file.split('/').toReversed()].find(
     (name) => notesWord.test(name) || agendaWord.test(name),
   )
@@ -197,13 +197,13 @@ function eventOf(
       line,
       `“${title}” has only a month, so it becomes a draft on ${dateInWords(date)}. Set its day, then publish it.`,
     )
-  // Links at the top and at the end belong to the event; those in between stay in its notes.
+  // Paragraphs that are only a link become the event's links if they are at the top or the end of the text.
   const heading = blocks.findIndex(({ type }) => type === 'heading')
   const last = blocks.findLastIndex(({ type }) => type !== 'paragraph' && type !== 'html')
   const edges = blocks.filter((_, at) => at < heading || heading < 0 || at > last + 1)
   const linked = new Map(edges.slice(0, 20).map((block) => [block, onlyLinkIn(block, document)]))
   const links = [...linked.values()].flatMap((link) => link ?? [])
-  // Drop those links, and generic labels of collapsible sections such as "Meeting Notes".
+  // Remove the event's links from the text, and generic labels of collapsible sections such as "Meeting Notes".
   const text = blocks.filter(
     (block) =>
       !linked.get(block) && !(block.type === 'paragraph' && block.data?.isSummary && genericTitle.test(textOf(block))),

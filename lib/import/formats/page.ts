@@ -21,7 +21,10 @@ export function entryOf(file: string, type: PlannedEntry['type'], title: string,
   return { kind: 'entry', key: '', file, line: null, type, title, markdown, ...blank }
 }
 
-/** Reads an article, or a note from a notes app. The links in a note outside a vault also become resources. */
+/**
+ * Reads an article or study notes as a library page. Links in study notes also become resources, except in an Obsidian
+ * vault.
+ */
 export function readPage(document: Document): Item[] {
   const { data, blocks, root, reading } = document
   const { file, inVault } = reading
@@ -36,7 +39,7 @@ export function readPage(document: Document): Item[] {
   const text = toSiteMarkdown(heading === title ? blocks.slice(1) : blocks, document, isNote ? 'lines' : 'article')
   const entry: PlannedEntry = {
     ...entryOf(file, isNote ? 'study-notes' : 'article', title, ''),
-    // A note gets no generated description, since its first lines rarely summarize it.
+    // Generate no description for study notes, since their first lines rarely summarize them.
     description:
       takeFrontMatter(data, 'description', 'summary', 'excerpt', 'subtitle')?.text ??
       (isNote ? '' : descriptionOf(blocks)),
@@ -68,7 +71,7 @@ function descriptionOf(blocks: readonly RootContent[]): string {
   return leads.find((lead) => lead.length >= 30) ?? leads[0] ?? ''
 }
 
-/** The first paragraph or list with at least 30 characters, or else the very first. */
+/** The text of the first paragraph or list with at least 30 characters, or else of the first one of any length. */
 function leadOf(blocks: readonly RootContent[]): string {
   const texts = blocks
     .slice(0, 20)

@@ -55,7 +55,7 @@ export async function readExport(files: readonly SourceFile[], root: string): Pr
   }
 }
 
-/** An empty substitute for a list that earlier releases didn't export. */
+/** An empty stand-in file for a JSON list that earlier releases didn't export; undefined for any other file. */
 function emptyList(folder: string, name: string): SourceFile | undefined {
   if (!optionalLists.some((list) => name === `${list}.json`)) return undefined
   return { path: folder + name, size: 2, read: async () => Buffer.from('[]') }

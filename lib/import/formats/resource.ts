@@ -30,7 +30,7 @@ export type ListedLink = Origin & {
   year?: number | undefined
   type?: ResourceKind | undefined
   status?: PlannedResource['status']
-  /** Includes the headings above the link. One such as "Books" sets the resource's kind. */
+  /** The link's tags, including the headings above it. A heading such as "Books" sets the resource's kind instead. */
   tags: readonly string[]
 }
 
@@ -46,7 +46,7 @@ const isAddress = (title: string) => /^(?:https?:\/\/|www\.)\S+$/i.test(title)
 
 /** Whether a title is meaningless without the text around it. */
 function isMeaningless(title: string): boolean {
-  // A number alone is a footnote mark. Next to a word, a number makes the title specific.
+  // A number alone is a footnote mark, but with a word, as in "Video 2", it counts as a title.
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
   return isAddress(title) || /^\W*\d\d?\W*$/.test(title) || words.every((word) => genericLinkWords.has(word))
 }

@@ -7,7 +7,7 @@ export type Row = { line: number; cells: string[] }
 /** How many rows at the top are searched for the header. */
 export const headerSearchRows = 30
 
-/** Readers stop after this many rows. */
+/** The CSV and Excel parsers stop after this many rows. */
 export const maxRowsRead = maxRows + headerSearchRows
 
 /** The refusal of a list with too many rows. */

@@ -6,7 +6,7 @@ const windowsCharacters = windows.decode(Uint8Array.from({ length: 256 }, (_, by
 /** Decodes UTF-8, UTF-16 or Windows-1252, and normalizes line ends to LF. Null if the bytes are not text. */
 export function decodeText(bytes: Buffer): string | null {
   const text = decode(bytes).replace(/\r{1,2}\n?/g, (end) => (end === '\r\r' ? '\n\n' : '\n'))
-  // Concatenated files have byte order marks in the middle, and DOS programs end a file with Ctrl-Z.
+  // Remove byte order marks, which concatenated files have in the middle, and the Ctrl-Z that ends DOS files.
   return text.includes('\0') ? null : repairMojibake(text).replaceAll('\uFEFF', '').replaceAll('\x1A', '')
 }
 
@@ -31,7 +31,7 @@ function repairMojibake(text: string): string {
   return text.replace(/[\xC2-\xF4][\x80-\u2122]{1,200}/g, (run) => {
     const codes = [...run].map((character) => windowsCharacters.indexOf(character))
     const bytes = Buffer.from(codes)
-    // Keep pairs of characters that also end real words, as in „Strauß“ and “JOSÉ”.
+    // Don't repair two characters that can also be a real word's end plus a quotation mark, as in „Strauß“ and “JOSÉ”.
     return codes.includes(-1) || !isUtf8(bytes) || /^[É-ß].$/.test(run) ? run : bytes.toString()
   })
 }

@@ -11,7 +11,9 @@ import { resourceKindOfHeading } from './resource.ts'
 
 const curve = /^(?:(?:position|place) on the )?adoption curve\b:? ?(.*)/i
 
-/** Whether a text is about one subject and places it on the adoption curve, or lists presentations about it. */
+/**
+ * Whether a text describes one technology: it gives its stage on the adoption curve, or lists presentations about it.
+ */
 export function isTopicPage({ body }: Document): boolean {
   return /^[#* ]{0,9}(?:(?:position|place) on the adoption curve|presentations about )/im.test(body)
 }
@@ -63,7 +65,7 @@ export function readTopicPage(document: Document): Item[] {
         ?.text.push(text.endsWith('?') && text.length < 200 ? `**${escapeMarkdown(whole)}**` : escapeMarkdown(whole))
   }
   const printed = interviews.filter(({ text }) => text.length > 0)
-  // An interview often shares its title with a talk. Make it unique, since `[[links]]` refer to titles.
+  // Add "(interview)" to a title that a talk also has, since `[[links]]` find resources by title.
   const others = new Set(resources.filter(({ type }) => type !== 'interview').map((resource) => resource.title))
   for (const { resource } of printed) if (others.has(resource.title)) resource.title += ' (interview)'
   const quoted = printed.flatMap(({ resource, title: words, text }) => [

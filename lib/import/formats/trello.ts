@@ -65,7 +65,7 @@ export async function readTrello(json: unknown, reading: ReaderContext): Promise
     }
     const steps = inOrder(checklists.get(card.id) ?? []).flatMap(({ checkItems }) => inOrder(checkItems))
     const cardComments = comments.get(card.id) ?? []
-    // An export has only the board's last 1,000 actions.
+    // Comments can be missing, since Trello exports only a board's last 1,000 actions.
     if (card.badges.comments > cardComments.length)
       warn(
         null,

@@ -8,8 +8,11 @@ import { holdsInline, joinTexts, lineOf, textNode, textOf, withChildren } from '
 import { writeBlock } from './write.ts'
 
 /**
- * How line breaks are treated. The site keeps the line breaks of a `text` and a `field`, so wrapped lines are joined
- * here, except in a `field`. The site joins the lines of an `article`, so `lines` from a notes app get explicit breaks.
+ * How to convert line breaks.
+ * `text`: the site shows every line break, so join the lines that an editor wrapped.
+ * `field`: the site shows every line break, and all are kept.
+ * `article`: the site joins lines itself.
+ * `lines`: an article from a notes app, whose line breaks must be made explicit.
  */
 export type LineBreakStyle = 'text' | 'field' | 'article' | 'lines'
 
@@ -23,8 +26,8 @@ const badge = /shields\.io|badge|travis-ci|creativecommons\.org|licensebuttons/i
 export const plannedPicture = /!\[([^\]\n]*)\]\(import:([^)\s]+)\)/g
 
 /**
- * Writes blocks as Markdown that the site shows as the author meant it. Headings begin at level 2. A link to another
- * file becomes `[[/its/path|words]]`, since that file's title isn't known yet.
+ * Converts parsed blocks to the site's Markdown dialect. Headings begin at level 2. A link to another file becomes
+ * `[[/its/path|words]]`, since that file's title isn't known yet.
  */
 export function toSiteMarkdown(
   blocks: readonly RootContent[],
@@ -119,7 +122,7 @@ function linkOf(link: Link, line: number, context: Context): RootContent[] {
   }
   if (file && isPage(file))
     return [raw(`[[/${file}|${words.replace(/[[\]|]/g, '').replace(/\s+/g, ' ') || baseNameOf(file)}]]`)]
-  // The site turns these into links automatically.
+  // Write plain text, since the site links email addresses and www. addresses automatically.
   if (target === `mailto:${words}` || (words.startsWith('www.') && target === `http://${words}`))
     return [textNode(words)]
   if (url && !file) return [{ ...link, url }]
@@ -187,7 +190,7 @@ function wikiLinkOf(target: string, words: string, embeds: boolean, line: number
 /** Joins the lines of a paragraph that an editor wrapped in the middle of a sentence. */
 function joinWrappedLines(nodes: readonly RootContent[]): RootContent[] {
   const lines = nodes.map(textOf).join('').split('\n')
-  // A link's URL makes its source line longer than its visible text.
+  // With links, a short line may be wrapped too, since the URLs made it longer in the source file.
   const hasLinks = nodes.some((node) => node.type === 'link' && !node.url.endsWith(textOf(node)))
   let at = 0
   const wraps = (one = '', next = '') =>

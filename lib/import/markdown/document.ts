@@ -31,7 +31,9 @@ export const htmlStart = /^(?:<\?xml[^>]*>\s*)?(?:<!doctype html|<html[\s>])/i
 export const isHtmlPage = (file: string, text: string): boolean =>
   htmlFile.test(file) || htmlStart.test(text.slice(0, 500).trimStart())
 
-/** Text is parsed in pieces of about this length, since the parser can't yield and is quadratic on some input. */
+/**
+ * Text is parsed in chunks of about this length, since the parser blocks the event loop and can take quadratic time.
+ */
 const pieceLength = 4000
 
 /** Matches the definition of a reference link, but not a line such as "[Ana]: agreed". */
@@ -61,7 +63,7 @@ export async function parseDocument(
     for (const block of parseMarkdown(isWhole ? piece : onlyLinkLines(piece), { urls, warn: reading.warn }))
       blocks.push(block)
   }
-  // Notion lists a page's properties below its title.
+  // Collect the first lines, which may mark the file as private. Notion lists a page's properties below its title.
   const top = blocks
     .slice(0, 2)
     .filter(({ type }) => type !== 'list')
@@ -89,13 +91,13 @@ export function parseField(text: string, reading: ReaderContext): RootContent[] 
 function stripHiddenComments(text: string, { warn }: ReaderContext, isHtml: boolean): string {
   const { shown, lines } = withoutHidden(text, isHtml)
   if (lines[0]) warn(lines[0], `We left out a hidden comment${lines[1] ? `, and ${lines.length - 1} more` : ''}.`)
-  // Replace no-break spaces, which web pages also put after # and -. Drop a single trailing space, which means nothing.
+  // Replace no-break spaces, which break Markdown after # and -. Drop a single trailing space, which has no effect.
   return shown.replaceAll('\u00A0', ' ').replace(/(?<=\S)[ \t]$/gm, '')
 }
 
 function withoutDefinitions(text: string, urls: Map<string, string>): string {
   return mapOutsideCode(text, (part) =>
-    // Quote bare `href` values: browsers accept them, but the Markdown parser doesn't.
+    // Add quotes to unquoted `href` values: browsers accept those, but the Markdown parser doesn't.
     part.replace(/(?<=<a href=)https?:[^\s"<>]+/gi, '"$&"').replace(definition, (_, label: string, url: string) => {
       urls.set(labelOf(label), url.replace(/\\(?=\W|_)/g, ''))
       return ''
@@ -116,8 +118,8 @@ function blocksOfPage(html: string, reading: ReaderContext): RootContent[] {
 }
 
 /**
- * Returns a test for whether the next piece must be parsed in full. A text far over the length limit is refused anyway,
- * so past that point only links or the start of another text can yield an item.
+ * Returns a test for whether the next chunk of a file must be parsed in full. A text far over the length limit is
+ * refused anyway, so after that only its links matter, until a heading or date starts another text.
  */
 function pieceFilter(partOf: (title: string) => string | undefined): (piece: Piece) => boolean {
   let [length, inList] = [0, false]
@@ -125,7 +127,7 @@ function pieceFilter(partOf: (title: string) => string | undefined): (piece: Pie
     const wasInList = inList
     for (const [line, title] of text.matchAll(/^#{1,6} (.{1,200})|^(?:.{1,200}(?=\n[=-]{3})|.*\d[\d./-]{3}.*)/gm)) {
       const part = partOf(title ?? line.slice(0, 200))
-      // Always parse lists of resources and problems, since their items need no links.
+      // Always parse the sections "Resources" and "Problems" in full, since their items count even without a link.
       if (title || part) inList = part === 'resources' || part === 'problems' || (inList && line.startsWith('###'))
       if (part || (length > 0 && (findDate(line.slice(0, 300)) || findDate(`${title} 2000`) || findMonth(title ?? ''))))
         length = 0
@@ -143,7 +145,7 @@ function isMostlyLinks(text: string): boolean {
   return lines.filter((line) => linkLine.test(line)).length >= lines.length / 5
 }
 
-/** Reduces a piece to its lines with links, their continuation lines, and the headings above them. */
+/** Reduces a chunk of text to its lines with links, their continuation lines, and the headings above them. */
 function onlyLinkLines({ text, line }: Piece): Piece {
   const lines = text.split('\n')
   const hasLinks = linkLine.test(text)
@@ -157,7 +159,7 @@ function onlyLinkLines({ text, line }: Piece): Piece {
   return { text: kept.slice(first).join('\n').trimEnd(), line: line + first }
 }
 
-/** Splits a text into pieces before a heading, bullet or paragraph, but never inside code. */
+/** Splits a text into chunks before a heading, bullet or paragraph, but never inside code. */
 function* splitIntoPieces(body: string): Generator<Piece> {
   let [start, startLine, offset, fence, wasEmpty, inPre] = [0, 1, 0, '', false, false]
   for (const [at, line] of body.split('\n').entries()) {

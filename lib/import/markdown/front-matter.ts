@@ -57,7 +57,7 @@ function textsIn(value: unknown, depth: number): string[] {
   return depth < 3 ? Object.values(value ?? {}).flatMap((inner) => textsIn(inner, depth + 1)) : []
 }
 
-/** Removes and returns the first of these keys that exists, so that `data` ends up with only the unused keys. */
+/** Removes and returns the value of the first of these keys that exists, so that only unused keys stay in `data`. */
 export function takeFrontMatter(
   data: FrontMatter,
   ...names: string[]

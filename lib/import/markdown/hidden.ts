@@ -35,8 +35,8 @@ export function withoutHidden(text: string, isHtml: boolean): { shown: string; l
       if (closer.test(text)) end = closer.lastIndex
       else neverClosed.add(closer)
     }
-    // An unclosed comment hides the rest of the file, as in editors. In the middle of a line, it is more likely plain
-    // text.
+    // An unclosed comment that starts a line hides the rest of the file, as in editors. An opener in the middle of a
+    // line is more likely plain text.
     if (end === null && !/(?:^|\n)[ \t]*$/.test(text.slice(Math.max(0, index - 40), index))) continue
     end ??= text.length
     const [before, breaks] = [text.slice(from, index), text.slice(index, end).replace(/[^\n]+/g, '')]

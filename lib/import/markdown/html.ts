@@ -35,7 +35,8 @@ export function blocksOfHtml(html: string): RootContent[] | null {
 /** Converts the inline HTML in a paragraph to Markdown nodes. The parser gives each tag as a separate node. */
 export function convertInlineHtml(nodes: readonly RootContent[]): RootContent[] {
   const tags = nodes.flatMap((node) => (node.type === 'html' ? node.value : [])).join('')
-  // In "the <table> element", the tag is meant as text.
+  // Treat a tag that is never closed as text, as in "the <table> element", unless it has attributes or needs no end
+  // tag.
   const isTag = (node: RootContent) => {
     const name = node.type === 'html' && leadingTagOf(node.value)
     return (
@@ -115,7 +116,9 @@ function isTooNested(html: string): boolean {
 const elementsIn = ({ children }: Element): Element[] =>
   children.flatMap((child) => (child.type === 'element' ? [child, ...elementsIn(child)] : []))
 
-/** Rewrites what the converter would drop or garble. */
+/**
+ * Rewrites the HTML elements that the conversion to Markdown would drop or garble, such as videos and layout tables.
+ */
 function prepare(parent: Root | Element, summaries: Set<number | undefined>): void {
   parent.children = parent.children.flatMap((node): ElementContent[] => {
     if (node.type !== 'element') return node.type === 'text' ? [node] : []

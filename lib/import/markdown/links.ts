@@ -79,7 +79,9 @@ export function isInternalLinkLine({ runs }: Line): boolean {
 type LineContext = {
   tags: string[]
   type?: ResourceKind | undefined
-  /** Whether the line also stays in a text, so that it was not written as a title and a description. */
+  /**
+   * Whether the line is prose that also stays in a page or site text, rather than a "title: description" list entry.
+   */
   inText?: boolean
 }
 
@@ -92,10 +94,10 @@ export function resourceIn(line: Line, { reading }: Document, { tags, type, inTe
     const status = url && !type && /^\p{Ll}/u.test(title) ? 'suggested' : undefined
     return resourceOf({ ...common, status, description: isAround && !sentences.includes(title) ? '' : sentences })
   }
-  // A label in brackets becomes a tag, as in "[Cups](…) [fr]".
+  // A label in brackets becomes a tag, as in "[Title](…) [fr]".
   const label = /^\[([^[\]]{1,30})\]$/.exec(description)?.[1]
   if (label) return resourceOf({ ...common, tags: [...common.tags, label] })
-  // A description of only links is dropped with a warning, as in "[Cups](…) ([HN](…))".
+  // Drop a description that has only links, as in "[Title](…) ([Comments](…))", with a warning.
   const [, second, ...others] = line.runs.filter((run) => /[\p{L}\p{N}]/u.test(run.text))
   if (!second?.url || isAround || second.url === url || !others.every((run) => run.url))
     return resourceOf({ ...common, description })
@@ -104,7 +106,9 @@ export function resourceIn(line: Line, { reading }: Document, { tags, type, inTe
   return resourceOf(common)
 }
 
-/** With `isAround`, the description is the whole line, with the title in it. */
+/**
+ * A line's title, description and URL. `isAround` means that the description is the whole line, including the title.
+ */
 type Parts = { title: string; description: string; url?: string | undefined; isAround?: boolean }
 
 function partsOf({ runs }: Line, type: ResourceKind | undefined): Parts {

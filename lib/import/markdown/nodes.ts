@@ -32,7 +32,7 @@ export function textOf(node: Nodes): string {
 
 export const lineOf = (node: Nodes): number => node.position?.start.line ?? 1
 
-/** Copies a node with new children. The caller must ensure that they are valid there. */
+/** Copies a node with new children. The caller must ensure that this type of node may contain them. */
 export const withChildren = <T extends Parent>(node: T, children: readonly RootContent[]): T => ({ ...node, children })
 
 /** Whether a node's children are inline content rather than blocks. */

@@ -7,7 +7,7 @@ import { isTooSlowToParse } from '#lib/markdown/limits'
 import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, leadingTagOf } from './html.ts'
 import { holdsInline, joinTexts, lineOf, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
 
-/** A part of a text, with the number of its first line. */
+/** A chunk of a text, with the number of its first line. */
 export type Piece = { text: string; line: number }
 
 /** `urls` maps reference labels to URLs. `depth` is how deeply this Markdown is nested within HTML. */
@@ -24,7 +24,7 @@ const longestPiece = 40_000
 /** Normalizes the label of a reference link for lookup. */
 export const labelOf = (text: string): string => text.trim().replace(/\s+/g, ' ').toLowerCase()
 
-/** Wraps a piece that isn't parsed in a code block. */
+/** Wraps a chunk of text in a code block, as the fallback when it is not parsed. */
 export function asCodeBlock({ text, line }: Piece): RootContent {
   return { type: 'code', value: text.trimEnd(), position: { start: { line, column: 1 }, end: { line, column: 1 } } }
 }
@@ -55,13 +55,13 @@ export function parseHtml(piece: Piece, context: Context): RootContent[] {
 export function parseMarkdown(piece: Piece, context: Context): RootContent[] {
   const { text, line } = piece
   if (text.length > longestPiece || isTooSlowToParse(text)) return tooNested(piece, context)
-  // Append placeholder definitions, since the parser sees a reference as a link only if the same piece defines it.
+  // Append dummy link definitions, since the parser treats `[label]` as a link only if the same chunk defines it.
   const labels = [...text.matchAll(/\[([^[\]\n]{1,200})\]/g)].map(([, label = '']) => labelOf(label))
   const placeholders = [...new Set(labels)]
     .filter((label) => context.urls.has(label))
     .map((label) => `\n\n[${label}]: #`)
   let blocks = parser.parse(text + placeholders.join('')).children.filter((node) => startOf(node) < text.length)
-  // Remove the placeholder definitions from an unclosed code or HTML block at the end.
+  // An unclosed code or HTML block at the end swallows the dummy link definitions, so remove them from it.
   const last = blocks.at(-1)
   if (last && 'value' in last && placeholders.length > 0) last.value = last.value.replace(placeholders.join(''), '')
   blocks = blocksOf(withFileLines(blocks, line), text, context)
@@ -92,7 +92,7 @@ function blocksOf(nodes: readonly RootContent[], text: string, context: Context)
   return joined.flatMap((node): RootContent[] => {
     const { position } = node
     if (node.type === 'html') return htmlBlock({ text: node.value, line: lineOf(node) }, context)
-    // A remaining definition is really text, such as "[Ana]: agreed".
+    // Real link definitions were removed earlier, so this one is plain text, such as "[Ana]: agreed".
     if (node.type === 'definition') return [{ type: 'paragraph', position, children: [textNode(sourceOf(node, text))] }]
     if (node.type === 'listItem') {
       const number = Number.parseInt(sourceOf(node, text).slice(0, 10), 10)
@@ -102,7 +102,7 @@ function blocksOf(nodes: readonly RootContent[], text: string, context: Context)
     if (!holdsInline(node)) return [withChildren(node, blocksOf(node.children, text, context))]
     const words = resolveInline(node.children, text, context)
     if (node.type !== 'paragraph') return [withChildren(node, flattenToInline(words))]
-    // Tags within a paragraph can make lists and other blocks.
+    // Inline HTML can produce lists and other blocks, so split the paragraph around them.
     const blocks: RootContent[] = []
     for (const [at, word] of words.entries()) {
       if (isBlock(word)) blocks.push(word)
@@ -125,7 +125,7 @@ function htmlBlock({ text, line }: Piece, context: Context): RootContent[] {
     return depth < 2
       ? parseMarkdown({ text: `\\${text.trimStart()}`, line }, inner)
       : withFileLines([{ type: 'paragraph', children: [textNode(text)] }], line)
-  // Notion and many authors write Markdown right below such tags.
+  // Parse the text after opening tags such as `<aside>` as Markdown, which Notion and many authors write there.
   const tags = depth < 2 ? wrappers.exec(text)?.[0] : undefined
   if (!tags) return parseHtml({ text, line }, context)
   const rest = { text: text.slice(tags.length), line: line + tags.split('\n').length - 1 }

@@ -11,7 +11,7 @@ const handlers: Options['handlers'] = {
     if (!data?.isRaw) return state.safe(value, info).replace(/(?:&#xA;|\n){2}/g, '\n\n')
     return state.stack.includes('tableCell') ? value.replaceAll('|', '\\|') : value
   },
-  // The default handler would renumber the items.
+  // Keep each item's number as it was typed. The default handler would renumber the list.
   listItem(item: ListItem, list: Parents | undefined, state, info) {
     const counted = list?.type === 'list' && list.ordered ? (list.start ?? 1) + list.children.indexOf(item) : null
     const mark = counted === null ? '-' : `${item.data?.number ?? counted}.`

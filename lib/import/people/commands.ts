@@ -38,7 +38,7 @@ export async function importPeople(
   return ok(entries)
 }
 
-/** `free` counts the seats that new guests of an upcoming event can have. */
+/** Where the people are imported to. `free` is the number of seats left, if they become guests of an upcoming event. */
 type Destination = { target: ImportTarget; mode: string | null; free?: number }
 
 async function destinationOf(tx: Tx, options: ImportOptions): Promise<Result<Destination>> {

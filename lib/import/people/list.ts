@@ -65,8 +65,8 @@ const hasAt = ({ cells }: Row) => cells.some((cell) => cell.includes('@'))
 type ReadColumn = StatusColumn & ColumnStatuses
 
 /**
- * Finds the columns that may mark opt-outs or absences. Those in `unread` count only if the organizer chose them or
- * gave them a meaning.
+ * Finds the columns that may say who opted out or isn't coming. Skips the column numbers in `unread`, unless the
+ * organizer chose one as the status column or assigned a meaning to its values.
  */
 async function readStatusColumns(
   rows: readonly Row[],
@@ -93,7 +93,7 @@ async function readStatusColumns(
   return ok(found)
 }
 
-/** A row's status, with a note that quotes the deciding cell. */
+/** A row's status, with a note that quotes the cell it comes from. */
 function rowStatusOf(cells: readonly string[], columns: readonly ReadColumn[]): RowStatus {
   return columns.reduce((statusInfo, { column, header, statuses }) => {
     const cell = cells[column - 1] ?? ''
@@ -112,7 +112,7 @@ const afterAddress = (line: string) =>
 
 /** Reads the people in plain lines of email addresses. */
 export async function listFromText(text: string, options: ListOptions): Promise<Result<PeopleList>> {
-  // Allow two @ per person, since an address can also be given as the name.
+  // Refuse an overlong list early, by counting @ signs. Allow two per person, since a name can repeat the address.
   if (text.split('@', 2 * maxRows + 2).length > 2 * maxRows + 1) return tooLong()
   // A line can carry a status, as in `ana@example.org (unsubscribed)`.
   const statusOf = (words: string) => statusIn(words, Boolean(options.eventId))

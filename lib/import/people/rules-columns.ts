@@ -31,7 +31,7 @@ const hasAddress = ({ cells }: Row) => cells.some(looksLikeAddress)
 /** Finds the header row, which may be below a title row; undefined if there is none. */
 export function findHeader(rows: readonly Row[]): Row | undefined {
   const top = rows.slice(0, headerSearchRows)
-  // A title row can contain an email address too, but has fewer cells than the header.
+  // Allow an email address above the header only in a title row, which has fewer cells than the header.
   const isAboveData = (row: Row, at: number) =>
     !hasAddress(row) &&
     top.slice(0, at).every((above) => !hasAddress(above) || (widthOf(above) < widthOf(row) && row.cells.some(isKnown)))
@@ -50,7 +50,7 @@ export function isTable(rows: readonly Row[]): boolean {
   const cells = data.flatMap((row) => row.cells.filter(Boolean))
   const addresses = cells.filter(looksLikeAddress)
   if (addresses.length === 0 || addresses.some((cell) => cell.includes('<'))) return false
-  // A remark beside even one address counts, since it may say that this person opted out.
+  // Even one cell beside an address makes it a table, since that cell may say that the person opted out.
   const hasRemark = addresses.length === data.length && cells.length > addresses.length
   return (places.size === 1 && hasRemark) || addresses.length / cells.length <= (places.size === 1 ? 1 / 2 : 1 / 3)
 }
@@ -73,7 +73,7 @@ export function guessColumns(headers: readonly string[], rows: readonly Row[], w
   const [[name = 0], [first = 0], [last = 0]] = [titled('name'), titled('firstName'), titled('lastName')]
   const mostly = (column: number, pattern: RegExp) => count(column, (cell) => pattern.test(cell)) > rows.length / 2
   if (name && (first ? last || mostly(name, / /) : !last)) return { email, name, lastName: 0, status }
-  // Beside "Vorname", "Name" is the last name. Beside "Apellido", "Nombre" is the first.
+  // Pair the name columns: beside "Vorname", "Name" is the last name; beside "Apellido", "Nombre" is the first name.
   if (first || name) return { email, name: first || name, lastName: last || name, status }
   if (headers.some(isKnown)) return { email, name: 0, lastName: last, status }
   const varies = (column: number) =>

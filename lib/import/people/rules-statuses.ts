@@ -37,7 +37,7 @@ function tally(cells: readonly string[]): Map<string, Tally> {
   return values
 }
 
-/** Whether a column may mark opt-outs or absences, going by its header or the shape of its values. */
+/** Whether a column may say who opted out or isn't coming, judging by its header or the shape of its values. */
 function couldBeStatus({ asks, inverts }: ColumnRules, values: Map<string, Tally>, forGuests: boolean): boolean {
   const filled = [...values.values()].filter(({ value }) => value)
   if (filled.length === 0 || asks === 'never') return false
@@ -48,13 +48,13 @@ function couldBeStatus({ asks, inverts }: ColumnRules, values: Map<string, Tally
   const statuses = filled.map(({ value }) => statusIn(value, forGuests))
   const isFew = filled.length <= maxListed
   if (isFew && statuses.some((status) => status && status !== 'yes')) return true
-  // A value that every row has doesn't distinguish anyone.
+  // A column in which every row has the same value is unlikely to be a status.
   const isMixed = values.size > 1
   if (isFew && mostly((value) => yesOrNoIn(value) !== undefined)) return isMixed || asks === 'if-any'
   if (asks === 'if-answers') return false
   if (mostly(isDate)) return values.has('') || inverts === true
   const rows = filled.reduce((sum, { count }) => sum + count, 0)
-  // In a short list, even status values may not repeat.
+  // Accept up to three distinct values even if none repeats, since a short list may have each status once.
   const isShort = filled.length <= 3 && filled.some(({ value }) => value.length <= 25)
   const repeats = isFew && filled.length <= rows * 0.7
   // Databases often store a status as one digit.
@@ -62,7 +62,7 @@ function couldBeStatus({ asks, inverts }: ColumnRules, values: Map<string, Tally
   return (isMixed || inverts === true) && (((isShort || repeats) && mostly(isWords)) || isCoded)
 }
 
-/** A value's default meaning, and the part of the value that it comes from. Null if the value is not recognized. */
+/** Guesses a cell's status, and returns it with the part of the cell that shows it. Null if it is not recognized. */
 function guessStatus(
   value: string,
   reading: ColumnRules,
@@ -70,7 +70,7 @@ function guessStatus(
   forGuests: boolean,
 ): [Status, string] | null {
   if (!value) return [(isStatus && reading.empty) || 'yes', '']
-  // In a list of tags, a single negative tag decides.
+  // If the cell lists several tags, one such as "unsubscribed" decides the status.
   for (const part of value.split(/[,;|]/)) {
     const status = statusIn(part, forGuests)
     if (status && isNo(status)) return [status, part.trim()]
@@ -80,7 +80,7 @@ function guessStatus(
     return doubt ? ['unknown', doubt] : null
   }
   if (isDate(value)) return [reading.date ?? 'unknown', anyDate]
-  // Under a question, read only the start of an answer such as "Yes, see you there".
+  // If the header is a yes/no question, read only the start of an answer such as "Yes, see you there".
   const [start = ''] = reading.empty ? value.split(/[,!]/) : [value]
   const answer = yesOrNoIn(start)
   if (answer !== undefined) return [(answer ? reading.yes : reading.no) ?? 'unknown', start]
@@ -129,9 +129,11 @@ export function readStatuses(
   return isIdle && decisions.length === 0 ? null : { values, statuses }
 }
 
-/** The precedence of statuses within one row, strongest first. */
+/** Which status wins if the columns of one row disagree, strongest first. */
 const precedenceInRow: Status[] = ['unsubscribed', 'no', 'unknown', 'unconfirmed', 'to-approve', 'waitlist', 'yes']
-/** The precedence across several rows of one guest, who may have canceled one ticket and kept another. */
+/**
+ * Which status wins if a guest has several rows, strongest first. They may have canceled one ticket and kept another.
+ */
 const precedenceAcrossRows: Status[] = ['unsubscribed', 'yes', 'waitlist', 'to-approve', 'unconfirmed', 'no', 'unknown']
 
 /** Whether a status takes precedence over another status of the same person. */

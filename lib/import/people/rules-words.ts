@@ -1,9 +1,12 @@
 import type { Meaning } from './view.ts'
 
-// The known words in headers and cells. They only save the organizer a question: a word missing here never causes
-// someone to be imported.
+// The words that the import recognizes in headers and cells. For an unknown status it asks the organizer, so a word
+// that is missing here never causes someone to be imported.
 
-/** A person's status in a list. Unlike `no`, `unsubscribed` also overrides a guest's valid ticket in another row. */
+/**
+ * A person's status in an imported list. `unsubscribed` is a stronger `no`: it also overrides a valid ticket in another
+ * row.
+ */
 export type Status = Meaning | 'unsubscribed' | 'unknown'
 
 /** Only the letters of a text, in lower case and without accents. */
@@ -47,7 +50,7 @@ export function statusIn(cell: string, forGuests: boolean): Status | undefined {
   const word = /[\d?]/.test(cell) ? '' : lettersOf(cell)
   const status = statusWords.get(word)
   if (forGuests) return status
-  // In a subscriber list, "pending" means unconfirmed, and someone who waits for a seat did sign up.
+  // For subscribers, "pending" means unconfirmed, and people who wait for a seat or for approval count as signed up.
   return word === 'pending' ? 'unconfirmed' : status === 'waitlist' || status === 'to-approve' ? 'yes' : status
 }
 
@@ -89,7 +92,7 @@ const isWaiting = oneOf('waitlist* warteliste')
 const isVague = oneOf('subscri* confirm* agree* permission gdpr dsgvo rgpd')
 const isCode = oneOf('id uuid ip url link token number no nr')
 const isOpenQuestion = oneOf('what whats which how where who why anything welche* wie woher woruber quel* cual como')
-/** Matches subjects, such as diet or shirt size, whose yes or no never means an opt-out, even in a long question. */
+/** Matches header words such as "diet" or "shirt". A yes or no in such a column never means an opt-out. */
 const isPersonal = oneOf('firsttime checkin vegetari* vegan diet* allerg* shirt photo* wheelchair speaker volunteer*')
 const isPlace =
   oneOf(`city town country region province zip postal postcode address location shipping billing home work stadt ort
@@ -102,24 +105,26 @@ const isDetail =
   website firma unternehmen anrede telefon rolle entreprise societe telephone empresa telefono azienda bedrijf`)
 
 /**
- * Columns of Substack, Mailchimp and our export that sound like a status, but are about payment or the sign-up form.
+ * Headers in Substack's, Mailchimp's and Quorum's exports that sound like a status, but describe payment or sign-up.
  */
 const misleading = normalizedWords('active_subscription, OPTIN_TIME, confirmed from')
 
 /** How to interpret a column's cells, going by its header. */
 export type ColumnRules = {
   /**
-   * When the organizer is asked about unknown values. `if-mixed`: if they are a mix of yes and no, dates with gaps, or
-   * a few repeated words. `if-any`: also if all are yes, or all no. `if-answers`: only for yes and no. `unless-codes`:
-   * always, except for codes like "CA" and "NY".
+   * When to treat the column as a status, and so ask the organizer about its unknown values.
+   * `if-mixed`: if it has both yes and no, dates with gaps, or a few repeated words.
+   * `if-any`: like `if-mixed`, and also if all values are yes, or all are no.
+   * `if-answers`: only if its values are yes and no.
+   * `unless-codes`: always, unless its values are state codes like "CA" and "NY".
    */
   asks: 'always' | 'if-any' | 'if-mixed' | 'if-answers' | 'unless-codes' | 'never'
-  /** The status for a yes, a no, a date and an empty cell. An empty cell means `yes` by default. */
+  /** The status that each kind of cell means: a yes, a no, a date or an empty cell. `empty` defaults to `yes`. */
   yes?: Status
   no?: Status
   date?: Status
   empty?: Status
-  /** The header is negative, so a value such as "confirmed" could mean the opposite. */
+  /** Whether the header is negative, like "Unsubscribed", so that a value such as "confirmed" could mean an opt-out. */
   inverts?: boolean
   isStatus?: boolean
 }
@@ -178,11 +183,11 @@ export function readHeader(header: string, forGuests: boolean): ColumnRules {
   if (all.some(isPersonal) || (all.length <= 3 && !negated && (all.some(isDetail) || all.some(isPlace))))
     return { asks: 'never' }
   if (isOpenQuestion(all[0] ?? '')) return { asks: 'if-answers', inverts }
-  // A short header may mean "Unsubscribed" in another language, in a list where everyone has the same value.
+  // Ask about a short unknown header even if all values are equal: it may mean "Unsubscribed" in another language.
   return { asks: all.length <= 2 ? 'if-any' : 'if-mixed', inverts }
 }
 
-/** Like `readHeader`, for the column that the organizer chose as the status. */
+/** Like `columnRulesOf`, for the column that the organizer chose as the status column. */
 export function readAsStatus(header: string, forGuests: boolean): ColumnRules {
   const usual = readHeader(header, forGuests)
   return usual.asks === 'always' || usual.inverts ? { ...usual, asks: 'always' } : readHeader('status', forGuests)

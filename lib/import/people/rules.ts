@@ -24,7 +24,7 @@ const skipOutcomes = {
   asked: ['known', 'Already asked to confirm'],
 } as const satisfies Record<string, [Outcome, string]>
 
-/** Why the site does not import an address. */
+/** Why an email address is not imported, such as being blocked or already subscribed. */
 export type SkipReason = keyof typeof skipOutcomes
 
 /** What the people are imported as. */
@@ -42,7 +42,7 @@ export function checkConsent({ consent, source, message }: ImportOptions): Resul
 }
 
 /**
- * Decides a person's outcome from their status in the file and their standing on the site.
+ * Decides whether a person is imported, from their status in the file and any reason the site has to skip them.
  * @param asks - whether the import asks people to confirm
  */
 export function classifyEntry(
@@ -66,9 +66,7 @@ export function countUndecided(entries: readonly PersonEntry[]): number {
   return entries.filter(({ outcome, status }) => outcome === 'new' && status === 'unknown').length
 }
 
-/**
- * A message about how many people are left out until the organizer decides, and for which values. Null if no one is.
- */
+/** The warning that people are left out until the organizer says what their status values mean. Null if no one is. */
 export function undecidedInWords(entries: readonly PersonEntry[], columns: readonly StatusColumn[]): string | null {
   const count = countUndecided(entries)
   if (count === 0) return null
@@ -80,7 +78,8 @@ export function undecidedInWords(entries: readonly PersonEntry[], columns: reado
 }
 
 /**
- * Gives the free seats to new guests in list order, with the file's waitlist last. Returns the entries in that order.
+ * Gives the free seats to new guests in list order, except that those whom the file marks as waitlisted come last.
+ * Returns the entries in that order.
  */
 export function assignSeats(entries: readonly PersonEntry[], free: number): PersonEntry[] {
   const waits = ({ outcome, status }: PersonEntry) => Number(outcome === 'new' && status === 'waitlist')

@@ -14,9 +14,9 @@ export async function withoutAccount(tx: Tx, emails: string[]): Promise<string[]
   return rows.map(({ email }) => email)
 }
 
-/** Finds the addresses that were retired because their person was deleted or changed address. `hash` is in hex. */
+/** Finds the email addresses whose owner deleted their account or changed address. `hash` is in hex. */
 export function findRetired(tx: Tx, emails: string[]): Promise<{ email: string; hash: string; retiredAt: Date }[]> {
-  // Try every hash key: this site has one, plus one for each site whose export was imported.
+  // Addresses are stored as keyed hashes, so try every key: this site's, and that of each imported export.
   return tx.$queryRaw`
     SELECT a."email", encode(r."hash", 'hex') AS "hash", r."retiredAt"
       FROM (SELECT DISTINCT "key" FROM "RetiredEmail") k, unnest(${emails}::text[]) a("email"),
@@ -36,7 +36,7 @@ export async function readSkipReasons(
   const asked = eventId
     ? Prisma.sql`SELECT "email" FROM "RsvpRequest" WHERE "eventId" = ${eventId}::uuid`
     : Prisma.sql`SELECT "email" FROM "SubscriptionRequest" WHERE "importedFrom" IS NOT NULL`
-  // Each lookup is by a unique key. Right after a large import, stale statistics could make a join quadratic.
+  // Use subqueries by unique key, not joins: after a large import, stale statistics could make a join quadratic.
   const rows = await tx.$queryRaw<{ email: string; standing: SkipReason | null }[]>`
     SELECT a."email", coalesce(
       (SELECT 'blocked' FROM "Person" WHERE "email" = a."email" AND "removedAt" IS NOT NULL),
@@ -69,7 +69,7 @@ export async function addSubscribers(tx: Tx, people: readonly PersonEntry[], sou
     ON CONFLICT DO NOTHING`
 }
 
-/** Adds guests in this order. The event must be locked. Known people keep their names. */
+/** Adds RSVPs in this order. Existing people keep their names. The caller must hold the lock on the Event row. */
 export async function addGuests(
   tx: Tx,
   people: readonly PersonEntry[],
@@ -88,7 +88,7 @@ export async function addGuests(
       FROM ${tableOf(people)}`
 }
 
-/** Saves requests that these people can confirm: for a subscription, or for an RSVP to an event. */
+/** Saves unconfirmed RSVPs for the event, or without `eventId` unconfirmed subscriptions, for people to confirm. */
 export async function addRequests(
   tx: Tx,
   people: readonly PersonEntry[],

@@ -1,6 +1,6 @@
 /**
- * The possible meanings of a status value, from the weakest claim to a seat to the strongest. `unconfirmed` people are
- * imported only by asking them.
+ * What a value in a status column can mean, from "not coming" to "has a seat". `unconfirmed` people are imported only
+ * if the import emails them a request to confirm.
  */
 export const meanings = ['no', 'unconfirmed', 'to-approve', 'waitlist', 'yes'] as const
 export type Meaning = (typeof meanings)[number]
