@@ -11,7 +11,7 @@ type VisibleBoard = Pick<BoardView, 'stage' | 'phase' | 'settings' | 'topics' | 
   me: Pick<Me, 'topics' | 'votes' | 'secrets'> | null
 }
 
-/** The exported copy of a board. Hidden content is left out even for moderators, because files are passed on. */
+/** Converts a board to its export format. Hidden content is left out even for moderators, since files get shared. */
 export function boardCopyOf(seen: VisibleBoard, event: BoardCopy['event']): BoardCopy {
   const names = new Map(
     seen.people.map((person) => [person.id, maskIfHidden(person, person.hidden === true, false).name]),
@@ -72,7 +72,7 @@ const mergedCopy = ({ title }: { title: string }, into: TopicView): TopicCopy =>
 
 const kinds = { note: 'notes', takeaway: 'takeaways', decision: 'decisions', action: 'actions', link: 'links' } as const
 
-/** One row per topic, for a spreadsheet. The closing round is a last row without a topic. */
+/** A board as CSV, with one row per topic. The takeaways of the closing round go in an extra last row. */
 export function toCsv({ topics, closing }: BoardCopy): string {
   const rows = topics.map((topic) => {
     const of = Object.entries(kinds).map(([kind, column]) => {
@@ -108,7 +108,7 @@ function lineText({ text, owner, due }: TopicCopy['lines'][number]): string {
   return who ? `${text} (${who})` : text
 }
 
-/** A board as Markdown, in the same format as the draft of the notes, under the event's title. */
+/** A board as Markdown under the event's title, in the format of the meeting notes that are drafted from a board. */
 export function toMarkdown({ event, phase, topics, closing = [] }: BoardCopy): string {
   const drafts: DraftTopic[] = []
   for (const topic of topics) {

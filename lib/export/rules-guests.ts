@@ -62,7 +62,7 @@ function answerCell(question: Question, answers: readonly Answer[]): string {
   return given.question === question.text ? given.answer : `${given.answer} (asked as “${given.question}”)`
 }
 
-/** A guest list with one row per guest, then those without an RSVP. */
+/** The spreadsheet rows of a guest list: one per RSVP, then one per walk-in. */
 export function guestRows(list: GuestList): Record<string, unknown>[] {
   const { guests, walkIns } = list
   const columns = [...questionColumns(list)]
@@ -71,7 +71,7 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
   const listed = guests.map(({ name, email, status, state, mode, plusOnes, answers, askedAt, cameAt }) => ({
     name,
     email,
-    // Programs rely on this column's small set of values, so the finer ones go into `state`.
+    // Other programs rely on the few values of `status`, so the more detailed values go into `state`.
     status: rsvpStateLabels[state === 'to-approve' ? state : status],
     state: rsvpStateLabels[state],
     joins: mode ?? '',
@@ -91,7 +91,7 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
   return [...listed, ...others]
 }
 
-/** `short` omits redundant columns, for human readers. Programs rely on `all`. */
+/** Which columns to export. `short` omits redundant ones, for human readers; other programs rely on `all`. */
 export type GuestColumns = 'all' | 'short'
 
 /** The rows and columns of an exported guest list. */

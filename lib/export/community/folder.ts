@@ -12,8 +12,8 @@ const ignoredFiles = [stagingFolder, '.DS_Store', 'Thumbs.db', 'desktop.ini', 'l
 const refuse = (message: string) => fail('conflict', 'folder-unusable', message)
 
 /**
- * Writes files into a new or empty folder, all or none, and returns their number. Removes the leftovers of a killed
- * export first.
+ * Writes files into a new or empty folder, all or none, and returns their number. First removes what an interrupted
+ * export left behind.
  */
 export async function saveFolder(
   folder: string,
@@ -47,7 +47,7 @@ async function writeAndMove(
   signal?: AbortSignal,
 ): Promise<number> {
   await writeFile(join(draft, 'owner'), processSignature(process.pid))
-  // Other accounts of this machine, such as a web server, must not read personal data.
+  // Only the owner may open private/, so that other system users, such as a web server, can't read personal data.
   await mkdir(join(draft, 'private'), { mode: 0o700 })
   const tops = new Set<string>()
   let count = 0

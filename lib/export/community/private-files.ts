@@ -14,7 +14,7 @@ import { peopleCsv, rsvpsCsv, subscriptionsCsv } from './view-spreadsheets.ts'
 
 const prettyJson = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`
 
-/** The files of private/: everything as JSON, people as CSV too, and drafts as Markdown too. */
+/** Yields the files of private/: all data as JSON, plus people as CSV and drafts as Markdown. */
 export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const site = await store.readSiteRecord(tx)
   const logo = await readLogo(tx)
@@ -38,7 +38,7 @@ function draftFile(name: string, sheet: StaticPage): ExportFile {
   return { path: `drafts/${name}.md`, content: markdownOf({ ...sheet, path: `drafts/${name}` }) }
 }
 
-/** Yields the JSON lists and the pictures they use. A stored picture that no list refers to is left out. */
+/** Yields one JSON file per list of records (people.json, events.json, …), then the pictures that they refer to. */
 async function* listFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const unused = new Map((await Array.fromAsync(store.listRecords(tx, 'pictures'))).flat().map((one) => [one.id, one]))
   const all = [...unused.values()]
@@ -60,8 +60,8 @@ async function* listFiles(tx: Tx): AsyncGenerator<ExportFile> {
 }
 
 /**
- * Completes a record from SQL: fills in an event's default UID, and strips hidden comments that an import would
- * publish.
+ * Prepares a row for export: fills in an event's default UID, and strips hidden comments from its Markdown, since an
+ * import would publish them.
  */
 function completeRecord({ shown, ...found }: store.RecordRow<ListName>): object {
   const record: Record<string, unknown> = found

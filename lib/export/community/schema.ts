@@ -18,7 +18,10 @@ import { emailAddress as email, id, storable, storableUrl as url } from '#lib/te
 // Schemas of the files in private/, which an import reads back. Fields are named like their database columns, and
 // people are identified by email address. The limits are wider than in forms, since older data must pass too.
 
-/** Raise the version when an earlier release would misread an export. New fields need a default, for earlier exports. */
+/**
+ * Identifies an export's format. Raise `version` if an earlier release would misread the files. A new field needs a
+ * default, so that older exports stay valid.
+ */
 export const manifest = { format: 'quorum-export', version: 1 } as const
 export const manifestFile = 'quorum.json'
 
@@ -34,11 +37,11 @@ const time = z.iso.time({ precision: -1 })
 const timeZone = shortText.refine(isTimeZone, 'We don’t know this time zone.')
 const status = z.enum(['draft', 'published'])
 const rsvpStatus = z.enum(['going', 'waitlisted', 'cancelled'])
-/** A text's bindings: maps each normalized `[[name]]` to the id of its target. */
+/** The targets of a text's `[[links]]`: maps each normalized name to the id of a page, resource, event or topic. */
 const boundLinks = z.record(storable(600), id).default({})
 const seatMode = z.enum(seatModes).nullable()
 
-/** The event settings that every export has. Settings added since get their initial value if an export lacks them. */
+/** The event settings that every export contains. Newer settings default to their initial value. */
 const requiredSettings = [
   ...['place', 'joinUrl', 'joinDetails', 'capacity', 'separateSeats', 'onlineSeats', 'plusOnes', 'rsvpHours'],
   ...['approves', 'questions', 'wantedModerators', 'wantedNoteTakers', 'wantedHosts', 'wantedSpeakers'],
@@ -90,7 +93,7 @@ export const siteRecord = z.object({
 })
 export type SiteRecord = z.output<typeof siteRecord>
 
-/** The record schema of each list. The list `people` is in people.json, and so on. */
+/** The record schema for each JSON file of an export: `people` describes people.json, and so on. */
 export const records = {
   texts: z.object({ key: z.enum(siteTextKeys), markdown: text, boundLinks }),
   people: z.object({
@@ -187,7 +190,7 @@ export const records = {
     status,
     markdown: text,
     boundLinks,
-    /** The ids and slugs of the topics in the notes, which links can be bound to. */
+    /** The ids and slugs of the topics in the notes, so that `[[links]]` to them keep working. */
     topics: z.array(z.object({ id, title: text, slug: shortText, formerSlugs: z.array(storedSlug) })).default([]),
     fromBoard: flag,
     photos: z.array(z.object({ url: shortText.regex(storedPictureUrl), alt: text, width: count, height: count })),
@@ -236,7 +239,7 @@ export const records = {
     proposing: flag,
     voting: flag,
     closedAt: instant.nullable(),
-    /** How many people came, if the board helped to count them. Its participants are not exported. */
+    /** The event's attendance, if it was counted with the help of the board, whose participants are not exported. */
     came: count.max(10_000).nullable().default(null),
     ...boardRules.shape,
   }),
@@ -319,13 +322,13 @@ export type ListName = keyof typeof records
 export type RecordOf<Name extends ListName> = z.output<(typeof records)[Name]>
 export type Lists = { [Name in ListName]: RecordOf<Name>[] }
 
-/** The names of all lists. Pictures come last, because an export holds only those that the other lists use. */
+/** The names of an export's JSON lists. Pictures come last, since only those that other lists use are exported. */
 export const listNames = Object.keys(records) as ListName[]
 
-/** The lists that earlier exports lack. */
+/** The JSON lists that exports of earlier releases lack. */
 export const optionalLists: readonly ListName[] = ['retired-emails']
 
-/** The SQL table of each list. */
+/** The SQL table behind each JSON list of an export. */
 export const sqlTables = {
   texts: 'SiteText',
   people: 'Person',

@@ -6,7 +6,10 @@ import { type ListName, type RecordOf, records, type SiteRecord, siteRecord, sql
 import { inBatches } from './store.ts'
 import type { PersonRow, RsvpRow } from './view-spreadsheets.ts'
 
-/** How to query a list from its SQL table `t`. `fields` has the SQL for fields that are not plain columns of `t`. */
+/**
+ * The SQL that reads one exported table, aliased `t`. `order` is the ORDER BY, `rest` has JOIN and WHERE clauses,
+ * `fields` has computed columns, and `tree` names a Markdown column and the column with its parsed tree.
+ */
 type ListQuery = { order: string; rest?: string; fields?: Record<string, string>; tree?: [text: string, tree: string] }
 
 // Sort in byte order, which is the same in every database.
@@ -35,7 +38,7 @@ const notesTopics = `(SELECT coalesce(json_agg(json_build_object('id', "id", 'ti
 const keysOfRank = (rank: number) =>
   `ARRAY(SELECT k."key" FROM "LibraryKey" k WHERE k."resourceId" = t."id" AND k."rank" = ${rank} ORDER BY k."key" COLLATE "C")`
 
-// As on the mailing list, the account's name takes precedence over the subscription's.
+// Use the account's name if there is one, as the list of subscribers does; otherwise the subscription's name.
 const subscriberName = `coalesce((SELECT nullif(p."name", '') FROM "Person" p WHERE p."email" = t."email"), t."name")`
 
 const listQueries: Record<ListName, ListQuery> = {
@@ -89,7 +92,7 @@ const listQueries: Record<ListName, ListQuery> = {
       // Under the Chatham House Rule, hide the time: comparing it with RSVP times would reveal the author.
       proposedAt: `CASE WHEN ${ofEvent('chathamHouse', 'boardId')} THEN ${ofEvent('createdAt', 'boardId')} ELSE t."proposedAt" END`,
       status: `CASE t."status" WHEN 'discussing' THEN 'discussed' ELSE t."status" END`,
-      // Voters are not exported, so they could cast their early votes again. Export those votes as `interest`.
+      // Export votes cast before the meeting as `interest`: voters are not exported, so they could vote again.
       votes: `CASE b."stage" WHEN 'before' THEN 0 ELSE ${votes} END`,
       interest: `t."interest" - CASE WHEN ${votesAreHiddenSql} THEN t."sealedInterest" ELSE 0 END
         + CASE b."stage" WHEN 'before' THEN ${votes} ELSE 0 END`,
@@ -118,7 +121,7 @@ const listQueries: Record<ListName, ListQuery> = {
 export type RecordRow<Name extends ListName> = RecordOf<Name> & { shown?: { field: string; tree: Root } | null }
 
 /**
- * The records of a list, always in the same order.
+ * Reads the records of one exported table in batches, always in the same order.
  * @param came - for boards: the SQL for how many people came to the event `e`
  */
 export function listRecords<Name extends ListName>(

@@ -65,7 +65,7 @@ export function listResources(tx: Tx): Promise<ResourceRow[]> {
   return readAll(tx, query)
 }
 
-/** The tags that have a definition or a place on the adoption curve. */
+/** The tags that have a definition or a stage on the technology adoption curve. */
 export function listTags(tx: Tx): Promise<TagRow[]> {
   const query = Prisma.sql`
     SELECT "name", "definition", "source", "stage" FROM "Tag" WHERE "definition" <> '' OR "stage" IS NOT NULL ORDER BY "key"`

@@ -5,7 +5,7 @@ import { pictureIdOf } from '#lib/markdown/links'
 import { pictureFile } from './schema.ts'
 import { type Item, nonEmptySections, type Picture, pathToRoot, type Section, type StaticPage } from './view-pages.ts'
 
-// Pages are built as trees and then written out, so that user text never becomes HTML (rule 11).
+// Pages are built as syntax trees and then serialized, so that user text is always escaped (rule 11).
 
 /** The header and footer data of all pages. `logo` is a file name. */
 export type PageLayout = { name: string; logo: string | null; smallPrint: readonly StaticPage[] }
@@ -23,7 +23,7 @@ export function internalPathOf(link: Element): string | null {
   return (href.startsWith('/') ? href : `/resources/${href.replace(/^\.\//, '')}`).replace(/[?#].*/, '')
 }
 
-/** The pictures that a text shows. */
+/** The pictures in a rendered text. */
 export function picturesOf(node: Root | RootContent): Picture[] {
   if (node.type === 'element' && node.tagName === 'img')
     return [{ id: pictureIdOf(String(node.properties.src)), alt: String(node.properties.alt ?? '') }]

@@ -98,7 +98,7 @@ function eventItem(event: EventItem): Item {
 
 const siteText = (texts: SiteTexts, key: SiteTextKey) => ({ text: texts[key], source: `site:${key}` as const })
 
-/** The home page, which is also About. `events` are all public ones, latest first. */
+/** The static site's home page, which includes the About texts. `events` are all public events, latest first. */
 export function staticHomePage(site: SiteView, texts: SiteTexts, events: readonly EventItem[]): StaticPage {
   const text = (key: SiteTextKey, heading: string) => ({ heading, ...siteText(texts, key) })
   return {
@@ -134,7 +134,7 @@ export function staticLegalPages(texts: SiteTexts): StaticPage[] {
   )
 }
 
-/** All events by year. */
+/** The static pages that list all events, grouped by year. */
 export function staticEventLists(events: readonly EventItem[]): StaticPage[] {
   return paginate('events', 'Events', events, (some) =>
     [...Map.groupBy(some, ({ date }) => date.slice(0, 4))].map(([heading, ofYear]) => ({
@@ -144,7 +144,7 @@ export function staticEventLists(events: readonly EventItem[]): StaticPage[] {
   )
 }
 
-/** An event with its notes. */
+/** The static page of an event, including its notes. */
 export function staticEventPage(event: EventRow, hourCycle: HourCycle): StaticPage {
   const { title, date, timeZone, startTime, came, coverId, notes } = event
   const times = {
@@ -177,7 +177,7 @@ export function staticEventPage(event: EventRow, hourCycle: HourCycle): StaticPa
   }
 }
 
-/** A page of the library. */
+/** The static version of a library page. */
 export function staticLibraryPage({ title, description, author, day, tags, ...page }: PageRow): StaticPage {
   return {
     path: pagePath(page),
@@ -210,7 +210,7 @@ function tagItem({ name, definition, source, stage }: TagRow): Item {
   return { title: name, url: source, facts: stage ? `Adoption: ${curveStages[stage].name}` : '', line: definition }
 }
 
-/** The library: an overview, and the lists of pages, of each kind of resource, and of tags. */
+/** The static library's index pages: an overview, and lists of pages, of each kind of resource, and of tags. */
 export function staticLibraryLists(
   pages: readonly PageItem[],
   resources: readonly ResourceRow[],

@@ -40,7 +40,7 @@ export function peopleCsv(people: readonly PersonRow[]): string {
   return toSpreadsheet(rows, ['email', 'name', 'state', 'role', 'tags', 'joined at (UTC)'])
 }
 
-/** The same file as the download under Subscribers. */
+/** Subscribers as CSV, in the same format as the download on the Subscribers page. */
 export function subscriptionsCsv(subscribers: readonly RecordOf<'subscribers'>[]): string {
   return subscribersCsv(
     subscribers.map((one) => ({
@@ -58,7 +58,7 @@ const rsvpColumns = [
   ...['RSVP’d at (UTC)', 'checked in at (UTC)', 'answers'],
 ]
 
-/** The guests of all events. */
+/** The RSVPs and walk-ins of all events as CSV. */
 export function rsvpsCsv(rsvps: readonly RsvpRow[]): string {
   const rows = rsvps.map((rsvp) => ({
     ...rsvp,

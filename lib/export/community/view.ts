@@ -23,7 +23,8 @@ export function logoFile(type: string): string {
 }
 
 /**
- * Streams batches as one file. `write` renders a complete file, so its header and its footer `end` are kept only once.
+ * Streams batches of rows as one file. `write` renders each batch as a complete file, so the repeated header and footer
+ * (`end`) are cut off and emitted only once.
  */
 export async function* streamBatches<Row>(
   batches: AsyncIterable<Row[]> | Iterable<Row[]>,
