@@ -9,9 +9,9 @@ import { retention } from './rules-retention.ts'
 const batchSize = 5_000
 
 /**
- * The hourly job that deletes expired data, and pictures that nothing shows anymore. If one kind cannot be deleted, the others
- * still are; the job then fails and is retried. Idempotent.
- * @throws the first error, after all kinds
+ * The hourly job that deletes expired data and unused pictures. If one retention rule fails, the others still run; the
+ * job then fails and is retried. Idempotent.
+ * @throws the first error, after all rules have run
  */
 export async function cleanUp(): Promise<void> {
   const errors: unknown[] = []

@@ -39,12 +39,12 @@ export async function forgetMe(actor: Actor, input: { email: string; words: bool
     if (person.email !== input.email) return wrongAddress('That’s not your email address. Type the one shown above.')
     return checkMayLeave(person, organizers)
   }
-  // The audit entry has no actor, since the person no longer exists. Its subject id is needed to delete the person
-  // again after a restore.
+  // The audit entry has no actor, since the person no longer exists. It keeps their id as the subject, so that they can
+  // be deleted again after a backup is restored.
   return deletePerson(actor.id, input.words, checkAllowed, visitor)
 }
 
-/** Deletes a person at their request to an organizer. The audit log keeps who did it. */
+/** Lets an organizer delete a person who asked for it. The audit log records which organizer did it. */
 export async function forgetPerson(
   actor: Actor,
   input: { personId: string; email: string; words: boolean },
@@ -69,9 +69,9 @@ function checkMayLeave(person: Person, organizers: readonly string[]): Result<Pe
 }
 
 /**
- * Deletes a person's data on each board in a separate transaction, so that no board is blocked for long. Then checks the
- * permission again under the locks of organizers and person, gives their seats to the waitlist, and deletes their rows. An
- * interrupted deletion is completed by a second request.
+ * Deletes a person. First erases their data on each board in a separate transaction, so that no board is blocked for
+ * long. A last transaction locks the organizers and the person, checks the permission again, gives their seats to the
+ * waitlist, and deletes their rows. If it is interrupted, a second request completes the deletion.
  */
 async function deletePerson(
   personId: string,
@@ -81,8 +81,8 @@ async function deletePerson(
 ): Promise<Result<null>> {
   const allowed = await transaction(checkAllowed)
   if (!allowed.ok) return allowed
-  // First handle the copies that others carried over from the person's topics: later, nothing would link them to the
-  // person.
+  // First erase the copies of the person's topics that were carried over to later boards. Once the originals are
+  // anonymized, nothing links the copies to the person.
   const copies = Map.groupBy(words ? await copiesOf(db(), personId) : [], ({ boardId }) => boardId)
   for (const [boardId, topics] of copies)
     await transaction(async (tx) => {
@@ -104,11 +104,11 @@ async function deletePerson(
     const still = await checkAllowed(tx)
     if (!still.ok) return still
     const person = still.value
-    // Lock the site before any event, as saving the settings does. The person's address may be the site's contact.
+    // Lock the Site row, whose contact may be this person, before any event: saving the settings locks in that order.
     await lockSite(tx)
     const seats = await leaveEvents(tx, personId)
     await releaseRoles(tx, person, { notOverAt: await clockTimestamp(tx) })
-    // Also leave the boards that the person joined in the meantime.
+    // Also erase the person from boards that they joined while the deletion was running.
     for (const boardId of await boardsOfPerson(tx, personId)) await leaveBoard(tx, boardId, personId, words)
     await store.deletePersonRows(tx, person)
     await notify(tx, 'quorum_person', personId)
@@ -122,11 +122,11 @@ async function deletePerson(
 /** Removes a person's data from a board, and from the draft of the notes that was generated from it. */
 async function leaveBoard(tx: Tx, boardId: string, personId: string, words: boolean, copies?: string[]): Promise<void> {
   await forgetOnBoard(tx, boardId, personId, words, copies)
-  // Redraft in a job, since saving notes must lock the notes before the board, which is already locked here.
+  // Regenerate the draft in a job: saving notes must lock them before the board, and the board is already locked.
   if (await isUntouchedDraft(tx, boardId)) await enqueueJob(tx, 'redraft-notes', { boardId })
 }
 
-/** Cancels RSVPs to future events. Returns the invitations to cancel in the person's calendar. */
+/** Deletes a person's RSVPs to future events. Returns the calendar invitations that must be canceled by email. */
 async function leaveEvents(tx: Tx, personId: string): Promise<{ eventId: string; sequence: number }[]> {
   const invited: { eventId: string; sequence: number }[] = []
   for (const eventId of await store.listUpcomingRsvpEvents(tx, personId, await clockTimestamp(tx))) {

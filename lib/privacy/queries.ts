@@ -14,12 +14,15 @@ export type OwnData = Record<string, unknown> & { about: string; profile: object
 
 type Payload = { reason?: string; note?: string; message?: string; source?: string; parts?: { payload: Payload }[] }
 
-/** The parts of an email's payload that an organizer wrote. All parts of an email about a series have the same note. */
+/**
+ * The fields of an email's payload that an organizer wrote. An email about a series repeats its note for each date, so
+ * the first one is used.
+ */
 function organizerTextsIn({ reason, note, message, source, parts = [] }: Payload) {
   return { reason, message, source, note: note ?? parts.find(({ payload }) => payload.note)?.payload.note }
 }
 
-/** All stored data about the actor, as a plain object. Includes their own votes and thumbs, which only they may see. */
+/** All stored data about the signed-in person, including their topic votes and thumb votes, which only they may see. */
 export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
   if (actor.kind !== 'member') return signInFirst()
   const { name: community } = await getSite(actor)
@@ -105,8 +108,8 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
 }
 
 /**
- * What the page for deleting one's account needs: whether the sign-in is recent, and whether the actor is the last
- * organizer or the contact. The command checks again.
+ * What the "delete account" page shows: whether the sign-in is recent, and whether the person is the last organizer or
+ * the site's contact. The deletion itself checks the first two again.
  */
 export async function getDeletionStatus(
   actor: Actor,

@@ -2,7 +2,8 @@ import { notesRequestWaitDays } from '#lib/notes/requests/rules'
 import { importRequestDays } from '#lib/people/subscriptions/rules'
 
 /**
- * Data that expires. The privacy page shows these entries and the hourly cleanup applies them, so that both always agree.
+ * How long one kind of data is kept. The privacy page shows these rules and the hourly cleanup applies them, so the two
+ * always agree.
  */
 export type RetentionRule = {
   what: string
@@ -36,7 +37,7 @@ export const retention: readonly RetentionRule[] = [
     why: 'to limit how many requests one address or person can make, without storing who it is',
     seconds: day,
     table: 'RateLimit',
-    // Only `expire` is stored, so the start is taken as one day earlier. No limit's window may exceed a day.
+    // Only `expire` is stored, so count from one day before it. No rate limit's window may exceed a day.
     since: `to_timestamp("expire" / 1000.0) - interval '1 day'`,
   },
   {
@@ -131,7 +132,7 @@ export const retention: readonly RetentionRule[] = [
     since: '"createdAt"',
   },
   {
-    // A day longer than delivery records, because the old and the new address have a day to confirm.
+    // Kept a day longer than the email delivery records, since confirming the change can take a day.
     what: 'A change of your email address: the old one and the new one',
     why: 'so we can also delete the delivery records for the old one when you delete your account',
     seconds: 31 * day,

@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 
 const event = { select: { title: true, date: true, slug: true } } as const
 
-/** A person's row and the rows that belong to it; null if there is none. */
+/** A person's row with their sessions, RSVPs, roles and other related rows; null if there is no such person. */
 export async function readPerson(tx: Tx, personId: string) {
   return tx.person.findUnique({
     where: { id: personId },
@@ -33,7 +33,8 @@ export async function readPerson(tx: Tx, personId: string) {
 }
 
 /**
- * The requests and emails stored under any of a person's addresses. The subscription is read only for the current one.
+ * The requests, emails, reports and offers stored under any of a person's email addresses. The subscription is read
+ * only for the current address.
  */
 export async function readByAddress(tx: Tx, current: string, addresses: readonly string[]) {
   const email = { in: [...addresses] }
@@ -106,7 +107,7 @@ export async function readByAddress(tx: Tx, current: string, addresses: readonly
   return { requests, signIns, invitations, mails, reports, offers, subscriptionRequests, subscription, undeliverable }
 }
 
-/** The requests for notes under a person's addresses. */
+/** A person's requests to be emailed an event's notes, under any of their email addresses. */
 export async function readNotesRequests(tx: Tx, addresses: readonly string[]) {
   return tx.notesRequest.findMany({
     where: { email: { in: [...addresses] } },
@@ -187,7 +188,7 @@ export async function readWebhookMessages(tx: Tx, personId: string) {
   return rows.map((row) => ({ ...row, body: JSON.parse(row.body) as unknown }))
 }
 
-/** The board's record of one person: all their actions, those as a moderator, and the action items that they own. */
+/** A person's history on one board: their commands, their acts as a moderator, and the action items that they own. */
 export type BoardRecord = {
   whatYouDid: { at: Date; what: string }[]
   whatYouDidAsModerator: { at: Date; what: string; undone: boolean }[]
@@ -195,7 +196,7 @@ export type BoardRecord = {
   votesForMergedTopics: { moved: number; released: number }[]
 }
 
-/** A filter for the topics that are not secret from this person. It mirrors `isSecret` (board/model/state.ts). */
+/** A Prisma filter for the topics that this person may read. It mirrors `isSecret` (board/model/state.ts). */
 const readableBy = (personId: string) => ({
   OR: [
     { carriedTopicId: { not: null } },
@@ -204,7 +205,7 @@ const readableBy = (personId: string) => ({
   ],
 })
 
-/** A person's records by board, without hidden and removed notes. */
+/** What a person did on each board, by board id. Hidden and removed action items are left out. */
 export async function readBoardRecords(tx: Tx, personId: string): Promise<ReadonlyMap<string, BoardRecord>> {
   const mine = await tx.participant.findMany({ where: { personId }, select: { boardId: true, id: true } })
   const commands = await tx.boardCommand.findMany({

@@ -26,7 +26,7 @@ export async function listUpcomingRsvpEvents(tx: Tx, personId: string, now: Date
   return rows.map(({ eventId }) => eventId)
 }
 
-/** Deletes an RSVP. */
+/** Deletes an RSVP's row, without giving its seat to the waitlist. */
 export async function deleteRsvp(tx: Tx, id: string): Promise<void> {
   await tx.rsvp.delete({ where: { id } })
 }
@@ -59,7 +59,7 @@ export async function deletePersonRows(tx: Tx, { id, email }: Person): Promise<v
   })
   await tx.textVersion.deleteMany({ where: { authorId: id, formId: { not: null } } })
   await tx.auditEntry.updateMany({ where: { actorId: id }, data: { actorId: null } })
-  // Delete emails last, because transactions that queue an email about the person hold locks on the rows above.
+  // Delete emails last: the statements above wait for any transaction that is still queuing one about the person.
   await tx.outgoingMail.deleteMany({ where: { recipient: { in: addresses } } })
   await tx.$executeRaw`
     DELETE FROM "OutgoingMail" m USING "AddressChange" c
