@@ -2,10 +2,10 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { ok, organizersOnly, type Result } from '#lib/result'
 
-/** Which steps of a new community’s checklist are done. An event that was over when it was added doesn’t count. */
+/** Which steps of a new community’s setup checklist are done. Adding a past event doesn’t complete `event`. */
 export type FirstSteps = { event: boolean; people: boolean; email: boolean }
 
-/** The checklist; null once it is hidden, and for anyone but organizers. */
+/** The state of the setup checklist; null once it is hidden, and for anyone but organizers. */
 export async function getFirstSteps(actor: Actor): Promise<FirstSteps | null> {
   if (!isOrganizer(actor)) return null
   const [steps = null] = await db().$queryRaw<FirstSteps[]>`
@@ -16,7 +16,7 @@ export async function getFirstSteps(actor: Actor): Promise<FirstSteps | null> {
   return steps
 }
 
-/** Hides the checklist for all organizers. Idempotent. */
+/** Hides the setup checklist for all organizers. Idempotent. */
 export async function hideFirstSteps(actor: Actor): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('hide the checklist')
   await db().site.updateMany({ where: { stage: 'starting' }, data: { stage: 'ready' } })

@@ -22,7 +22,7 @@ export async function ensureGuests(tx: Tx): Promise<Member[]> {
   return store.findPeople(tx, emails)
 }
 
-/** The cumulative number of guests by each month of the past year. The remaining guests are new at the next event. */
+/** How many different guests have come by each month of the past year. The others first come to the next event. */
 const guestsByMonth = [4, 6, 9, 10, 13, 16, 17, 19, 23, 26, 28, 32]
 
 /** The guests of the nth month: its first-timers and some returning guests. The earliest guests return most often. */
@@ -32,7 +32,7 @@ export function guestsOf(all: readonly Member[], nth: number): Member[] {
   return all.slice(0, guestsByMonth[nth]).filter((_, at) => at >= before || returns(at))
 }
 
-/** An RSVP with a seat. Two of three guests show their name. */
+/** Builds a sample RSVP with the status `going`. Two of three guests let the event's page show their name. */
 export function rsvpRowOf(eventId: string, { id: personId }: Member, at: number, savedAt: Date) {
   const createdAt = new Date(savedAt.getTime() + at)
   return { id: newId(), eventId, personId, status: 'going' as const, named: at % 3 < 2, createdAt, queuedAt: createdAt }

@@ -29,13 +29,13 @@ ${sampleEventNotice}`
 /** For each of the first guests, the indexes of the topics they have already voted for. */
 const earlyVotes = [[2, 4], [0, 2], [0, 3, 4], [0], [2, 5], [0, 1], [2], [0, 4]]
 
-/** The minimum notice for the first event, so that it does not begin while someone tries the site. */
+/** How far ahead the first sample event must start, so that it does not begin while someone tries the site. */
 const noticeMs = 86_400_000
 
 /**
- * Keeps the sample's series going: three dates ahead, on second Thursdays from 18:00 to 19:00 Pacific, one of them in person.
- * The next one gets guests and topics, unless someone has used its board. Idempotent. Does nothing in production or without
- * the sample.
+ * Keeps three sample events scheduled, on second Thursdays from 18:00 to 19:00 Pacific, one of them in person. The next
+ * one gets guests and topics, unless someone has used its board. Idempotent. Does nothing in production or without the
+ * sample.
  */
 export async function ensureNextMeeting(now: Date = new Date()): Promise<void> {
   if (env().mode !== 'local') return
@@ -72,7 +72,7 @@ async function addGuests(tx: Tx, event: Event, guests: readonly Member[]): Promi
   await tx.rsvp.createMany({ data, skipDuplicates: true })
 }
 
-/** Creates the sample's series, from the first second Thursday that starts after `soonest`. */
+/** Creates the sample's monthly series. Its first event is the earliest second Thursday that starts after `soonest`. */
 async function startSeries(tx: Tx, soonest: Date): Promise<Series> {
   const title = 'Distributed Systems Chat #'
   const number = String((await store.countMeetings(tx, title)) + 1).padStart(2, '0')

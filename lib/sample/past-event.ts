@@ -23,7 +23,7 @@ export async function loadEvents<S extends Seed>(tx: Tx, seeds: readonly S[]): P
   return events
 }
 
-/** Without a recorded time, an event takes the whole day. */
+/** A sample event's start and end, with a new id. Without a start or end time, it lasts the whole day. */
 function timesOf({ date, startTime, endTime, timeZone }: Seed): Times {
   const startsAt = instant(date, startTime, timeZone)
   const endsAt = endTime ? instant(date, endTime, timeZone) : new Date(startsAt.getTime() + dayMs - 60_000)

@@ -17,15 +17,15 @@ import * as store from './store.ts'
 
 const timeZone = 'America/Los_Angeles'
 
-/** How many of the latest events still have their second action item open. */
+/** In this many of the latest sample events, only the first action item is marked as done. */
 const eventsWithOpenAction = 2
 
 /** The minutes spent on each topic. Together with proposing, voting and closing, they fill the hour. */
 const minutes = [18, 15, 13]
 
 /**
- * Loads the made-up events of the past year, each with guests, a closed board and published notes. Skips those that exist,
- * whatever their date.
+ * Creates the made-up events of the past year, each with guests, a closed board and published notes. Skips those whose
+ * slug exists, even with another date.
  */
 export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
   const emails = people.map(({ email }) => email)
@@ -57,7 +57,7 @@ export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
   await loadNotes(tx, noted)
 }
 
-/** The latest second Thursday of this month before today. */
+/** The most recent date before `today` that is the second Thursday of `month` (1 to 12). */
 function lastSecondThursday(month: number, today: string): string {
   const inYear = (year: number) => {
     const first = `${year}-${String(month).padStart(2, '0')}-01`
@@ -96,7 +96,7 @@ function simulateMeeting(
   )
   board.wait(7)
   lead({ type: 'set-phase', phase: 'voting' })
-  // Five votes for the first topic, then one less for each, and no more than three from anyone.
+  // The first topic gets five votes, and each later topic one fewer. No member casts more than three.
   const voted = ids.flatMap((topicId, at) => Array.from({ length: members.length - 1 - at }, () => topicId))
   for (const [nth, topicId] of voted.entries()) board.run(member(nth), { type: 'vote', topicId })
   board.wait(3)

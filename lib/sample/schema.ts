@@ -4,7 +4,7 @@ import { personName } from '#lib/people/schema'
 import { accent } from '#lib/site/schema'
 import { checkbox, emailAddress, label, optional } from '#lib/text'
 
-/** The form that starts a community. Someone who is already its organizer gives no `email`. */
+/** The form that sets up a new community. `email` is omitted if the organizer is already signed in. */
 export const newCommunity = z.object({
   name: label('The community’s name', 80),
   ownName: personName,

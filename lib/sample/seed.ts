@@ -25,7 +25,7 @@ import * as store from './store.ts'
  */
 export async function seedSample(now: Date = new Date()): Promise<void> {
   if (env().mode === 'production') throw new Error('The sample community cannot be loaded in production.')
-  // Loading takes about a second, but many times as long on a busy machine.
+  // The timeout is long because loading takes about a second, but many times as long on a busy machine.
   await transaction((tx) => loadSample(tx, now), db(), { timeout: 120_000 })
 }
 

@@ -32,7 +32,7 @@ export class SimulatedBoard {
   #now: number
   #sources: Sources = new Map()
 
-  /** Creates the board of an event that other transactions can't see yet. */
+  /** Creates the board for a sample event whose transaction has not committed yet. */
   static async open(tx: Tx, eventId: string, at: Date): Promise<SimulatedBoard> {
     await ensureBoard(tx, eventId, true)
     const found = await readBoard(tx, eventId)

@@ -16,7 +16,7 @@ export async function findPeople(tx: Tx, emails: readonly string[]): Promise<{ i
   return emails.flatMap((email) => found.filter((person) => person.email === email))
 }
 
-/** Locks the site until commit, so that concurrent processes do not create the same sample data. */
+/** Locks the Site row until commit, so that concurrent processes do not create the same sample data. */
 export async function lockSite(tx: Tx): Promise<void> {
   await tx.$queryRaw`SELECT "id" FROM "Site" FOR UPDATE`
 }
@@ -40,7 +40,7 @@ export async function listUpcoming(tx: Tx, seriesId: string, now: Date) {
   })
 }
 
-/** Moves a new event of an online series to a place. */
+/** Turns a newly created event of an online series into an in-person event at `place`. */
 export async function moveToPlace(tx: Tx, id: string, place: string): Promise<void> {
   const data = { mode: 'in-person', place, joinUrl: null, ownFields: ['mode', 'place'] }
   await tx.event.update({ where: { id }, data })

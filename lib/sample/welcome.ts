@@ -20,18 +20,18 @@ import { readSite, saveLogo } from '#lib/site/store'
 import { createEmptySite } from './empty-site.ts'
 import type { NewCommunity } from './schema.ts'
 
-/** What the form for starting a community needs to know. */
+/** The data for the form that sets up a new community. */
 export type Welcome = {
   /** The signed-in organizer; null if the form must ask for the organizer’s address. */
   organizer: Member | null
-  /** Where the sample is backed up; null if there is none to replace. */
+  /** The folder for a backup of the sample community; null if there is no sample to replace. */
   backupFolder: string | null
-  /** The name from `npm run seed`, if any. */
+  /** The community's name, if `npm run seed` has set one; otherwise empty. */
   name: string
 }
 
 /**
- * Whether the actor can start a community here, and how.
+ * Returns the data for the setup form, or a refusal if the actor may not set up a community here.
  * @param local - whether this is local mode on the site’s own machine, where anyone can sign in as the organizer
  */
 export async function getWelcome(actor: Actor, local: boolean, tx: Tx = db()): Promise<Result<Welcome>> {
@@ -68,7 +68,7 @@ export async function startCommunity(
     await lockFirstOrganizer(tx)
     const still = await getWelcome(actor, local, tx)
     if (!still.ok) return still
-    // Carry both counters over: browsers cache a logo by its version, and an open form submits its revision.
+    // Keep `logoVersion` and `revision` rising: browsers cache a logo by version, and open forms submit a revision.
     const { logoVersion = 0, revision = 0 } = (await tx.site.findFirst()) ?? {}
     if (backupFolder) await deleteEverything(tx)
 
