@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import { eventSlugOf, numberedSlug, uniqueSlugMaker } from '#lib/slugs'
 import * as store from './store-slugs.ts'
 
-/** A slug from the date and the title, with a number added if another event has it or had it before. */
+/** A slug made of the date and the title. A number is appended if another event uses or once used that slug. */
 export async function unusedSlug(tx: Tx, eventId: string, event: { title: string; date: string }): Promise<string> {
   await store.lockSlugs(tx)
   const wanted = eventSlugOf(event)

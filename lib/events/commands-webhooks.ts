@@ -53,7 +53,7 @@ export async function queueWebhookDeliveries({
       return [{ event, notes: { url } }, `The notes are up: ${page.title}\n${url}`]
     }
     if (rsvp && status) {
-      // If the RSVP has changed again since, only its status at the time is known.
+      // If the RSVP has changed again since the job was enqueued, fall back to the status in the job's payload.
       const state = stored?.status === status ? guestState(stored, stored.person) : (status as RsvpState)
       const summary = detail ? 'Someone changed their RSVP' : rsvpHeadlines[state]
       const { personId, mode, plusOnes } = rsvp

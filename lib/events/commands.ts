@@ -23,8 +23,8 @@ import * as store from './store.ts'
 import { storeEventUids } from './uids.ts'
 
 /**
- * Creates a draft. Its slug is made from the date and the title.
- * @param copyOf - the id of an event whose cover picture and privacy it gets
+ * Creates a draft event. Its slug is made from the date and the title.
+ * @param copyOf - the id of an event to copy the cover picture and privacy settings from
  */
 export async function createEvent(
   actor: Actor,
@@ -52,8 +52,8 @@ export async function createEvent(
 }
 
 /**
- * Saves an edit, unless the event was edited since `revision`. A new date or title gives a new slug, and the old one redirects.
- * The time may be missing only if it was missing before.
+ * Saves an edit, unless the event was edited since `revision`. A new date or title changes the slug, and the old one
+ * redirects. A start time can't be removed once it is set.
  */
 export async function editEvent(
   actor: Actor,
@@ -81,14 +81,16 @@ export function unpublishEvent(actor: Actor, id: string): Promise<Result<Outcome
   return changeEvent(actor, id, { action: 'unpublish' })
 }
 
-/** Cancels an event. A repeat changes nothing; one with another reason is refused, since the first was already mailed. */
+/**
+ * Cancels an event. Idempotent, but a second call with a different reason fails, since guests already got the first.
+ */
 export function cancelEvent(actor: Actor, id: string, reason: string, choices?: Choices): Promise<Result<Outcome>> {
   return changeEvent(actor, id, { action: 'cancel', reason }, choices)
 }
 
 /**
- * Restores a canceled event that is not over, with its seats and waitlist, and applies later edits of its series.
- * Idempotent.
+ * Restores a canceled event that is not over, with its seats and waitlist. It gets the edits made to its series in the
+ * meantime. Idempotent.
  */
 export function restoreEvent(actor: Actor, id: string, choices?: Choices): Promise<Result<Outcome>> {
   return changeEvent(actor, id, { action: 'restore' }, choices)

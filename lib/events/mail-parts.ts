@@ -26,7 +26,8 @@ import { storeEventUids } from './uids.ts'
 export type RsvpForMail = NonNullable<Awaited<ReturnType<typeof store.findRsvpForMail>>>
 
 /**
- * Loads an RSVP for an email; null if it no longer exists. Also stores the event's UID, so it can't change once sent.
+ * Loads an RSVP for an email; null if it no longer exists. Also stores the event's calendar UID, so that the UID can't
+ * change after it was sent.
  */
 export async function rsvpForMail(id: string, to: string): Promise<RsvpForMail | null> {
   const rsvp = await store.findRsvpForMail(id, to)
@@ -36,7 +37,7 @@ export async function rsvpForMail(id: string, to: string): Promise<RsvpForMail |
 }
 type EventForMail = RsvpForMail['event']
 
-/** The guest’s time zone: the one in their settings, or that of the browser that confirmed. */
+/** The guest’s time zone: the one in their settings, or else that of the browser in which they confirmed the RSVP. */
 export const guestTimeZoneOf = (rsvp: RsvpForMail): string | null => rsvp.person.timeZone ?? rsvp.timeZone
 
 function placeLines(event: EventForMail, joinUrl: string | null | false): (string | MailLink)[] {
@@ -81,7 +82,7 @@ export async function eventCard(
   }
 }
 
-/** The card of an event for a reader without a seat. */
+/** Loads an event's email card without the meeting link, for a recipient who has no seat. */
 export async function readEventCard(tx: Tx, id: string, site: Pick<SiteView, 'hourCycle'>): Promise<EventCard> {
   return eventCard(await tx.event.findUniqueOrThrow({ where: { id } }), site, false)
 }
@@ -95,8 +96,8 @@ export function subjectOf(news: string, event: { title: string }): string {
 }
 
 /**
- * The footer that says why a guest gets an email. For an imported RSVP it names the source, as the site may be new to
- * them.
+ * The footer that says why a guest gets an email. For an imported RSVP it names the source, since the guest may not
+ * know this site.
  */
 export function rsvpFooterReason(rsvp?: { importedFrom: string | null }): string {
   return rsvp?.importedFrom
@@ -122,12 +123,14 @@ export function subscriberFooter(token: string): { why: string; block: MailBlock
 const guestSeatsText = (count: number) => (count === 1 ? 'one for your guest' : `${count} for your guests`)
 
 /**
- * Builds an email's preview of an event's topics: those that `mayShow` allows, and what is left from the last event.
- * `lib/wire.ts` supplies it from the board and the notes.
+ * Builds an email's preview of an event's topics: those that `mayShow` allows, and those left over from the previous
+ * event. `lib/wire.ts` injects the implementation, which reads the board and the notes.
  */
 export type TopicTeaser = (event: { id: string }, mayShow: (title: string) => boolean) => Promise<MailBlock[]>
 
-/** Builds extra questions for an email, with a link to answer them. `lib/wire.ts` supplies it from the board. */
+/**
+ * Builds extra questions for an email, with a link to answer them. `lib/wire.ts` injects the board's implementation.
+ */
 export type ExtraQuestions = (guest: { personId: string; eventId: string }, link: string) => Promise<MailBlock[]>
 
 /**
@@ -181,13 +184,14 @@ export async function invitationMail(
     rsvpFooterReason(rsvp),
   )
   if (joinUrl) await markJoinLinkSent(rsvpId)
-  // A regular gets the calendar attachment later, shortly before the event.
+  // No calendar attachment yet: a series regular gets it later, shortly before the event.
   if (sequence < 0) return mail
   return { ...mail, calendar: { method: 'REQUEST', text: await invitationIcsOf(rsvp, site.name) } }
 }
 
 /**
- * Attaches the cancellation that removes the event from a guest's calendar. `sequence` is null if it was never added.
+ * Attaches the cancellation that removes the event from a guest's calendar. Attaches nothing if `sequence` is null,
+ * which means that the guest never got a calendar invitation.
  */
 export function withCalendarCancellation(
   mail: RenderedMail,
@@ -200,7 +204,7 @@ export function withCalendarCancellation(
     : { ...mail, calendar: { method: 'CANCEL', text: cancellationIcsOf(rsvp, sequence, community) } }
 }
 
-/** The button for someone whose event or RSVP is canceled. */
+/** The “See upcoming events” button, for emails about a canceled event or RSVP. */
 export const upcomingLink = (): MailBlock => ({
   link: { label: 'See upcoming events', url: env().siteUrl + paths.events() },
 })

@@ -16,8 +16,8 @@ export async function getCopyTitle(actor: Actor, title: string): Promise<string>
 }
 
 /**
- * A page of upcoming events, soonest first, or of past ones, latest first. Returns the last page if `wanted` is too
- * high. Organizers also see drafts.
+ * One page of upcoming events, soonest first, or of past ones, latest first. Returns the last page if the page number
+ * `wanted` is too high. Organizers also see drafts.
  * @param among - only events with these ids
  */
 export async function getEventsPage(

@@ -87,7 +87,7 @@ export async function getAddToCalendarLinks(actor: Actor, link: RsvpLinkView): P
   return rsvp && addToCalendarLinksOf(rsvp, (await getSite(actor)).name)
 }
 
-/** The RSVP of the token or the actor, if it has a seat. */
+/** The RSVP of the token's owner, or else of the signed-in member. Null unless that RSVP has a seat. */
 async function findSeat(actor: Actor, eventId: string, token?: string) {
   const personId = (token && (await personIdOfToken(eventId, token))) || (actor.kind === 'member' ? actor.id : null)
   const rsvp = personId && (await findRsvpWithPerson(eventId, personId))
@@ -117,7 +117,7 @@ export async function getMyRsvps(actor: Actor): Promise<rows.MyRsvp[]> {
 /** A series in a member's settings. */
 export type RegularSeriesView = { id: string; name: string; pattern: string; regular: boolean }
 
-/** The series that the actor is or can become a regular of. */
+/** The series in which the member is a regular (automatically RSVP’d to each event), or can become one. */
 export async function getRegularSeries(actor: Actor): Promise<RegularSeriesView[]> {
   if (actor.kind !== 'member') return []
   const found = await listSeriesForMember(actor.id)
@@ -143,11 +143,13 @@ export type RsvpLinkView = {
   personId: string | null
   email: string
   name: string
-  /** Set before Confirm if the email address already belongs to a person with a name. Confirm keeps that name. */
+  /**
+   * Set if the RSVP is unconfirmed and its email address belongs to a person with a name. Confirming keeps that name.
+   */
   known: {
     /** The name typed in the RSVP form, if it differs. */
     otherName: string | null
-    /** The RSVP that the address already has for this event. Confirm adds no second one. */
+    /** The active RSVP that this address already has for the event. Confirming doesn't add a second one. */
     rsvp: { state: GuestState; plusOnes: number } | null
   } | null
   topic: string
@@ -160,11 +162,11 @@ export type RsvpLinkView = {
   subscribe: boolean
   /** The place on the waitlist, from 1. */
   place: number | null
-  /** Whether Confirm would also sign this visitor in. */
+  /** Whether confirming the RSVP would also sign this visitor in. */
   first: boolean
   /** Whether this visitor may change the name and propose a topic. People with an account have to sign in for that. */
   mayActForGuest: boolean
-  /** Whether they chose to be named on the event's page. Only for visitors who may change that. */
+  /** Whether the guest agreed to be named on the event's page. Always false unless `mayActForGuest`. */
   named: boolean
   /** Whether to ask "Still coming?". */
   asksStillComing: boolean
@@ -215,7 +217,9 @@ function knownPersonOf(person: Person, rsvp: Rsvp | null, typed: string): RsvpLi
   return { otherName: isOtherName(person, typed) ? typed : null, rsvp: isActiveRsvp(earlier?.state) ? earlier : null }
 }
 
-/** Whether this visitor would be signed in by Confirm, and may change the name and propose topics. */
+/**
+ * Whether confirming the RSVP signs this visitor in, and whether they may change the guest's name and propose topics.
+ */
 async function linkHolderRights(
   actor: Actor,
   { request, rsvp }: RsvpLink,
@@ -241,7 +245,7 @@ async function linkHolderRights(
   }
 }
 
-/** An event on its page for organizers. */
+/** An event with its guest counts and moderators, for its page in Organize. */
 export type ManagedEvent = NonNullable<Awaited<ReturnType<typeof findEvent>>> & {
   parties: rows.PartyCount[]
   /** How many people came; null if it is not over, or no one counted them. */

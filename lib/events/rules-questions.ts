@@ -8,7 +8,7 @@ export type WrittenQuestion = { text: string; choices: string[]; required?: true
 /** A question of an event. Forms and answers identify it by its current or a former text, never by its position. */
 export type Question = WrittenQuestion & { formerTexts: string[]; withdrawn: boolean }
 
-/** What a guest answered, with the question as they read it. */
+/** A guest's answer, with the question's wording at the time they answered. */
 export type Answer = { question: string; answer: string }
 
 /** The numbers in the names of the form fields: `answer1` is the answer to `question1`. */
@@ -81,7 +81,7 @@ export function reviseQuestions(before: readonly Question[], text: string): Ques
     const open = lines.filter((line) => !origins.has(line))
     const pairs = open.flatMap((line) => [...left].filter((old) => isSame(old, line)).map((old) => ({ old, line })))
     for (const { old, line } of pairs) {
-      // Skip an ambiguous match, where a line or an old question has two candidates.
+      // Skip ambiguous matches: an edited line that fits two old questions, or an old question that fits two lines.
       if (pairs.filter((other) => other.old === old || other.line === line).length > 1) continue
       origins.set(line, old)
       left.delete(old)
@@ -109,8 +109,9 @@ function keyWords(text: string): string[] {
 const isNegative = (text: string) => /\b(?:no|not|never|without|mind|object)\b|n['’]t\b/i.test(text)
 
 /**
- * Whether a new line is a rewording of a removed question. If in doubt it is not, and the answers stay with the old
- * one. A yes/no question may gain or lose words but not swap them, since the answer depends on the exact wording.
+ * Whether an edited line is a rewording of an old question. In case of doubt it returns false, and the answers stay
+ * with the old question. A yes/no question may gain or lose words but not replace them, since its answer depends on the
+ * exact wording.
  */
 function isRewording(old: WrittenQuestion, line: WrittenQuestion): boolean {
   if (isNegative(old.text) !== isNegative(line.text)) return false
@@ -150,7 +151,8 @@ export function checkRsvpAnswers(
   for (const slot of questionSlots) {
     const answer = given[`answer${slot}`]
     const read = given[`question${slot}`] || (byPosition || answer ? asked[slot - 1]?.text : undefined)
-    // Required only if the form showed the question. Added guests and regulars get seats without answering.
+    // An answer is required only if the form showed the question. Guests added by an organizer and regulars see no
+    // form.
     const shown = asked.find((one) => hasWording(one, given[`question${slot}`]))
     if (!answer && shown?.required && (blank === 'clears' || !answerTo(shown, answers)))
       return refuse(slot, 'Please answer this question.')
@@ -181,7 +183,7 @@ export function answerFields(questions: readonly Question[], answers: readonly A
   )
 }
 
-/** Whether these fields come from someone who saw the questions, even if they answered none. */
+/** Whether the submitted form showed the event's questions, even if the guest answered none. */
 export function sawQuestions(given: AnswerFields): boolean {
   return questionSlots.some((slot) => given[`question${slot}`] || given[`answer${slot}`])
 }

@@ -28,7 +28,7 @@ export type LocalTimes = {
 const endDay = ({ date, startTime, endTime }: LocalTimes) =>
   startTime && endTime && endTime < startTime ? dayAfter(date) : date
 
-/** The refusal for a start or end that a clock change skips or repeats; null if there is none. */
+/** The error for a start or end time that daylight saving time skips or repeats; null if both times are valid. */
 export function checkClockChange(event: LocalTimes): { ok: false; failure: Failure } | null {
   const { date, startTime = null, endTime = null, timeZone } = event
   const start = clockChangeError({ date, time: startTime, timeZone })
@@ -37,7 +37,7 @@ export function checkClockChange(event: LocalTimes): { ok: false; failure: Failu
   return end === null ? null : wrongField('endTime', end)
 }
 
-/** Derives the instants of start and end from local time (rule 7). Null if clocks skip one of them. */
+/** Converts an event's local start and end to instants (rule 7). Null if daylight saving time skips one of them. */
 export function timesOf(event: LocalTimes): { startsAt: Date; endsAt: Date } | null {
   const { date, startTime = null, endTime = null, timeZone } = event
   const startsAt = instantOf({ date, time: startTime, timeZone })
@@ -48,7 +48,10 @@ export function timesOf(event: LocalTimes): { startsAt: Date; endsAt: Date } | n
 /** The mode of an event or series, and the settings that a form or API request included. */
 type SentSettings = { mode: EventMode } & { [Name in SettingName]?: EventSettings[Name] | undefined }
 
-/** The settings that an edit keeps if it omits them. The other three are cleared, as they were in the first release. */
+/**
+ * The settings that keep their saved value if an edit omits them. An omitted `place`, `joinUrl` or `capacity` is
+ * cleared instead, as it has been since the first release.
+ */
 type KeptSettings = Omit<EventSettings, 'place' | 'joinUrl' | 'capacity'>
 
 /** Merges the sent settings over the saved or default ones. Resets those that don't apply to the event's mode. */
@@ -92,7 +95,7 @@ export function eventRowOf(event: Event): EventRow {
   return row satisfies Record<keyof EventRow, unknown> as unknown as EventRow
 }
 
-/** The refusal for an event that lacks a time or a place; null if it has both, or its day is past. */
+/** The error for an event that lacks a time or a place. Null if it has what it needs, or its date is in the past. */
 export function checkComplete(
   { date, timeZone, startTime, mode, place }: EventRow,
   now: Date,

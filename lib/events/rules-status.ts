@@ -3,9 +3,9 @@ import { fail, ok, type Result } from '#lib/result'
 type EventState = { status: 'draft' | 'published' | 'cancelled'; endsAt: Date; overAt: Date }
 
 /**
- * Checks a new time. If people have RSVP’d or were invited, an upcoming event can't move into the past, where they
- * would learn of it too late, nor a past one into the future, which would invite them again. It uses the planned end,
- * so that an event that was closed early can still be postponed.
+ * Checks an event's new time. If people have RSVP’d or were invited, an upcoming event can't move into the past (they
+ * would hear of it too late), and a past one can't move into the future (they would be invited again). The check uses
+ * the planned end, so that an event whose board was closed early can still be postponed.
  */
 export function checkMove(before: EventState, after: { endsAt: Date }, hasAudience: boolean, now: Date): Result<null> {
   if (before.status !== 'published' || !hasAudience) return ok(null)

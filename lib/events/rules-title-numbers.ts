@@ -1,4 +1,5 @@
-// Matches "#04" anywhere, or a number at the end or before ":" or a dash, but no years, times or versions.
+// These patterns find a title's number: "#04" anywhere, or digits at the end or before ":" or a dash. The second one
+// skips years, times and versions.
 const hashNumber = /^(?<before>.*#)(?<number>\d{1,6})(?<after>(?!\d).*)$/su
 const trailingNumber =
   /^(?<before>.*(?<![\d.,:/\-–]))(?<!\d)(?!(?:19|20)\d\d(?!\d))(?<number>\d{1,6})(?<after>\s*|\s*:(?!\d).*|\s+[–—-]\s.*)$/su

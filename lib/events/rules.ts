@@ -33,7 +33,7 @@ export function rsvpDeadline({ startsAt, rsvpHours }: { startsAt: Date; rsvpHour
   return rsvpHours === null ? null : new Date(startsAt.getTime() - rsvpHours * 3_600_000)
 }
 
-/** The refusal after the deadline. */
+/** The error for an RSVP after the event's RSVP deadline. */
 export const rsvpsClosed = (): Result<never> => fail('conflict', 'rsvps-closed', 'RSVPs are closed.')
 
 /** Checks that a new RSVP or an added plus-one comes before the RSVP deadline. */
@@ -71,7 +71,7 @@ export function joinLink(event: { mode: string; joinUrl: string | null }): strin
   return event.mode === 'in-person' ? null : event.joinUrl
 }
 
-/** What guests need to join online besides the link; empty for events in person. */
+/** The instructions for joining online, such as a passcode; empty for events in person. */
 export function joinDetailsOf(event: { mode: string; joinDetails: string }): string {
   return event.mode === 'in-person' ? '' : event.joinDetails
 }
@@ -106,21 +106,21 @@ export function isLinkValid(link: { expiresAt: Date }, event: { endsAt: Date }, 
 }
 
 /**
- * The SEQUENCE of the next calendar message to a guest. It must be higher than the last one, or calendars ignore it
- * (rule 8).
+ * The iCalendar SEQUENCE of the next message to a guest. Calendars ignore a message unless its number is higher than
+ * the last one (rule 8).
  */
 export function nextSequence(own: number, event: number): number {
   return Math.max(own + 1, event)
 }
 
-/** Like `nextSequence`, but unchanged for a regular who hasn't been sent a first invitation yet. */
+/** Like `nextSequence`, but keeps the SEQUENCE of a series regular who hasn't been sent a calendar invitation yet. */
 export function nextSequenceIfInvited(rsvp: { sequence: number; invitationDue: boolean }, event: number): number {
   return rsvp.invitationDue && rsvp.sequence < 0 ? rsvp.sequence : nextSequence(rsvp.sequence, event)
 }
 
 /**
- * Whether Confirm also signs the visitor in. Only on the first confirmation, within a day of the request, and never as
- * a person with a role or in place of another session.
+ * Whether confirming an RSVP also signs the visitor in. It does only on the first confirmation, within a day of the
+ * request, if the person has no privileged role and the visitor isn't signed in already.
  */
 export function shouldConfirmSignIn(given: {
   first: boolean

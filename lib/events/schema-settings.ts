@@ -2,9 +2,9 @@ import { z } from 'zod'
 import { label, optional, prose, storable, storableUrl, webAddress } from '#lib/text'
 import { questionsErrorOf } from './rules-questions.ts'
 
-// The settings of events and series. CONTRIBUTING.md has the steps for a new one.
+// The settings of events and series. CONTRIBUTING.md explains how to add one.
 
-/** Groups of settings, as the API's `ownFields` and `keeps` name them. The `link` group doesn't apply in person. */
+/** The groups of settings, as listed in the API's `ownFields` and `keeps`. `link` doesn't apply to events in person. */
 export const settingGroups = ['title', 'summary', 'time', 'place', 'link', 'seats', 'roles', 'cover'] as const
 export type SettingGroup = (typeof settingGroups)[number]
 
@@ -27,7 +27,7 @@ type Definition = {
   words: { saved: string; own: string }
 }
 
-// Shared parts of definitions, one for each column type.
+// Partial setting definitions that `eventSettings` reuses, one for each column type.
 const text = { answer: z.string(), stored: storable(200_000), initial: '' }
 const flag = { answer: z.boolean(), stored: z.boolean(), initial: false }
 const count = { answer: z.int().min(0), stored: z.int32().min(0), initial: 0 }
@@ -53,7 +53,7 @@ function wantedRoleSetting(people: string) {
   return { ...count, input: upTo(20).optional(), visibility: 'derived', group: 'roles', words } as const
 }
 
-/** Each setting is a column of both `Event` and `Series`. The Prisma schema says what it means. */
+/** The definitions of all settings. Each is a column of both `Event` and `Series`, documented in the Prisma schema. */
 export const eventSettings = {
   place: {
     ...textOrNull,

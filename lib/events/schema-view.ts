@@ -6,7 +6,10 @@ const count = z.int().min(0)
 
 const pool = z.strictObject({ capacity: count.nullable(), going: count, waiting: count, offered: count })
 
-/** The source of the type `EventView`. Browser code imports only its type, so that it loads no Zod. */
+/**
+ * The schema from which the type `EventView` is inferred. Browser code imports only the type, to keep Zod out of its
+ * bundle.
+ */
 export const eventView = z.strictObject({
   id: z.uuid(),
   slug: z.string(),

@@ -55,7 +55,7 @@ export const rsvpBody = z.object({
   subscribe: optionalBoolean.describe('Whether to subscribe to future events once the RSVP is confirmed.'),
 })
 
-/** A request for the link of an RSVP. */
+/** The body of a guest's request to be emailed their RSVP link again. */
 export const resendLinkBody = z.object({ email: emailAddress })
 
 /** What a visitor can do with an RSVP link. */
@@ -152,8 +152,8 @@ export const eventFields = z.object({
 })
 
 /**
- * Drops the place of an online event, the link of an event in person, and online seats that do not apply. The form may
- * still hold them from before the format was changed.
+ * Removes form fields that don't apply to the event's mode: the place if online, the meeting link if in person, and
+ * online seats unless seats are separate. The form may still send them after the organizer changed the mode.
  */
 export function withoutUnusedFields(typed: unknown): unknown {
   if (typeof typed !== 'object' || typed === null || !('mode' in typed)) return typed

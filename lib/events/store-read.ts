@@ -48,7 +48,7 @@ type PageRow = ViewRow & {
   regular: boolean
 }
 
-/** When RSVPs to the event `e` close. */
+/** SQL: the RSVP deadline of event `e`; null if it has none. */
 const rsvpsUntil = Prisma.sql`e."startsAt" - make_interval(hours => e."rsvpHours")`
 
 const settingColumns = Prisma.raw(publicSettings.map((name) => `e."${name}"`).join(', '))
@@ -191,7 +191,7 @@ export async function listTitles(beginning: string, tx: Tx = db()): Promise<stri
   return (await tx.event.findMany({ where, select: { title: true } })).map(({ title }) => title)
 }
 
-/** The number of events that `listEvents` chooses from. */
+/** The total number of events that match a filter of `listEvents`, for pagination. */
 export async function countEvents(filter: EventFilter): Promise<number> {
   const [count] = await db().$queryRaw<{ total: number }[]>`
     SELECT count(*)::int AS "total" FROM "Event" e WHERE ${conditionOf(filter)}`

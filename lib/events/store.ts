@@ -28,7 +28,9 @@ export async function readSeats(tx: Tx, eventId: string): Promise<Seats | null> 
 /** An event's seats at the database's time `now`. `queueEnd` is a `queuedAt` time after everyone on the waitlist. */
 export type Seats = { event: Event; plan: SeatPlan; now: Date; queueEnd: Date }
 
-/** `walkIns` are people in the room without an RSVP, who take seats too. */
+/**
+ * The result of the query for an event's seats. `walkIns` counts people who came without an RSVP, who take seats too.
+ */
 type SeatRows = {
   now: Date
   walkIns: number
@@ -147,10 +149,14 @@ export async function createEvent(tx: Tx, event: NewEvent): Promise<boolean> {
   return (await isSlugFree(tx, event.slug, event.id)) && createEvents(tx, [event])
 }
 
-/** An event to insert with its final status. Inserting it triggers no webhook. */
+/**
+ * An event to insert with its final status, such as `published`, rather than as a draft. Inserting triggers no webhook.
+ */
 export type CompleteEvent = NewEvent & Partial<Pick<Event, 'status' | 'revision' | 'uid' | 'updatedAt'>>
 
-/** Creates events in one statement. The caller has checked former slugs. Returns false if a slug or an id was taken. */
+/**
+ * Creates events in one statement. Returns false if a slug or id is taken. The caller must check `FormerSlug` itself.
+ */
 export async function createEvents(tx: Tx, events: readonly CompleteEvent[]): Promise<boolean> {
   const data = events.map((event) => ({ ...event, summaryTree: json(event.summaryTree) }))
   return (await tx.event.createMany({ data, skipDuplicates: true })).count === events.length
@@ -167,7 +173,7 @@ export async function addModerator(tx: Tx, eventId: string, personId: string): P
   return made.count === 1
 }
 
-/** Removes a moderator. Returns false if they were none. */
+/** Removes a moderator from an event. Returns false if the person wasn't one. */
 export async function removeModerator(tx: Tx, eventId: string, personId: string): Promise<boolean> {
   const gone = await tx.eventModerator.deleteMany({ where: { eventId, personId } })
   return gone.count === 1

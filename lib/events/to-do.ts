@@ -14,8 +14,8 @@ export type ToDo = {
 
 /**
  * The organizers' to-do list, most urgent first. For a series, only the next event is listed for publishing or
- * announcing. Missing notes are listed for 30 days. `send-notes` exists because imported notes aren't emailed until
- * they are saved.
+ * announcing. Missing notes are listed for 30 days. `send-notes` lists imported notes, which aren't emailed until an
+ * organizer saves them.
  */
 export async function getToDos(actor: Actor): Promise<ToDo[]> {
   if (!isOrganizer(actor)) return []

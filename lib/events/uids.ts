@@ -3,8 +3,8 @@ import { db } from '#lib/db/client'
 import { calendarHost } from '#lib/events/calendar/queries'
 
 /**
- * Stores the UID of every event, so that it stays the same if the site moves to another domain. Runs at each start,
- * because a migration does not know the site's host.
+ * Stores the calendar UID of every event, so that it stays the same if the site moves to another domain. Runs at each
+ * server start, because a database migration does not know the site's host.
  */
 export async function storeAllEventUids(): Promise<void> {
   await storeEventUids(db(), calendarHost())

@@ -49,7 +49,10 @@ function itemOf(event: EventView, { hourCycle }: Site, siteUrl: string, now: Dat
 <small>${escapeHtml(time)}<bdi>${escapeHtml(placeInWords(event))}</bdi></small></div></a></li>`
 }
 
-/** The HTML of `/embed`. Its links open in a new tab, since no other page may be framed. `theme` is "dark", "auto", or else light. */
+/**
+ * The HTML of `/embed`, which lists upcoming events in an iframe. Its links open in a new tab, since no other page may
+ * be framed. `theme` is "dark" or "auto"; any other value means light.
+ */
 export function embedPage(
   site: Site,
   events: readonly EventView[],

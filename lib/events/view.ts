@@ -99,8 +99,8 @@ export function placeInWords({ mode, place }: { mode: EventMode; place: string |
 }
 
 /**
- * An event's place as text, with a note that the link to join comes by email, but never the link itself. `going` words
- * the note for a guest who may already have the link.
+ * An event's place as text, with a note that the meeting link comes by email, but never the link itself. If `going` is
+ * true, the note is worded for a guest with a seat, who may already have the link.
  */
 export function placeLabel(
   event: { mode: EventMode; place: string | null; status: string },
