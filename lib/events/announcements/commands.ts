@@ -58,12 +58,12 @@ async function startAnnouncement(tx: Tx, eventId: string): Promise<boolean> {
   return true
 }
 
-/** Starts the announcements that are due. The caller must lock the events. Without subscribers, they stay due. */
+/** Starts the announcements that are due. One without recipients stays due. The caller must hold the Event locks. */
 export async function startDueAnnouncements(tx: Tx, which: { seriesId: string } | { eventId: string }): Promise<void> {
   for (const { id, due } of await store.listUnannounced(tx, which)) if (due) await startAnnouncement(tx, id)
 }
 
-/** Starts the due announcements of all events. Idempotent, also with two workers. */
+/** Starts the due announcements of all events. Idempotent, even if two workers run it at once. */
 export async function startAllDueAnnouncements(): Promise<void> {
   for (const { id: eventId } of (await store.listUnannounced(db())).filter(({ due }) => due))
     await transaction(async (tx) => {

@@ -46,7 +46,9 @@ async function resolveInvitation(tokenText: string): Promise<Invited | null> {
   return { eventId, subscriptionId: subscriber.id, email: subscriber.email, name: subscriber.name ?? '' }
 }
 
-/** The signed-in member, if the invitation is for someone else. The RSVP is then made for that member. */
+/**
+ * The signed-in member if the invitation is addressed to someone else, otherwise null. The RSVP is then the member's.
+ */
 const otherMember = (actor: Actor, { email }: Invited): Member | null =>
   actor.kind === 'member' && !isOwnEmail(actor, email) ? actor : null
 
@@ -163,7 +165,7 @@ async function acceptInvitations(
 ): Promise<Result<{ created: boolean }[]>> {
   const people = await lockPeopleByEmail(tx, acceptances)
   if (people.some(({ person }) => person.removedAt)) return removedPerson()
-  // They may have deleted their data or changed their address while we waited for the lock.
+  // A subscriber may have deleted their data or changed their address while this transaction waited for the lock.
   const subscribers = acceptances.map(({ subscriptionId: id, email }) => ({ id, email }))
   if ((await tx.subscription.count({ where: { OR: subscribers } })) < acceptances.length) return badLink()
   const seats = await lockSeats(tx, eventId)

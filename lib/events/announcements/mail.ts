@@ -24,7 +24,9 @@ export function seatButton(event: Event, recipient: Recipient | null): { link: M
   return { link: { label: seatLabel(event), url } }
 }
 
-/** The organizer's note. Earlier releases saved it as plain text, which may be too nested for Markdown. */
+/**
+ * The organizer's note as Markdown, or as plain text if it can't be parsed: earlier releases didn't limit its nesting.
+ */
 function noteBlock(note: string): MailBlock {
   const rendered = renderMarkdown(note)
   return rendered.ok ? { markdown: rendered.value.tree, siteUrl: env().siteUrl } : { text: note }

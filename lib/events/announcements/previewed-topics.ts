@@ -8,7 +8,7 @@ import type { MailBlock } from '#lib/mail/layout'
 const hashOf = (title: string) => createHash('sha256').update(title).digest('hex').slice(0, 32)
 
 /**
- * The teaser with the current topics, for a preview. Saving `topics` as `Event.inviteTopics` approves them for sending.
+ * The email's list of topics for a preview, and their hashes. Saving those as `Event.inviteTopics` approves the topics.
  */
 export async function previewTeaser(
   event: { id: string },
@@ -19,7 +19,7 @@ export async function previewTeaser(
   return { blocks, topics: titles.map(hashOf).join('.') }
 }
 
-/** The teaser for a real email: only the topics that an organizer has previewed. */
+/** The list of topics in a sent email: only those that an organizer has previewed. */
 export function approvedTeaser(event: { id: string; inviteTopics: string }, teaser: TopicTeaser): Promise<MailBlock[]> {
   return teaser(event, (title) => event.inviteTopics.includes(hashOf(title)))
 }

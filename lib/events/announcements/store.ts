@@ -5,7 +5,7 @@ import { Prisma } from '#lib/db/generated/client'
 /** A subscription and its email address. */
 export type Recipient = { id: string; email: string }
 
-// People with an RSVP already know about the event, even if they canceled.
+// SQL for the active subscribers without an RSVP. Anyone with one, even a canceled one, already knows about the event.
 const recipientsOf = (eventId: string) => Prisma.sql`
   "Subscription" s WHERE s."endedAt" IS NULL AND NOT EXISTS (
     SELECT 1 FROM "Person" p JOIN "Rsvp" r ON r."personId" = p."id"
@@ -75,7 +75,7 @@ export async function findAnnouncement(eventId: string): Promise<Announcement | 
   return db().announcement.findUnique({ where: { eventId } })
 }
 
-/** Marks an event as announced. If it already was, its job starts over. */
+/** Creates an event's Announcement row. If the row exists, resets its progress so that sending starts over. */
 export async function openAnnouncement(tx: Tx, eventId: string): Promise<void> {
   await tx.announcement.upsert({ where: { eventId }, create: { eventId }, update: { reached: null, finishedAt: null } })
 }
@@ -87,8 +87,8 @@ export async function lockAnnouncement(tx: Tx, eventId: string): Promise<Announc
 }
 
 /**
- * Saves the progress of an announcement after a batch.
- * @param batch - `reached` is the last subscription, or null if all are done
+ * Saves the progress of an announcement after a batch of emails.
+ * @param batch - `reached` is the id of the batch's last subscription, or null if no recipients are left
  */
 export async function advanceAnnouncement(
   tx: Tx,
