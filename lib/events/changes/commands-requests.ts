@@ -50,7 +50,7 @@ function editOf({ event, now }: LockedSeats, { revision, input }: Edit, hasAudie
   if (!row.ok) return row
   if (event.revision !== revision) return editedMeanwhile('saved this event')
   if (event.startTime && !input.startTime) return wrongField('startTime', 'The time is missing.')
-  // An older event may have a time that is refused today. It can keep that time until someone changes it.
+  // An existing event may have a time that validation now rejects, so the time is checked only if the edit changes it.
   const isMoved = (['date', 'startTime', 'endTime', 'timeZone'] as const).some(
     (field) => event[field] !== row.value[field],
   )

@@ -40,8 +40,9 @@ export async function planChange(
 }
 
 /**
- * Saves changes to locked events, with all their consequences. Nothing else changes an event's fields or status, or deletes
- * it. An event whose plan has a `refusal` stays as it is. Each person gets one email, also if several of their events change.
+ * Saves changes to events, with their consequences. The caller must hold the Event locks. This is the only function
+ * that changes an event's fields or status, or deletes it. A change whose plan has a `refusal` is skipped. Each person
+ * gets one email, even if several of their events change.
  */
 export async function applyChanges(
   tx: Tx,
@@ -53,7 +54,8 @@ export async function applyChanges(
   const mails: (readonly UnlimitedMail[])[] = []
   const done: Consequences[] = []
   for (const change of changes.toSorted((one, other) => +one.event.startsAt - +other.event.startsAt)) {
-    // Without the lock, the announcement job could invite more people to the old date after we list the invited.
+    // Locks out the announcement job, which could otherwise invite more people to the old date after the invitees are
+    // read.
     if (choices.emailInvited) await lockAnnouncement(tx, change.event.id)
     const plan = await planChange(tx, actor, change, now, choices)
     done.push(plan)
@@ -78,7 +80,7 @@ export async function applyChanges(
 const isForSubscriber = ({ kind, payload }: MailPart): boolean =>
   kind === 'series-changed' ? payload.parts.every(isForSubscriber) : kind === 'invitation-changed'
 
-/** One email for each person, with the titles of all their deleted events. */
+/** The emails about deleted events: one per recipient, listing all the titles. */
 function deletionMails(plans: readonly Consequences[]): UnlimitedMail[] {
   const deletions = plans
     .filter(({ deletion, refusal }) => deletion && !refusal)
@@ -123,7 +125,7 @@ async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMai
   // Reminders need no update: their job computes their times from the event's start.
   if (plan.stoppedMessages.length > 0) await store.unscheduleMessages(tx, plan.stoppedMessages)
   if (thanksAt) await enqueueJob(tx, 'thank-guests', { eventId }, { key: `thanks:${eventId}`, runAt: thanksAt })
-  // A trigger enqueues `event.published`.
+  // The webhook `event.published` is enqueued by a database trigger, not here.
   if (plan.webhook === 'event.changed') {
     const fact = { kind: plan.webhook, subjectId: eventId, status: after.status, at: now.toISOString() }
     await enqueueJob(tx, 'tell-webhooks', { ...fact, messageId: `msg_${newId()}` })
@@ -146,8 +148,8 @@ function recordChange(tx: Tx, actor: Actor, { before, after, changes }: Conseque
 }
 
 /**
- * Merges all emails to the same person into one. A calendar may read only an email's first attachment, so the other
- * invitations are sent again shortly before their events.
+ * Merges all emails to the same person into one. A calendar app may read only an email's first attachment, so the other
+ * calendar invitations are sent again shortly before their events.
  */
 async function mergeByRecipient(tx: Tx, mails: readonly UnlimitedMail[], now: Date): Promise<UnlimitedMail[]> {
   const byRecipient = [...Map.groupBy(mails, ({ to }) => to)]

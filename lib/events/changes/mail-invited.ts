@@ -22,7 +22,9 @@ const openings = {
 /** The parts of an email that depend on how its recipient was invited. `last` has a subscriber's unsubscribe link. */
 type InviteeParts = { button: { link: MailLink }; last: MailBlock[]; why: string; headers?: Record<string, string> }
 
-/** Null unless this address was invited to the event, and has not answered. */
+/**
+ * The button and footer of an email to an invitee. Null if the address wasn't invited to the event, or has answered.
+ */
 export async function readInviteeParts(event: Event, to: string): Promise<InviteeParts | null> {
   const [invitee] = await listInvited(db(), event.id, to)
   if (!invitee) return null

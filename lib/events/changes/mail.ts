@@ -50,7 +50,7 @@ const openings = [
   ],
 ] as const
 
-/** An updated invitation. It replaces earlier ones that are still unsent, so it reports their changes too. */
+/** The email with an updated calendar invitation. It replaces earlier unsent ones, so it reports their changes too. */
 async function updatedInvitationMail(
   own: MailPart<'event-changed' | 'event-restored'>,
   to: string,
@@ -72,9 +72,7 @@ async function updatedInvitationMail(
   })
 }
 
-/**
- * The email for a guest who canceled before it was sent, but has a role and still needs it. Null if they have no role.
- */
+/** Replaces the email to a guest who has canceled their RSVP but still has a role at the event. Null without a role. */
 export function roleNewsMail(
   { eventId, person }: RsvpForMail,
   news: MailPayloads['role-news']['news'],
@@ -189,8 +187,8 @@ async function entryOf({ kind, payload }: MailPart, to: string) {
 }
 
 /**
- * Merges several emails about one change. Each part is first rendered alone, to check that it is still current and to
- * get its calendar file.
+ * Combines one person's emails about several events of a series. Each part is first rendered alone, to check that it is
+ * still current and to get its calendar file.
  */
 export async function mergedSeriesMail(
   templates: MailTemplates,

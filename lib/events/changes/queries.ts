@@ -11,7 +11,7 @@ import { asKnownToGuests, type Change, type Consequences } from './rules.ts'
 import { countOutdatedMails } from './store.ts'
 import { type Confirmation, confirmationOf } from './view.ts'
 
-/** What these changes would do, and what their new starts mean in the guests' time zones. For organizers. */
+/** Previews changes to events for an organizer: their effects, and the new start times in the guests' time zones. */
 export async function previewChanges(actor: Actor, changes: readonly Change[]) {
   const plans: Consequences[] = []
   for (const change of changes) plans.push(await planChange(db(), actor, change, new Date()))
@@ -42,7 +42,7 @@ export async function previewRequest(actor: Actor, id: string, request: ChangeRe
   })
 }
 
-/** What deleting a draft or unpublishing another event would do, or why it would be refused. */
+/** Previews deleting a draft, or unpublishing an event that isn't a draft. Returns the effects or the refusal. */
 export async function previewRemoval(actor: Actor, event: Event): Promise<Result<Confirmation>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const removal = event.status === 'draft' ? 'delete-draft' : 'unpublish'

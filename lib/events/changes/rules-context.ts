@@ -17,8 +17,8 @@ export type RoleHolder = { email: string; role: EventRole }
 export type Invitee = { id: string; email: string; name: string | null; askedFrom: string | null }
 
 /**
- * A kind of record that depends on an event: sent invitations, `writing` (topics or notes), or `people` (anything else
- * of theirs, such as an RSVP, a role or a message).
+ * A kind of record that depends on an event: `invitations` (sent ones), `writing` (topics or notes), or `people` (any
+ * other record of a person, such as an RSVP, a role or a message).
  */
 export type Dependency = 'invitations' | 'writing' | 'people'
 
@@ -27,7 +27,7 @@ export type ChangeContext = {
   now: Date
   /** When the board was closed, if that falls between the event's new start and end. Otherwise null. */
   closedAt: Date | null
-  /** In the order of the waitlist. */
+  /** The RSVPs that aren't canceled, in waitlist order. */
   guests: readonly Guest[]
   walkIns: number
   /** Whether anyone is recorded as having attended, or has rated the event on the board. */
@@ -35,13 +35,13 @@ export type ChangeContext = {
   /** People with a role, except the organizer who makes the change. */
   roleHolders: readonly RoleHolder[]
   invited: readonly Invitee[]
-  /** Loaded only for a removal; otherwise empty. */
+  /** The kinds of records that depend on the event. Loaded only if the change is a removal; otherwise empty. */
   ties: readonly Dependency[]
   /** Scheduled messages whose sending has not started. */
   messages: readonly { id: string; subject: string; sendAt: Date | null }[]
   /** Whether the notes are published, so that guests get them after the end. */
   hasNotes: boolean
-  /** The old and the new place, each only if it has directions, a door code or a photo. */
+  /** Those of the event's old and new place that have saved directions, a door code or a photo. */
   knownPlaces: readonly string[]
   /** The kinds of webhook message that at least one active webhook subscribes to. */
   webhookKinds: readonly string[]

@@ -20,12 +20,12 @@ export type NotifiedFields = {
 }
 
 /**
- * Changes that guests are told about. Title and link concern only guests with a seat, who have the event in their
- * calendar.
+ * A change that guests are emailed about. `title`, `link` and `details` go only to guests with a seat, who have the
+ * event in their calendar.
  */
 export type EventChange = 'title' | 'time' | 'place' | 'mode' | 'link' | 'details'
 
-/** Lists what an edit changes, of the things that guests are told about. */
+/** Lists the changes between two versions of an event that guests are emailed about. */
 export function changesOf(before: NotifiedFields, after: NotifiedFields): EventChange[] {
   const changed: Record<EventChange, boolean> = {
     title: before.title !== after.title,
@@ -39,9 +39,10 @@ export function changesOf(before: NotifiedFields, after: NotifiedFields): EventC
 }
 
 /**
- * The old values for a guest's email about an edit; null if the edit doesn't affect them. Guests without a seat aren't
- * told about title and link. With separate seats, guests are told only about the way they attend. A personal link
- * redirects to the new meeting URL, so its holder isn't told about that.
+ * The event's old values for a guest's email about an edit; null if the edit doesn't affect that guest. Guests without
+ * a seat aren't told about the title or the meeting link. With separate in-person and online seats, a guest is told
+ * only about their own kind. A personal join link redirects to the new meeting URL, so its holder isn't told about
+ * that.
  */
 export function changeNoticeFor(
   rsvp: { status: string; mode: string | null; hasJoinLink: boolean },
@@ -63,7 +64,7 @@ export function changeNoticeFor(
   return changes.length > 0 || choice ? { ...valuesBeforeEdit(was, is), link: changes.includes('link'), choice } : null
 }
 
-/** The old values that the email about an edit compares with. */
+/** The event's values before an edit, which the email about the edit compares with the current ones. */
 export function valuesBeforeEdit(event: NotifiedFields, after: NotifiedFields): EventBefore {
   const { title, mode, startsAt, endsAt, timeZone, place } = event
   const changes = changesOf(event, after)
@@ -103,7 +104,7 @@ function placeChangeText(before: EventBefore, current: CurrentEvent): string {
 
 /**
  * Describes the changes that affect one recipient.
- * @param knowsLink - true for guests with a seat
+ * @param knowsLink - whether the recipient may see the meeting link, as guests with a seat may
  */
 function changeTextsOf(
   before: EventBefore,

@@ -5,7 +5,7 @@ import type { ChangeContext, Dependency, EventVersion } from './rules-context.ts
 /** The ways in which an event leaves the site. The first two make it a draft, and the others delete it. */
 export type Removal = 'unpublish' | 'skip' | 'delete-draft' | 'end-series' | 'delete-series' | 'edit-series'
 
-/** What a removal could break or destroy. `text` and `settings` mean the event's own, not those of its series. */
+/** Something that can block an event's removal. `text` and `settings` are those set on the event, not on its series. */
 type Blocker = Dependency | 'guests' | 'text' | 'settings'
 
 /**
@@ -57,7 +57,7 @@ export function ownTextOf(event: EventVersion): string[] {
   ]
 }
 
-/** Why an event has to stay as it is; null if it can be removed in this way. */
+/** The error that refuses this removal of the event, or null if nothing blocks it. */
 export function removalRefusalOf(
   removal: Removal,
   event: EventVersion,

@@ -11,9 +11,9 @@ import type { ChangeContext, EventVersion, Guest } from './rules-context.ts'
 
 /** What a change does to seats. The lists hold the ids of RSVPs. */
 export type SeatChanges = {
-  /** Guests who lose their seat, because the event drops their kind of seat and the other kind is full. */
+  /** Guests who lose their seat, because their kind of seat (in person or online) is removed and the other is full. */
   unseated: string[]
-  /** Guests who move to the end of the waitlist: first the `unseated`, then those who waited for the dropped kind. */
+  /** Guests who move to the end of the waitlist: the `unseated`, then those who waited for a removed kind of seat. */
   requeued: string[]
   /** Guests whose seat offers are withdrawn. They stay on the waitlist. */
   withdrawn: string[]
@@ -27,7 +27,9 @@ export type SeatChanges = {
   excess: number
 }
 
-/** How a guest attends after a change. When an online event gets separate seats, guests who never chose stay online. */
+/**
+ * A guest's attendance mode after a change. If an online event gets separate seats, guests who never chose stay online.
+ */
 export function modeAfter(before: EventVersion, after: EventVersion, mode: string | null): string | null {
   return mode ?? (after.separateSeats && before.mode === 'online' ? 'online' : null)
 }
@@ -35,7 +37,7 @@ export function modeAfter(before: EventVersion, after: EventVersion, mode: strin
 const idsOf = (rsvps: readonly { id: string }[]) => rsvps.map(({ id }) => id)
 const sizeOf = ({ plusOnes }: Guest) => 1 + plusOnes
 
-/** Who loses, keeps and gets a seat or an offer. */
+/** Computes which guests lose, keep or get a seat or a seat offer when an event changes. */
 export function seatChangesOf(
   before: EventVersion,
   after: EventVersion,
@@ -73,7 +75,7 @@ export function seatChangesOf(
   const mayOffer = after.status === 'published' && closes > +now
   const held = new Set(offered.filter((guest) => mayOffer && staying.includes(guest) && tryTakeSeats(guest)))
 
-  // People already waiting for these seats go before displaced guests, unless the event is hybrid.
+  // Unless the event is hybrid, people already on the waitlist have priority over guests whose kind of seat is removed.
   const waiting = staying.filter((guest) => guest.status === 'waitlisted' && !guest.awaitsApproval && !held.has(guest))
   const first = after.mode === 'hybrid' || !mayOffer ? [] : waiting.filter(tryTakeSeats)
   const unseated = displaced.filter((guest) => guest.status === 'going' && !tryTakeSeats(guest))

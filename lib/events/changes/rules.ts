@@ -40,7 +40,9 @@ export type Consequences = {
   refusal: Failure | null
   /** Set if the event is deleted. `ownText` lists its own texts, which are lost with it. */
   deletion: { ownText: string[] } | null
-  /** RSVPs to delete when a date is skipped: those of regulars who weren't notified yet. Restoring creates new ones. */
+  /**
+   * RSVPs to delete when a series date is skipped: those of regulars who weren't emailed yet. Restoring recreates them.
+   */
   released: string[]
   changes: EventChange[]
   notices: Notice[]
@@ -57,7 +59,10 @@ export type Consequences = {
   stoppedMessages: ChangeContext['messages']
   /** The new time of the thank-you email. */
   thanksAt: Date | null
-  /** Set if the new place lacks the old one's directions, door code and photo. They are copied only if `isSame`. */
+  /**
+   * Set if the new place lacks the old one's directions, door code and photo. They are copied only if the organizer
+   * said that it is the same place (`isSame`).
+   */
   place: { from: string; to: string; isSame: boolean } | null
   webhook: WebhookKind | null
 }
@@ -164,9 +169,7 @@ function deletionNotices(
   return [...recipients].map((to) => ({ group: 'role', mail: { kind: 'event-deleted', to, payload: { title } } }))
 }
 
-/**
- * Who is emailed about a change. Invitations state only time and place, so other edits don't concern invited people.
- */
+/** The emails about a change, and the invitees it affects. Only a new time, place, mode or status affects invitees. */
 function notificationsOf(input: NoticeInput, situation: ChangeContext): Pick<Consequences, 'notices' | 'invited'> {
   const { headline: news, before, after } = input
   const notices = noticesOf(input, situation)
@@ -175,7 +178,7 @@ function notificationsOf(input: NoticeInput, situation: ChangeContext): Pick<Con
   if (news === 'published' || (news === 'changed' && !isMoved)) return { notices, invited: [] }
   const covered = new Set(notices.map(({ mail }) => mail.to))
   const invited = situation.invited.filter(({ email }) => !covered.has(email))
-  // Without the note: it is written for guests, and may hold a door code.
+  // Invitees don't get the organizer's note: it is written for guests, and may contain a door code.
   const payload = { eventId: after.id, news, before: valuesBeforeEdit(known, after) }
   const toInvited = (input.emailInvited ? invited : []).map(
     ({ email: to }): Notice => ({
@@ -238,8 +241,8 @@ function guestNotice(input: NoticeInput, guest: Guest): Notice | null {
     const kind = headline === 'restored' ? 'event-restored' : 'event-changed'
     return { group, rsvp, mail: { kind, to, payload: { ...basePayload, sequence } } }
   }
-  // A guest without a seat needs the event removed from their calendar. The cancellation email may never have been
-  // sent.
+  // A guest without a seat must get a calendar cancellation. After a restore too, since the email about the canceled
+  // event may never have been sent.
   const withdraws = wasInvited && (lost === 'seat' || headline === 'restored')
   const payload = { ...basePayload, [headline]: true, ...(lost && { lost }), ...(withdraws && { sequence }) } as const
   return { group, mail: { kind: 'rsvp-waitlisted', to, payload }, ...(withdraws && { rsvp }) }

@@ -6,15 +6,17 @@ import type { Dependency, Invitee } from './rules-context.ts'
 const messagesToSubscribers = (eventId: Prisma.Sql) =>
   Prisma.sql`"GuestMessage" g WHERE g."eventId" = ${eventId} AND 'subscribers' = ANY(g."audience") AND g."mailed" > 0`
 
-/** SQL for the unconfirmed RSVP requests of imported guests. Their email `m` counts as an invitation too. */
+/**
+ * SQL for the unconfirmed RSVP requests of imported guests. The email that asked them (`m`) counts as an invitation.
+ */
 const invitedImportedGuests = (eventId: Prisma.Sql) => Prisma.sql`
   "RsvpRequest" q JOIN "OutgoingMail" m ON m."recipient" = q."email" AND m."kind" = 'guest-asked'
      AND m."payload"->>'requestId' = q."id"::text AND m."droppedAt" IS NULL
    WHERE q."eventId" = ${eventId} AND q."confirmedAt" IS NULL`
 
 /**
- * Which kinds of records depend on each of these events. Two don't count: the seat of a regular who wasn't notified
- * yet, and merely joining the board.
+ * The kinds of records that depend on each event, by event id. Joining the board doesn't count, nor does the automatic
+ * RSVP of a series regular who wasn't emailed yet.
  */
 export async function readDependencies(
   tx: Tx,
@@ -43,9 +45,9 @@ export async function readDependencies(
 }
 
 /**
- * The people who were invited to an event and have not answered. Leaves out those who have unsubscribed or are blocked. Someone
- * who was invited in both ways is listed as a subscriber.
- * @param only - one email address
+ * The people who were invited to an event and have not answered, except unsubscribed and blocked ones. Someone who was
+ * invited both as a subscriber and as an imported guest is listed as a subscriber.
+ * @param only - limits the result to this email address
  */
 export async function listInvited(tx: Tx, eventId: string, only?: string): Promise<Invitee[]> {
   const event = Prisma.sql`${eventId}::uuid`

@@ -17,7 +17,7 @@ async function listAllRoleHolders(tx: Tx, eventId: string): Promise<RoleHolder[]
   return [...moderators, ...(await listRoleRecipients(tx, eventId))]
 }
 
-/** Reads what the consequences of a change depend on. */
+/** Loads the guests, roles, messages and other data needed to compute the consequences of a change to an event. */
 export async function readChangeContext(tx: Tx, { event, row, removal }: Change, now: Date): Promise<ChangeContext> {
   const eventId = event.id
   const { startsAt, endsAt } = row ?? event
@@ -51,13 +51,13 @@ export async function readChangeContext(tx: Tx, { event, row, removal }: Change,
 
 const scheduled = { sendAt: { not: null }, reached: null, finishedAt: null }
 
-/** Makes messages drafts again, unless their first emails went out meanwhile. */
+/** Turns scheduled messages back into drafts, except those whose sending has started. */
 export async function unscheduleMessages(tx: Tx, messages: readonly { id: string }[]): Promise<void> {
   const where = { id: { in: messages.map(({ id }) => id) }, ...scheduled }
   await tx.guestMessage.updateMany({ where, data: { sendAt: null, revision: { increment: 1 } } })
 }
 
-/** Saves a change to a locked event, and updates its board for everyone who has it open. */
+/** Saves a change to an event and notifies its board's open connections. The caller must hold the Event lock. */
 export async function saveChange(tx: Tx, { event, row }: Change, after: EventVersion, now: Date): Promise<void> {
   const { id, status, skippedFrom, sequence, cancelReason, cancelledAs } = after
   const fields = row && {
@@ -91,7 +91,7 @@ export async function moveToWaitlistEnd(tx: Tx, ids: readonly string[], now: Dat
       FROM unnest(${[...ids]}::uuid[]) WITH ORDINALITY AS n(id, place) WHERE r."id" = n.id`
 }
 
-/** Schedules another invitation for these seated guests shortly before the event, if it starts after `near`. */
+/** Marks these seated guests to get another calendar invitation shortly before the event, if it starts after `near`. */
 export async function inviteLater(tx: Tx, ids: readonly string[], near: Date): Promise<void> {
   const where = { id: { in: [...ids] }, status: 'going' as const, event: { startsAt: { gt: near } } }
   await tx.rsvp.updateMany({ where, data: { invitationDue: true } })

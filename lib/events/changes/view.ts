@@ -7,7 +7,7 @@ import { summarizeChanges, valuesBeforeEdit } from './rules-notices.ts'
 
 /** What an organizer confirms before a change is saved. */
 export type Confirmation = {
-  /** What changes, in the words of the email. */
+  /** The changes, worded as in the email to guests. */
   changes: string[]
   /** The side effects, one sentence each. */
   effects: string[]
@@ -15,7 +15,7 @@ export type Confirmation = {
   readers: string | null
   /** Invited people who haven't answered, with the first 100 names or addresses; null if the change affects none. */
   invited: { count: number; names: string[] } | null
-  /** Set if the organizer has to say whether these are the same place. */
+  /** The old and the new place, if the organizer has to say whether they are the same. */
   place: { from: string; to: string } | null
 }
 
@@ -79,7 +79,7 @@ function seatEffects(plans: readonly Consequences[]): string[] {
   ]
 }
 
-/** The consequences of changes to one or more events, in words. */
+/** Describes the consequences of changes to one or more events, for the organizer to confirm. */
 export function confirmationOf(plans: readonly Consequences[], hourCycle: HourCycle): Confirmation {
   const first = plans.find(({ changes }) => changes.length > 0)
   const words =
