@@ -59,7 +59,7 @@ async function markCheckedIn(
   return ok((await setCheckIn(tx, event.id, person.id, now)) === 'changed')
 }
 
-/** Undoes a check-in, and frees a seat given at the door. Returns false if the guest wasn't checked in. */
+/** Undoes a check-in, and frees the seat if the check-in granted it. Returns false if the guest wasn't checked in. */
 async function undoCheckIn(tx: Tx, eventId: string, personId: string): Promise<boolean> {
   const gone = await walkIns.removeWalkIn(tx, { eventId, personId })
   const done = gone ? 'changed' : await setCheckIn(tx, eventId, personId, null)
@@ -79,7 +79,7 @@ export async function addWalkIn(
 ): Promise<Result<{ personId: string }>> {
   const event = await checkMayCheckIn(actor, eventId)
   if (!event.ok) return event
-  // A refusal rolls back, so that no newly created person remains.
+  // Any failure rolls back the transaction, so that no newly created Person row remains.
   return allOrNothing(async (tx) => {
     const owner = email ? (await lockPersonByEmail(tx, email, name)).person : null
     const seats = await lockSeats(tx, eventId)

@@ -5,8 +5,8 @@ import { fail, ok, type Result } from '#lib/result'
 import { foldText } from '#lib/search/rules-words'
 
 /**
- * From this time on, check-in gives a seat even if the event is full. The waitlist has closed by then, so no one else
- * loses a seat. It has no end, so the list can be completed later. Null for a canceled event or a draft.
+ * The time from which check-in grants a seat even if the event is full. The waitlist has closed by then, so no one else
+ * loses a seat. The period never ends, so hosts can add check-ins later. Null for a canceled event or a draft.
  */
 export function doorOpensAt({ status, startsAt }: { status: string; startsAt: Date }): Date | null {
   return status === 'published' ? new Date(startsAt.getTime() - waitlistClosesMs) : null
@@ -26,7 +26,8 @@ export function mayCheckIn(state: RsvpState, isOrganizer: boolean): boolean {
 }
 
 /**
- * The refusal when a guest may not be checked in. Hosts get no reason, since they could type anyone's email address.
+ * The error for a guest who may not be checked in. Only organizers get the reason, since a host could type any email
+ * address to learn about its owner.
  */
 export function checkInRefused(isOrganizer: boolean): ReturnType<typeof fail> {
   const message = isOrganizer
@@ -35,7 +36,9 @@ export function checkInRefused(isOrganizer: boolean): ReturnType<typeof fail> {
   return fail('forbidden', 'removed', message)
 }
 
-/** Whether a text has all typed words. Accents, apostrophes, hyphens and spaces don't matter: "obrien" finds O’Brien. */
+/**
+ * Whether a text contains every search word, ignoring accents, apostrophes, hyphens and spaces: "obrien" finds O’Brien.
+ */
 export function matchesSearch(text: string, typed: string): boolean {
   // Unicode counts the apostrophes in names like Kaʻiulani as letters.
   const wordsOf = (any: string) => foldText(any).replace(/[ʹ-ʿ]/g, '').split(' ')

@@ -2,10 +2,13 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { walkIns } from './store-walk-ins.ts'
 
-// Attendance, as every count, list and audience uses it. It has three sources: check-ins, personal links to the call,
-// and the board. The sources overlap, and people are never matched by name.
+// The definition of attendance for all counts, lists and email audiences. It has three sources: check-ins, personal
+// links to the online meeting, and the board. The sources overlap, and people are never matched by name.
 
-/** SQL: participant `a` took part on the board and wasn't removed by a moderator. An empty name means deleted data. */
+/**
+ * SQL: whether participant `a` took part on the board and wasn't removed by a moderator. One who deleted their data (no
+ * person, empty name) still counts.
+ */
 const attendedOnBoard = Prisma.sql`a."attended" AND (a."removedAt" IS NULL OR a."personId" IS NULL AND a."name" = '')`
 
 /**
@@ -26,7 +29,10 @@ export const guestAttended: Prisma.Sql = Prisma.sql`EXISTS (SELECT FROM ${knownV
 export const hasCheckIns: Prisma.Sql = Prisma.sql`(EXISTS (SELECT FROM "WalkIn" w WHERE w."eventId" = e."id")
   OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL AND NOT c."cameOnline"))`
 
-/** SQL: whether visit `v` counts toward event `e`. With check-ins, people without an RSVP already count as walk-ins. */
+/**
+ * SQL: whether row `v` of `knownVisits` adds to the attendance of event `e`. If the event has check-ins, people without
+ * an RSVP don't, because they are already counted as walk-ins.
+ */
 export const addsToCount: Prisma.Sql = Prisma.sql`(NOT ${hasCheckIns}
   OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."personId" = v."personId"))`
 
@@ -52,7 +58,10 @@ const knownPeople = Prisma.sql`(SELECT count(*) FROM (
 export const isAttendanceKnown: Prisma.Sql = Prisma.sql`(${hasCheckIns} OR ${boardAttendance} > 1
   OR e."mode" = 'online' AND EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL))`
 
-/** SQL: the largest of three counts. It can be too low, but counts no one twice, except a guest with two browsers. */
+/**
+ * SQL: the attendance of past event `e`, as the largest of three counts: known people, check-ins and board
+ * participants. It can be too low, but counts no one twice, except a guest with two browsers.
+ */
 const recordedAttendance = Prisma.sql`CASE WHEN e."overAt" <= clock_timestamp() AND ${isAttendanceKnown}
   THEN greatest(${knownPeople}, ${byCheckInOrLink}, ${boardAttendance})::int END`
 

@@ -54,7 +54,7 @@ export async function removeWalkIn(tx: Tx, { eventId, personId }: Key): Promise<
   return unnamed.count + known.count > 0
 }
 
-/** Takes back a seat that was given at the door. Returns false if there was none. */
+/** Takes back a seat that check-in granted, and restores the RSVP's earlier state. Returns false if there was none. */
 export async function unseatAtDoor(tx: Tx, { eventId, personId }: Key): Promise<boolean> {
   const count = await tx.$executeRaw`
     UPDATE "Rsvp" SET "seatedFrom" = NULL, "awaitsApproval" = "seatedFrom" IN ('to-approve', 'declined'),

@@ -22,8 +22,9 @@ export async function listDoorGuests(eventId: string, viewer: Actor): Promise<Do
 }
 
 /**
- * Sets or clears a guest's check-in time. A repeat keeps the first time. Returns null if there is no such RSVP.
- * @param online - whether they joined by their personal link
+ * Sets or clears a guest's check-in time. A second check-in keeps the first time. Returns null if there is no such
+ * RSVP.
+ * @param online - whether the guest joined the online meeting by their personal link
  */
 export async function setCheckIn(
   tx: Tx,

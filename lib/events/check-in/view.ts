@@ -16,7 +16,7 @@ export type DoorGuest = {
   online: boolean
   /** Whether their seat is online, at an event that separates seats. */
   seatOnline: boolean
-  /** Whether they came without an RSVP. They leave the list if their check-in is taken back. */
+  /** Whether the guest came without an RSVP. Undoing the check-in removes such a guest from the list. */
   walkIn: boolean
 }
 
@@ -95,7 +95,7 @@ export function checkInStatusText({ came, online, seatOnline, state, plusOnes }:
   return parts.filter(Boolean).join(' · ')
 }
 
-/** The guests whose name, or email address if it is shown, has all typed words. */
+/** The guests whose name or visible email address contains every search word. */
 export function searchCheckInList(guests: readonly DoorGuest[], typed: string): DoorGuest[] {
   return guests.filter(({ name, email }) => matchesSearch(`${name} ${email ?? ''}`, typed))
 }
