@@ -28,7 +28,7 @@ async function readChangedGuest(tx: Tx, eventId: string, person: Person): Promis
   return rsvp ? { personId: person.id, status: rsvp.status, state: guestState(rsvp, person) } : withoutRsvp(person.id)
 }
 
-/** Runs an organizer's command with person and event locked. Does nothing for someone without an RSVP. */
+/** Runs `work` for an organizer, with the Person and Event rows locked. Does nothing if the person has no RSVP. */
 async function withGuest(
   actor: Actor,
   eventId: string,
@@ -48,9 +48,10 @@ async function withGuest(
 }
 
 /**
- * Adds a guest by hand, which also approves them. They get a seat, or a place on the waitlist if the event is full, and an email
- * with a link to cancel. Idempotent. A known person keeps their name.
- * @param checksName - refuses if the address has an RSVP under another name, since this guest would get no seat of their own
+ * Adds and approves a guest for an organizer. The guest gets a seat, or a place on the waitlist if the event is full,
+ * and an email with a link to cancel. Idempotent. An existing person keeps their name.
+ * @param checksName - refuses if the address has an RSVP under another name, since this guest would get no seat of
+ * their own
  */
 export async function addGuest(
   actor: Actor,
@@ -59,7 +60,7 @@ export async function addGuest(
   { checksName = false } = {},
 ): Promise<Result<ChangedGuest>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
-  // A refusal rolls back, so that no newly created person remains.
+  // Any failure rolls back the transaction, so that no newly created Person row remains.
   return allOrNothing(async (tx) => {
     const { person } = await lockPersonByEmail(tx, guest.email, guest.name)
     if (person.removedAt) return removedPerson()
@@ -72,7 +73,7 @@ export async function addGuest(
         `${isolateBidi(person.name)} already has an RSVP with this email address. Enter another address.`,
       )
     const { mode, plusOnes } = guest
-    // Organizers can add guests after the deadline for RSVPs.
+    // `askedAt` lies in the past, so that organizers can add guests after the RSVP deadline.
     const who = { personId: person.id, email: person.email, askedAt: new Date(0), approved: true as const }
     const done = await admitGuest(tx, seats, { ...who, mode, plusOnes, rsvpId: newId() }, { added: true })
     if (!done.ok) return done
@@ -121,8 +122,8 @@ export async function approveGuests(
 }
 
 /**
- * Gives someone on the waitlist a free seat, and emails them. Meant for the last 2 hours, when the waitlist no longer
- * advances automatically. Idempotent.
+ * Gives a free seat to someone on the waitlist, and emails them. Meant for the last 2 hours before the event, when the
+ * waitlist no longer advances automatically. Idempotent.
  */
 export async function seatGuest(actor: Actor, eventId: string, personId: string): Promise<Result<ChangedGuest>> {
   return withGuest(actor, eventId, personId, async (tx, { seats, person, rsvp, state }) => {

@@ -14,7 +14,9 @@ import type { GuestListOptions, GuestsPage, ManagedGuest } from './view.ts'
 
 type ListedModerator = Awaited<ReturnType<typeof listModerators>>[number]
 
-/** A page of an event's guests, for organizers. Its moderators get it once it is published, without email addresses. */
+/**
+ * One page of an event's guest list, for organizers. Moderators of a published event get it without email addresses.
+ */
 export async function getGuests(actor: Actor, eventId: string, query: GuestListOptions): Promise<Result<GuestsPage>> {
   const event = await checkIsHost(actor, eventId)
   return event.ok ? ok(await store.listGuestsPage(eventId, query, actor)) : event
@@ -50,7 +52,9 @@ export async function getRemovableGuest(
   return isActiveRsvp(guest?.state) ? guest : null
 }
 
-/** Returns an event with its moderators if the actor is an organizer, or one of them and the event is published. */
+/**
+ * Returns an event with its moderators. Fails unless the actor is an organizer, or moderates it and it is published.
+ */
 export async function checkIsHost(
   actor: Actor,
   id: string,
@@ -67,7 +71,7 @@ export async function checkIsHost(
 /** How many names a page lists at most. The other guests are only counted. */
 const maxNames = 500
 
-/** The names of guests who chose to be named, for everyone; none once the event is over or canceled. */
+/** The public names of guests who agreed to be named. Empty once the event is over or canceled. */
 export async function getGuestNames(_actor: Actor, eventId: string): Promise<string[]> {
   return listPublicGuestNames(eventId, maxNames)
 }

@@ -5,13 +5,13 @@ import { counted } from '#lib/wording'
 /** How many guests of an event are in a time zone. */
 export type ZoneCount = { timeZone: string; guests: number }
 
-/** The most time zones that the sentence lists by name. */
+/** The maximum number of time zones that `describeLocalStart` lists by name. */
 const maxZones = 5
 
 const isNight = (time: string) => time >= '22:00' || time < '07:00'
 
 const countGuests = (zones: readonly ZoneCount[]) => zones.reduce((sum, { guests }) => sum + guests, 0)
-/** Merges zones that browsers report under an older name, and sorts by most guests. */
+/** Merges the counts of time zones that browsers report under an old and a new name. Sorts by most guests first. */
 function mergeZones(zones: readonly ZoneCount[]): ZoneCount[] {
   const counts = new Map<string, number>()
   for (const { timeZone, guests } of zones) {
@@ -25,7 +25,8 @@ function mergeZones(zones: readonly ZoneCount[]): ZoneCount[] {
 
 /**
  * Describes a start time in the guests' zones: "9:00 PM in Berlin for 12 guests, the next day 4:00 AM in Tokyo for 2."
- * A second sentence says for how many it is at night. Null if all have the event's local time and it is not at night.
+ * A second sentence counts the guests for whom that is at night. Null if it is daytime and every guest's local time
+ * equals the event's.
  */
 export function describeLocalStart(
   start: { startsAt: Date; timeZone: string },

@@ -13,7 +13,7 @@ export const guestListQuery = z
   })
   .transform(({ q, ...query }) => ({ ...query, search: q }))
 
-/** The reason for a removal, which the guest reads. */
+/** The organizer's optional reason for removing a guest, which is emailed to that guest. */
 export const removalReason = optional(
   prose('The reason', 1000).refine(hasVisibleText, 'Give a reason in words, or leave it blank.'),
 )
@@ -21,7 +21,7 @@ export const removalReason = optional(
 export const guestAddition = z.object({ id, name: label('The name', 60), email: emailAddress, ...seatChoiceFields })
 export const guestRemoval = z.object({ id, personId: id, reason: removalReason })
 
-/** The guests to approve, as their ids with spaces between them. */
+/** The form that approves guests. `personId` holds their ids, separated by spaces. */
 export const guestApproval = z.object({
   id,
   personId: z

@@ -4,8 +4,8 @@ import { Prisma } from '#lib/db/generated/client'
 import { maySeeAddresses } from '#lib/events/policy'
 
 /**
- * SQL for the people who agreed to be named on an event's page. The one choice is stored with the RSVP and with each
- * role, since moderators need no RSVP.
+ * SQL for the people who agreed to be named on an event's page. The consent is stored on the RSVP and on each role,
+ * since moderators need no RSVP.
  */
 export const agreedToBeNamed = (eventId: string) => Prisma.sql`(
   SELECT "personId" FROM "Rsvp" WHERE "eventId" = ${eventId}::uuid AND "named" AND "status" <> 'cancelled'
@@ -15,7 +15,10 @@ export const agreedToBeNamed = (eventId: string) => Prisma.sql`(
 /** Whether the site may show the name of the person `p`: they have one, and no organizer hid it or blocked them. */
 export const isNameVisible = Prisma.sql`NOT p."nameHidden" AND p."removedAt" IS NULL AND p."name" <> ''`
 
-/** The names of guests with a seat who chose to be named, first RSVP first. Only of a published event that is not over. */
+/**
+ * The names of seated guests who agreed to be named, oldest RSVP first. Empty unless the event is published and not
+ * over.
+ */
 export async function listPublicGuestNames(eventId: string, limit: number): Promise<string[]> {
   const found = await db().$queryRaw<{ name: string }[]>`
     SELECT p."name" FROM ${agreedToBeNamed(eventId)} n
@@ -26,14 +29,14 @@ export async function listPublicGuestNames(eventId: string, limit: number): Prom
   return found.map(({ name }) => name)
 }
 
-/** Whether a person chose to be named. */
+/** Whether a person agreed to have their name shown on the event's page. */
 export async function isNamed(eventId: string, personId: string): Promise<boolean> {
   const found = await db().$queryRaw<unknown[]>`
     SELECT 1 FROM ${agreedToBeNamed(eventId)} n WHERE n."personId" = ${personId}::uuid`
   return found.length > 0
 }
 
-/** Saves whether a person is named, as a guest and in all their roles. */
+/** Saves whether a person's name is shown on the event's page, on their RSVP and on all their roles. */
 export async function setNamed(tx: Tx, where: { eventId: string; personId: string }, named: boolean): Promise<void> {
   await tx.rsvp.updateMany({ where, data: { named } })
   await tx.eventRole.updateMany({ where, data: { named } })
@@ -41,9 +44,9 @@ export async function setNamed(tx: Tx, where: { eventId: string; personId: strin
 }
 
 /**
- * SQL that joins the person `p` to the RSVP `r`. Every guest list must get its names this way. For viewers who may not
- * see email addresses, it hides them, also from search, and shows the name typed at check-in instead of the account's.
- * Otherwise they could type any address at check-in, and learn whose it is.
+ * SQL that joins the person `p` to the RSVP `r`. Every guest list must get its names this way. A viewer who may not see
+ * email addresses can't read or search them, and gets the name typed at check-in instead of the account's. Otherwise
+ * that viewer could type any address at check-in, and learn whose it is.
  */
 export function joinPerson(viewer: Actor): Prisma.Sql {
   const people = maySeeAddresses(viewer)
@@ -61,7 +64,7 @@ export async function listLatestNames(viewer: Actor, eventId: string): Promise<s
   return found.map(({ name }) => name)
 }
 
-/** The names of guests who have a seat or were checked in: those of their accounts, and those that were typed at the door. */
+/** The names of guests who have a seat or were checked in: both the account names and the names typed at check-in. */
 export async function listSeatedNames(tx: Tx, viewer: Actor, eventId: string): Promise<string[]> {
   const found = await tx.$queryRaw<{ name: string }[]>`
     SELECT n."name" FROM "Rsvp" r ${joinPerson(viewer)}, unnest(ARRAY[p."name", r."doorName"]) n("name")

@@ -3,7 +3,7 @@ import { Prisma } from '#lib/db/generated/client'
 /** The alias of the SQL table "Rsvp" in a query. */
 type Alias = 'r' | 'q' | 'mine'
 
-/** In SQL: `guestState` of an RSVP; null if a join found none. */
+/** The SQL version of `guestState`, for the RSVP with this alias. It yields null if an outer join found no RSVP. */
 export function guestStateSql(alias: Alias): Prisma.Sql {
   const r = Prisma.raw(alias)
   return Prisma.sql`CASE ${r}."status"
@@ -20,7 +20,7 @@ export function guestStateSql(alias: Alias): Prisma.Sql {
 
 // The two conditions below test the columns directly, not the derived state, so that counts use the status index.
 
-/** In SQL: `isOnWaitlist` of an RSVP. */
+/** The SQL version of `isOnWaitlist`, for the RSVP with this alias. */
 export function onWaitlistSql(alias: Alias): Prisma.Sql {
   return Prisma.raw(`(${alias}."status" = 'waitlisted' AND NOT ${alias}."awaitsApproval")`)
 }

@@ -40,8 +40,8 @@ function filterSql(eventId: string, show: GuestListFilter): Prisma.Sql {
 }
 
 /**
- * A page of an event's guests. If no name matches the search, it lists similar names. A page past the end gives the
- * last.
+ * One page of an event's guests. If no name matches the search, it lists similar names. A page number that is too high
+ * returns the last page.
  */
 export async function listGuestsPage(
   eventId: string,
@@ -96,7 +96,7 @@ export async function countUnconfirmed(eventId: string): Promise<number> {
   return count
 }
 
-/** All guests of an event, in the order of the list. */
+/** All guests of an event: those with a seat, then the waitlist in order, then cancellations. */
 export async function listAllGuests(eventId: string, viewer: Actor): Promise<ManagedGuest[]> {
   return db().$queryRaw<ManagedGuest[]>`
     SELECT ${columns} FROM "Rsvp" r ${joinPerson(viewer)}

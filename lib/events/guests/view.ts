@@ -29,7 +29,9 @@ export const guestListFilters = [
 /** A filter of the guest list. `came`: known to have attended. `absent`: a no-show at an event with check-ins. */
 export type GuestListFilter = (typeof guestListFilters)[number]
 
-/** `order`: guests with a seat, the waitlist in order, cancellations. `latest`: the last RSVP first. */
+/**
+ * The guest list's sort orders. `order`: seated guests, then the waitlist, then cancellations. `latest`: newest first.
+ */
 export const guestSorts = ['order', 'name', 'latest'] as const
 export type GuestSort = (typeof guestSorts)[number]
 
@@ -54,13 +56,13 @@ export type ManagedGuest = {
   cameOnline: boolean
   /** Whether they answered “Still coming?” with yes. */
   stillComing: boolean
-  /** `mode` is how the guest attends if seats are separate. `wanted` is the mode that they wait to switch to. */
+  /** How the guest attends (in person or online) if seats are separate. `wanted` is the mode they wait to switch to. */
   mode: SeatMode | null
   wanted: SeatMode | null
   /** How many people they bring along. */
   plusOnes: number
   answers: Answer[]
-  /** Their topics that wait for approval. None under the Chatham House Rule. */
+  /** The guest's topics that are held back until the RSVP is approved. Empty under the Chatham House Rule. */
   heldTopics: string[]
   offeredUntil: Date | null
 }
@@ -80,7 +82,7 @@ export type GuestsPage = {
   similar: boolean
   /** The number of RSVPs for each filter, without plus-ones. */
   counts: Record<GuestListFilter, number>
-  /** How many more people filled in the form, and have not confirmed. */
+  /** How many people submitted the RSVP form but haven't confirmed it. They aren't in `guests`. */
   unconfirmed: number
   /** The number of guests on earlier pages. */
   before: number
