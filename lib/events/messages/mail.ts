@@ -41,8 +41,8 @@ type RecipientParts = {
 type MessagePayload = MailPayloads['guest-message']
 
 /**
- * Loads the parts for one recipient. Null if they have since canceled, unsubscribed or been blocked, or if the event
- * was canceled after the email was queued, which another email tells them.
+ * Loads the recipient-specific parts of a message. Null if the recipient has since canceled, unsubscribed or been
+ * blocked. Also null if the event was canceled after this email was queued, since guests get another email about that.
  */
 async function recipientPartsOf(
   { rsvpId, subscriptionId, tagged, test, published }: MessagePayload,
@@ -71,7 +71,7 @@ async function recipientPartsOf(
   return { why: `You got this email because ${reason}.`, blocks: [block], zone: guest.timeZone, headers }
 }
 
-/** A subscriber who can still RSVP gets the button of an invitation. */
+/** The email's button: the RSVP button for a subscriber who can still RSVP, otherwise a link to the event. */
 async function buttonFor(event: Event, { subscriber }: RecipientParts): Promise<MailBlock> {
   const isOpen = checkTakesRsvps(event, new Date()).ok && checkRsvpDeadline(event, new Date()).ok
   if (isOpen && subscriber && (await isRecipient(event.id, subscriber))) return seatButton(event, subscriber)
@@ -103,7 +103,7 @@ export async function messageMail(
   return recipient.headers ? { ...mail, headers: recipient.headers } : mail
 }
 
-/** An organizer’s message. */
+/** The email template for an organizer’s message to guests or subscribers. */
 export const messageMails: Pick<MailTemplates, 'guest-message'> = {
   'guest-message': async (payload, to) => {
     const message = await findMessage(payload.messageId)
@@ -111,7 +111,7 @@ export const messageMails: Pick<MailTemplates, 'guest-message'> = {
     const recipient = message && (await recipientPartsOf(payload, to))
     // A draft has no public page for the email to link to.
     const hidden = event?.status === 'draft' && !payload.test
-    // “See you tonight” is wrong once the event is over.
+    // A message meant for before the event, such as “See you tonight”, is dropped once the event is over.
     const late = event && message?.sendAt && message.sendAt < event.startsAt && isOver(event)
     return message && recipient && !hidden && !late ? messageMail(message, event, recipient) : null
   },

@@ -9,7 +9,7 @@ import { countAudiences, getMessage, getMessages, type ListedMessage } from './q
 import { type Audience, audiences, type MessageState, noSuchMessage } from './rules.ts'
 import { countTags, type DeliveryCounts, type TagCount } from './store.ts'
 
-/** The messages about an event for the API, and whom a new one could reach. For organizers. */
+/** An event's messages and the size of each audience, for the API. For organizers. */
 export async function getMessagesForApi(
   actor: Actor,
   eventId: string,

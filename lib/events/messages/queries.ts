@@ -36,7 +36,9 @@ export type ListedMessage = {
   mailed: number
 }
 
-/** An event's messages, latest first; with null, those without an event. Empty for everyone but organizers. */
+/**
+ * An event's messages, latest first. If `eventId` is null, the messages about no event. Empty except for organizers.
+ */
 export async function getMessages(actor: Actor, eventId: string | null): Promise<ListedMessage[]> {
   if (!mayEditEvents(actor)) return []
   const now = new Date()
@@ -50,7 +52,7 @@ export async function getMessages(actor: Actor, eventId: string | null): Promise
 /** One recipient of a message, and what happened to the email. */
 export type RecipientDelivery = { id: string; recipient: string; status: DeliveryStatus; reason: string | null }
 
-/** A message with all that its page shows. `saved` is null until it is saved for the first time. */
+/** The data for a message's page. `saved` is null until the message is saved for the first time. */
 export type MessageView = {
   event: Event | null
   /** The event's time zone, or the site's if there is no event. */
@@ -70,7 +72,7 @@ export type MessageView = {
   /** The tags to choose from: all that are in use, plus the message's saved tag. */
   tags: store.TagCount[]
   outcome: { counts: store.DeliveryCounts; rows: RecipientDelivery[]; page: number; pages: number } | null
-  /** The message as plain text, to post on other sites; null for events that are not public. */
+  /** The message as plain text, to post on other sites. Null unless it is saved and its event is public. */
   post: string | null
 }
 

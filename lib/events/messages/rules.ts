@@ -4,7 +4,9 @@ import { fail, ok, type Result } from '#lib/result'
 export const audiences = ['going', 'waitlist', 'last', 'subscribers'] as const
 export type Audience = (typeof audiences)[number]
 
-/** The audience of a message as it is stored: names of groups, a tag after `tag:`, and a kind of seat after `pool:`. */
+/**
+ * Encodes a message's audience for storage: group names, plus `tag:<tag>` and `pool:<in-person or online>` if chosen.
+ */
 export function audienceOf(
   chosen: Record<Audience, boolean> & { tag?: string | undefined; pool?: string | undefined },
 ): string[] {
@@ -31,7 +33,7 @@ export function messageStateOf({ sendAt, reached, finishedAt }: SendProgress, no
   return reached !== null || sendAt <= now ? 'sending' : 'scheduled'
 }
 
-/** Whether a message can be sent to these people. */
+/** Checks that a message can be sent: its event isn't a draft, and it has an audience with at least one recipient. */
 export function checkMessage(
   event: { status: string } | null,
   audience: readonly string[],

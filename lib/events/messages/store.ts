@@ -23,20 +23,21 @@ const lastEvent = (eventId: string | null) => Prisma.sql`
       AND l."status" = 'published' AND l."overAt" < least(e."startsAt", clock_timestamp())
     ORDER BY (l."seriesId" = e."seriesId") DESC NULLS LAST, l."overAt" DESC LIMIT 1)`
 
-// At a hybrid event without separate seats, guests can attend either way, so they match both pools.
+// SQL: whether guest `r` attends in the mode `pool`. At a hybrid event without separate seats, guests match both modes.
 const isInPool = (pool: string | null) =>
   pool === null
     ? Prisma.sql`true`
     : Prisma.sql`(SELECT CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') ELSE e."mode" END
         FROM "Event" e WHERE e."id" = r."eventId") IN (${pool}, 'hybrid')`
 
-// If the previous event had no check-ins, everyone who had a seat counts as having attended.
+// SQL for the attendees of the previous event. If it had no check-ins, everyone who had a seat counts.
 const cameLastTime = (eventId: string | null) => Prisma.sql`(
   SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = ${lastEvent(eventId)}
   UNION SELECT r."personId" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
    WHERE e."id" = ${lastEvent(eventId)} AND r."status" = 'going' AND NOT ${hasCheckIns})`
 
-// SQL for a message's recipients, with duplicates. Only this event's own guests are included after unsubscribing.
+// SQL for a message's recipients, with duplicates. People who unsubscribed are left out, except this event's own
+// guests.
 const recipientsOf = (eventId: string | null, audience: readonly string[]) => Prisma.sql`
   (SELECT p."email", r."id" AS "rsvpId", NULL::uuid AS "subscriptionId", false AS "tagged"
      FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"
@@ -92,7 +93,7 @@ export async function lockMessage(
   tx: Tx,
   id: string,
 ): Promise<(GuestMessage & { event: { status: EventStatus } | null }) | null> {
-  // A new message has no row to lock yet, and may have no event either.
+  // An advisory lock comes first, because a new message has no row to lock yet, and may have no event row either.
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended(${`message:${id}`}, 0))`
   await tx.$queryRaw`SELECT "id" FROM "GuestMessage" WHERE "id" = ${id}::uuid FOR NO KEY UPDATE`
   return tx.guestMessage.findUnique({ where: { id }, include: { event: { select: { status: true } } } })
@@ -105,7 +106,7 @@ export async function findMessage(id: string): Promise<GuestMessage | null> {
 
 export type MessageText = { subject: string; markdown: string; tree: Root; audience: string[]; sendAt: Date | null }
 
-/** Saves a locked message, or a new one. */
+/** Creates or updates a message, and increments its revision. The caller must hold the lock from `lockMessage`. */
 export async function saveMessage(
   tx: Tx,
   { id, eventId }: { id: string; eventId: string | null },
@@ -122,7 +123,9 @@ export async function unscheduleMessage(tx: Tx, id: string): Promise<void> {
   await tx.guestMessage.update({ where: { id }, data: { sendAt: null, revision: { increment: 1 } } })
 }
 
-/** Saves the progress of a message after a batch. `reached` is the last address, or null if all are done. */
+/**
+ * Saves a message's sending progress. `reached` is the batch's last email address, or null if no recipients are left.
+ */
 export async function advanceMessage(
   tx: Tx,
   id: string,
@@ -134,7 +137,7 @@ export async function advanceMessage(
   await tx.guestMessage.update({ where: { id }, data: { ...progress, mailed: { increment: mailed } } })
 }
 
-/** An event's latest 100 messages; with null, those without an event. */
+/** An event's latest 100 messages. If `eventId` is null, the messages about no event. */
 export async function listMessages(eventId: string | null): Promise<GuestMessage[]> {
   return db().guestMessage.findMany({ where: { eventId }, orderBy: [{ updatedAt: 'desc' }, { id: 'asc' }], take: 100 })
 }
