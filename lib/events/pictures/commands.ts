@@ -90,7 +90,7 @@ async function changeCover(
   })
 }
 
-/** Saves the cover of a locked event or series. */
+/** Saves the cover of an event or a series. The caller must hold the lock on its row. */
 export async function writeCover(tx: Tx, { of, id }: CoverOwner, cover: store.CoverColumns): Promise<void> {
   const now = await clockTimestamp(tx)
   if (of === 'series') return store.setSeriesCover(tx, id, cover, now)

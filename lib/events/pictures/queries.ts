@@ -21,7 +21,9 @@ export async function getVenuePhoto(_actor: Actor, event: { place: string | null
   return event.place === null ? null : store.readVenuePhoto(event.place)
 }
 
-/** A stored picture. If no public page shows it, only organizers and the editors of notes that contain it get it. */
+/**
+ * A stored picture. If no public page shows it, it is returned only to organizers and to editors of notes that use it.
+ */
 export async function getPicture(
   actor: Actor,
   id: string,
@@ -31,10 +33,10 @@ export async function getPicture(
   return picture?.isPublic || picture?.isEdited || mayEditEvents(actor) ? picture : null
 }
 
-/** Drawing a cover takes about 15 ms, and its file has about 20 KB. */
+/** A cache of generated covers. Drawing one takes about 15 ms, and its file is about 20 KB. */
 const drawnCovers = lruCache<Bytes>(200)
 
-/** A generated cover as an SVG file. Each is drawn once. */
+/** A generated cover as an SVG file, from the cache if it was drawn recently. */
 export function getGeneratedCover(cover: CoverSpec): Bytes {
   return drawnCovers(generatedCoverUrl(cover), () => new TextEncoder().encode(drawCover(cover)))
 }

@@ -6,7 +6,7 @@ export type CoverOwner = { of: 'event' | 'series'; id: string }
 
 export const altText = label('The description', 300).describe('What the picture shows, for people who can’t see it.')
 
-/** The event that a new one copies. */
+/** The id of the event that a new event is copied from. An invalid id is ignored. */
 export const copiedFrom = z.object({ copyOf: id.optional().catch(undefined) })
 
 /** A picture file in an API request, in base64. */

@@ -10,7 +10,7 @@ export type CoverColumns = { coverId: string | null; coverAlt: string }
 
 const noCover: CoverColumns = { coverId: null, coverAlt: '' }
 
-/** A picture as JSON, with the fields of `PictureView`; null if there is none. */
+/** SQL for a picture as JSON, with the fields of `PictureView`; null if there is no such picture. */
 const pictureJson = (id: Prisma.Sql, alt: Prisma.Sql) => Prisma.sql`(
   SELECT json_build_object('url', ${paths.storedPicture('')}::text || p."id", 'alt', ${alt},
                            'width', p."width", 'height', p."height")
@@ -19,13 +19,13 @@ const pictureJson = (id: Prisma.Sql, alt: Prisma.Sql) => Prisma.sql`(
 /** SQL for the alt text of the cover of event `e`. It falls back to the event's title. */
 const coverAlt = Prisma.sql`coalesce(nullif(e."coverAlt", ''), e."title")`
 
-/** The cover picture of the event `e`. */
+/** SQL for the uploaded cover picture of event `e`, as JSON. */
 export const coverJson = pictureJson(Prisma.sql`e."coverId"`, coverAlt)
 
 /** SQL for the accent color and seed of the generated cover of event `e`, as JSON. */
 export const generatedCoverJson = Prisma.sql`json_build_object('accent', (SELECT s."accent" FROM "Site" s), 'seed', e."coverSeed")`
 
-/** The covers of an event; null if there is no such event. */
+/** An event's uploaded and generated cover; null if there is no such event. */
 export async function readCovers(id: string): Promise<(EventWithCover & { isDraft: boolean }) | null> {
   const [row] = await db().$queryRaw<(EventWithCover & { isDraft: boolean })[]>`
     SELECT e."title", e."status" = 'draft' AS "isDraft", ${coverJson} AS "cover", ${generatedCoverJson} AS "generatedCover"
@@ -33,7 +33,7 @@ export async function readCovers(id: string): Promise<(EventWithCover & { isDraf
   return row ?? null
 }
 
-/** Changes the seed of a locked event’s generated cover. */
+/** Changes the seed of an event’s generated cover. The caller must hold the lock on the Event row. */
 export async function updateCoverSeed(tx: Tx, id: string, change: (seed: number) => number): Promise<void> {
   const { coverSeed } = await tx.event.findUniqueOrThrow({ where: { id }, select: { coverSeed: true } })
   const data = { coverSeed: change(coverSeed), updatedAt: await clockTimestamp(tx) }

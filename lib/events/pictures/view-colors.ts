@@ -8,7 +8,7 @@ export type CoverColors = {
   background: string
   /** Shadows, and the background pattern. */
   shade: string
-  /** The color of the event's number. */
+  /** The text color of the event's number, such as "#4". */
   ink: string
   /** The rims of cups, in the site's accent color. */
   rim: string
@@ -74,7 +74,7 @@ function toHex([lightness, chroma, hue]: Oklch): string {
 
 const hueDistance = (one: number, other: number) => 180 - Math.abs(Math.abs(one - other) - 180)
 
-/** Dark yellow looks muddy, so yellow darkens toward brown. */
+/** The hue to use for a dark shade. Dark yellow looks muddy, so yellow hues shift toward brown. */
 const darkHue = (hue: number) => (hue > 65 && hue < 120 ? 62 : hue)
 
 /**

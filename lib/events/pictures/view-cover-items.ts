@@ -6,7 +6,7 @@ import type { CoverColors } from './view-colors.ts'
 export type SeededRandom = { between: (min: number, max: number) => number; pick: <T>(from: readonly T[]) => T }
 
 export type CoverItem = {
-  /** The space that the item takes: a circle, stretched by `reach` to the left and to the right. */
+  /** The item's bounds, for layout: a circle with this radius, stretched by `reach` to the left and to the right. */
   radius: number
   reach?: number
   /** The item's maximum rotation, in degrees. */
@@ -193,7 +193,7 @@ const notebook: DrawItem = ({ between, pick }, { contrasting: others }) => {
   return { radius: 78, reach: 40, maxRotation: 18, height: 6, outline: box(-98, -63, 196, 126, 9), body }
 }
 
-/** A phone that shows the timebox. */
+/** Draws a phone that shows a countdown timer. */
 const timer: DrawItem = ({ between }) => {
   const left = `<circle r="19" fill="none" stroke="#ffc53d" stroke-width="7" stroke-dasharray="${between(40, 95)} 200"/>`
   const screen =

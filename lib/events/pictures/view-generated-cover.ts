@@ -21,7 +21,9 @@ const gap = 13
 type Point = { x: number; y: number }
 type PlacedItem = Point & { coverItem: CoverItem; scale: number; angle: number; radius: number; spine: Point[] }
 
-/** Where an item may be placed: fully inside the central square, in it but possibly cut by its edge, or anywhere. */
+/**
+ * Where an item may go: fully inside the cover's central square (`whole`), partly inside it (`square`), or anywhere.
+ */
 type Zone = 'whole' | 'square' | 'anywhere'
 
 function seededRandom(seed: number): SeededRandom {
@@ -57,7 +59,9 @@ export function distanceBetween(one: PlacedItem, other: PlacedItem): number {
   return Math.sqrt(min) - one.radius - other.radius
 }
 
-/** Whether each crop edge either misses the item or clearly cuts it. Small items are never cut. */
+/**
+ * Whether an item looks right in every crop: each crop edge misses it or clearly cuts it. Small items are never cut.
+ */
 function fitsCropEdges(one: PlacedItem, zone: Zone): boolean {
   const clears = (axis: 'x' | 'y', edge: number) => {
     const distances = one.spine.map((point) => Math.abs(point[axis]))

@@ -19,10 +19,10 @@ export const generatedCoverSize = { width: 760, height: 400 } as const
 
 export const largestSeed = 999_999_999
 
-/** The seed after Shuffle: the next color, and another arrangement. */
+/** The seed after an organizer presses Shuffle. It gives the cover the next background color and a new layout. */
 export const nextCoverSeed = (seed: number): number => (seed % largestSeed) + 1
 
-/** The inputs of an event's generated cover. The cover shows the 4 of "Chat #4", but not the 21 of "Java 21". */
+/** The inputs of an event's generated cover. `number` is the edition: 4 for "Chat #4", but null for "Java 21". */
 export function coverSpecOf({ title, generatedCover }: Omit<EventWithCover, 'cover'>): CoverSpec {
   return { ...generatedCover, number: editionNumberOf(title, [])?.number ?? null }
 }
