@@ -13,11 +13,13 @@ import * as store from './store.ts'
 /** A reminder's settings and progress, for one event or for the site. */
 export type ReminderView = {
   reminder: OptionalMail
-  /** Whether the reminder is on for this event, or in the site's list, for all events. */
+  /** Whether the reminder is on for this event. In the site-wide settings, whether it is on for all events. */
   on: boolean
   /** Whether it is switched off for all events. */
   offForSite: boolean
-  /** When the reminder is sent. Null in the site's list, and for the thank-you, which has no fixed time. */
+  /**
+   * When the reminder is sent. Null in the site-wide settings, and for the thank-you email, which has no fixed time.
+   */
   at: Date | null
   /** Whether it is too late to send it. */
   over: boolean

@@ -10,8 +10,8 @@ export const optionalMails = ['week', 'day', 'thanks', 'hour'] as const
 export type OptionalMail = (typeof optionalMails)[number]
 
 /**
- * Each reminder's sending window, in ms before the start. It is due at `from`. If the site was down or the event moved,
- * it is still sent late, but not after `until`.
+ * Each reminder's sending window, in ms before the event starts. A reminder is due at `from`. If the site was down or
+ * the event moved, it is sent late, but not after `until`.
  */
 export const reminderTimes: Readonly<Record<Reminder, { from: number; until: number }>> = {
   week: { from: 7 * dayMs, until: 3 * dayMs },
@@ -19,12 +19,14 @@ export const reminderTimes: Readonly<Record<Reminder, { from: number; until: num
   hour: { from: hourMs, until: 0 },
 }
 
-/** A reminder is skipped for guests who got their seat after it was due, or at most this many ms before. */
+/**
+ * A reminder is skipped for a guest who got their seat recently: later than this many ms before the reminder was due.
+ */
 export const recentSeatMs: Readonly<Record<Reminder, number>> = { week: dayMs, day: dayMs, hour: 0 }
 
 /**
- * A reminder is sent again if the event is postponed by at least this many ms. The day and the week are an hour short,
- * to allow for daylight saving time.
+ * A reminder is sent again if the event is postponed by at least this many ms. The values for `day` and `week` are one
+ * hour less, to allow for daylight saving time.
  */
 export const resendAfterDelayMs: Readonly<Record<Reminder, number>> = {
   week: 7 * dayMs - hourMs,
@@ -48,8 +50,8 @@ export function isReminderDue(reminder: Reminder, startsAt: Date, now: Date): bo
 }
 
 /**
- * Whether the page of an RSVP link asks "Still coming?": after the reminder of the day before, until there is an answer.
- * Someone who has just saved a seat is not asked.
+ * Whether a guest's RSVP page asks "Still coming?". It does from the day-before reminder until they answer. A guest who
+ * has just saved a seat gets no such reminder, and is not asked.
  */
 export function asksStillComing(
   rsvp: { status: string; dayReminder: Date | null; keptAt: Date | null },

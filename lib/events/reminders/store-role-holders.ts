@@ -36,8 +36,8 @@ export async function claimRoleReminders(tx: Tx, reminder: Reminder, limit: numb
 }
 
 /**
- * An event and the roles that this address has there. Null if there are none, or the person has a seat and so gets a
- * guest's emails.
+ * An event and the roles that this email address has at it. Null if it has none, or if the person has a seat and
+ * therefore gets the emails for guests.
  */
 export async function findRoleHolder(
   eventId: string,
