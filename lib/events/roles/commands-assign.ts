@@ -15,7 +15,10 @@ import { editedMeanwhile, ok, organizersOnly, type Result } from '#lib/result'
 import { claimNoLongerOpen, type EventRole } from './rules.ts'
 import * as store from './store.ts'
 
-/** `claimed` is set when accepting or declining a volunteer. It is refused if another organizer decided otherwise. */
+/**
+ * `claimed` is set when accepting or declining a volunteer. The request then fails if another organizer did the
+ * opposite.
+ */
 type RoleRequest = { role: EventRole; claimed?: boolean | undefined }
 
 const isUpcoming = ({ event, now }: LockedSeats) => event.status === 'published' && now < event.overAt
@@ -43,7 +46,7 @@ export async function assignRole(
   })
 }
 
-/** Takes a role from someone, or declines a member who claimed to moderate. Their seat stays. Idempotent. */
+/** Removes someone's role, or declines a member who volunteered for it. They keep their seat. Idempotent. */
 export async function removeRole(
   actor: Actor,
   eventId: string,
@@ -63,7 +66,7 @@ export async function removeRole(
   return role === 'moderator' && !done.value ? unassignModerator(actor, eventId, personId) : ok(null)
 }
 
-/** Gives a role on behalf of an organizer, and emails the person. Person and event must be locked. Idempotent. */
+/** Gives a role for an organizer, and emails the person. Idempotent. The caller must lock the Person and Event rows. */
 export async function giveRole(
   tx: Tx,
   actor: Actor,
@@ -73,7 +76,7 @@ export async function giveRole(
 ): Promise<void> {
   const eventId = seats.event.id
   if (!(await store.acceptRoleHolder(tx, { eventId, personId, role }))) return
-  // For a draft, the email is sent when it is published.
+  // No email is sent for a draft event: the person gets it when the event is published.
   if (!isOwnEmail(actor, email) && isUpcoming(seats))
     await enqueueMail(tx, { kind: 'event-role-assigned', to: email, payload: { eventId, role } })
   const detail = { personId, role }
@@ -81,8 +84,8 @@ export async function giveRole(
 }
 
 /**
- * Removes a role for an organizer, and emails the person. Person and event must be locked. False if they didn't have
- * it.
+ * Removes a role for an organizer, and emails the person. Returns false if they didn't have the role. The caller must
+ * lock the Person and Event rows.
  */
 export async function revokeRole(
   tx: Tx,

@@ -6,8 +6,8 @@ import type { EventRole } from './rules.ts'
 import { acceptRoleHolder, addRoleHolder, type HeldRole, removeRolesOf, rolesToRestore } from './store.ts'
 
 /**
- * Emails the organizers, except `by`, that someone claimed or gave back roles. Each gets at most three emails an hour;
- * the third is delayed and includes later changes.
+ * Emails the organizers, except the address `by`, that someone claimed or gave up roles. Each organizer gets at most
+ * three such emails an hour; the third is delayed and includes later changes.
  */
 export async function notifyOrganizersOfRoles(
   tx: Tx,
@@ -19,8 +19,8 @@ export async function notifyOrganizersOfRoles(
 }
 
 /**
- * Removes the roles of someone who can't come, at one event or at all that are not over, and returns them. Accepted
- * moderators keep their role, since it needs no seat.
+ * Removes the roles of someone who can't come, at one event or at all that are not over, and emails the organizers.
+ * Returns the removed roles. Accepted moderators keep their role, since it needs no seat.
  */
 export async function releaseRoles(
   tx: Tx,
@@ -37,7 +37,7 @@ export async function releaseRoles(
   return freed
 }
 
-/** Gives someone who undoes a cancellation their roles back as they were, unless someone has replaced them. */
+/** Restores the roles of a guest who undoes their cancellation, except roles that someone else has taken since. */
 export async function restoreRoles(tx: Tx, event: Event, canceled: Rsvp, email: string): Promise<void> {
   const roles = await rolesToRestore(tx, event, canceled)
   if (roles.length === 0) return

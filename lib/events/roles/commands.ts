@@ -19,13 +19,13 @@ import { type EventRole, noSuchRole, openRoles, roleNeedsSeat, roleTaken } from 
 import * as store from './store.ts'
 
 /**
- * Claims a role at an event that needs people for it. Saves a seat too, except for moderators, who need none. Moderators get
- * their rights once an organizer accepts them, organizers at once. Idempotent.
+ * Signs the member up for an open role at an event, and saves them a seat, except as a moderator, who needs none. A
+ * moderator gets their rights once an organizer accepts them, or at once if they are an organizer. Idempotent.
  */
 export async function claimRole(actor: Actor, eventId: string, role: EventRole): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   if (role === 'moderator' && mayEditEvents(actor)) return assignModerator(actor, eventId, actor.email)
-  // A refusal rolls back, so that the member isn't left on the waitlist.
+  // Any failure rolls back the transaction, so that a member who gets no seat isn't left on the waitlist.
   return limitConcurrency(() =>
     allOrNothing<null>(async (tx) => {
       if ((await lockPerson(tx, actor.id))?.removedAt !== null) return removedPerson()

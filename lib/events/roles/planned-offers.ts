@@ -19,12 +19,13 @@ import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { giveRole, revokeRole } from './commands-assign.ts'
 
 /**
- * An offer's id, and the state and event that the organizer saw, to detect a conflict. `seenEvent` is empty for none.
+ * The id of an offer to help or speak, with the state and event id that the organizer's page showed, to detect a
+ * concurrent edit. `seenEvent` is empty if the offer had no event.
  */
 type SeenOffer = { id: string; seenState?: OfferState | undefined; seenEvent?: string | undefined }
 type Plan = { state: OfferState; eventId: string | null }
 
-/** Moves an offer to another state. Idempotent. The state `open` undoes done or declined. */
+/** Changes the state of an offer to help or speak. `open` reopens one that is done or declined. Idempotent. */
 export async function changeOffer(
   actor: Actor,
   input: SeenOffer & { state: OfferState | 'open' },
@@ -44,13 +45,14 @@ export async function planOffer(
 }
 
 /**
- * Saves an offer's state and event. A speaker gets the role and a seat at that event, and loses the role at the old
- * one.
+ * Saves an offer's state and event. If it is a planned talk, the speaker gets the speaker role and a seat at that
+ * event, and loses the role at the event it was planned for before.
  */
 async function moveOffer(actor: Actor, seen: SeenOffer, planOf: (offer: Offer) => Plan): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('answer offers')
   return allOrNothing<null>(async (tx) => {
-    // Person and events are locked before the offer that names them (rule 1).
+    // Read without a lock first: to avoid deadlocks, the person and the events must be locked before the offer (rule
+    // 1).
     const read = await tx.offer.findUnique({ where: { id: seen.id } })
     if (!read?.confirmedAt) return noSuchOffer()
     const plan = planOf(read)
@@ -121,7 +123,7 @@ async function seatSpeaker(tx: Tx, { event, now }: LockedSeats, { id: personId, 
   await enqueueMail(tx, { kind: 'rsvp-confirmed', to: email, payload: { rsvpId: id, sequence, added: true } })
 }
 
-/** Seats the speakers who were planned while the event was a draft or canceled. */
+/** Gives seats to speakers whose talks were planned while the event was a draft or canceled. */
 export async function seatSpeakers(tx: Tx, eventId: string): Promise<void> {
   const talks = await listTalks(tx, eventId)
   const seats = talks.length > 0 && (await lockSeats(tx, eventId))

@@ -11,7 +11,8 @@ import * as store from './store.ts'
 import { type EventWithOpenRoles, openRolesPhrase, type RoleHolderView, type RoleView } from './view.ts'
 
 /**
- * The roles of an event for its page: those that need people, those whose people agreed to be named, and the viewer's own.
+ * The roles to show on an event's page: those that need people, have a holder who agreed to be named, or are the
+ * viewer's.
  */
 export async function getEventRoles(actor: Actor, eventId: string): Promise<RoleView[]> {
   const [event, { holders, taken }] = await Promise.all([
@@ -26,7 +27,8 @@ export async function getEventRoles(actor: Actor, eventId: string): Promise<Role
     return {
       role,
       open: open[role],
-      // Hosts are listed even before they are accepted: until then, they only can't check guests in.
+      // A volunteer host is listed even before an organizer accepts them, since acceptance only adds the right to check
+      // guests in.
       names: held.filter(({ named, waits }) => named && (!waits || role !== 'moderator')).map(({ name }) => name),
       mine: mine ? { agreed: mine.agreed, waits: mine.waits } : null,
     }
@@ -34,7 +36,7 @@ export async function getEventRoles(actor: Actor, eventId: string): Promise<Role
   return views.filter((view) => view.open > 0 || view.names.length > 0 || view.mine !== null)
 }
 
-/** Who does what at an event, for organizers, and for its moderators once it is published. */
+/** An event's role holders and open roles, for organizers, and for its moderators once it is published. */
 export type ManagedRoles = {
   /** How many more people each role needs. */
   open: Record<EventRole, number>
@@ -43,7 +45,7 @@ export type ManagedRoles = {
   invited: string[]
 }
 
-/** Who does what at an event, and whom it still needs. */
+/** An event's role holders and open roles. For organizers, and for its moderators once it is published. */
 export async function getManagedRoles(actor: Actor, eventId: string): Promise<Result<ManagedRoles>> {
   const event = await checkIsHost(actor, eventId)
   if (!event.ok) return event

@@ -34,8 +34,8 @@ export function openRoles(
 }
 
 /**
- * The roles that a guest gets back by undoing their cancellation: those that are still open. Each role has at least one
- * place, since an organizer can assign a role that the event didn't ask for.
+ * The roles that a guest gets back by undoing their cancellation: those in `freed` that are still open. A role counts
+ * as needing at least one person, since an organizer can assign one that the event didn't ask for.
  */
 export function rolesStillOpen(
   event: WantedRoles,
@@ -50,7 +50,7 @@ export function roleTaken(): ReturnType<typeof fail> {
   return fail('conflict', 'role-taken', 'Someone else just took that. Thanks for offering!')
 }
 
-/** The refusal for someone without a seat. */
+/** The error for a member who volunteers for a role but can't get a seat. */
 export function roleNeedsSeat(): ReturnType<typeof fail> {
   return fail('conflict', 'no-seat', 'You need a seat for that. Once you have one, come back and help out.')
 }
@@ -60,7 +60,7 @@ export function noSuchRole(): ReturnType<typeof fail> {
   return fail('not-found', 'no-such-role', 'You don’t have that role anymore.')
 }
 
-/** The refusal to accept a claim that was declined or taken back while the page was open. */
+/** The error for accepting a volunteer who withdrew or was declined while the organizer's page was open. */
 export function claimNoLongerOpen(): ReturnType<typeof fail> {
   return fail('conflict', 'edited-meanwhile', 'They took their offer back, or someone else declined it.')
 }

@@ -4,16 +4,16 @@ import { eventRoles } from './rules.ts'
 
 export const eventRole = z.enum(eventRoles, 'Choose a role.')
 
-/** Gives a role to someone by email address. `claimed` is sent by Accept and Decline, which answer a member's claim. */
+/** The form that gives someone a role, by email address. `claimed` is true when an organizer accepts a volunteer. */
 export const roleAssignment = z.object({
   email: emailAddress,
   role: eventRole.default('moderator'),
   claimed: optionalBoolean,
 })
-/** Takes a role from someone. */
+/** The form that removes someone's role. `claimed` is true when an organizer declines a volunteer. */
 export const roleRemoval = z.object({ personId: id, role: eventRole.default('moderator'), claimed: optionalBoolean })
 
-/** What an organizer does to an event's roles, in the API. */
+/** The API's body with which an organizer assigns or removes a role, or withdraws a moderator's invitation. */
 export const roleActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('assign'), email: emailAddress, role: eventRole }),
   z.object({ action: z.literal('remove'), personId: id, role: eventRole }),
@@ -21,7 +21,7 @@ export const roleActionBody = z.discriminatedUnion('action', [
 ])
 export type RoleAction = z.output<typeof roleActionBody>
 
-/** What a member does to a role of their own, in the API. */
+/** The API's body with which a member claims a role, gives it up, or chooses whether their name is shown. */
 export const ownRoleBody = z.discriminatedUnion('action', [
   z.object({ action: z.enum(['claim', 'return']), role: eventRole }),
   z

@@ -14,7 +14,7 @@ export type RoleHolderRow = {
   agreed: boolean
   /** Whether the event's page shows their name: they agreed, and no organizer hid the name or blocked them. */
   named: boolean
-  /** Whether they claimed to moderate or host, and no organizer has accepted them yet. */
+  /** Whether they volunteered to moderate or host, and no organizer has accepted them yet. */
   waits: boolean
   hasSeat: boolean
 }
@@ -52,7 +52,7 @@ export async function readRoles(
   return { holders, taken: countRoles(holders, invited) }
 }
 
-/** Counts the people in each role. `moderators` is added to the moderators in the list. */
+/** Counts the people in each role. `moderators` is the number of further moderators, who aren't in `held`. */
 function countRoles(held: readonly { role: string }[], moderators: number): Record<EventRole, number> {
   const count = (role: EventRole) => held.filter((one) => one.role === role).length
   return {
@@ -87,7 +87,10 @@ export async function removeRoleHolder(tx: Tx, key: Key): Promise<boolean> {
   return (await tx.eventRole.deleteMany({ where: key })).count === 1
 }
 
-/** Deletes an accepted moderator's claim, and copies their consent to be named to their `EventModerator` row. */
+/**
+ * Deletes the `EventRole` row of a volunteer who was accepted as a moderator. Their consent to be named is copied to
+ * their `EventModerator` row.
+ */
 export async function deleteModeratorClaim(tx: Tx, eventId: string, personId: string): Promise<void> {
   const where = { eventId, personId, role: 'moderator' }
   const named = (await tx.eventRole.count({ where: { ...where, named: true } })) > 0
@@ -115,12 +118,14 @@ export async function removeRolesOf(
   return rows.map((row) => ({ ...row, role: row.role as EventRole }))
 }
 
-/** The roles that a guest gets back by undoing their cancellation: all but those in which someone has replaced them. */
+/**
+ * The roles that a guest gets back by undoing their cancellation: all except those that someone else has taken since.
+ */
 export async function rolesToRestore(tx: Tx, event: Event, rsvp: Rsvp): Promise<EventRole[]> {
   if (rsvp.freedRoles.length === 0 || !rsvp.cancelledAt) return []
   const open = rolesStillOpen(event, (await readRoles(tx, event.id)).taken, rsvp.freedRoles)
   const newer = await tx.eventRole.findMany({ where: { eventId: event.id, createdAt: { gte: rsvp.cancelledAt } } })
-  // Organizers can give a role to more people than the event asks for.
+  // A role that an organizer assigned is restored even if the event has enough people, unless someone got it since.
   const kept = rsvp.assignedRoles.filter((role) => !newer.some((other) => other.role === role))
   return eventRoles.filter((role) => open.includes(role) || kept.includes(role))
 }
@@ -132,7 +137,7 @@ export async function forgetFreedRole(tx: Tx, { eventId, personId, role }: Key):
      WHERE "eventId" = ${eventId}::uuid AND "personId" = ${personId}::uuid AND ${role} = ANY("freedRoles")`
 }
 
-/** Whether someone has a role, or claimed to moderate. */
+/** Whether someone has this role at the event, including a volunteer who isn't accepted yet. */
 export async function holdsRole(tx: Tx, { eventId, personId, role }: Key): Promise<boolean> {
   if ((await tx.eventRole.count({ where: { eventId, personId, role } })) > 0) return true
   return role === 'moderator' && (await tx.eventModerator.count({ where: { eventId, personId } })) > 0
@@ -154,7 +159,7 @@ export async function rolesOf(eventId: string, personId: string): Promise<EventR
   return moderates ? ['moderator', ...others] : others
 }
 
-/** The event at which the person with this email address has a role other than moderator; null if they don't have it. */
+/** The event and person, if this email address has the role there; otherwise null. Doesn't find accepted moderators. */
 export async function findHeldRole(
   eventId: string,
   role: EventRole,
