@@ -20,9 +20,9 @@ export type SeatChoices = { mode?: SeatMode | null | undefined; plusOnes?: numbe
 export type OwnSeatChoices = SeatChoices & { timeZone?: string | undefined }
 
 /**
- * A person to seat. Lock their row before the event's, to avoid deadlocks. `rsvpId` is used if a new RSVP is created.
- * `mode` is ignored without separate seats. `askedAt` is when they filled in the form. `approved` is set if an
- * organizer adds them.
+ * A person who wants a seat. The caller must lock their Person row before the Event row, to avoid deadlocks. `rsvpId`
+ * is the id for a new RSVP. `mode` is ignored without separate seats. `askedAt` is when they submitted the RSVP form.
+ * `approved` is set if an organizer adds them.
  */
 export type Guest = {
   personId: string
@@ -36,12 +36,15 @@ export type Guest = {
 type Admitted = { rsvpId: string; status: SeatStatus; isNew: boolean }
 
 /**
- * Why the person gets the seat, for the email: as a `regular`, or `added` by an organizer. `later` delays the email
- * until shortly before the event.
+ * Why the person gets the seat, for the email: as a series `regular`, or `added` by an organizer. `later` delays the
+ * email until shortly before the event.
  */
 type SeatReason = { regular?: true; later?: true; added?: true }
 
-/** Gives a person a seat, or a place on the waitlist if the event is full. Person and event must be locked. Idempotent. */
+/**
+ * Gives a person a seat, or a place on the waitlist if the event is full. Idempotent. The caller must lock the Person
+ * and Event rows.
+ */
 export async function admitGuest(
   tx: Tx,
   seats: LockedSeats,

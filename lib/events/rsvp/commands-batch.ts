@@ -3,13 +3,13 @@ import { allOrNothing, type Tx } from '#lib/db/client'
 import { limitConcurrency } from '#lib/db/concurrency'
 import { ok, type Result } from '#lib/result'
 
-/** Small enough that a batch holds the event's lock only briefly, also if everyone in it proposes a topic. */
+/** The most RSVPs per transaction: few enough to hold the event's lock only briefly, even if each proposes a topic. */
 const batchSize = 32
 
 /**
  * Batches concurrent RSVPs to one event into one transaction, since they would all wait for the same lock.
- * @param work - gets distinct people and returns a result for each, in order. If it refuses, the batch is rolled back
- * and retried one person at a time.
+ * @param work - handles items with distinct email addresses, and returns a result for each, in order. If it fails, the
+ * batch is rolled back and retried one item at a time.
  */
 export function batchByEvent<Item extends { email: string }, Done>(
   work: (tx: Tx, eventId: string, items: readonly Item[]) => Promise<Result<Done[]>>,

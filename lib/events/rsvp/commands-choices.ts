@@ -47,7 +47,7 @@ export async function switchModeByLink(
   return ok(null)
 }
 
-/** Answers "Still coming?" with yes. Idempotent. */
+/** Records that the guest of this RSVP link answered "Still coming?" with yes. Idempotent. */
 export async function keepSeatByLink(tx: Tx, text: string): Promise<Result<null>> {
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
@@ -60,7 +60,7 @@ export async function keepSeatByLink(tx: Tx, text: string): Promise<Result<null>
   return ok(null)
 }
 
-/** Gives someone on the waitlist the seats that are offered to them. Idempotent. */
+/** Accepts the seat offer of the waitlisted guest with this RSVP link. Fails once the offer has expired. Idempotent. */
 export async function acceptSeatOffer(tx: Tx, text: string): Promise<Result<null>> {
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
@@ -93,7 +93,7 @@ export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Pr
   if (!allowed.ok) return allowed
   const inTime = more > 0 ? checkRsvpDeadline(event, now) : ok(null)
   if (!inTime.ok) return inTime
-  // If seats are on offer to the guest, there must be room for the extra people there too.
+  // The extra people need free seats in each mode (in person, online) in which the guest has a seat or a seat offer.
   const held = [
     ...(rsvp.status === 'going' ? [rsvp.mode] : []),
     ...(rsvp.offeredUntil ? [rsvp.wantedMode ?? rsvp.mode] : []),

@@ -28,7 +28,9 @@ import { confirmRequests, findRsvpRequests, hasPrivilegedRole } from './store.ts
 type ConfirmInput = GuestProfileInput &
   OwnSeatChoices & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
 
-/** One press of Confirm. It carries its IP `address`, since a batch runs outside the HTTP request's context. */
+/**
+ * One request to confirm an RSVP. It includes the client's IP `address`, since batches run outside the HTTP request.
+ */
 type ConfirmAttempt = LinkContext & {
   actor: Actor
   answers: ConfirmInput
@@ -42,9 +44,9 @@ type ConfirmAttempt = LinkContext & {
 const confirmBatched = batchByEvent(confirmAll)
 
 /**
- * Turns a request into an RSVP: gives a seat or a place on the waitlist, sends the invitation, proposes the topic, and
- * may sign the person in. A second request for the same event leads to the same RSVP. An existing name is never
- * replaced, since anyone can type any name with an address. Idempotent.
+ * Turns an RSVP request into an RSVP: gives a seat or a place on the waitlist, sends the invitation, proposes the
+ * topic, and may sign the person in. A second request for the same event leads to the same RSVP. An existing name is
+ * never replaced, since anyone can submit any name with someone else's email address. Idempotent.
  */
 export async function confirmRsvp(
   actor: Actor,
@@ -79,7 +81,7 @@ async function confirmAll(
   const guests = []
   for (const attempt of people) {
     const request = requests.find(({ id }) => id === attempt.requestId)
-    // The person was deleted in the meantime, so no data about them may be created.
+    // A missing request means that the person deleted their data meanwhile, so nothing about them may be stored.
     if (!request) return badLink()
     if (request.confirmedAt) continue
     const { person, answers } = attempt
@@ -138,7 +140,7 @@ function guestOf({ event }: LockedSeats, request: RsvpRequest, personId: string,
     email: request.email,
     rsvpId: request.id,
     mode: answers.mode ?? (request.mode as SeatMode | null),
-    // The organizer may have lowered the limit since the request.
+    // The organizer may have lowered the limit on plus-ones since the RSVP form was submitted.
     plusOnes: answers.plusOnes ?? Math.min(request.plusOnes, event.plusOnes),
     askedAt: request.createdAt,
   }

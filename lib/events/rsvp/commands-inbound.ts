@@ -48,7 +48,8 @@ export async function receiveMail({ text, contentType, cut }: InboundBody): Prom
 async function handleCalendarReply(reply: CalendarReply, from: string | null): Promise<InboundOutcome> {
   const rsvp = await findRsvpForReply(reply.uid, reply.email)
   if (!rsvp) return 'ignored'
-  // After a reply has changed the RSVP, the guest may still answer the same invitation again.
+  // If a calendar reply made the RSVP's last change, a second reply to the same invitation (SEQUENCE) is still
+  // accepted.
   const latest = rsvp.repliedTo !== null && rsvp.sequence === rsvp.repliedLeft ? rsvp.repliedTo : rsvp.sequence
   if (reply.sequence < latest || (rsvp.repliedAt !== null && reply.at <= rsvp.repliedAt)) return 'ignored'
   if (from !== rsvp.person.email) {
@@ -71,7 +72,9 @@ async function applyCalendarReply({ answer }: CalendarReply, status: string, lin
   return action === 'cancel' ? 'canceled' : 'restored'
 }
 
-/** Emails the guest their RSVP link. For a “No” from another address, which we can't trust but some calendars send. */
+/**
+ * Emails a guest to confirm a “No” that came from another address. Some calendars send those, but they could be forged.
+ */
 async function askToCancel(event: { id: string; overAt: Date }, to: string): Promise<void> {
   await transaction(async (tx) => {
     if ((await clockTimestamp(tx)) >= event.overAt) return
@@ -89,7 +92,9 @@ async function findRsvpForReply(uid: string, email: string) {
   return (await find({ equals: email })) ?? find({ startsWith: `${name}+`, endsWith: `@${domain}` })
 }
 
-/** Saves the reply that was handled last, and the SEQUENCE of the RSVP before and after it. */
+/**
+ * Records the last calendar reply: its time, and the RSVP's SEQUENCE before (`repliedTo`) and after it (`repliedLeft`).
+ */
 async function saveReply(
   id: string,
   reply: { repliedAt: Date; repliedTo: number; repliedLeft: number },

@@ -8,11 +8,11 @@ import { savePerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { type GuestTopics, holdTopic } from './held-topics.ts'
 
-// Code shared by Confirm and later actions on an RSVP link, where a visitor acts on behalf of the link's guest.
+// Code shared by the actions on an RSVP link's page, where whoever has the link acts on behalf of its guest.
 
 /**
- * The result of an action. `session` is set if Confirm signed the visitor in, and `outcome` if the address already had
- * an RSVP.
+ * The result of an action on an RSVP link. `session` is set if confirming signed the visitor in. `outcome` is set if
+ * the email address already had an RSVP.
  */
 export type RsvpActionResult = { session: { id: string; email: string } | null; outcome?: 'plus-one' | 'unchanged' }
 
@@ -31,7 +31,7 @@ export type GuestProfileInput = {
   named?: boolean | undefined
 }
 
-/** Saves the name, proposes the topic, and shows the name on the event's page, if this visitor may do that. */
+/** Saves a guest's name and consent to be named, and proposes their topic, if the link's holder may act for them. */
 export async function actForGuest(
   tx: Tx,
   actor: Actor,
@@ -51,7 +51,7 @@ export async function actForGuest(
   if (named) await setNamed(tx, at, true)
   if (!topic) return ok(null)
   const { eventId: boardId, commandId } = call
-  // Lock the event, so that a concurrent approval can't miss the held topic.
+  // Lock the event. Otherwise a concurrent approval could finish before the topic is held, and never post it.
   const rsvp = (await lockSeats(tx, boardId)) && (await findRsvp(tx, boardId, person.id))
   if (rsvp?.awaitsApproval) return rsvp.status === 'cancelled' ? notApproved() : holdTopic(tx, rsvp, topic)
   const going = rsvp?.status === 'going'

@@ -25,7 +25,7 @@ async function renewInvitation(tx: Tx, eventId: string, person: Person): Promise
   const seats = await lockSeats(tx, eventId)
   const rsvp = await findRsvp(tx, eventId, person.id)
   if (seats?.event.status !== 'published' || !rsvp || (await wasInvited(tx, to, rsvp))) return
-  // A regular gets their first email later, shortly before the event.
+  // A series regular who wasn't emailed yet needs no new link: their first email comes shortly before the event.
   if (rsvp.invitationDue && rsvp.sequence < 0) return
   const rsvpId = rsvp.id
   const state = guestState(rsvp, person)

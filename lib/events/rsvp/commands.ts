@@ -105,9 +105,9 @@ export async function cancelAsMember(actor: Actor, eventId: string): Promise<Res
 }
 
 /**
- * Cancels an RSVP and emails the guest. The seat goes to the waitlist, and their roles become open again. Person and
- * event must be locked. Idempotent.
- * @param why - for the email, if an organizer cancels it
+ * Cancels an RSVP and emails the guest. The seat goes to the waitlist, and their roles become open again. Idempotent.
+ * The caller must lock the Person and Event rows.
+ * @param why - set if an organizer cancels the RSVP (`byDesk`), with their reason for the email
  */
 export async function cancelLockedRsvp(
   tx: Tx,
@@ -132,8 +132,8 @@ export async function cancelLockedRsvp(
 }
 
 /**
- * Checks the token of an RSVP link and finds its RSVP or request. Takes no locks: callers lock the rows it names, then
- * read them again.
+ * Checks the token of an RSVP link and finds its RSVP or request. Takes no locks, so a caller that writes must lock the
+ * person and the event, then read the RSVP again.
  */
 export async function resolveRsvpLink(tx: Tx, text: string): Promise<Result<RsvpLink>> {
   const token = readToken(text)
@@ -214,7 +214,7 @@ async function undoLockedCancellation(
   const queuedAt = atHead ? { queuedAt: await headOfQueue(tx, seats.event.id, seats.now) } : {}
   await setRsvpStatus(tx, rsvp.id, status, { sequence, ...queuedAt })
   await enqueueMail(tx, statusMail(email, rsvp.id, status, sequence))
-  // A guest who lost their seat may not attend, so their roles are not restored.
+  // A guest who had a seat and is now only waitlisted might not attend, so their roles are not restored.
   if (!atHead) await restoreRoles(tx, seats.event, rsvp, email)
   if (rsvp.awaitsApproval) await scheduleApprovalMail(tx, seats.now)
   else await releaseHeldTopics(tx, [rsvp])

@@ -24,7 +24,7 @@ export type GuestTopics = {
 
 const maxHeldTopics = 3
 
-/** Keeps a guest's topic off the board until their RSVP is approved. The event must be locked. Idempotent. */
+/** Keeps a guest's topic off the board until their RSVP is approved. Idempotent. The caller must lock the Event row. */
 export async function holdTopic(tx: Tx, { id, heldTopics }: Rsvp, title: string): Promise<Result<null>> {
   if (heldTopics.includes(title)) return ok(null)
   if (heldTopics.length >= maxHeldTopics)
@@ -40,8 +40,8 @@ export async function releaseHeldTopics(tx: Tx, rsvps: readonly Pick<Rsvp, 'id' 
 }
 
 /**
- * The job `post-topics`. A topic that the board refuses stays held, since some boards accept it once the guest has a
- * seat.
+ * The job `post-topics`: puts a guest's held topics on the board. A topic that the board rejects stays held, since some
+ * boards accept it only once the guest has a seat.
  */
 export async function postHeldTopics(rsvpId: string, board: GuestTopics): Promise<void> {
   await transaction(async (tx) => {

@@ -182,7 +182,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
       return null
     const { event } = rsvp
     const site = await getSite(visitor)
-    // A moderator role here was only a claim that no organizer had accepted, so it isn't mentioned.
+    // The moderator role isn't mentioned: `freedRoles` has it only for volunteers whom no organizer had accepted.
     const roles = eventRoles.filter((role) => role !== 'moderator' && rsvp.freedRoles.includes(role))
     const roleNote = roles.length > 0 ? [{ text: `You’re no longer ${rolesPhrase(roles)} at this event.` }] : []
     const about = await eventCard(event, site, false, guestTimeZoneOf(rsvp))
@@ -223,8 +223,8 @@ const switchedModeText = ({ mode }: { mode: string }) => [
 ]
 
 /**
- * The emails that confirm a seat.
- * @param ask - adds questions to the guest
+ * The templates of the emails that confirm a seat.
+ * @param ask - builds extra questions for the guest, which go at the end of the email
  */
 export function seatMails(ask?: ExtraQuestions): Pick<MailTemplates, SeatMailKind> {
   return {

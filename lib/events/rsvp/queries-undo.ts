@@ -7,7 +7,10 @@ import { findRsvp, readSeats } from '#lib/events/store'
 import type { EventPageView } from '#lib/events/view'
 import type { UndoView } from './view-undo.ts'
 
-/** What undoing the cancellation of this RSVP would give now. Null if it is not canceled, or an organizer canceled it. */
+/**
+ * The seat and roles that a guest would get back by undoing their cancellation. Null unless they canceled it
+ * themselves.
+ */
 export async function readUndo(rsvp: Rsvp): Promise<UndoView | null> {
   if (rsvp.status !== 'cancelled' || rsvp.cancelledFrom === null) return null
   const seats = await readSeats(db(), rsvp.eventId)
@@ -15,7 +18,7 @@ export async function readUndo(rsvp: Rsvp): Promise<UndoView | null> {
   const from = rsvp.awaitsApproval ? 'approval' : rsvp.cancelledFrom === 'waitlisted' ? 'waitlist' : 'seat'
   const seat = statusAfterUndo(seats, rsvp) === 'going'
   const roles = seat || from !== 'seat' ? await rolesToRestore(db(), seats.event, rsvp) : []
-  // A claim to moderate is restored too, but isn't listed, since no organizer has accepted it.
+  // An offer to moderate is restored too, but isn't listed, since no organizer has accepted it.
   return { from, seat, roles: roles.filter((role) => role !== 'moderator') }
 }
 

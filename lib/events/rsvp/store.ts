@@ -41,8 +41,8 @@ export async function setRsvpStatus(
 }
 
 /**
- * Cancels an RSVP, and keeps its former status for undo, unless an organizer cancels it.
- * @param roles - the roles that the person gave back with it
+ * Marks an RSVP as canceled. Its former status is kept for undo, unless an organizer cancels it (`byDesk`).
+ * @param roles - the roles that the guest loses by canceling, stored so that undo can restore them
  */
 export async function cancelRsvpRow(
   tx: Tx,
@@ -125,7 +125,7 @@ export async function hasPrivilegedRole(tx: Tx, { id, role }: Pick<Person, 'id' 
   return found.length > 0
 }
 
-/** What an RSVP link is about: a request, the RSVP that it became, or both. */
+/** The records behind an RSVP link: an unconfirmed request, a confirmed RSVP, or both. */
 export type RsvpLink = {
   eventId: string
   email: string

@@ -11,7 +11,7 @@ export type UndoView = {
   roles: EventRole[]
 }
 
-/** The title, text and button label of the offer to undo a cancellation. */
+/** The title, text and button label of the prompt that lets a guest undo their cancellation. */
 export function undoTexts({ from, seat, roles }: UndoView): { title: string; text: string; button: string } {
   const roleNote = roles.length > 0 ? ` You’ll be ${rolesPhrase(roles)} again.` : ''
   if (from === 'waitlist')
