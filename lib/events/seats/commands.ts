@@ -32,7 +32,7 @@ export async function reconcileSeats(
   }: { approved?: readonly string[]; post?: QueueMails } = {},
 ): Promise<void> {
   const seats = await store.lockSeats(tx, eventId)
-  // Stop once the event is over or canceled. Otherwise an open offer would requeue the job below in an endless loop.
+  // Stop once the event is over or canceled. Otherwise a pending seat offer would re-enqueue `reconcile-seats` forever.
   if (!seats || !checkTakesRsvps(seats.plan, seats.now).ok) return
   const { event, plan, now } = seats
   const { seated, offered, expired } = planWaitlistMoves(plan, now, asking)
@@ -48,8 +48,9 @@ export async function reconcileSeats(
 }
 
 /**
- * Approves all pending RSVPs, or only those of these people. In RSVP order, they get the free seats directly, even on
- * the last day. The rest are emailed that they are on the waitlist. The event must be locked.
+ * Approves all pending RSVPs, or only those of `personIds`. These guests get the free seats in RSVP order, without an
+ * offer to accept, even on the last day. The rest are emailed that they are on the waitlist. The caller must lock the
+ * Event row.
  */
 export async function approveRsvps(
   tx: Tx,
@@ -111,7 +112,10 @@ export async function sendSeatOffers(tx: Tx, ids: readonly string[], until: Date
   )
 }
 
-/** Removes people whose offer expired from the waitlist. Those who have another seat keep it, and get no email. */
+/**
+ * Ends expired seat offers, and takes those guests off the waitlist. Guests who waited to switch modes keep their
+ * current seat, and get no email.
+ */
 async function expireOffers(tx: Tx, ids: readonly string[], now: Date, post: QueueMails): Promise<void> {
   const waiting = (await readRsvpsWithEmail(tx, ids)).filter(({ status }) => status === 'waitlisted')
   await endOffers(tx, ids, now)

@@ -4,7 +4,9 @@ import type { SeatMode } from '#lib/events/schema'
 
 export type SeatStatus = 'going' | 'waitlisted'
 
-/** Seats that are counted together. `all` if an event does not separate guests in person from those online. */
+/**
+ * A group of seats with its own capacity and waitlist: `in-person` or `online`, or `all` if the event has one group.
+ */
 export type Pool = 'all' | SeatMode
 
 /** A party on the waitlist: a guest and their plus-ones. */
@@ -14,13 +16,13 @@ export type WaitingParty = {
   pool: Pool
   /** How many seats they need together. */
   size: number
-  /** The pool where the party has seats now, which it gives up on switching; null if it has none. */
+  /** For a party that waits to switch between in person and online, the pool of its current seats. Otherwise null. */
   from: Pool | null
-  /** Until when the seats are offered to them; null if they are not. */
+  /** The deadline of the party's seat offer; null if it has no offer. */
   offeredUntil: Date | null
 }
 
-/** The state that decides who gets a seat. */
+/** An event's capacity, taken seats and waitlist: everything needed to decide who gets a seat. */
 export type SeatPlan = {
   status: 'draft' | 'published' | 'cancelled'
   startsAt: Date
@@ -41,8 +43,9 @@ const hourMs = 3_600_000
 export const waitlistClosesMs = 2 * hourMs
 
 /**
- * What happens to a freed seat. `given`: the next party on the waitlist gets it. `offered`: from 24 hours before the
- * start, when people may have other plans. `kept`: it stays free from 2 hours before, when no one could come in time.
+ * What happens to a seat that becomes free now. `given`: the next party on the waitlist gets it. `offered`: from 24
+ * hours before the start, that party must accept it, since they may have other plans. `kept`: from 2 hours before the
+ * start, it stays free, since no one could come in time.
  */
 export function waitlistStageOf(startsAt: Date, now: Date): 'given' | 'offered' | 'kept' {
   const left = startsAt.getTime() - now.getTime()
@@ -56,9 +59,12 @@ function isNight(at: number, timeZone: string): boolean {
   return time >= '22:00' || time < '08:00'
 }
 
-/** An offer's deadline: 4 hours from now, not counting night hours in the event's zone, or when the waitlist closes. */
+/**
+ * The deadline of a seat offer: 4 hours from now, not counting the night in the event's time zone, and no later than
+ * the waitlist closes.
+ */
 export function offerDeadline({ startsAt, timeZone }: { startsAt: Date; timeZone: string }, now: Date): Date {
-  // Step by quarter hours: in every zone, full hours and clock changes fall on one.
+  // Advance by quarter hours, because in every time zone, full hours and clock changes fall on a UTC quarter hour.
   const quarter = hourMs / 4
   let at = now.getTime()
   for (let left = 4 * hourMs; left > 0; ) {
@@ -97,7 +103,7 @@ export function decideSeatStatus(plan: SeatPlan, { pool, size }: Pick<WaitingPar
   return size <= free && !isWanted ? 'going' : 'waitlisted'
 }
 
-/** The plan after a new party got seats, or a place at the end of the waitlist. */
+/** A copy of the seat plan with a new party added: seated, or at the end of the waitlist. */
 export function withParty(plan: SeatPlan, party: WaitingParty, status: SeatStatus): SeatPlan {
   const seats = plan.pools[party.pool]
   if (!seats || status === 'waitlisted') return { ...plan, queue: [...plan.queue, party] }
@@ -140,7 +146,8 @@ export type WaitlistMoves = {
 
 /**
  * Computes who advances from the waitlist now: always the first party that fits the free seats.
- * @param asking - the RSVPs of guests who are claiming a free or offered seat; they get it at any stage
+ * @param asking - the RSVPs of guests who are claiming a free or offered seat; they get it even if the waitlist is
+ * closed
  */
 export function planWaitlistMoves(plan: SeatPlan, now: Date, asking: readonly string[] = []): WaitlistMoves {
   const moves = { seated: [] as WaitingParty[], offered: [] as WaitingParty[], expired: [] as WaitingParty[] }

@@ -4,10 +4,10 @@ import { walkIns } from '#lib/events/check-in/store-walk-ins'
 import { onWaitlistSql } from '#lib/events/guests/store-state'
 import type { SeatMode } from '#lib/events/schema'
 
-/** In SQL: whether the RSVP `q` waits for a seat. */
+/** SQL: whether RSVP `q` is on the waitlist, or waits to switch between in person and online. */
 export const isWaiting: Prisma.Sql = Prisma.sql`(${onWaitlistSql('q')} OR q."wantedMode" IS NOT NULL)`
 
-/** In SQL: whether the seats that the RSVP `q` waits for are held for it. */
+/** SQL: whether RSVP `q` has a seat offer that the guest hasn't accepted yet. */
 export const isOffered: Prisma.Sql = Prisma.sql`q."offeredUntil" IS NOT NULL`
 
 /** SQL: whether RSVP `q` is on the same waitlist of event `e` as the RSVP `mine`, at or before its position. */
@@ -34,16 +34,16 @@ const seatsIn = (mode: SeatMode, capacity: Prisma.Sql) => Prisma.sql`json_build_
     + ${mode === 'online' ? 0 : walkIns},
   'waiting', ${headcountWhere(Prisma.sql`${isWaiting} AND ${inPool(mode, wanted)}`)})`
 
-/** In SQL: the seats in person and online of the event `e` as JSON; null if it does not separate them. */
+/** SQL: the in-person and online seat counts of event `e`, as JSON. Null unless the event has separate seats. */
 export const poolsJson: Prisma.Sql = Prisma.sql`CASE WHEN e."separateSeats" THEN (
   SELECT json_build_object('in-person', ${seatsIn('in-person', Prisma.sql`e."capacity"`)},
     'online', ${seatsIn('online', Prisma.sql`e."onlineSeats"`)}) FROM "Rsvp" q WHERE q."eventId" = e."id") END`
 
-/** In SQL: all seats of the event `e`; null if they are unlimited. */
+/** SQL: the total number of seats of event `e`; null if they are unlimited. */
 export const totalSeats: Prisma.Sql = Prisma.sql`CASE WHEN e."separateSeats" THEN e."capacity" + e."onlineSeats"
   ELSE e."capacity" END`
 
-/** Puts a guest at the end of the waitlist for the other mode. A guest who has a seat keeps it meanwhile. */
+/** Puts a guest at the end of the waitlist for `mode` (in person or online). A guest with a seat keeps it meanwhile. */
 export async function requestModeSwitch(tx: Tx, { id, status }: Rsvp, mode: SeatMode, queuedAt: Date): Promise<void> {
   const wish = status === 'going' ? { wantedMode: mode } : { mode }
   await tx.rsvp.update({ where: { id }, data: { ...wish, queuedAt, offeredUntil: null } })

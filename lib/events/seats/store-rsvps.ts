@@ -20,7 +20,9 @@ export async function readRsvpsWithEmail(tx: Tx, ids: readonly string[]): Promis
   return tx.rsvp.findMany({ where: { id: { in: [...ids] } }, include, orderBy: { id: 'asc' } })
 }
 
-/** The ids of unfinished events where a person has a seat or is on the waitlist. In id order, for locking. */
+/**
+ * The ids of events that aren't over and where a person has an active RSVP. Sorted, so callers can lock them in order.
+ */
 export async function listActiveRsvpEventIds(tx: Tx, personId: string): Promise<string[]> {
   const rows = await tx.$queryRaw<{ id: string }[]>`
     SELECT e."id" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
@@ -31,7 +33,7 @@ export async function listActiveRsvpEventIds(tx: Tx, personId: string): Promise<
 
 type RsvpSequence = { id: string; sequence: number }
 
-/** Saves the SEQUENCE of the calendar messages that are being sent. */
+/** Saves on each RSVP the iCalendar SEQUENCE of the message that is being sent to its guest. */
 export async function setSequences(tx: Tx, rsvps: readonly RsvpSequence[]): Promise<void> {
   const { ids, sequences } = columnsOf(rsvps)
   await tx.$executeRaw`
@@ -53,7 +55,9 @@ export async function offerSeats(tx: Tx, ids: readonly string[], until: Date | n
   await tx.rsvp.updateMany({ where: { id: { in: [...ids] } }, data: { offeredUntil: until } })
 }
 
-/** Removes people who did not accept an offer from the waitlist. Those with another seat keep it. */
+/**
+ * Ends seat offers that weren't accepted. Waitlisted RSVPs are canceled; guests who waited to switch keep their seat.
+ */
 export async function endOffers(tx: Tx, ids: readonly string[], now: Date): Promise<void> {
   const where = { id: { in: [...ids] } }
   await tx.rsvp.updateMany({

@@ -6,7 +6,7 @@ import { counted } from '#lib/wording'
 
 type Seats = { going: number; capacity: number | null; offered?: number; pools?: Pools | null }
 
-/** An event's pools: in person and online if it has separate seats, or else a single pool. */
+/** An event's seat counts as a list: one each for in person and online if it has separate seats, otherwise just one. */
 const poolsOf = (seats: Seats): readonly Seats[] => (seats.pools ? Object.values(seats.pools) : [seats])
 
 /** A count with its noun: "1 person", "12 people". */
@@ -65,7 +65,7 @@ export function seatsPrompt(event: Seats & { mine: { state: RsvpState } | null }
   return going === 0 ? 'No one has a seat yet. Be the first.' : `${peopleText(going)} going. There’s room for more.`
 }
 
-/** What happens to seats that open up, for the event's page. */
+/** The text on an event's page that explains how the waitlist works. */
 export const waitlistExplanation =
   'If a seat opens up, the next person on the waitlist gets it. On the last day, we offer it by email with a deadline, and from 2 hours before the start, the waitlist doesn’t move.'
 
