@@ -13,7 +13,8 @@ import type { SeriesEnd } from './schema.ts'
 import * as store from './store.ts'
 
 /**
- * Plans the end of a series: later published events are canceled, and drafts are deleted unless something blocks that.
+ * Plans the end of a series: later published events are canceled, and later drafts are deleted unless they have their
+ * own text, topics, notes or sent invitations. Writes nothing.
  */
 export async function planSeriesEnd(tx: Tx, id: string, { after, reason }: SeriesEnd, now: Date) {
   const rest = (await store.listOccurrences(tx, id)).filter(
@@ -46,7 +47,8 @@ export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promi
     const until = pattern.until && pattern.until < last ? pattern.until : last
     if (until === pattern.until && changes.length === 0) return ok(null)
     await applyChanges(tx, actor, changes, { emailGuests: end.emailGuests, emailInvited: end.emailInvited })
-    // Skip the dates of deleted drafts, so that one that was moved past the end isn't recreated on its original date.
+    // Mark the dates of deleted drafts as skipped. Otherwise a draft that was moved past the series' end would be
+    // recreated on its original date.
     const skipped = [...series.skipped, ...deleted.map(({ seriesDate }) => seriesDate)].filter((day) => day <= until)
     await store.updateSeries(tx, id, { rule: recurrenceRuleOf({ ...pattern, until }), skipped }, now)
     await recordAuditEntry(tx, actor, { act: 'series-ended', subject: 'series', subjectId: id })

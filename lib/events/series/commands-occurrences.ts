@@ -19,7 +19,9 @@ import { upcomingDay } from './rules-days.ts'
 import { titlesInOrder } from './rules-titles.ts'
 import * as store from './store.ts'
 
-/** The days of a series that start after `now`, in order. Leaves out days on which clocks skip its start or end. */
+/**
+ * The dates of a series that start after `now`, in order, except those where daylight saving skips the start or end.
+ */
 export function* upcomingDays(
   series: Pick<Series, 'rule' | 'firstDate' | 'startTime' | 'endTime' | 'timeZone'>,
   now: Date,
@@ -33,8 +35,8 @@ export function* upcomingDays(
 type Slot = Pick<store.Occurrence, 'seriesDate' | 'status' | 'skippedFrom' | 'startsAt'>
 
 /**
- * The next dates of a series that have no event yet. Skipped, canceled and past events are not replaced, and don't
- * count toward `ahead`.
+ * The dates that need an event so that the series has `series.ahead` upcoming ones. Skipped, canceled and past events
+ * are not replaced, and don't count toward that number.
  */
 export function missingDays(series: Series, events: readonly Slot[], now: Date): string[] {
   const known = new Map(events.map((event) => [event.seriesDate, event]))
@@ -56,7 +58,8 @@ export function listTitlesLike(tx: Tx, title: string): Promise<string[]> {
 }
 
 /**
- * Numbers a series' events by date, as they will be after these changes, deletions and new days.
+ * Computes the numbers in a series' titles ("Chat #4"), in date order, as they will be after `changes`, deleting
+ * `removed` and adding `days`.
  * @returns the changes, plus one for each event that is only renumbered; and the title for each new day
  */
 export async function renumberSeries(
@@ -99,8 +102,8 @@ export async function renumberSeries(
 }
 
 /**
- * Creates the missing upcoming events of a series, and returns their ids. The series and its events must be locked.
- * Idempotent.
+ * Creates the missing upcoming events of a series, and returns their ids. Idempotent. The caller must lock the series
+ * and its events.
  * @param copyOf - the event to copy privacy settings from; by default, those shared by all events of the series
  */
 export async function fillSeries(tx: Tx, series: Series, now: Date, copyOf?: string): Promise<string[]> {
@@ -137,9 +140,9 @@ async function createOccurrence(
 }
 
 /**
- * Creates the missing upcoming events of all series. If one series fails, the others still get theirs. Idempotent, also
- * with two processes.
- * @throws the first error, after all series
+ * Creates the missing upcoming events of all series. If one series fails, the others are still processed. Idempotent,
+ * even if two processes run it at once.
+ * @throws the first error, after all series were processed
  */
 export async function extendAllSeries(): Promise<void> {
   const errors: unknown[] = []

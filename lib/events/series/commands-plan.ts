@@ -15,7 +15,7 @@ import * as store from './store.ts'
 import type { SeriesPlan } from './view.ts'
 
 /**
- * How many days ahead a series is checked for times that daylight saving skips or repeats. Clocks change every year.
+ * How many days ahead a series is checked for times that daylight saving skips or repeats: two years of clock changes.
  */
 const checkedDays = 2 * 366
 
@@ -56,9 +56,9 @@ export type SeriesChanges = {
   /** The events that stay, with their new `seriesDate`, start and end. */
   events: store.Occurrence[]
   skipped: string[]
-  /** Deletions of events in weeks or months that the series no longer has. */
+  /** Deletions of events whose week or month has no date under the edited recurrence rule. */
   removed: Change[]
-  /** How many events in those weeks or months can't be deleted, and so stay. */
+  /** How many events have no date under the edited rule but can't be deleted, and so stay. */
   kept: number
   exceptions: SeriesPlan['exceptions']
 }
@@ -75,7 +75,8 @@ export const noChanges = (): SeriesChanges => ({
 
 /**
  * Plans how an edit of a series changes its events. Each event and each skipped date stays in its week or month.
- * Settings that were edited on a single event stay. A skipped or canceled event gets the edit only when it is restored.
+ * Settings that were edited on a single event are kept. A skipped or canceled event gets the edit only when it is
+ * restored.
  */
 export async function planSeriesChanges(
   tx: Tx,

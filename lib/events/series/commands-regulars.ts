@@ -35,8 +35,8 @@ export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'o
 }
 
 /**
- * Enqueues the job that gives a series' regulars seats at an event. It cannot run in this transaction, because people
- * are locked before events (rule 1).
+ * Enqueues the job that gives a series' regulars seats at an event. That can't happen in this transaction, which has
+ * locked the event: to avoid deadlocks, people must be locked before events (rule 1).
  */
 export async function enqueueSeatRegulars(tx: Tx, eventId: string): Promise<void> {
   await enqueueJob(tx, 'seat-regulars', { eventId }, { key: `regulars:${eventId}` })
@@ -59,14 +59,14 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
     if (!(await store.isRegular(tx, seriesId, personId)) || (await findRsvp(tx, eventId, personId))) return
     const [next] = await store.listUpcomingEventIds(tx, seriesId, seats.now)
     const why = next === eventId ? ({ regular: true } as const) : ({ later: true } as const)
-    // A refusal means that the event no longer takes RSVPs, so there is nothing to do.
+    // A failure is ignored: it means that the event no longer takes RSVPs.
     const done = await admitGuest(tx, seats, { personId, email: person.email, rsvpId: newId() }, why)
     if (done.ok) await store.copyLatestTimeZone(tx, done.value.rsvpId, personId)
   })
 }
 
 /**
- * Sends the invitations that were delayed until a week before their event. They replace that week's reminder.
+ * Sends the calendar invitations that were delayed until a week before their event. They replace the one-week reminder.
  * Idempotent.
  */
 export async function sendDueInvitations(): Promise<void> {

@@ -21,7 +21,7 @@ import * as store from './store.ts'
 
 /**
  * Creates a series with its first events.
- * @param copyOf - the id of an event whose cover picture and privacy they get
+ * @param copyOf - the id of an event to copy the cover picture and privacy settings from
  */
 export async function createSeries(
   actor: Actor,
@@ -100,8 +100,8 @@ export async function skipSeriesDate(actor: Actor, id: string, date: string): Pr
 }
 
 /**
- * Restores a skipped date of a series. Its event gets its old status and the series' later edits, or is created.
- * Idempotent.
+ * Restores a skipped date of a series. Its hidden event gets its old status back, plus the edits made to the series
+ * meanwhile. If the date has no event, one is created. Idempotent.
  */
 export async function restoreSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')

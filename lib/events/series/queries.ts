@@ -119,7 +119,7 @@ export async function planSeries(actor: Actor, id: string | null, input: SeriesI
     kept,
     exceptions,
     ...forGuests,
-    // The preview's list of dates already shows what changes.
+    // `changes` is left empty, because the preview's list of dates already shows them.
     confirmation: { ...confirmation, changes: [] },
   })
 }

@@ -43,8 +43,8 @@ function firstDayFrom(pattern: Pattern, from: string): string {
 }
 
 /**
- * Builds the schedule from a series' form. If an edit doesn't change From and Until, the series keeps its first and
- * last week or month, even if the new date there falls before From or after Until.
+ * Builds the schedule from a series' form. If an edit leaves the fields From and Until unchanged, the series keeps its
+ * first and last week or month, even if the new weekday falls before From or after Until.
  */
 export function scheduleOf(
   pattern: Pattern,
@@ -54,7 +54,8 @@ export function scheduleOf(
   const was = saved && patternOf(saved.rule)
   if (!saved || !was || isMonthly(was) !== isMonthly(pattern))
     return { rule: recurrenceRuleOf(pattern), firstDate: firstDayFrom(pattern, from), fromDate: from }
-  // Accept either date: the API returns `firstDate` as `from`, and series from earlier releases have no `fromDate`.
+  // An unchanged `from` can equal either saved date, since the API returns `firstDate` as `from`. Series from earlier
+  // releases have no `fromDate`.
   const keepsStart =
     saved.fromDate === null
       ? firstDayFrom(was, from) === saved.firstDate
@@ -72,7 +73,7 @@ export function scheduleOf(
 /**
  * Maps each old date of a series to its new date in the same week or month. Dates without a new one are left out.
  * @param upcoming - the dates of events that will take place
- * @param settled - dates that are skipped, canceled or over. If weekly becomes monthly, these move only within their
+ * @param settled - dates that are skipped, canceled or over. If the series was weekly, these move only within their
  * week.
  */
 export function movedDays(

@@ -26,7 +26,7 @@ export const ownSettingNames = Object.keys(settings) as OwnSetting[]
 
 type Field = keyof SeriesFields | 'date'
 
-/** The columns that make up a setting, and change together. The cover has none here: lib/events/pictures saves it. */
+/** The columns that make up a setting, and change together. Empty for the cover, which lib/events/pictures saves. */
 function fieldsOf(name: OwnSetting): Field[] {
   if (name === 'time') return ['startTime', 'endTime', 'timeZone']
   if (name === 'onlineSeats') return ['separateSeats', 'onlineSeats']
@@ -41,7 +41,7 @@ export function ownSettingsOf({ ownFields }: { ownFields: readonly string[] }): 
   return ownSettingNames.filter((name) => ownFields.includes(name) || (name === 'time' && ownFields.includes('date')))
 }
 
-/** The groups of these settings. */
+/** The groups that these settings belong to, such as `time` or `seats`, without duplicates. */
 export function settingGroupsOf(names: readonly OwnSetting[]): SettingGroup[] {
   return settingGroups.filter((group) => names.some((name) => settings[name].group === group))
 }
@@ -70,7 +70,7 @@ export function editedSettings(before: Values, after: Values): OwnSetting[] {
 /**
  * Applies a series' settings to one of its events, except those that the event overrides.
  * @param day - the event's date according to the series
- * @param titles - the titles of other events, to tell whether a number in the title counts up
+ * @param titles - the titles of other events, to tell whether a number in the title numbers the series
  */
 export function applySeriesSettings(
   event: Event,

@@ -22,7 +22,8 @@ export function seriesName(title: string): string {
 }
 
 /**
- * An event to be numbered. `title` is null for a new one. A `fixed` one has begun or has its own title, and keeps it.
+ * An event to be numbered. `title` is null for a new one. `fixed` means that it keeps its title, because it has begun
+ * or its title was edited.
  */
 export type EventToNumber = { title: string | null; fixed: boolean }
 

@@ -63,8 +63,8 @@ export function describePattern({ repeat, weekday }: Pick<Pattern, 'repeat' | 'w
 }
 
 /**
- * Whether an event is skipped or canceled. No other event is created for its date, and series edits wait until it is
- * restored.
+ * Whether an event of a series is skipped or canceled. No replacement is created for its date, and edits of the series
+ * apply to it only once it is restored.
  */
 export const isSkippedOrCanceled = (event: { status: string; skippedFrom: string | null }): boolean =>
   event.status === 'cancelled' || event.skippedFrom !== null

@@ -19,7 +19,7 @@ const seriesFields = eventFields.omit({ date: true, links: true }).extend({
   inviteDays,
 })
 
-/** Adds the checks that involve several fields. */
+/** Adds the validation that involves several fields of a series: it needs a place, and can't end before it starts. */
 function withChecks<S extends z.ZodType<z.output<typeof seriesFields>>>(fields: S): z.ZodPreprocess<S> {
   return z.preprocess(
     withoutUnusedFields,

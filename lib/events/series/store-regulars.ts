@@ -75,7 +75,9 @@ export async function listInvitationsDue(within: number): Promise<string[]> {
   return rows.map(({ id }) => id)
 }
 
-/** Marks the guests of a locked event whose invitation was delayed as invited, and returns them. */
+/**
+ * Marks an event's delayed invitations as no longer due, and returns their RSVPs. The caller must lock the Event row.
+ */
 export async function claimDueInvitations(tx: Tx, eventId: string): Promise<RsvpWithEmail[]> {
   return tx.rsvp.updateManyAndReturn({
     where: { eventId, invitationDue: true, status: { not: 'cancelled' } },

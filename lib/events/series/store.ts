@@ -23,7 +23,8 @@ export async function createSeries(
 }
 
 /**
- * Locks a series until commit, and reads the database's time. Lock it before any of its events. Null if there is none.
+ * Locks a series until commit, and returns it with the database's time; null if there is none. To avoid deadlocks, call
+ * this before locking any of its events.
  */
 export async function lockSeries(tx: Tx, id: string): Promise<{ series: Series; now: Date } | null> {
   await tx.$queryRaw`SELECT "id" FROM "Series" WHERE "id" = ${id}::uuid FOR NO KEY UPDATE`
@@ -31,7 +32,7 @@ export async function lockSeries(tx: Tx, id: string): Promise<{ series: Series; 
   return series && { series, now: await clockTimestamp(tx) }
 }
 
-/** Saves an edit of a locked series, and increments its revision. */
+/** Saves an edit of a series, and increments its revision. The caller must hold the lock on the Series row. */
 export async function updateSeries(
   tx: Tx,
   id: string,
@@ -68,7 +69,7 @@ export async function listSeries(): Promise<Listed[]> {
      ORDER BY e."next" NULLS LAST, s."id" LIMIT 500`
 }
 
-/** The ids of all series, in lock order. */
+/** The ids of all series, sorted, which is the order to lock them in. */
 export async function listSeriesIds(): Promise<string[]> {
   return (await db().series.findMany({ select: { id: true }, orderBy: { id: 'asc' } })).map(({ id }) => id)
 }
@@ -95,7 +96,7 @@ export async function lockSeriesAndEvents(tx: Tx, id: string): Promise<{ series:
   return locked
 }
 
-/** Locks the series of an event, then its events. Null if it has none. */
+/** Locks the series that an event belongs to, then all events of that series. Null if the event is in no series. */
 export async function lockSeriesOf(tx: Tx, eventId: string): Promise<Series | null> {
   const event = await tx.event.findUnique({ where: { id: eventId }, select: { seriesId: true } })
   return (event?.seriesId && (await lockSeriesAndEvents(tx, event.seriesId))?.series) || null

@@ -12,7 +12,8 @@ export type SeriesPlan = {
   /** Whether more dates follow. */
   goesOn: boolean
   /**
-   * The numbers of events that are changed, deleted, or kept on a date that the series no longer has; then of emails.
+   * How many events change. `removed` and `kept` count those that no longer fit the rule and are deleted or stay.
+   * `emails` counts the recipients.
    */
   changed: number
   removed: number
@@ -70,7 +71,7 @@ export type SeriesDate = {
     ownFields: SettingGroup[]
     ownSettings: OwnSetting[]
     /**
-     * Whether the event has started or people are involved, as by an RSVP. It can then be canceled, but not skipped.
+     * Whether the event has started, or has invitations, RSVPs or content. It can then be canceled, but not skipped.
      */
     begun: boolean
     /** Whether the event is published but not yet announced to subscribers. `invitesAt` is when that is scheduled. */
