@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
 
-/** Opens the moderator log. Hidden while it is empty. */
+/** The button that opens the moderator log. It is hidden while the log is empty. */
 export function ModeratorLogButton({ timeZone }: { timeZone: string }): ReactNode {
   const hasEntries = useBoard((state) => state.view.acts.length > 0)
   const openDialog = useDialog()
@@ -19,7 +19,7 @@ export function ModeratorLogButton({ timeZone }: { timeZone: string }): ReactNod
   )
 }
 
-/** Opens the settings for alerts when time is up. */
+/** The button that opens the settings for timer alerts (sound, vibration, notification). */
 export function AlertsButton(): ReactNode {
   const closed = useBoard((state) => state.view.stage === 'closed')
   const openDialog = useDialog()

@@ -21,7 +21,7 @@ export type BoardEvent = {
   startsAt: string
   endsAt: string
   timeZone: string
-  /** False if the event has only a date. */
+  /** False if the event has a date but no time of day. */
   hasTime: boolean
   hasNotes: boolean
   /** The next event, with its date and time formatted for display. */
@@ -34,7 +34,7 @@ export type BoardEvent = {
   logoUrl: string | null
 }
 
-/** The header of the board: event, phase, when it starts or ends, timer, people, and Propose. One line on a phone. */
+/** The board's header: event title, phase, start or end time, timer, number of people, and the Propose button. */
 export function BoardHeader({ event }: { event: BoardEvent }): ReactNode {
   const phase = useBoard((state) => state.view.phase)
   const present = useBoard((state) => state.present)

@@ -11,14 +11,14 @@ import { Icon } from '#components/ui/icon.tsx'
 import { paths } from '#lib/paths'
 import type { BoardEvent } from './board-header.tsx'
 
-/** "Split into tables" is offered only for more people than this. */
+/** The "Split into tables" button appears only if the board has more participants than this. */
 const maxPeopleAtOneTable = 10
 
 /** Buttons for the less frequent moderator actions, shown beside the phase bar. */
 export function BoardTools({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAddress'> | undefined }): ReactNode {
   const choosing = useBoard(({ view }) => view.phase === 'collecting' || view.phase === 'voting')
   const voting = useBoard((state) => state.view.voting)
-  // Hidden votes cannot be counted here, so assume that there are some.
+  // While votes are hidden, this client cannot count them, so it assumes that there are some.
   const votes = useBoard((state) => state.view.votesHidden || visibleVoteCount(state) > 0)
   const before = useBoard((state) => state.view.stage === 'before')
   const split = useBoard(({ view }) => view.tables !== undefined)

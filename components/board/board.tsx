@@ -68,21 +68,21 @@ export function Board({
 }: {
   first: InitialBoardState
   event: BoardEvent
-  /** Replaces the site's API, for a practice board. */
+  /** Creates a backend to use instead of the site's API. Only the practice board passes one. */
   serve?: () => BoardServer
-  /** Shown above the board. */
+  /** A notice to show above the board. */
   notice?: ReactNode
   /** Shown on the closed board: the offer to get the notes by email. */
   afterward?: ReactNode
-  /** Open actions of earlier events, shown while people propose and vote. */
+  /** The list of unfinished action items from earlier events, shown while people propose and vote. */
   actions?: ReactNode
-  /** Initial title of a new topic, from a link in the library. */
+  /** The prefilled title for a new topic, when the user came through a link in the library. */
   idea?: string
-  /** Popular topics of the community. */
+  /** The titles of the community's popular topics, which the topic form suggests. */
   frequent?: readonly string[]
-  /** Topics of earlier boards. Practice boards have none. */
+  /** The topics left over from earlier boards. Practice boards have none. */
   earlier?: Earlier
-  /** Renders all topics on the server, for clients without JavaScript. */
+  /** If true, the server renders all topics instead of only the first ones, for clients without JavaScript. */
   whole?: boolean
 }): ReactNode {
   return (
@@ -265,7 +265,6 @@ function AlreadyDiscussed(): ReactNode {
   return any ? <TopicList status="discussed" title="Discussed" grid /> : null
 }
 
-/** The parked topics, if any. */
 function ParkedTopics({ grid = false }: { grid?: boolean }): ReactNode {
   const any = useBoard((state) => state.view.topics.some(({ status }) => status === 'parked'))
   return any ? <TopicList status="parked" title="Parked" grid={grid} /> : null

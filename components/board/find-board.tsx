@@ -4,7 +4,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
 
-/** Finds a board by its short code. Works without JavaScript. */
+/** The form that opens a board by its short code. It works without JavaScript. */
 export function FindBoard({ wrong = false }: { wrong?: boolean }): ReactNode {
   return (
     <Card tone="act">

@@ -21,7 +21,8 @@ function adviceOf({ view, me }: BoardState): string {
 }
 
 /**
- * One sentence on what to do while people propose and vote. On phones it also shows the phase, to save header space.
+ * Tells participants in one sentence what to do while proposing and voting. On phones it also shows the phase, to save
+ * space in the header.
  */
 export function Guide({ event }: { event: BoardEvent }): ReactNode {
   const choosing = useBoard(({ view }) => (view.phase === 'collecting' || view.phase === 'voting') && !view.cancelled)

@@ -20,9 +20,9 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
   const member = useBoard((state) => state.viewer.member)
   const refused = useBoard(({ view, viewer }) => checkAdmission(view, viewer.member === null, viewer))
   const lead = useBoard(({ view }) => joinIntroOf(view, idea))
-  // The page may have truncated `idea` in the middle of an emoji.
+  // `idea` is a prefilled topic title, which the page may have truncated in the middle of an emoji.
   const withIdea = paths.proposeIdea(slug, idea.toWellFormed())
-  // The sign-in page ignores a return path of more than 200 characters.
+  // The sign-in page ignores a return path of more than 200 characters, so a longer one leaves out the title.
   const signIn = paths.signIn(idea && withIdea.length <= 200 ? withIdea : paths.board(slug))
   if (closed) return null
   if (me?.removed)
@@ -59,7 +59,7 @@ function joinIntroOf({ phase, proposing, settings }: BoardView, idea: string): s
   return `Everyone proposes topics and votes, then we discuss the favorites for ${lengthText(settings.ladder[0] ?? 300)} each.`
 }
 
-/** Why this client cannot join, and what to do about it. */
+/** Explains why the viewer cannot join the board, and what they can do about it. */
 function CannotJoinReason({
   refused,
   slug,

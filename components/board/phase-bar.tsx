@@ -19,7 +19,7 @@ import { BoardTools } from './board-tools.tsx'
 
 const switchablePhases: Phase[] = ['collecting', 'voting', 'discussing']
 
-/** The moderator's buttons for the phases of the event. */
+/** The moderator's buttons that switch the board between collecting, voting and discussing, or close it. */
 export function PhaseBar({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAddress'> | undefined }): ReactNode {
   const phase = useBoard((state) => state.view.phase)
   const moderator = useBoard((state) => state.me?.moderator === true)
@@ -112,7 +112,7 @@ export function CloseBoardButton(): ReactNode {
   )
 }
 
-/** Lists the tables that are still discussing, because in a split room the moderator can't see them all. */
+/** Names the tables that are still discussing. The close dialog shows this, since the moderator sees only one table. */
 function activeTablesText({ view, index }: BoardState): string {
   const sentences = view.tables?.map(({ number, current }) => {
     const title = index.topics.get(current?.topicId ?? '')?.title

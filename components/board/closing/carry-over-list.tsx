@@ -11,7 +11,7 @@ import { counted } from '#lib/wording'
 
 const byVotes = (a: TopicView, b: TopicView) => (b.votes ?? 0) - (a.votes ?? 0)
 
-/** Lets moderators choose which topics of a closed board carry over to the next event. All do, unless dropped. */
+/** Lets moderators choose which undiscussed topics carry over to the next event. By default, all of them do. */
 export function CarryOverList(): ReactNode {
   const moderator = useBoard((state) => state.me?.moderator === true || state.viewer.moderator)
   const cancelled = useBoard((state) => state.view.cancelled)

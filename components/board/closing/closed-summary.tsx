@@ -19,7 +19,7 @@ import { Outcomes } from './outcomes.tsx'
 import { RateHour } from './rate-hour.tsx'
 import { ClosedEarlyNotice, ReopenButton } from './reopen.tsx'
 
-/** The closed board: takeaways, rating, next date and topics to carry over. `children` is the email offer. */
+/** The closed board: takeaways, rating, next date and topics to carry over. `children` offers the notes by email. */
 export function ClosedSummary({ event, children }: { event: BoardEvent; children?: ReactNode }): ReactNode {
   const discussed = useBoard((state) => state.view.topics.filter(({ status }) => status === 'discussed'), sameItems)
   const people = useBoard((state) => state.view.counts.people)
@@ -69,7 +69,7 @@ function NotesButtons({ event }: { event: BoardEvent }): ReactNode {
   const writes = useBoard(({ viewer }) => viewer.writesNotes === true)
   const publishes = useBoard(({ viewer }) => viewer.organizer === true)
   const owesTakeaway = useBoard(({ me }) => !me?.takeaway)
-  // Keep to one primary button per screen: "Add takeaway" comes first.
+  // A screen has only one primary button, and "Add takeaway" has priority over the notes buttons.
   const buttonVariant = useMayWriteTakeaway() && owesTakeaway ? 'secondary' : 'primary'
   if (practice)
     return <p className="mt-5 text-muted">On a real board, we’d draft the notes now. Practice boards aren’t saved.</p>

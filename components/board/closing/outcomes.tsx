@@ -8,7 +8,7 @@ import { Card } from '#components/ui/card.tsx'
 import { takeawaysOf } from '#lib/board/view/takeaways'
 import type { LineView } from '#lib/board/view/view'
 
-/** The takeaways and decisions that were noted under each topic, then all actions. */
+/** Lists the takeaways and decisions noted under each topic, followed by all action items. */
 export function Outcomes(): ReactNode {
   const lines = useBoard(({ view }) => view.lines)
   const { topics } = takeawaysOf({ lines, topics: useBoard(({ view }) => view.topics) })

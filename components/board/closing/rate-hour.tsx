@@ -10,7 +10,7 @@ import { RATING_MS } from '#lib/board/rules/end'
 const values = [1, 2, 3, 4, 5]
 const endLabels: Readonly<Record<number, string>> = { 1: 'Not really', 5: 'Definitely' }
 
-/** Asks participants to rate the hour, for seven days after it. Shows everyone the result once there are enough ratings. */
+/** Asks participants to rate the event for seven days after the board closes. With enough ratings, shows the result. */
 export function RateHour(): ReactNode {
   const { pageTime } = useBoardLive()
   const asked = useBoard(

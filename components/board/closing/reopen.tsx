@@ -6,8 +6,8 @@ import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 
 /**
- * Lets moderators open a closed board again.
- * @param until - the planned end, if the notes are published
+ * The button that lets moderators reopen a closed board.
+ * @param until - the event's planned end time. Pass it only if the notes are published.
  */
 export function ReopenButton({ className, until }: { className?: string; until?: string | undefined }): ReactNode {
   const { pageTime } = useBoardLive()

@@ -11,7 +11,7 @@ import { Button } from '#components/ui/button.tsx'
 /** The key under which the error for a refused takeaway is stored and shown. */
 export const takeawayPlace = 'takeaway'
 
-/** The form that adds the viewer's takeaway, or edits it if `saved` is given. A refused text stays in the field. */
+/** The form that adds the viewer's takeaway, or edits the `saved` one. If saving fails, the text stays in the field. */
 export function TakeawayForm({ saved, onDone }: { saved?: string | undefined; onDone: () => void }): ReactNode {
   const { run, boardId } = useBoardLive()
   const field = useRef<HTMLTextAreaElement>(null)

@@ -2,15 +2,15 @@ import { type AlertPoint, upcomingAlerts } from '#components/board/live/alerts.t
 import type { BoardClock } from '#components/board/live/clock.ts'
 import type { Id, Instant } from '#lib/board/model/state'
 
-/** A timer. `endsAt` is null while it is paused. */
+/** The topic or phase timer for which alerts are scheduled. `endsAt` is null while the timer is paused. */
 export type WatchedTimer = { id: Id; endsAt: Instant | null; lengthMs: number }
 
-/** The one-minute alert is skipped if its timeout fires this much too late. */
+/** The "one minute left" alert is skipped if its timeout fires at least this many ms late. */
 const lateMs = 10_000
 
 /**
- * Calls back when a timer has one minute left, and when it ends. Each moment has its own timeout, because browsers throttle
- * chained timeouts in hidden tabs to one a minute.
+ * Calls `onAlert` when a timer has one minute left, and when it ends. Each alert has its own timeout, because browsers
+ * throttle chained timeouts in hidden tabs to one a minute.
  */
 export function createAlertScheduler(clock: Pick<BoardClock, 'now' | 'subscribe'>, call: (moment: AlertPoint) => void) {
   let time: WatchedTimer = { id: '', endsAt: null, lengthMs: 0 }

@@ -40,7 +40,7 @@ function unsupportedReason(signal: AlertKind): string {
   return needsHttps && globalThis.isSecureContext === false ? 'This only works over https.' : alertTexts[signal].cannot
 }
 
-/** The switches for alerts in this browser. */
+/** The checkboxes that turn each kind of timer alert on or off in this browser. */
 export function AlertsForm(): ReactNode {
   const [on, setOn] = useState(() => Object.fromEntries(alertKinds.map((signal) => [signal, isAlertEnabled(signal)])))
   const [refused, setRefused] = useState<AlertKind | null>(null)

@@ -40,7 +40,8 @@ const titles = {
 const dialogsWithoutForm: readonly DialogKind['kind'][] = ['people', 'acts', 'invite', 'tables', 'keys', 'signals']
 
 /**
- * The board's modal `<dialog>`. The live region moves into the element given to the ref, as the page behind is inert.
+ * The board's modal `<dialog>`. `liveRegionRef` gets the element that hosts screen reader announcements while the
+ * dialog is open, because the page behind the dialog is inert.
  */
 export function BoardDialog({
   dialog,
@@ -57,7 +58,7 @@ export function BoardDialog({
   const pressed = useRef<EventTarget | null>(null)
   useEffect(() => {
     element.current?.showModal()
-    // Without this the browser would focus the first button, which may remove something.
+    // Set the focus explicitly, or the browser would focus the first button, which may be a Remove button.
     const field = element.current?.querySelector<HTMLElement>('input:not([type=checkbox])')
     ;(field ?? heading.current)?.focus()
   }, [])

@@ -7,8 +7,8 @@ const textInputSelector = 'input, textarea, select, [contenteditable]'
 const openDialogSelector = 'dialog[open]'
 
 /**
- * Runs the shortcut for a key press: clicks a visible button, focuses a field, or moves between cards. Does nothing while the
- * user types or a dialog is open. `showSheet` opens the shortcuts dialog, which also works while shortcuts are off.
+ * Runs the shortcut for a key press: clicks a visible button, focuses a field, or moves between cards. Does nothing
+ * while the user types or a dialog is open. The `?` key calls `showShortcutList`, even if shortcuts are turned off.
  */
 export function handleShortcut(
   event: ShortcutKeyPress & Pick<KeyboardEvent, 'target' | 'repeat' | 'defaultPrevented' | 'preventDefault'>,
@@ -40,7 +40,8 @@ export function handleShortcut(
 }
 
 function findVisibleControl(within: ParentNode | null, act: string): HTMLElement | undefined {
-  // Safari has `checkVisibility` only since 17.4. Content of a closed `<details>` may still have a layout box.
+  // Don't use `checkVisibility`, which Safari has only since 17.4. The content of a closed `<details>` may still have a
+  // layout box, so that case is checked separately.
   const shown = (one: HTMLElement) => one.getClientRects().length > 0 && !one.closest('details:not([open])')
   return [...(within?.querySelectorAll<HTMLElement>(`[data-key="${act}"]`) ?? [])].find(shown)
 }

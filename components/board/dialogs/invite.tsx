@@ -22,7 +22,7 @@ export function Invite({ address, slug }: { address: string; slug: string }): Re
   const locked = useBoard((state) => state.view.locked)
   const code = useBoard((state) => state.me?.code)
   const moderator = useBoard(({ me, view }) => me?.moderator === true && view.stage !== 'closed')
-  // The code is in the fragment, which browsers do not send to servers.
+  // The join code goes into the URL fragment, which browsers do not send to servers.
   const linkWithCode = code ? `${address}#${code}` : address
   return (
     <>
@@ -69,7 +69,7 @@ export function Invite({ address, slug }: { address: string; slug: string }): Re
   )
 }
 
-/** Copies the link. Hidden over plain http, where browsers have no clipboard API. */
+/** The "Copy link" button. It is hidden over plain http, where browsers have no clipboard API. */
 function CopyButton({ text }: { text: string }): ReactNode {
   const [copied, setCopied] = useState<boolean | null>(null)
   const clipboard = typeof navigator === 'undefined' ? undefined : navigator.clipboard

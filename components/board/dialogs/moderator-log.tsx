@@ -8,7 +8,7 @@ import { UndoButton } from '#components/board/stage/undo-button.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
 
-/** The moderator log, newest first, visible to all. Moderators can undo the latest entry, and each table's latest. */
+/** The moderator log, newest first. Everyone can read it. Moderators can undo the latest entry, or a table's latest. */
 export function ModeratorLog({ timeZone }: { timeZone: string }): ReactNode {
   const acts = useBoard((state) => state.view.acts)
   const undoable = useBoard((state) => state.view.undoable)

@@ -48,7 +48,7 @@ export function NameForm({ close }: { close: () => void }): ReactNode {
           </Button>
         </div>
       </form>
-      {/* Hidden on a closed board, because no one else could join it. */}
+      {/* "Not you?" is hidden on a closed board, because no one else could join it. */}
       {isClosed ? null : (
         <section aria-labelledby="not-you" className="grid justify-items-start gap-2 border-line border-t pt-4">
           <h3 id="not-you" className="text-lead">

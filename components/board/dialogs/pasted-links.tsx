@@ -7,7 +7,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { PastedAddress } from '#lib/board/queries-links'
 import { paths } from '#lib/paths'
 
-/** Links from board notes that organizers can add to the library or dismiss. */
+/** A table of the URLs that people put into notes on boards. Organizers can add each to the library or dismiss it. */
 export function PastedLinks({
   addresses,
   decline,

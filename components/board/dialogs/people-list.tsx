@@ -13,7 +13,7 @@ import { Badge } from '#components/ui/badge.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { PersonView } from '#lib/board/view/view'
 
-/** The participants. Moderators can appoint moderators, remove people, and let them back in. */
+/** The list of participants. Moderators can appoint moderators, remove people, and let them back in. */
 export function PeopleList(): ReactNode {
   const people = useBoard((state) => state.view.people)
   return (
@@ -52,7 +52,7 @@ function Person({ person }: { person: PersonView }): ReactNode {
   )
 }
 
-/** A moderator's buttons for one person: appoint or dismiss as moderator, or remove. On their own row: step down. */
+/** A moderator's buttons for one person: grant or revoke the moderator role, remove the person, or step down. */
 function PersonActions({
   person: { id, name, guest, moderates },
   mine,
@@ -126,7 +126,7 @@ function PersonActions({
   )
 }
 
-/** For moderators: removed people, and the button to let them back in. */
+/** Lists the people who were removed from the board, each with a button to let them back in. For moderators only. */
 function RemovedPeople(): ReactNode {
   const removed = useBoard((state) => state.view.removed)
   const closed = useBoard((state) => state.view.stage === 'closed')

@@ -16,10 +16,10 @@ export function checkSettings(typed: FormData): FieldErrors | null {
   return Object.keys(errors).length > 0 ? errors : null
 }
 
-/** The settings changed in the form. Others are left out, so that concurrent changes by another moderator survive. */
+/** Returns only the settings that were changed in the form, so that another moderator's concurrent changes are kept. */
 export function changedSettings(opened: Settings, typed: FormData): Partial<Settings> {
   const text = (name: string) => String(typed.get(name) ?? '').trim()
-  // NaN becomes null in JSON, and the server answers with the allowed range.
+  // An empty field gives NaN, which is sent as null. The server then answers with the allowed range.
   const number = (name: string) => (text(name) === '' ? Number.NaN : Number(text(name)))
   const next: Settings = {
     votesEach: number('votesEach'),

@@ -9,7 +9,7 @@ import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { changedSettings, checkSettings, type FieldErrors, settingsErrors } from './settings-change.ts'
 
-/** Changes the settings of this board. Sends only what was changed. */
+/** The form for this board's settings. It sends only the settings that were changed. */
 export function SettingsForm({ close }: { close: () => void }): ReactNode {
   const { run, store } = useBoardLive()
   const current = useBoard((state) => state.view.settings)

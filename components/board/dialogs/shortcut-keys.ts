@@ -3,9 +3,9 @@ export const shortcutGroups = ['Topics', 'Voting', 'Discussion', 'Everywhere', '
 export type ShortcutGroup = (typeof shortcutGroups)[number]
 
 /**
- * A keyboard shortcut. It clicks the button whose `data-key` equals `action`: the one in the focused card or else,
- * unless `inCard` is set, the first on the board. A shortcut without `action` is only listed; the focused element
- * handles it.
+ * A keyboard shortcut. It clicks the button whose `data-key` equals `action`, looking in the focused topic card first
+ * and then, unless `inCard` is set, on the whole board. A shortcut without `action` is only listed in the help dialog,
+ * because the focused element handles that key itself.
  */
 export type Shortcut = {
   group: ShortcutGroup
@@ -15,7 +15,7 @@ export type Shortcut = {
   inCard?: true
   /** The description shown in the shortcuts dialog. */
   description: string
-  /** Who gets the shortcut: `moderate` means moderators, and `run` also includes the person who runs a table. */
+  /** Restricts the shortcut: `moderate` to moderators, `run` to moderators and the person who runs a table's timer. */
   only?: 'moderate' | 'run'
 }
 
@@ -119,7 +119,7 @@ export function findShortcut({
 }
 
 const storageKey = 'quorum board keys'
-/** The in-memory fallback for the setting, for browsers without localStorage. */
+/** Whether shortcuts are on. This variable is read only in browsers without localStorage. */
 let enabledInMemory = true
 
 /** Whether shortcuts are on in this browser. Voice control may trigger them, so they can be turned off (WCAG 2.1.4). */

@@ -8,7 +8,7 @@ export type AlertPoint = 'minute' | 'zero'
 /** Timers up to this length, in seconds, have no alert at one minute left. */
 const shortTimerSeconds = 90
 
-/** Which alert point a timer passed between the readings `before` and `now` (seconds left), or null if none. */
+/** The alert that became due while a timer went from `before` to `now` seconds left, or null if there is none. */
 export function alertPointBetween(before: number, now: number, lengthSeconds: number): AlertPoint | null {
   if (before > 0 && now <= 0) return 'zero'
   const minute = before > 60 && now <= 60 && now > 50
@@ -58,7 +58,7 @@ export function isAlertSupported(signal: AlertKind): boolean {
   }
 }
 
-/** Turns an alert on or off in this browser. False if the user or the browser refuses. */
+/** Turns an alert on or off in this browser. Returns false if permission is denied or storage is blocked. */
 export async function setAlertEnabled(signal: AlertKind, on: boolean): Promise<boolean> {
   if (on && signal === 'notification' && !(await mayNotify())) return false
   try {
@@ -67,20 +67,20 @@ export async function setAlertEnabled(signal: AlertKind, on: boolean): Promise<b
   } catch {
     return false
   }
-  // Browsers allow sound only after a user gesture, and this is one.
+  // Browsers allow sound only after a user gesture, so use the click that enabled the alert to unlock audio.
   if (on) unlockAudio()
   for (const listener of listeners) listener()
   return true
 }
 
-/** Asks for permission, then creates a test notification: Chrome on Android has the API but throws when it is used. */
+/** Asks for notification permission and tests it, because Chrome on Android has the API but throws when it is used. */
 async function mayNotify(): Promise<boolean> {
   const answer = await Promise.resolve(Notification.requestPermission()).catch(() => 'denied')
   if (answer !== 'granted') return false
   return tryQuietly(() => new Notification('We’ll let you know like this when time’s up.', notificationOptions).close())
 }
 
-/** The shared tag makes each notification replace the previous one. `renotify` makes it alert the user again. */
+/** Because all notifications have the same tag, each replaces the previous one. `renotify` alerts the user again. */
 const notificationOptions = { tag: 'quorum-time', renotify: true }
 
 /** Runs the callback and returns false if it throws, so that a failing alert cannot break the page. */
@@ -93,7 +93,7 @@ function tryQuietly(work: () => void): boolean {
   }
 }
 
-/** Whether a hidden tab must stay connected for its alerts. */
+/** Whether sound or notifications are on, in which case a hidden tab must stay connected to the board. */
 export function hasBackgroundAlerts(): boolean {
   return isAlertEnabled('sound') || isAlertEnabled('notification')
 }
@@ -158,7 +158,8 @@ function playDing(context: AudioContext, at: number): void {
 }
 
 /**
- * Unlocks audio. Call on each user gesture: browsers block sound before the first, and again after a phone is locked.
+ * Unlocks audio playback. Call it on each user gesture, because browsers block sound until the first gesture, and again
+ * after a phone has been locked.
  */
 export function unlockAudio(): void {
   if (!isAlertEnabled('sound') || !isAlertSupported('sound')) return

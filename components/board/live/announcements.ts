@@ -53,7 +53,9 @@ function deputyAnnouncement({ deputyId: was }: BoardView, { deputyId: is, people
   return `${name ? bidiIsolate(name) : 'Someone'} is acting moderator.`
 }
 
-/** Announces that the votes were reset. Null if they weren't, or if there were visibly none to reset. */
+/**
+ * The announcement that the votes were reset. Null if they weren't, or if the viewer could see that there were none.
+ */
 function voteResetAnnouncement(before: BoardView, after: BoardView): string | null {
   const any = before.votesHidden || before.topics.some(({ votes = 0 }) => votes > 0)
   return any && votesWereReset(before.acts, after.acts)

@@ -52,7 +52,7 @@ export async function fetchServerTime(): Promise<number> {
   return typeof now === 'number' ? now : Date.parse(now)
 }
 
-/** The current board, as this client may see it. */
+/** Fetches the current board, with only the data that this client may see. */
 export async function fetchBoard(boardId: Id): Promise<BoardPage> {
   const response = await fetch(paths.api.board(boardId), {
     cache: 'no-store',
@@ -62,7 +62,7 @@ export async function fetchBoard(boardId: Id): Promise<BoardPage> {
   return response.json()
 }
 
-/** Topics that earlier boards left open, as this client may see them. */
+/** Fetches the topics that earlier boards left undiscussed, with only the data that this client may see. */
 export async function fetchEarlierTopics(boardId: Id): Promise<Earlier> {
   const address = paths.api.boardEarlier(boardId)
   const response = await fetch(address, { cache: 'no-store', signal: AbortSignal.timeout(requestTimeoutMs) })

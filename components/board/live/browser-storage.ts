@@ -1,4 +1,4 @@
-/** The tab's session storage. Null on the server, and in browsers that block site data: there, reading the global throws. */
+/** The tab's `sessionStorage`. Null on the server, and in browsers that block site data, where accessing it throws. */
 export function tabStorage(): Storage | null {
   try {
     return sessionStorage

@@ -1,7 +1,11 @@
-/** One time measurement, in ms: the local clock at the request and at the response, and the time the server sent. */
+/**
+ * One measurement of the server's clock, in ms: the local time of the request and the response, and the server's time.
+ */
 export type ClockSample = { asked: number; answered: number; server: number }
 
-/** The server clock's offset, from the sample with the shortest round trip. The error is at most half of that round trip. */
+/**
+ * The server clock's offset from the local one, using the fastest sample. It is accurate to half of that round trip.
+ */
 export function clockOffsetOf(samples: readonly ClockSample[]): number | null {
   let best: ClockSample | null = null
   for (const sample of samples) if (!best || sample.answered - sample.asked < best.answered - best.asked) best = sample
@@ -12,7 +16,7 @@ export function clockOffsetOf(samples: readonly ClockSample[]): number | null {
 export type BoardClock = {
   /** The server's time now, in ms since 1970. */
   now(): number
-  /** Measures the offset from several samples. Does nothing while a measurement is already running. */
+  /** Measures the offset between the local and the server's clock. Does nothing if a measurement is already running. */
   measure(): Promise<void>
   /** Compares the estimate with a time that the server sent, and measures again if it has drifted. */
   checkDrift(server: number): void
@@ -21,7 +25,7 @@ export type BoardClock = {
 }
 
 const samplesPerMeasurement = 5
-/** A smaller difference from a time that the server sent is ignored, because the message may have been delayed. */
+/** The clock is measured again if it is further than this from a server timestamp. Less may be only network delay. */
 const driftMs = 1_500
 const noticeableChangeMs = 40
 

@@ -27,20 +27,23 @@ export type Connection = ReturnType<typeof createConnection>
 
 /** A stream without a frame for this long counts as dead. The server sends a heartbeat every 15 s. */
 export const silenceTimeoutMs = 40_000
-/** A stream that sends `pulse` frames counts as stalled after two missed pulses plus twice this grace period. */
+/** A stream that sends `pulse` heartbeats counts as stalled after two are missed and this time has passed twice. */
 const graceMs = 500
 /** The longest delay between two connection attempts, for a visible tab and for a hidden one. */
 const maxRetryDelayMs = { visible: 5_000, hidden: 30_000 }
-/** Quick retries after the tab wakes up, because the browser may reuse connections that died in the meantime. */
+/**
+ * The number and spacing of quick retries when the tab becomes visible, since the browser may reuse dead connections.
+ */
 const wakeRetries = { attempts: 4, apartMs: 400 }
 
 /**
- * Keeps one stream open. EventSource's own retry gives up on some statuses, never notices a silent connection, and makes
- * all clients reconnect at the same moment.
+ * Keeps one server-sent event stream open, and reconnects when it fails. EventSource's own retry is not used: it gives
+ * up on some HTTP statuses, never notices a stalled connection, and makes all clients reconnect at the same moment.
  */
 export function createConnection(port: ConnectionPort) {
   /**
-   * The live stream, or else up to two connection attempts and one stalled stream: a slow one may still respond first.
+   * The open streams. While connected there is one. While reconnecting there are up to two new attempts and the stalled
+   * stream, because a slow stream may still be the first to respond.
    */
   let streams: EventStream[] = []
   let since: string | null = port.place
@@ -92,11 +95,11 @@ export function createConnection(port: ConnectionPort) {
       port.onState('reconnecting')
       after(Math.random() * spreadMs, () => replace(stream, spreadMs, 1_000))
     }
-    // Two chained timers, because the first may fire before frames that arrived while the main thread was blocked.
+    // Use two chained timers: after the main thread was blocked, the first may fire before waiting frames are handled.
     after(2 * nextMs + graceMs, () => after(graceMs, onStalled))
   }
 
-  /** Tries new streams with backoff while the stalled one stays open, since the server may only be busy. */
+  /** Opens new streams with backoff. The stalled stream stays open meanwhile, because the server may only be busy. */
   function replace(silent: EventStream, spreadMs: number, waitMs: number): void {
     closeAllExcept(silent, streams.at(-1))
     attempt()
@@ -159,7 +162,8 @@ export function createConnection(port: ConnectionPort) {
       restart()
     },
     /**
-     * Closes the stream when the browser goes offline. The retry is delayed: an immediate one could connect and stall.
+     * Closes the stream when the browser goes offline, and retries after a delay. An immediate retry could still
+     * connect and then stall.
      */
     handleOffline(): void {
       if (streams.length > 0) closeAndRetry()
@@ -169,7 +173,9 @@ export function createConnection(port: ConnectionPort) {
       closeAllExcept()
       port.onState('asleep')
     },
-    /** Resumes on a new stream: on a phone that was locked, the old one may have stalled without an error. */
+    /**
+     * Reconnects when the tab becomes visible. On a phone that was locked, the old stream may have stalled silently.
+     */
     wake(): void {
       port.onState('connecting')
       restart()

@@ -24,9 +24,9 @@ export function BoardProvider({
   children,
 }: {
   first: InitialBoardState
-  /** Replaces the site's API, for a practice board. */
+  /** Creates a backend to use instead of the site's API. Only the practice board passes one. */
   serve?: (() => BoardServer) | undefined
-  /** For the wall: the number of the table to show while the room is split into tables. */
+  /** For the wall (projector view): the number of the table to show while the room is split into tables. */
   table?: number | undefined
   children: ReactNode
 }): ReactNode {

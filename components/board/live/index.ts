@@ -2,15 +2,15 @@ import type { Id } from '#lib/board/model/state'
 import { displayNameAmong } from '#lib/board/view/namesakes'
 import type { BoardView, LineView, PersonView, TopicView } from '#lib/board/view/view'
 
-/** Lookup maps by id for a board view. Unchanged entries keep their identity, so that cards do not re-render. */
+/** Maps for looking up a board's topics, people and notes by id. Unchanged objects are reused, to avoid re-renders. */
 export type BoardIndex = {
   topics: ReadonlyMap<Id, TopicView>
-  /** The participants, each with the display name that `displayNameAmong` gives them. */
+  /** The participants by id, with display names that tell a guest apart from a member of the same name. */
   people: ReadonlyMap<Id, PersonView>
   linesOf: ReadonlyMap<Id, readonly LineView[]>
 }
 
-/** Indexes a view. Reuses the parts of the last index that have not changed. */
+/** Builds the lookup maps for a board view. Reuses the maps of the `last` index whose data has not changed. */
 export function indexBoard(view: BoardView, last?: { view: BoardView; index: BoardIndex }): BoardIndex {
   const topics = last?.view.topics === view.topics ? last.index.topics : byId(view.topics)
   const people =

@@ -6,8 +6,8 @@ import type { GapTracker, LastSeen, SeenView } from './missed.ts'
 export type LastSeenPort = { who(): Id | undefined; boardId: Id; view(): BoardView }
 
 /**
- * Stores what the user last saw of a board in this tab, so that after a reload the page can show what they missed.
- * Phones discard hidden pages. Only ids and statuses are stored, no text.
+ * Stores what the user last saw of a board in this tab, so that after a reload the page can show what they missed. This
+ * matters on phones, which unload hidden pages. Only ids and statuses are stored, no text.
  */
 export function createLastSeenStore(gap: GapTracker, { boardId, who, view }: LastSeenPort) {
   const name = (): string => draftKey(who() ?? '', `seen ${boardId}`)
@@ -23,8 +23,8 @@ export function createLastSeenStore(gap: GapTracker, { boardId, who, view }: Las
 
   return {
     /**
-     * Restores what an earlier page load stored, and saves whenever the tab is hidden. Returns a function that stops
-     * it.
+     * Restores the last-seen state of an earlier page load, and saves it whenever the tab is hidden. Returns a function
+     * that stops saving.
      */
     start(): () => void {
       gap.resume(parseLastSeen(readTabDraft(name())))

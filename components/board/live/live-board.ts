@@ -20,7 +20,7 @@ import { watchTabVisibility } from './tab-visibility.ts'
 
 type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 
-/** A command without its id. */
+/** A command that has not been given its id yet. */
 export type CommandDraft = WithoutId<BoardCommand>
 
 /** What the server rendered: the board, the time, and the viewer. */
@@ -29,7 +29,7 @@ export type InitialBoardState = Snapshot & {
   now: number
   present: number
   viewer: Viewer
-  /** Use the public view even if someone is signed in. */
+  /** If true, the board shows the public view even if someone is signed in. */
   publicly?: true
 }
 
@@ -43,7 +43,9 @@ const noCookies = {
 const frameBatchMs = 8
 const settleDelayMs = 60
 
-/** Connects store, clock, outbox and stream. Nothing runs before `start`. */
+/**
+ * Creates the client of a live board from its store, clock, command queue and event stream. Nothing runs until `start`.
+ */
 export function createBoardLive(
   { boardId, now, present, viewer, view, me, publicly }: InitialBoardState,
   server: BoardServer = createApiServer(boardId, publicly === true),
@@ -65,8 +67,8 @@ export function createBoardLive(
     keys: () => viewerIdsOf(store.server().me, store.get().viewer).map((who) => `board ${boardId} ${who}`),
   })
 
-  // The stream resumes from this page's version and view kind, because the process that rendered the page may be ahead
-  // of the one that serves the stream.
+  // The stream must resume from the version and the kind of view that this page was rendered with, because the server
+  // process that rendered the page may be ahead of the one that serves the stream.
   const participant = me && { removedAt: me.removed ? now : null, attended: !view.notesWithheld }
   const initialViewKind = viewKind(view, { moderator: viewer.moderator, participant, checkedIn: false })
   const connection = createConnection({
@@ -94,8 +96,8 @@ export function createBoardLive(
   const membership = createMembership(server, store, () => connection.restart(true), clock.now)
 
   /**
-   * Makes a saved command show in the view. Normally the stream does that; without a live stream this fetches the
-   * board, and if the command made this client a participant it reconnects.
+   * Brings the view up to date after a command is saved, in case the event stream doesn't: it fetches the board if the
+   * stream is down, and reconnects if the command made this client a participant.
    */
   function catchUp({ version }: PendingCommand): void {
     const { view, me } = store.server()
@@ -104,7 +106,7 @@ export function createBoardLive(
     else if (store.get().connectionState !== 'live') void refresh()
   }
 
-  /** Fetches the whole board. Returns false if that fails; the stream then brings a snapshot later. */
+  /** Fetches the whole board. Returns false if that fails, in which case the event stream sends a snapshot later. */
   async function refresh(): Promise<boolean> {
     try {
       applyBoard(await server.read())
@@ -138,7 +140,9 @@ export function createBoardLive(
 
   let bufferedFrames: (() => void)[] = []
 
-  /** Buffers frames briefly, so that the frames of one change (the view, then `me`) are applied in one render. */
+  /**
+   * Buffers stream messages briefly, so that one change to the view and to the viewer's state causes only one render.
+   */
   function bufferFrame(name: FrameName, data: string): void {
     hasReachedServer = true
     gap.recordFrame()
@@ -153,7 +157,7 @@ export function createBoardLive(
       for (const read of frames) read()
     })
     const { version } = store.server().view
-    // The `me` frame may arrive in a later packet, so keep the optimistic update a little longer.
+    // The viewer's own state (the `me` frame) may arrive a moment later, so keep the optimistic update until then.
     if (outbox.list().length > 0) setTimeout(() => outbox.settle(version), settleDelayMs)
     void membership.join()
   }
@@ -172,11 +176,11 @@ export function createBoardLive(
         break
       case 'presence':
         store.setPresence(frame as Frames['presence'])
-        // `presence` is the last of a stream's initial frames, so the view is now up to date.
+        // `presence` is the last message that a new stream starts with, so the view is now up to date.
         gap.close(store.atTable())
         break
       case 'pulse':
-        // A stalled stream that recovers sends no initial frames, so a pulse also ends the gap.
+        // A stalled stream that recovers doesn't repeat its initial messages, so a heartbeat also ends the outage.
         gap.close(store.server().view)
         break
       case 'beat':
@@ -195,7 +199,7 @@ export function createBoardLive(
   const visibility = watchTabVisibility(boardId, { onVisible, onSleep: connection.sleep }, publicly)
 
   function onOnline(): void {
-    // A sleeping tab reconnects only when it becomes visible.
+    // A hidden tab that has closed its stream reconnects only when it becomes visible.
     if (store.get().connectionState !== 'asleep') connection.restart()
     outbox.retryNow()
   }
@@ -206,7 +210,9 @@ export function createBoardLive(
     return check({ ...view, phase: pendingPhase(store.get()) }, me, command, clock.now())
   }
 
-  /** Gives a draft its id. In a split room, `start-topic` also gets the table that the page shows. */
+  /**
+   * Turns a draft into a command by adding an id. If the room is split into tables, `start-topic` also gets the table.
+   */
   function commandOf(draft: CommandDraft): BoardCommand {
     const { table } = store.get()
     return { id: newId(), ...(draft.type === 'start-topic' && table && { table }), ...draft } as BoardCommand
@@ -219,7 +225,7 @@ export function createBoardLive(
     return outcome
   }
 
-  /** Runs a command optimistically. `place` names where a refusal is shown. */
+  /** Sends a command and applies it optimistically. `place` is the key of the UI element that shows any error. */
   function run(draft: CommandDraft, place: string): Promise<Outcome> {
     const command = commandOf(draft)
     const verdict = predictResult(command)
@@ -228,7 +234,7 @@ export function createBoardLive(
     const { code, message } = membership.handleRefusal(verdict.failure)
     if (code === 'not-admitted') {
       store.askToJoin(command.type)
-      // An anonymous topic sent right after joining would reveal its author, so it stays in its form.
+      // Retry the command after joining, unless it is an anonymous topic, whose timing would then reveal its author.
       whenJoined = 'anonymous' in draft ? null : () => void run(draft, place)
     }
     store.refuse(place, { code, message }, command)
@@ -246,18 +252,23 @@ export function createBoardLive(
     run,
     /** Whether the board would accept this command now. Used before asking the user to confirm it. */
     wouldAccept: (draft: CommandDraft): boolean => predictResult(commandOf(draft)).ok,
-    /** Reloads only the list of connected people. The rest of the response may be older than the stream's view. */
+    /**
+     * Reloads the list of connected people. It ignores the rest of the response, which may be older than the current
+     * view.
+     */
     refreshPresence: (): void =>
       void server.read().then(
         ({ here }) => store.setHere(here),
         () => undefined,
       ),
     /**
-     * Call when a member starts typing. Joins them now, so that a fresh join can't reveal an anonymous topic's author.
+     * Call this when a member starts typing. It joins them to the board now, because joining just before posting an
+     * anonymous topic would reveal its author.
      */
     joinOnTyping: (): void => void membership.join(true),
     /**
-     * Joins again, which turns an early arrival or onlooker into a full participant. The stream then sends the notes.
+     * Repeats the join request, so that someone who came early or only watched counts as taking part. The stream then
+     * sends them the private notes.
      */
     takePart: (name: string): Promise<Outcome> =>
       server.join({ id: newId(), name, ...(store.get().viewer.member && { member: true as const }) }),

@@ -3,7 +3,9 @@ import type { ActView } from '#lib/board/view/acts'
 import type { BoardIndex } from './index.ts'
 import { bidiIsolate } from './texts.ts'
 
-/** The text for each kind of log entry. It follows the actor's name, and `…` stands for the target topic or person. */
+/**
+ * The text for each kind of log entry. It is shown after the actor's name, with `…` replaced by the topic or person.
+ */
 const logTemplates = {
   'phase-collecting': 'went back to collecting topics',
   'phase-voting': 'started voting',

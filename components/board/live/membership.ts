@@ -15,10 +15,10 @@ const justJoined = {
 
 const signedOut = { code: 'signed-out', message: 'You’re signed out. Sign in and try again.' }
 
-/** How long before its start an event counts as on, because people arrive early. */
+/** An event counts as in progress from this long before its start, because people arrive early. */
 const earlyMs = 15 * 60_000
 
-/** A margin for clock error, so that the request does not arrive before the start time by the server's clock. */
+/** A margin for clock error, so that the join request does not reach the server before the event has started. */
 const clockSlackMs = 2_000
 
 function isEventOn(meeting: Meeting | null, now: number, beforeMs = earlyMs): boolean {
@@ -46,8 +46,8 @@ export function createMembership(
   }
 
   /**
-   * Adds this member to the list of people once the event has started. Under the Chatham House Rule, the list omits a
-   * member who has only proposed a topic.
+   * Adds this member to the list of people once the event has started. This is needed under the Chatham House Rule,
+   * where the list omits a member who has only proposed a topic.
    */
   async function showOnList(): Promise<void> {
     const { view, me, meeting } = store.get()
@@ -61,9 +61,9 @@ export function createMembership(
   }
 
   /**
-   * Joins a member who has the board open during the event, and a moderator at any time. Other members join when they
-   * start typing (`writing`), well before they send: a new participant next to a new anonymous topic would reveal its
-   * author. Neither way of joining counts as taking part.
+   * Joins a signed-in member to the board: a moderator at any time, and others if they have the board open during the
+   * event. At other times, members join when they start typing (`writing`), because joining just before posting an
+   * anonymous topic would reveal its author. An automatic join does not count as taking part.
    */
   async function join(writing = false): Promise<void> {
     const { view, viewer, joined, me, meeting } = store.get()
@@ -76,7 +76,7 @@ export function createMembership(
     if (!writing && (view.stage === 'closed' || waits)) return
     joining = true
     const outcome = await server.join({ id: newId(), name, member: true, watching: true })
-    // On success the stream sends the `me` frame. After a failure, the next frame or keystroke tries again.
+    // On success, the stream sends the new participant. After a failure, the next stream message or keystroke retries.
     if (outcome.ok) return
     joining = false
     if (!writing || outcome.refusal.code !== 'unreachable') joinsLeft -= 1
@@ -85,7 +85,9 @@ export function createMembership(
 
   return {
     join,
-    /** Returns the refusal to show. Also signs out if it means that the session ended, and joins on `join-first`. */
+    /**
+     * Returns the error to show for a refused command. Signs out if the session has ended, and joins on `join-first`.
+     */
     handleRefusal({ code, message, fields }: Refusal): Refusal {
       if (isSessionEnded({ code, message })) endSession()
       if (code === justJoined.code) {
@@ -95,7 +97,9 @@ export function createMembership(
       const away = store.get().signedOut && sessionEndedCodes.has(code)
       return away ? signedOut : { code, message, ...(fields && { fields }) }
     },
-    /** Stores the `me` frame. If a member's `me` turns null, they were signed out while this page was disconnected. */
+    /**
+     * Stores the viewer's own state from the stream. If a member's turns null, they were signed out while disconnected.
+     */
     takeMe(me: Me | null): void {
       const before = store.server().me
       if (before && !before.guest && !me) store.signOut()

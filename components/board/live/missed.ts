@@ -12,7 +12,7 @@ const maxLines = 3
 export type SeenView = Pick<BoardView, 'phase' | 'cancelled'> & {
   topics: readonly (Pick<TopicView, 'id' | 'status'> & { merged?: readonly { id: Id }[] })[]
   lines: readonly { id: Id }[]
-  /** Missing in data that older releases stored. */
+  /** The moderator log entries. They are missing in data that older releases stored. */
   acts?: readonly Pick<ActView, 'id' | 'kind'>[]
 }
 
@@ -22,7 +22,10 @@ export type LastSeen = { view: SeenView; at: number }
 /** One line of "While you were away". It is shown as long as `isStillTrue` returns true. */
 export type MissedLine = { text: string; isStillTrue(view: BoardView, me: Me | null): boolean }
 
-/** Summarizes what happened between two views in up to three lines, most important first. All expire with the phase. */
+/**
+ * The lines of "While you were away": up to three changes between two views, most important first. They are no longer
+ * shown once the phase changes.
+ */
 export function missedBetween(before: SeenView, after: BoardView): MissedLine[] {
   const lines = [phaseLine, resetLine, topicLine, notesLine, proposedLine].flatMap((line) => line(before, after) ?? [])
   return lines.slice(0, maxLines).map(({ text, isStillTrue }) => ({
@@ -88,7 +91,10 @@ function topicsAsSubject(topics: readonly TopicView[]): string {
 
 const quoted = ({ title }: TopicView) => `“${bidiIsolate(title)}”`
 
-/** The line about new notes. Counts decisions, actions and takeaways by kind or, if there are none, the other notes. */
+/**
+ * The sentence about new notes. It counts decisions, actions and takeaways, or all new notes if there are none of
+ * those.
+ */
 function notesLine(before: SeenView, after: BoardView): MissedLine | null {
   const known = new Set(before.lines.map(({ id }) => id))
   const added = after.lines.filter(({ id }) => !known.has(id))
@@ -113,7 +119,7 @@ function proposedLine(before: SeenView, after: BoardView): MissedLine | null {
 
 type Item = { id: Id; hidden?: true }
 
-/** Whether none of these topics or notes has been removed or hidden since. */
+/** Whether none of the `mentioned` topics or notes has since been removed, hidden or unhidden. */
 function allShown(mentioned: readonly Item[], now: readonly Item[]): boolean {
   const hiddenNow = new Map(now.map(({ id, hidden }) => [id, hidden === true]))
   return mentioned.every(({ id, hidden = false }) => hiddenNow.get(id) === hidden)
@@ -121,33 +127,36 @@ function allShown(mentioned: readonly Item[], now: readonly Item[]): boolean {
 
 export type GapTracker = ReturnType<typeof createGapTracker>
 
-/** Notices gaps in the stream, also after the machine slept, and reports what happened meanwhile. */
+/** Tracks the periods in which the stream was disconnected or the device slept, and reports what the user missed. */
 export function createGapTracker(onMissed: (lines: MissedLine[]) => void, now: () => number = Date.now) {
   let lastFrameAt = now()
   let lastSeen: LastSeen | null = null
   return {
-    /** Continues an absence that began when the user left an earlier page in this tab. */
+    /**
+     * Sets the last-seen state that an earlier page load in this tab stored, so that the time since counts as an
+     * absence.
+     */
     resume(earlier: LastSeen | null): void {
       lastSeen ??= earlier
     },
     /** Returns the state to store if the user leaves the page now. */
     seen: (view: BoardView): LastSeen => lastSeen ?? { view, at: now() },
-    /** Starts a gap. Call when the connection is lost. */
+    /** Records the start of a disconnected period. Call it when the connection is lost. */
     open(view: BoardView): void {
       lastSeen ??= { view, at: lastFrameAt }
     },
-    /** Records that a frame has arrived. */
+    /** Records the time of the latest stream message, which is when a disconnection is assumed to have started. */
     recordFrame(): void {
       if (!lastSeen) lastFrameAt = now()
     },
-    /** Ends the gap and reports what was missed. Call when the view is up to date again. */
+    /** Ends the disconnected period and reports what the user missed. Call it when the view is up to date again. */
     close(view: BoardView): void {
       const gap = lastSeen
       lastSeen = null
       const away = gap ? now() - gap.at : 0
       lastFrameAt = now()
       const lines = gap && away >= minAbsenceMs ? missedBetween(gap.view, view) : []
-      // A gap in which nothing happened must not clear the unread lines of an earlier gap.
+      // Report nothing if nothing was missed, so that the unread notice about an earlier disconnection stays.
       if (lines.length > 0) onMissed(lines)
     },
   }

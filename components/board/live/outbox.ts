@@ -34,8 +34,8 @@ export type OutboxPort = {
   /** Storage that survives a reload. */
   storage: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> | null
   /**
-   * The storage keys for this board and user. All are read, but only the first is written. Empty for anonymous clients,
-   * which store nothing.
+   * The storage keys for this board and user. All are read, but only the first is written. The list is empty for
+   * anonymous clients, which store nothing.
    */
   keys(): readonly string[]
 }
@@ -79,7 +79,7 @@ export function createOutbox(port: OutboxPort) {
 
   function refuse(item: PendingCommand, refusal: Refusal): void {
     set(pending.filter((other) => other.command.id !== item.command.id))
-    // A command restored after a reload shows its refusal at the top of the board, as its own place may be gone.
+    // The UI element that sent a command before a reload may be gone, so show its error at the top of the board.
     port.onRefused(waiting.has(item.command.id) ? item : { ...item, place: 'board' }, refusal)
     finish(item, { ok: false, refusal })
   }

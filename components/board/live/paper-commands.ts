@@ -2,7 +2,7 @@ import type { Id } from '#lib/board/model/state'
 import type { BoardView } from '#lib/board/view/view'
 import type { CommandDraft } from './live-board.ts'
 
-/** Number of paper voters, and their votes by topic. */
+/** The number of people who vote on paper, and their votes by topic id. */
 export type PaperCount = { voters: number; votes: ReadonlyMap<Id, number> }
 
 type PaperCommand = Extract<CommandDraft, { type: 'set-paper-voters' | 'set-paper-votes' }>
@@ -14,8 +14,8 @@ export function paperCountOf({ paperVoters, topics }: Pick<BoardView, 'paperVote
 }
 
 /**
- * The commands for a submitted paper votes form. Compares with the current board, which may have changed since the form
- * was opened.
+ * The commands that save a submitted paper votes form. The form's values are compared with the current board, which may
+ * have changed since the form was opened.
  */
 export function paperCommandsFromForm(
   board: Pick<BoardView, 'paperVoters' | 'topics'>,
@@ -31,8 +31,8 @@ export function paperCommandsFromForm(
 }
 
 /**
- * The commands that change the count `from` into `to`. They are ordered so that no step has more votes than its voters
- * may cast: add voters first, then lower votes, then raise votes, and remove voters last.
+ * The commands that change the paper votes from the state `from` to the state `to`. They are ordered so that the votes
+ * never exceed what the voters may cast: add voters first, then lower votes, then raise votes, and remove voters last.
  */
 export function paperCommandsBetween(from: PaperCount, to: PaperCount): PaperCommand[] {
   const voters: PaperCommand[] = from.voters === to.voters ? [] : [{ type: 'set-paper-voters', count: to.voters }]

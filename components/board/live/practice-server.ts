@@ -45,7 +45,7 @@ export function createPracticeServer(first: Board): BoardServer {
     return decided
   }
 
-  /** Sets a timer for the next due command. Timers may fire a little early, so it may be set again. */
+  /** Schedules the next automatic command, such as "time's up". If the timeout fires too early, it is set again. */
   function scheduleDueCommand(): void {
     clearTimeout(due)
     const next = nextTimer(board)

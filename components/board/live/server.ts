@@ -18,7 +18,10 @@ export type BoardServer = {
   practice: boolean
 }
 
-/** The site's API. `publicly` asks for the public view even if someone is signed in. */
+/**
+ * The board backend that calls the site's API. With `publicly`, it streams the public view even if someone is signed
+ * in.
+ */
 export function createApiServer(boardId: Id, publicly: boolean): BoardServer {
   const as = publicly ? 'public' : undefined
   return {

@@ -23,7 +23,7 @@ import type { PendingCommand, Refusal } from './outbox.ts'
  */
 export type Viewer = {
   member: { id: Id; name: string } | null
-  /** The name of a visitor who used an invitation in this browser to save a seat. */
+  /** The name of a visitor who RSVPed through an invitation in this browser. */
   invitedName?: string | undefined
   moderator: boolean
   going: boolean
@@ -35,11 +35,11 @@ export type Viewer = {
 
 /** What the page shows: the server's view with pending commands applied, and the state of the connection. */
 export type BoardState = {
-  /** The board view. In a split room, it is the view for the viewer's table. */
+  /** The board's data. If the room is split into tables, it is narrowed to the viewer's table. */
   view: BoardView
-  /** The table that the viewer chose, or that a wall shows. Null if there is none, or if the room is not split. */
+  /** The viewer's table, or the one that a projector shows. Null if none is chosen, or if the room is not split. */
   table: number | null
-  /** The table that the viewer has chosen to run, which shows them its timer controls. */
+  /** The table for which the viewer pressed "Run this table", and so sees the timer controls. */
   runsTable: number | null
   /** The viewer's private state, such as their votes. For a member who has not joined yet, it is a placeholder. */
   me: Me | null
@@ -56,7 +56,7 @@ export type BoardState = {
   connectionState: ConnectionState
   /** Number of participants with the board open. */
   present: number
-  /** The ids of those participants as of the last refresh. Null before the first refresh. */
+  /** The ids of the participants who had the board open at the last presence refresh. Null before the first refresh. */
   here: readonly Id[] | null
   /** `away` is true once no moderator has been connected for a minute, and `longAway` after three minutes. */
   away: boolean
@@ -72,7 +72,7 @@ export type BoardState = {
   /** `joinAsked` counts the commands refused because the viewer must join first. `joinFor` is the latest one's type. */
   joinAsked: number
   joinFor: BoardCommand['type'] | null
-  /** The topic that this page has just added. Null once its confirmation is no longer shown. */
+  /** The id of the topic that the viewer has just added, while its confirmation toast is shown. Otherwise null. */
   added: Id | null
 }
 
@@ -88,7 +88,7 @@ export type Snapshot = { view: BoardView; me: Me | null; present: number }
 /**
  * Creates the client-side store that holds the `BoardState`.
  * @param now - returns the server's time, for optimistic updates
- * @param fixedTable - the table that a wall shows, regardless of who is signed in on it
+ * @param fixedTable - the table that a projector shows, regardless of who is signed in on it
  */
 export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: () => number, fixedTable?: number) {
   let viewer = initialViewer
@@ -131,7 +131,9 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     added: null,
   }
 
-  /** For each place, the refused command and the refusal code last predicted for it (null if it would be accepted). */
+  /**
+   * For each UI element with an error: its refused command, and the error code last predicted for it (null if none).
+   */
   const refused = new Map<string, { command: BoardCommand; verdict: string | null }>()
 
   let batchDepth = 0
@@ -182,7 +184,8 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       const about = refused.get(place)
       if (!about) return false
       const verdict = predictRefusalCode(about.command, shown)
-      // The change that caused the refusal may reach this page a moment later, so an unchanged prediction also counts.
+      // The change that caused the refusal may not have reached this page yet, so keep the error while the prediction
+      // is unchanged.
       const stillApplies = verdict === code || verdict === about.verdict
       about.verdict = verdict
       return !stillApplies
@@ -232,7 +235,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       server = { ...server, me }
       recompute(text === null ? {} : { news: announcement(text, 'own') })
     },
-    /** Ends the session: drops everything that only a member or moderator may have. */
+    /** Handles a sign-out: deletes the drafts, and treats the viewer as a visitor from now on. */
     signOut(): void {
       if (!viewer.member) return
       deleteAllDrafts()
@@ -265,7 +268,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       const texts = missed.map(({ text }) => text).join(' ')
       set({ missed, ...(texts && { news: announcement(`While you were away: ${texts}`) }) })
     },
-    /** Announces to screen readers. */
+    /** Announces a text to screen readers. */
     announce: (text: string, kind: AnnouncementKind = 'own'): void => set({ news: announcement(text, kind) }),
     /** Shows and announces a refusal. If `command` is given, the refusal is cleared once it no longer applies. */
     refuse(place: string, refusal: Refusal, command?: BoardCommand): void {
@@ -279,7 +282,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       const { [place]: _gone, ...refusals } = state.refusals
       set({ refusals })
     },
-    /** Moves a refusal to the top of the board, for when its own place (a dialog) has closed. */
+    /** Moves an error message to the top of the board. Used when the dialog that would show it has closed. */
     moveRefusalToBoard(place: string): void {
       const { [place]: refusal, ...refusals } = state.refusals
       if (refusal) set({ refusals: { ...refusals, board: refusal } })
@@ -292,7 +295,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
   }
 }
 
-/** A placeholder `Me` for a member who has not joined yet. Null for a visitor, or if the board would refuse them. */
+/** Default participant state for a member who has not joined yet. Null for a visitor, or if the member may not join. */
 function placeholderMe(view: BoardView, viewer: Viewer): Me | null {
   const { member, moderator } = viewer
   if (!member || checkAdmission(view, false, viewer) !== null) return null

@@ -7,14 +7,15 @@ const hiddenTabTimeoutMs = 60_000
 /** `onVisible` runs when the tab becomes visible, and `onSleep` when a hidden tab should close its stream. */
 export type TabVisibilityCallbacks = { onVisible(): void; onSleep(): void }
 
-/** A message between tabs: this board, or its wall, became visible (`front` is true) or hidden. */
+/** A message between tabs: a board or its projector view (`wall`) became visible (`front` is true) or hidden. */
 type TabMessage = { boardId: Id; wall: boolean; front: boolean }
 
 /**
- * Decides when a hidden tab closes its stream. Over HTTP/1.1 all tabs of a browser share six connections to a site, so a
- * hidden tab closes its stream after a while, or at once when another board becomes visible. A tab opened in the background
- * opens none. Two kinds of hidden tabs keep their stream: those with sounds or notifications on, unless the same board is
- * visible elsewhere; and the board behind its own wall screen, because the wall screen does not count as present.
+ * Decides when a hidden tab closes its event stream, since over HTTP/1.1 all tabs share six connections to a site. A
+ * hidden tab closes it after a minute, or at once when another board becomes visible. A tab opened in the background
+ * opens no stream. A hidden tab stays connected in two cases:
+ * - Its sounds or notifications are on, and the same board is not visible in another tab.
+ * - Its projector view is visible in another tab, because that view does not count the user as present.
  */
 export function watchTabVisibility(boardId: Id, { onVisible, onSleep }: TabVisibilityCallbacks, wall = false) {
   let timer: ReturnType<typeof setTimeout> | undefined

@@ -57,7 +57,7 @@ export function assignedText(owner: string | undefined, due: string | undefined)
   return [owner && bidiIsolate(owner), due && `due ${formatShortDay(new Date(due), 'UTC')}`].filter(Boolean).join(', ')
 }
 
-/** The kind and trimmed text to send for a typed line. A note that is just a URL becomes a link. */
+/** The kind and trimmed text to send for a typed note. A note that is just a URL gets the kind "link". */
 export function lineToSend(kind: LineKind, typed: string): Pick<LineView, 'kind' | 'text'> {
   const text = typed.trim()
   return { kind: kind === 'note' && asWebUrl(text) ? 'link' : kind, text }

@@ -22,7 +22,7 @@ export function thumbVotePrompt(view: Pick<BoardView, 'current' | 'settings'>): 
   return `Vote on another ${lengthText(nextExtensionSeconds(view))}.`
 }
 
-/** The sentence that explains how thumbs are counted. From the last extension on, one thumb down ends the topic. */
+/** The sentence on how a thumb vote is decided. From a topic's last configured extension on, one thumb down ends it. */
 export function thumbRuleText(view: Pick<BoardView, 'current' | 'settings'>): string {
   return (view.current?.timebox.number ?? 1) >= view.settings.ladder.length
     ? 'From here on, one thumb down moves us on.'
@@ -34,7 +34,7 @@ export function deciderName({ tables }: Pick<BoardView, 'tables'>): string {
   return tables ? 'table' : 'moderator'
 }
 
-/** Outcome of a thumb vote: "Another 3 minutes", "Next topic". */
+/** The text for a thumb vote's outcome, such as "Another 3 minutes" or "Next topic". */
 export function outcomeText(
   outcome: Outcome,
   view: Pick<BoardView, 'current' | 'settings' | 'topics' | 'tables'>,
@@ -49,7 +49,7 @@ export function outcomeText(
   }
 }
 
-/** What happens after a closed thumb vote. If its countdown was stopped, the moderator decides. */
+/** The text for a closed thumb vote: its outcome, or "The moderator decides" if the countdown to it was stopped. */
 export function resultText(
   { outcome, actsAt }: Pick<RoundView, 'outcome' | 'actsAt'>,
   view: Pick<BoardView, 'current' | 'settings' | 'topics' | 'tables'>,
@@ -58,7 +58,7 @@ export function resultText(
   return outcome === null || stopped ? `The ${deciderName(view)} decides` : outcomeText(outcome, view)
 }
 
-/** Length of the next extension. */
+/** The length of the current topic's next time extension, in seconds. */
 export function nextExtensionSeconds({ current, settings }: Pick<BoardView, 'current' | 'settings'>): number {
   return timeboxSeconds(settings.ladder, (current?.timebox.number ?? 0) + 1)
 }

@@ -2,7 +2,7 @@
 
 import { startTransition, useEffect, useState } from 'react'
 
-/** False until a transition after hydration. Use it to defer rendering content that is below the fold. */
+/** Returns false at first, and true in a low-priority render after mounting. Use it to defer content below the fold. */
 export function useAfterHydration(): boolean {
   const [opened, open] = useState(false)
   useEffect(() => startTransition(() => open(true)), [])

@@ -5,5 +5,5 @@ import { createContext } from 'react'
 /** The query string that makes the server render all topics. */
 export const allTopicsQuery = '?all=1'
 
-/** Whether the page was requested with all topics, for clients without JavaScript. */
+/** Whether the URL asks the server to render all topics, which clients without JavaScript need. */
 export const AllTopicsContext = createContext(false)

@@ -15,12 +15,12 @@ export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
   const open = useCallback(
     (dialog: DialogKind) => {
       const asked = dialog.kind === 'confirm' ? dialog.choices[0]?.command : undefined
-      // The command would be refused, so show the reason instead of asking for confirmation.
+      // If the command would be refused, run it at once to show the reason, instead of asking for confirmation.
       if (dialog.kind === 'confirm' && asked && !takes(asked)) {
         void run(asked, dialog.askedAt ?? dialog.place)
         return
       }
-      // If a dialog opens another one, the focus returns to the opener of the first.
+      // If a dialog opens another one, keep the element that opened the first, so that the focus returns to it.
       const from = document.activeElement
       if (!from?.closest('dialog')) opener.current = from
       import('#components/board/dialogs/dialog.tsx').then(

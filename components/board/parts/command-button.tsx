@@ -7,7 +7,7 @@ import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
 
-/** Whether a command sent from this place on the page is still unsaved. `matches` narrows which commands count. */
+/** Whether a command sent by the UI element with the key `place` is still unsaved. `matches` filters the commands. */
 export function useBusy(place: string, matches: (command: BoardCommand) => boolean = () => true): boolean {
   return useBoard((state) =>
     state.pending.some((item) => item.place === place && item.state !== 'saved' && matches(item.command)),
@@ -42,7 +42,7 @@ export function CommandButton({
   'onClick'
 >): ReactNode {
   const { run } = useBoardLive()
-  // A toggle button switches to its opposite command at once, but must stay busy until the pressed one is saved.
+  // A toggle's `command` prop flips right after a click. Remember the clicked command, to stay busy until it is saved.
   const [pressed, press] = useState<CommandDraft | null>(null)
   const busy = useBusy(
     place,

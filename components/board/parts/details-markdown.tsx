@@ -4,10 +4,10 @@ import { type ComponentProps, type ReactNode, useMemo } from 'react'
 import { Markdown, MarkdownLink } from '#components/ui/markdown.tsx'
 import { renderMarkdown } from '#lib/markdown/render'
 
-/** Headings in details are shifted down by this many levels, because card titles are level 3. */
+/** Headings in a topic's details are lowered by this many levels, because the topic's title is a level 3 heading. */
 const headingShift = 3
 
-/** A topic's details as Markdown, parsed in the browser because they come with the live state (rule 11). */
+/** Renders a topic's details as sanitized Markdown (rule 11). They arrive as live data, so the browser parses them. */
 export default function DetailsMarkdown({ details, plain }: { details: string; plain: ReactNode }): ReactNode {
   const rendered = useMemo(() => renderMarkdown(details), [details])
   if (!rendered.ok) return plain

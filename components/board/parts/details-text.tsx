@@ -12,7 +12,9 @@ type Props = { details: string; plain: ReactNode }
 const plainTextFallback = { default: ({ plain }: Props): ReactNode => plain }
 const LazyMarkdown = lazy(() => import('./details-markdown.tsx').catch(() => plainTextFallback))
 
-/** A topic's details. Markdown is rendered after hydration by a lazily loaded parser, unless they are `folded`. */
+/**
+ * Shows a topic's details as plain text at first, and as Markdown once the parser has loaded, unless they are `folded`.
+ */
 export function DetailsText({ details, folded = false }: { details: string; folded?: boolean }): ReactNode {
   if (!details) return null
   const plain = (

@@ -23,7 +23,7 @@ export type DialogKind =
       title: string
       text: string
       choices: { yes: string; command: CommandDraft }[]
-      /** Where a refusal is shown. If the command is refused before the dialog opens, `askedAt` is used instead. */
+      /** The key of the UI element that shows any error. `askedAt` replaces it for an error before the dialog opens. */
       place: string
       askedAt?: string
     }
@@ -37,7 +37,9 @@ export function useDialog(): (dialog: DialogKind) => void {
 
 export const LiveRegionHostContext = createContext<Element | null>(null)
 
-/** The element in the open dialog that hosts the live region, as everything outside is inert. Null if none is open. */
+/**
+ * The element in the open dialog for screen reader announcements, as the page behind is inert. Null if none is open.
+ */
 export function useLiveRegionHost(): Element | null {
   return use(LiveRegionHostContext)
 }

@@ -16,7 +16,7 @@ export function HideButton({
   what: Hideable
   targetId: Id
   hidden: boolean
-  /** Names the target in the accessible label. */
+  /** The title, text or name of what is hidden, used in the button's accessible label. */
   name: string
   place: string
 }): ReactNode {

@@ -11,8 +11,8 @@ const unreachable = {
 
 /**
  * Creates a hook that lazily loads a module that only some viewers need. The hook returns the module while it is
- * `needed` and loaded, else null. Server rendering and hydration suspend until it loads. Later renders don't wait for
- * it, and a failed download is retried whenever the connection state changes.
+ * `needed` and loaded, else null. Server rendering and hydration suspend until the module has loaded, but later renders
+ * don't wait. A failed download is retried whenever the connection state changes.
  */
 export function createLazyModuleHook<Code extends object>(
   download: () => Promise<Code>,

@@ -12,7 +12,7 @@ export function MoreMenu({ name, children }: { name: string; children: ReactNode
   const menu = useRef<HTMLDivElement>(null)
   const button = useRef<HTMLButtonElement>(null)
   const [open, setOpen] = useState(false)
-  // Null until the menu is first opened. Its items are not rendered before, as a board may have hundreds of menus.
+  // `side` is null until the menu is first opened. The items render only then, as a board may have hundreds of menus.
   const [side, setSide] = useState<'above' | 'below' | null>(null)
 
   useEffect(() => {
@@ -52,7 +52,7 @@ export function MoreMenu({ name, children }: { name: string; children: ReactNode
         <div
           className={`popup more-acts ${side}`}
           hidden={!open}
-          // Safari doesn't focus a pressed button. Without this, the focus would leave the menu and close it.
+          // Safari doesn't focus a pressed button. Without `tabIndex`, the focus would leave the menu and so close it.
           tabIndex={-1}
           onClickCapture={closeOnAction}
         >

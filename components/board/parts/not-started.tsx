@@ -4,8 +4,8 @@ import type { ReactNode } from 'react'
 import { useAfterHydration } from '#components/board/live/use-after-hydration.ts'
 
 /**
- * A notice for when the board's scripts don't run. Hydration removes it; until then not-started.css decides when it
- * shows.
+ * A notice that the board's JavaScript has not started. Hydration removes it. Until then, not-started.css controls when
+ * it becomes visible.
  */
 export function ScriptsNotStartedNotice(): ReactNode {
   if (useAfterHydration()) return null

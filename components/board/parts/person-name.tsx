@@ -30,7 +30,7 @@ export function PersonName({ person, marksGuests = false }: { person: PersonView
   )
 }
 
-/** "You" or "Away" beside a name. "Away" is shown only in `fresh` lists, which have just reloaded who is connected. */
+/** Shows "You" or "Away" beside a name. Pass `fresh={false}` to omit "Away" where the presence data may be outdated. */
 export function PersonStatus({ id, fresh = true }: { id: Id; fresh?: boolean }): ReactNode {
   const mine = useBoard(({ me }) => me?.id === id)
   const away = useBoard(({ here }) => fresh && here?.includes(id) === false)

@@ -8,7 +8,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { useLiveRegionHost } from './dialog-context.ts'
 
-/** Shows why the last command sent from this place on the page was refused. The live region announces it. */
+/** Shows why the last command from the UI element with the key `place` was refused. `LiveRegion` announces the text. */
 export function RefusalMessage({ place, id }: { place: string; id?: string }): ReactNode {
   const refusal = useBoard((state) => state.refusals[place])
   if (!refusal) return null
@@ -20,7 +20,7 @@ export function RefusalMessage({ place, id }: { place: string; id?: string }): R
   )
 }
 
-/** The board's only live region. Moves into an open dialog, because everything outside is inert. */
+/** The board's only ARIA live region. It moves into an open dialog, because the page behind the dialog is inert. */
 export function LiveRegion(): ReactNode {
   const { store } = useBoardLive()
   const place = useLiveRegionHost()

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { viewerIdsOf } from '#components/board/live/store.ts'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 
-/** Stored value of a checked checkbox. */
+/** The value that a draft stores for a checked checkbox. */
 export const checkedDraftValue = 'on'
 
 /**

@@ -3,8 +3,9 @@
 import { type RefObject, useEffect } from 'react'
 
 /**
- * Keeps the focused note field at the same screen position while notes, hands or notices appear above it. Safari has no
- * scroll anchoring, and other browsers may anchor to another element, so lines.css turns theirs off meanwhile.
+ * Keeps the focused note field at the same screen position while notes, raised hands or notices appear above it. Safari
+ * has no scroll anchoring, and other browsers may anchor to the wrong element, so lines.css turns native anchoring off
+ * while the field has the focus.
  */
 export function useNoteFieldScrollAnchor(board: RefObject<HTMLElement | null>): void {
   useEffect(() => {

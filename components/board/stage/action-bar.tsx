@@ -11,7 +11,7 @@ import { NoteButton } from './notes.tsx'
 import { ThumbBar } from './thumb-bar.tsx'
 
 /**
- * The viewer's main buttons during a topic: below the cup, or at the bottom of a phone's screen. The bottom row never
+ * The viewer's main buttons during a topic: below the timer, or at the bottom of a phone's screen. The bottom row never
  * changes. New buttons appear in a row above it, so that no one taps them by accident.
  */
 export function DiscussionActionBar({ current }: { current: Current }): ReactNode {

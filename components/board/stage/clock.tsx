@@ -11,8 +11,8 @@ import { SoundButton } from './sound-button.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
 /**
- * The coffee cup graphic shown while people propose and vote. It has the moderator's timer, if any, and one dot per
- * person, filled once they're done voting.
+ * The coffee cup graphic shown while people propose and vote. It shows the moderator's timer, if any, and one dot per
+ * person, which is filled once they're done voting.
  */
 export function PhaseCup(): ReactNode {
   const clock = useBoard((state) => state.view.clock)
@@ -43,7 +43,7 @@ export function PhaseCup(): ReactNode {
 
 const asTimebox = ({ endsAt }: PhaseClock) => ({ id: '', number: 1, lengthMs: 0, endsAt, leftMs: null })
 
-/** The cup without a timer: a dot per person, filled once they're done voting. */
+/** The coffee cup graphic without a timer. It has one dot per person, which is filled once they're done voting. */
 export function VotingProgressCup({
   people,
   done,
@@ -65,7 +65,7 @@ export function VotingProgressCup({
   )
 }
 
-/** The cup with the timer for proposing or voting. Callers must pass the timer's id as the React `key`. */
+/** The timer for proposing or voting, drawn as a coffee cup. Callers must pass the timer's id as the React `key`. */
 export function PhaseTimerCup({
   clock,
   people,

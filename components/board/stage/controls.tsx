@@ -22,7 +22,7 @@ function useTimeIsUp({ timebox }: Current): boolean {
   return useSecondsLeft(timebox) === 0 && timebox.endsAt !== null
 }
 
-/** The Next speaker, Pause and Next topic buttons. They stay in place when time is up; `DecisionButtons` go above. */
+/** The Next speaker, Pause and Next topic buttons. When time is up, more buttons appear above, so these don't move. */
 export function MainButtons({ current }: { current: Current }): ReactNode {
   const next = useBoard((state) => moveOnLabel(state.view))
   const over = useTimeIsUp(current)
@@ -53,7 +53,7 @@ export function MainButtons({ current }: { current: Current }): ReactNode {
   )
 }
 
-/** Buttons to add time or stop the countdown, without waiting for the thumb vote or against its result. */
+/** Buttons that overrule the thumb vote: add time now, or stop the countdown until the vote's result takes effect. */
 function DecisionButtons({ current }: { current: Current }): ReactNode {
   const more = useBoard((state) => nextExtensionSeconds(state.view))
   const actsAt = useBoard(({ view }) => (view.round?.id === current.roundId ? view.round?.actsAt : null) ?? null)
@@ -101,7 +101,7 @@ function NextSpeaker({ topicId }: { topicId: Id }): ReactNode {
   )
 }
 
-/** Reloads who is connected when hands or people change, so that the moderator doesn't call on someone who has left. */
+/** Reloads who is connected when raised hands or people change, so that no one who has left is called on. */
 function usePresenceRefresh(): void {
   const { refreshPresence: lookAround } = useBoardLive()
   const present = useBoard((state) => state.present)
@@ -112,7 +112,7 @@ function usePresenceRefresh(): void {
   }, [hands, present, lookAround])
 }
 
-/** The less frequently used buttons during a topic. */
+/** The less frequently used buttons during a topic, such as "+1 min", "Start thumb vote" and "Park". */
 export function MoreButtons({ current }: { current: Current }): ReactNode {
   const over = useTimeIsUp(current)
   const { topicId } = current
@@ -187,7 +187,7 @@ export function RaisedHandButtons({ topicId, person }: { topicId: Id; person: Pe
   )
 }
 
-/** The Start and Undo buttons shown between topics. Start is in the position that Pause takes during a topic. */
+/** The Start and Undo buttons shown between topics. Start is placed where the Pause button is during a topic. */
 export function StartButtons({ topicId }: { topicId: Id | undefined }): ReactNode {
   const seconds = useBoard((state) => state.view.settings.ladder[0] ?? 300)
   const place = 'start next'

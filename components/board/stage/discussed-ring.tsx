@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { TopicTimeRing } from '#components/ui/topic-time-ring.tsx'
 
-/** The discussed topics as a ring, each with the time that it took. */
+/** A ring chart of the time spent on each discussed topic. */
 export function DiscussedRing({ event }: { event: { startsAt: string; endsAt: string } }): ReactNode {
   const discussed = useBoard((state) => state.view.topics.filter(({ status }) => status === 'discussed'), sameItems)
   if (discussed.length === 0) return null

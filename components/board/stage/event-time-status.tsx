@@ -24,7 +24,8 @@ export function PhaseAndTime({ event }: Parameters<typeof EventTimeStatus>[0]): 
 }
 
 /**
- * Shows "Starts 6:00 PM" on the day, then "Ends 7:00 PM · 33 min left". Uses the server's clock and the event's zone.
+ * Shows "Starts 6:00 PM" in the 12 hours before the event, then "Ends 7:00 PM · 33 min left". Uses the server's clock
+ * and the event's time zone.
  */
 export function EventTimeStatus({ event }: { event: MeetingEnd & { startsAt: string } }): ReactNode {
   const now = useCurrentMinute()

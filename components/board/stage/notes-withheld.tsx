@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { meetingHasEnded } from '#lib/board/model/state'
 
-/** Shown instead of private notes to an onlooker, with a button to join the discussion and so read them. */
+/** Replaces private notes for someone who has not taken part. Its button joins the discussion, which reveals them. */
 export function NotesWithheld(): ReactNode {
   const { takePart, clock } = useBoardLive()
   const name = useBoard(({ me }) => (me && !me.removed ? me.name : null))

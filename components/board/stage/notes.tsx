@@ -11,9 +11,7 @@ import { TimeLeft } from './time-left.tsx'
 
 const sectionId = 'stage-notes'
 
-/**
- * The notes of the current topic, beside its timer. The input is first and the newest note next, so both stay visible.
- */
+/** The current topic's notes, beside its timer. The input and the newest note come first, so that both stay visible. */
 export function StageNotes(): ReactNode {
   const topicId = useBoard(({ view }) => view.current?.topicId ?? '')
   const title = useBoard(({ index }) => index.topics.get(topicId)?.title)
@@ -50,7 +48,8 @@ export function StageNotes(): ReactNode {
 }
 
 /**
- * The note button in a phone's bottom bar. It focuses the field, or sends the note if it has text. CSS picks the label.
+ * The note button in a phone's bottom bar. It focuses the note field, or sends the note if the field has text. CSS
+ * shows the matching one of its two labels.
  */
 export function NoteButton(): ReactNode {
   return (

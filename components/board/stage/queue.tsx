@@ -10,7 +10,7 @@ import type { Instant } from '#lib/board/model/state'
 import { formatTime } from '#lib/date-format'
 import { useFinishLine } from './use-finish-line.ts'
 
-/** The topics to discuss, with a line below the last one that there is probably time for. */
+/** The topics to discuss, with a divider below the last one that will probably fit before the event ends. */
 export function TopicQueue({ until, timeZone }: { until: Instant | null; timeZone: string }): ReactNode {
   const line = useFinishLine(until)
   const tables = useTables()

@@ -90,7 +90,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
   )
 }
 
-/** A long title gets smaller type, so that the buttons stay in sight. */
+/** The CSS classes of a topic's title. A long title gets a smaller font, so that the buttons stay visible. */
 function titleClass({ title, hidden }: TopicView): string {
   return cx('stage-title heading-tight', title.length > 60 && 'long', hidden && 'hidden-words')
 }

@@ -64,7 +64,7 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
   )
 }
 
-/** Shows how long the vote stays open or, once it is closed, when its result takes effect. */
+/** Shows how long the thumb vote stays open or, once it is closed, when its result takes effect. */
 function ThumbVoteStatus({ round, runs }: { round: RoundView; runs: boolean }): ReactNode {
   const closesIn = useSecondsTo(round.open ? round.endsAt : null)
   const actsIn = useSecondsTo(round.actsAt)

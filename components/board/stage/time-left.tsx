@@ -8,7 +8,8 @@ import { Icon } from '#components/ui/icon.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
 /**
- * The timer in small digits, for when the cup is scrolled out of view. Hidden from screen readers, which read the cup.
+ * The remaining time in small digits, for when the main timer is scrolled out of view. It is hidden from screen
+ * readers, which read the main timer.
  */
 export function TimeLeft(): ReactNode {
   const time = useBoard(({ view }) => (view.cancelled ? null : (view.current?.timebox ?? view.clock)))

@@ -8,7 +8,9 @@ import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
 import { useSecondsLeft } from './use-countdown.ts'
 
-/** The topic's timer, drawn as a cup of coffee with one dot per person. Once time is up, the dots count the thumbs. */
+/**
+ * The topic's timer, drawn as a cup of coffee with one dot per person. Once time is up, the dots show how many voted.
+ */
 export function BoardTimer({ current }: { current: Current }): ReactNode {
   const { timebox } = current
   const seconds = useSecondsLeft(timebox)

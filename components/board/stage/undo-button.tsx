@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import type { Id } from '#lib/board/model/state'
 
-/** Undoes the moderator log entry that `text` describes. The caller must render refusals for the place "undo". */
+/** Undoes the moderator log entry that `text` describes. The caller must render `<RefusalMessage place="undo" />`. */
 export function UndoButton({
   actId,
   text,

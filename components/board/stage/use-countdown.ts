@@ -4,7 +4,7 @@ import { useCallback, useSyncExternalStore } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import type { Instant, Timebox } from '#lib/board/model/state'
 
-/** A small delay after each full second, because a timer that fires early would show the same second twice. */
+/** Each tick is delayed by this much, because a timeout that fires early would show the same second twice. */
 const marginMs = 8
 
 /** Whole seconds until `endsAt` by the server's clock, or 0 if it is null. Re-renders every second until then. */

@@ -7,7 +7,9 @@ import { estimateFinishLine, type FinishLine } from '#lib/board/view/finish-line
 
 const tickMs = 1_000
 
-/** Which open topics still fit before the event ends. Re-renders only when the result changes. */
+/**
+ * Estimates which open topics can still be discussed before the event ends. Re-renders only when the result changes.
+ */
 export function useFinishLine(until: Instant | null): FinishLine | null {
   const { store, clock, pageTime } = useBoardLive()
   const last = useRef<FinishLine | null>(null)

@@ -14,7 +14,9 @@ import { counted } from '#lib/wording'
 const suggestedTableSize = 8
 const numbersTo = (last: number) => Array.from({ length: last }, (_, at) => at + 1)
 
-/** Sets the number of tables and shows a QR code for each. `address` is null on a practice board. */
+/**
+ * The form that sets the number of tables and shows a QR code for each. The join URL `address` is null for practice.
+ */
 export function SplitTablesForm({ slug, address }: { slug: string; address: string | null }): ReactNode {
   const tables = useBoard(({ view }) => view.tables?.length ?? 1)
   const people = useBoard(({ view }) => view.counts.people)

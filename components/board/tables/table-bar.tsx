@@ -85,7 +85,7 @@ function useRestoreRunTable(): void {
   }, [name, store])
 }
 
-/** Seats someone who scanned a table's QR code. Returns that table's number until they have joined, then null. */
+/** Moves the viewer to the table whose QR code they scanned. Returns its number until they have joined, then null. */
 function useScannedTable(): number | null {
   const { run } = useBoardLive()
   const count = useBoard(({ view }) => view.tables?.length ?? 0)
@@ -105,7 +105,7 @@ function useScannedTable(): number | null {
   return scanned
 }
 
-/** The open topics of people at other tables. This table may start them, too. */
+/** Lists the open topics of people at other tables. The viewer's table may start these topics, too. */
 export function OtherTablesTopics(): ReactNode {
   const ids = useBoard(({ view }) => view.topics.filter(({ elsewhere }) => elsewhere).map(({ id }) => id), sameItems)
   if (ids.length === 0) return null

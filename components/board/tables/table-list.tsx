@@ -9,12 +9,12 @@ import type { Current } from '#lib/board/model/state'
 import type { TableView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 
-/** Whether someone must decide at this table, because its thumb vote won't take effect automatically. */
+/** Whether a person must decide if this table's topic continues, because its thumb vote won't take effect by itself. */
 export function needsDecision({ current, round }: TableView): boolean {
   return round !== null && round.id === current?.roundId && round.actsAt === null && !(round.open && round.endsAt)
 }
 
-/** Each table with its people, topic and time. Pressing one moves the viewer there. */
+/** Lists each table with its number of people, topic and time left. Clicking a table moves the viewer to it. */
 export function TableList({ folded = false, onChosen }: { folded?: boolean; onChosen?: () => void }): ReactNode {
   const tables = useBoard(({ view }) => view.tables)
   return (

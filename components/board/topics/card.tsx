@@ -125,7 +125,7 @@ function timesText(count: number): string {
   return count === 1 ? 'once' : count === 2 ? 'twice' : counted(count, 'time')
 }
 
-/** Shows short details in full, and long ones as an excerpt that expands. With `brief`, the excerpt is one line. */
+/** Shows a topic's details in full if they are short, else as an expandable excerpt. `brief` limits it to one line. */
 function TopicDetails({ details, brief }: { details: string; brief: boolean }): ReactNode {
   const [unfolded, unfold] = useState(false)
   const gist = detailsExcerptOf(details, brief ? 36 : 100)

@@ -7,8 +7,8 @@ import { paths } from '#lib/paths'
 import { counted } from '#lib/wording'
 
 /**
- * A card on the RSVP page that lets people bring back or drop their open topics from earlier events. It works without
- * JavaScript. `ids` are pregenerated ids for the new topics, so that a form sent twice adds only one.
+ * A card on the RSVP page that lets people bring back or drop their undiscussed topics from earlier events. It works
+ * without JavaScript. `ids` are pregenerated ids for the new topics, so that submitting twice adds a topic only once.
  */
 export function CarryOverQuestions({
   questions: { count, waiting, brought },

@@ -13,7 +13,7 @@ type Pointer = { clientX: number; clientY: number }
 
 /** A pointer movement shorter than this, in px, counts as a click and starts no drag. */
 const dragThresholdPx = 4
-/** Scrolls by `step` px for each move within `near` px of the screen's edge. */
+/** While dragging within `near` px of the screen's top or bottom, each pointer move scrolls the page by `step` px. */
 const autoScroll = { near: 96, step: 14 }
 
 /** Starts to drag the card that contains `handle`. Other cards stay in place; the one under the pointer is marked. */
@@ -54,7 +54,7 @@ export function beginDrag(handle: Element, start: Pointer): Drag | null {
       const drop = over
       mark(null)
       card.style.translate = ''
-      // Keep `data-dragged` until the card is in its new position, so that `useSlide` does not animate it.
+      // Keep `data-dragged` until the card is in its new position, so that the reorder animation skips this card.
       requestAnimationFrame(() => delete card.dataset.dragged)
       return drop
     },

@@ -17,7 +17,7 @@ type EarlierTopicsValue = {
 const noEarlierTopics: Earlier = { waiting: [], carried: [] }
 const EarlierContext = createContext<EarlierTopicsValue>({ waiting: [], origins: new Map(), reload: () => undefined })
 
-/** Returns the topics of earlier boards. They are not in the live view: they come with the page and are refetched. */
+/** Returns the topics left over from earlier boards. They come with the page and are refetched, not streamed. */
 export function useEarlierTopics(): EarlierTopicsValue {
   return use(EarlierContext)
 }
@@ -26,8 +26,8 @@ export function useEarlierTopics(): EarlierTopicsValue {
 const jitterMs = 2_000
 
 /**
- * Provides the topics of earlier boards. Fetches them again when the board shows a carried topic of unknown origin, when the
- * names may be shown (the viewer joins, or authors are no longer hidden), and on `reload`.
+ * Provides the topics left over from earlier boards. Refetches them on `reload`, when a carried-over topic appears
+ * whose origin is not loaded yet, and when the viewer gains or loses the right to see authors' names.
  */
 export function EarlierTopicsProvider({
   first = noEarlierTopics,

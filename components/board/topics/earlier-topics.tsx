@@ -16,7 +16,7 @@ import { TopicHistoryText } from './origin.tsx'
 /** How many topics are shown before "Show more". The viewer's own come first, then those with the most votes. */
 const initialCount = 4
 
-/** Topics that earlier events did not get to. One click puts one on this board. */
+/** Lists the topics that earlier events did not get to, each with a button that adds it to this board. */
 export function EarlierTopics(): ReactNode {
   const { joinOnTyping: writing } = useBoardLive()
   const { waiting } = useEarlierTopics()
@@ -42,7 +42,7 @@ export function EarlierTopics(): ReactNode {
         open={opened}
         data-home={headId}
         onToggle={(event) => {
-          // Join now, because joining right before an anonymous topic appears would reveal its author.
+          // Join the board now, because joining right before one's anonymous topic appears would reveal its author.
           if (event.currentTarget.open && left.some(({ mine, anonymous }) => mine && anonymous)) writing()
         }}
       >

@@ -23,7 +23,7 @@ export function TopicForm({
 }: {
   scope: string
   topicId?: Id
-  /** Initial title, from a link in the library. */
+  /** The prefilled title, when the user came through a link in the library. */
   idea?: string
   onDone?: () => void
   onCancel?: () => void
@@ -103,7 +103,7 @@ export function TopicForm({
     })
   }
 
-  /** Proposes a popular topic, with the details that were typed. */
+  /** Proposes the popular topic that was clicked, together with any details already typed into the form. */
   function proposePopular(title: string): void {
     if (!element.current) return
     void run(element.current, { ...readTopicForm(element.current), title })

@@ -8,10 +8,10 @@ import { useFrequentTopics } from './suggestions.tsx'
 
 const maxSuggestions = 5
 
-/** Popular topics of this community that are not on the board. One click proposes one. */
+/** Suggests the community's popular topics that are not on the board yet. Clicking a suggestion proposes it. */
 export function FrequentTopics({ onPropose }: { onPropose: (title: string) => void }): ReactNode {
   const frequent = useFrequentTopics()
-  // Votes change the view all the time, titles rarely. Compare only when a title changes.
+  // Select only the titles, so that the comparison below reruns when a title changes and not on every vote.
   const titles = useBoard(({ view }) => view.topics.map(({ title }) => title).join('\n'))
   const left = useMemo(() => {
     const taken = titles.split('\n')

@@ -8,7 +8,7 @@ import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { type Id, isSecret } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 
-/** "Ana will introduce it" before the discussion, then "introduced by Ana". Empty if nobody has offered to. */
+/** Returns "Ana will introduce it" before a topic is discussed, then "introduced by Ana". Empty without a volunteer. */
 export function introducerTextOf({ index, me }: BoardState, topicId: Id): string {
   const topic = index.topics.get(topicId)
   const person = index.people.get(topic?.introducerId ?? '')
@@ -20,9 +20,9 @@ export function introducerTextOf({ index, me }: BoardState, topicId: Id): string
 }
 
 /**
- * Whether the viewer can offer to introduce a topic. Only topics without a known author on this board need an
- * introducer; visitors, who see no authors, get no offer. While authors are hidden, the button is on every topic, even
- * for its author, who would otherwise be identifiable.
+ * Whether the viewer can volunteer to introduce a topic, which is needed only if its author is not known on this board.
+ * False for visitors, who see no authors. While authors are hidden, this is also true for the topic's author, who would
+ * otherwise be identifiable.
  */
 export function needsIntro({ view, index, me }: BoardState, topic: TopicView): boolean {
   const { status, authorId, hidden, introducerId, introduced } = topic
@@ -30,7 +30,7 @@ export function needsIntro({ view, index, me }: BoardState, topic: TopicView): b
   return status === 'open' && me !== null && !settled && !hidden && !isSecret(view, topic)
 }
 
-/** Offers to introduce a topic, or withdraws the offer. */
+/** The button with which the viewer volunteers to introduce a topic, or withdraws that offer. */
 export function IntroButton({ topic }: { topic: TopicView }): ReactNode {
   const { id: topicId, title, status, introducerId } = topic
   const mine = useBoard(({ me }) => status === 'open' && introducerId !== undefined && me?.id === introducerId)

@@ -17,7 +17,10 @@ import { type LineDraft, useLineDraft } from './use-line-draft.ts'
 
 const kinds = Object.keys(lineNames) as LineKind[]
 
-/** Adds a note to a topic, or edits `line`. A refused note stays in the field. `onDone` is called once it is saved. */
+/**
+ * The form that adds a note to a topic, or edits the note `line`. If saving fails, the text stays in the field.
+ * `onDone` is called once the note is saved.
+ */
 export function LineForm({
   topicId,
   title,

@@ -39,9 +39,9 @@ export function TopicList({
   aside?: ReactNode
   empty?: ReactNode
   grid?: boolean
-  /** An extra item to insert into the list, after the first `below` topics. */
+  /** An extra list item, such as a divider. `below` is the number of topics that come before it. */
   line?: { below: number; item: ReactNode } | undefined
-  /** Shown below the topics. */
+  /** Content to show below the topics. */
   children?: ReactNode
 }): ReactNode {
   const list = useRef<HTMLUListElement>(null)
@@ -50,7 +50,7 @@ export function TopicList({
     sameItems,
   )
   const [ids, chips] = useMyTopicsFilter(all, status === 'open')
-  // If other people's topics are hidden, the heading shows no count, because the sentence below it has one.
+  // While other people's topics are hidden, the heading shows no count, because `HiddenTopicsHint` gives it.
   const others = useBoard((state) => status === 'open' && state.view.topics.some(({ secret }) => secret))
   const placed = useBoard((state) => status === 'open' && state.view.topics.some((topic) => topic.placed))
   useSlide(list, ids)
@@ -99,7 +99,9 @@ export function TopicList({
   )
 }
 
-/** Leaves out secret topics and, during the discussion, other tables' topics, which have their own section. */
+/**
+ * False for topics hidden until voting starts and, during the discussion, for other tables' topics (listed separately).
+ */
 const isListed = ({ secret, elsewhere }: TopicView, { phase }: BoardView) =>
   !secret && !(elsewhere && phase === 'discussing')
 

@@ -37,7 +37,7 @@ export function MergeTopics({ topicId, close }: { topicId: Id; close: () => void
     const outcome = await run({ type: 'merge-topics', topicId, intoId: into.id }, 'merge')
     if (!outcome.ok) return
     close()
-    // The merged topic's card is gone. Focus the one that contains it now.
+    // The merged topic's card is gone, so focus the card of the topic that it was merged into.
     setTimeout(() => document.getElementById(`topic-${into.id}`)?.focus())
   }
 

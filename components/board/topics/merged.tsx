@@ -18,7 +18,7 @@ export function MergedTopics({
 }: {
   intoId: Id
   merged: NonNullable<TopicView['merged']>
-  /** Shows all details, without a button to unmerge: for the topic under discussion. */
+  /** If true, shows the details expanded and no Unmerge button. Used for the topic under discussion. */
   whole?: boolean
 }): ReactNode {
   const moderator = useBoard(({ me, view }) => !whole && me?.moderator === true && view.stage !== 'closed')
@@ -69,7 +69,7 @@ function MergedDetails({ details, whole }: { details: string; whole: boolean }):
   )
 }
 
-/** The messages about votes that the viewer got back, by the id of the merged topic. */
+/** The messages that tell the viewer which votes a merge returned to them, keyed by the merged topic's id. */
 function returnedVoteTextsOf(state: BoardState): Readonly<Record<Id, string>> {
   return Object.fromEntries((state.me?.released ?? []).map((item) => [item.topicId, returnedVotesText(state, item)]))
 }
@@ -89,7 +89,7 @@ export function returnedVotesText(
   return `${why}, so you got ${counted(votes, 'vote')} back.`
 }
 
-/** Announces votes that came back after a merge. */
+/** Tells screen readers when the viewer gets votes back because two topics were merged. */
 export function useReturnedVotesAnnouncement(): void {
   const { store } = useBoardLive()
   const released = useBoard(({ me }) => me?.released)

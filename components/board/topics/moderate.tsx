@@ -49,7 +49,7 @@ function TopicMenuItems({ topic }: { topic: TopicView }): ReactNode {
   )
 }
 
-/** The menu of the topic under discussion. */
+/** The moderator's menu on the topic under discussion. Its only item hides or restores the topic. */
 export function StageMenu({ topic: { id, title, hidden } }: { topic: TopicView }): ReactNode {
   return (
     <MoreMenu name={title}>
@@ -58,7 +58,7 @@ export function StageMenu({ topic: { id, title, hidden } }: { topic: TopicView }
   )
 }
 
-/** The menu of a note. `children` are further actions. */
+/** The moderator's menu on a note: Hide or Restore, followed by the items in `children`. */
 export function LineMenu({ line: { id, text, hidden }, children }: { line: LineView; children: ReactNode }): ReactNode {
   return (
     <MoreMenu name={text}>

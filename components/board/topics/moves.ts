@@ -15,7 +15,9 @@ function indexBeside(others: readonly Id[], { beside, side }: Exclude<Move, stri
   return side === 'before' ? at : at + 1
 }
 
-/** The command for a move, and the topic's new 1-based position. Null if nothing changes or the other topic is gone. */
+/**
+ * The command that moves a topic, and its new 1-based position. Null if it would not move, or `move.beside` is gone.
+ */
 export function moveCommandOf(
   ids: readonly Id[],
   topicId: Id,

@@ -12,7 +12,7 @@ const noSubscription = () => () => undefined
 type Field = 'name' | 'code'
 const joinCodeRefusals = new Set(['code-needed', 'wrong-code'])
 
-/** The form to join: asks guests for their name, and newcomers for the code if the board needs one. */
+/** The form for joining a board. It asks a guest for their name, and for the join code if the board requires one. */
 export function NewcomerForm({
   scope,
   signIn,
@@ -41,7 +41,7 @@ export function NewcomerForm({
   const input = (name: Field) => form.current?.querySelector<HTMLInputElement>(`[name=${name}]`)
 
   useEffect(() => {
-    // Invitations have the code in the fragment, which browsers do not send to servers.
+    // Invitation links have the join code in the URL fragment, which browsers do not send to servers.
     const codeFromUrl = /^#([\w-]{8,20})$/.exec(location.hash)?.[1]
     const code = form.current?.querySelector<HTMLInputElement>('[name=code]')
     if (asksCode && codeFromUrl && code && !code.value) code.value = codeFromUrl

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import type { Id } from '#lib/board/model/state'
 
-/** The filter is offered only for lists with more topics than this. */
+/** The "My votes" and "My topics" filters are offered only for lists with more topics than this. */
 const maxUnfilteredTopics = 6
 const noIds: readonly Id[] = []
 

@@ -9,12 +9,15 @@ import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView } from '#lib/board/view/view'
 
-/** A second click within `confirmWindowMs` confirms, unless it is within `doubleClickMs` and so a double click. */
+/**
+ * A second click within `confirmWindowMs` confirms the removal. One within `doubleClickMs` is ignored as a double
+ * click.
+ */
 const confirmWindowMs = 5_000
 const doubleClickMs = 400
 
 /**
- * The button that removes a note. The user confirms with a second click for their own, or in a dialog for another's.
+ * The button that removes a note. Removing one's own note is confirmed with a second click, someone else's in a dialog.
  */
 export function RemoveLineButton({ line, mine, author }: { line: LineView; mine: boolean; author: string }): ReactNode {
   const { run } = useBoardLive()

@@ -34,7 +34,7 @@ export function UnsentNote(): ReactNode {
     const nameOf = (id: Id) => draftKey(viewerIdsOf(me, viewer)[0] ?? '', `line ${id}`)
     const ended = last.current
     last.current = current
-    // After a reload no topic has just ended, so look for a draft on any discussed topic.
+    // After a reload there is no record of which topic just ended, so look for a draft on any discussed topic.
     const found = view.topics.find(({ id, status }) => status === 'discussed' && readTabDraft(nameOf(id)))
     const topicId = ended === undefined ? found?.id : ended
     if (!topicId || topicId === current || !readTabDraft(nameOf(topicId))) return

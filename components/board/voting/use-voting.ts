@@ -7,8 +7,8 @@ import type { BoardState } from '#components/board/live/store.ts'
 import type { Id } from '#lib/board/model/state'
 
 /**
- * Marks the viewer as done voting if they have no votes left. The browser does this, because on the server it would
- * reveal hidden votes, and would also count early voters who didn't come.
+ * Marks the viewer as done voting if they have no votes left. The browser does this instead of the server, which would
+ * thereby reveal hidden votes and also count people who voted in advance but didn't come.
  */
 export function markDoneIfSpent({ run, store }: Pick<BoardLive, 'run' | 'store'>): void {
   const { me, view } = store.get()
@@ -25,7 +25,7 @@ export function useMarkEarlyVoterDone(): void {
   }, [voting, live])
 }
 
-/** Votes for a topic. The last vote also marks the voter as done. */
+/** Votes for a topic. If that was the viewer's last vote, it also marks them as done voting. */
 export async function castVote(live: Pick<BoardLive, 'run' | 'store'>, topicId: Id): Promise<void> {
   const { ok } = await live.run({ type: 'vote', topicId }, `topic ${topicId}`)
   if (ok) markDoneIfSpent(live)
@@ -38,7 +38,7 @@ export function takeVoteBack({ run, store }: Pick<BoardLive, 'run' | 'store'>, t
   if (had && store.get().me?.done) void run({ type: 'set-done', done: false }, 'done')
 }
 
-/** The two actions of a topic's vote button. */
+/** Returns the functions that cast and take back the viewer's vote for a topic. */
 export function useVoting(topicId: Id): { vote: () => void; takeBack: () => void } {
   const live = useBoardLive()
   return { vote: () => void castVote(live, topicId), takeBack: () => takeVoteBack(live, topicId) }
@@ -49,7 +49,7 @@ export function visibleVoteCount({ view }: Pick<BoardState, 'view'>): number {
   return view.topics.reduce((sum, { votes = 0 }) => sum + votes, 0)
 }
 
-/** True once a topic was discussed. */
+/** Whether at least one topic has been discussed. */
 export function hasDiscussedTopic({ view }: Pick<BoardState, 'view'>): boolean {
   return view.topics.some(({ status }) => status === 'discussed')
 }

@@ -31,7 +31,9 @@ type Props = {
   hidden: boolean
 }
 
-/** A topic's vote button. It toggles the vote or, if votes can be stacked, has separate Vote and Take back buttons. */
+/**
+ * A topic's vote button. It is a toggle, or separate Vote and Take back buttons if several votes per topic are allowed.
+ */
 export function VoteButton(props: Props): ReactNode {
   const voting = useBoard((state) => state.view.voting)
   const stacking = useBoard((state) => state.view.settings.stacking)
@@ -73,7 +75,9 @@ function ToggleVoteButton({ topicId, title, hidden, own }: Props & { own: number
   )
 }
 
-/** The buttons for when votes can be stacked: the first always adds a vote, and the second takes one back. */
+/**
+ * The buttons for boards that allow several votes on one topic: the first adds a vote, and the second takes one back.
+ */
 function StackingVoteButtons({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
   const { vote, takeBack } = useVoting(topicId)
   const busy = useBusy(`topic ${topicId}`, isVote)
@@ -112,7 +116,7 @@ function StackingVoteButtons({ topicId, title, hidden, own }: Props & { own: num
             own === 1 ? `Take back your vote for ${title}` : `Take back one of your ${own} votes for ${title}`
           }
           onClick={({ currentTarget }) => {
-            // This button disappears with the last vote, so the focus goes to the other one.
+            // This button disappears when the last vote is taken back, so move the focus to the Vote button.
             if (own === 1 && currentTarget === document.activeElement) first.current?.focus()
             takeBack()
           }}

@@ -14,7 +14,7 @@ import { counted } from '#lib/wording'
 import { HowToJoin } from './join.tsx'
 import { FittedPages } from './pages.tsx'
 
-/** The wall while people propose and vote. It shows every topic as a sticky note. */
+/** The wall (projector view) while people propose and vote. It shows every topic as a sticky note. */
 export function ProposeAndVoteWall({ address, table }: { address: string; table: number | undefined }): ReactNode {
   const voting = useBoard(({ view }) => view.voting && view.stage === 'running')
   const secret = useBoard(({ view }) => isSecret(view))
@@ -51,7 +51,7 @@ export function ProposeAndVoteWall({ address, table }: { address: string; table:
   )
 }
 
-/** The timer for proposing or voting, if there is one, and how many people are done. */
+/** Shows the timer for proposing or voting, if any, and the number of topics or of people who are done voting. */
 function Progress({ voting }: { voting: boolean }): ReactNode {
   const topics = useBoard((state) => waitingTopicsOf(state.view).length)
   const done = useBoard((state) => votingProgressOf(state).done)

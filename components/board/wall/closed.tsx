@@ -10,10 +10,12 @@ import { HowToJoin } from './join.tsx'
 import { FittedPages } from './pages.tsx'
 import { PrivateNotesHint, useViewWithNotes } from './takeaways.tsx'
 
-/** A card on the closed wall: the takeaways of one topic, or one closing-round takeaway (without title and table). */
+/**
+ * A card on a closed board's wall: one topic's takeaways, or one closing-round takeaway, which has no title or table.
+ */
 type TakeawayCard = { id: string; title?: string; table?: number | undefined; lines: { id: string; text: string }[] }
 
-/** The takeaway cards in display order: cards with a table by table number, then the closing round, then the rest. */
+/** The takeaway cards in display order: topics with a table (by table number), the closing round, then other topics. */
 function takeawayCardsOf(view: BoardView): TakeawayCard[] {
   const { closing, topics } = takeawaysOf(view)
   const tableOf = new Map(view.topics.map(({ id, table }) => [id, table]))

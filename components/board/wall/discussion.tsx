@@ -50,7 +50,8 @@ export function DiscussionWall({ event, address, table }: Props): ReactNode {
 }
 
 /**
- * The wall between two topics. A table's wall doesn't name the next topic, which would reveal where its author sits.
+ * The wall between two topics. A table's own wall doesn't name the next topic, as that would reveal at which table its
+ * author sits.
  */
 function UpNext({ table }: Pick<Props, 'table'>): ReactNode {
   const next = useBoard(({ view }) => waitingTopicsOf(view)[0])

@@ -1,6 +1,6 @@
 /**
- * Finds the largest text size, from 0 to 1, that needs no more pages than the smallest size does. This avoids a last
- * page with one topic while the others are crowded.
+ * Finds the largest text size, on a scale from 0 to 1, that needs no more pages than the smallest size does. This
+ * avoids a last page with one topic while the other pages are crowded.
  */
 export function findBestTextSize(pagesAt: (fit: number) => number): number {
   const fewest = pagesAt(0)

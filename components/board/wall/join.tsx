@@ -14,7 +14,7 @@ export function splitUrlForWrapping(address: string): string[] {
   return [host, path].flatMap((part) => (part.length > maxUnbrokenLength ? part.split(/(?=[./-])/) : part || []))
 }
 
-/** The board's URL and its QR code, which preselects `table`. Once the board is closed, they lead to the notes. */
+/** Shows the board's URL and QR code. The code preselects `table`. Once the board is closed, both lead to the notes. */
 export function HowToJoin({ address, table }: { address: string; table?: number | undefined }): ReactNode {
   const closed = useBoard(({ view }) => view.stage === 'closed')
   const shut = useBoard(({ view }) => view.cancelled || (view.locked && !closed))

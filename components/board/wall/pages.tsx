@@ -52,7 +52,7 @@ export function FittedPages({
 
 /** Refits the text whenever its content, box size or font changes. Returns a function that stops observing. */
 function keepFitted(flow: HTMLElement, onPages: (pages: number) => void): () => void {
-  // The browser puts the columns that don't fit to the right of the box.
+  // CSS columns that don't fit overflow to the right of the box, so `scrollWidth` gives the page count.
   const pagesAt = (fit: number): number => {
     flow.style.setProperty('--fit', String(fit))
     const { width } = flow.getBoundingClientRect()

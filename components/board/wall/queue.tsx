@@ -14,7 +14,7 @@ import { FittedPages } from './pages.tsx'
 const maxTopics = 4
 const maxTopicsWithTakeaways = 2
 
-/** The next topics that there is time for. In a split room the tables share one queue, which has no time cutoff. */
+/** Lists the next topics that fit in the remaining time. If the room is split into tables, the time is ignored. */
 export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean }): ReactNode {
   const split = useBoard(({ view }) => view.tables !== undefined)
   const nextIsOnStage = useBoard(({ view }) => view.current === null) && !split

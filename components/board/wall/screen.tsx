@@ -22,12 +22,14 @@ export type WallEvent = MeetingEnd & { title: string; startsAt: string; next?: {
 const tilesFallback = {
   default: (_: { address: string }): ReactNode => <p className="wall-word">Reload this page to see the tables.</p>,
 }
-// There is no Suspense boundary around this, so that the server renders the tiles inline.
+// This lazy component has no Suspense boundary on purpose, so that the server renders the tiles inline.
 const Tiles = lazy(() => import('./tiles.tsx').catch(() => tilesFallback))
 
 type Props = { event: WallEvent; address: string; table?: number | undefined }
 
-/** The board for a projector: large text, no controls and no names. Shows one `table`, if given and while it exists. */
+/**
+ * The board for a projector: large text, no controls and no names. With `table`, it shows that table while it exists.
+ */
 export function WallScreen({ first, ...wall }: Props & { first: InitialBoardState }): ReactNode {
   useEffect(keepScreenOn, [])
   return (

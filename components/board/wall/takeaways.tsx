@@ -13,8 +13,8 @@ const maxTakeaways = 2
 const debounceMs = 300
 
 /**
- * Returns the view from which the wall reads notes. The wall's public stream omits private notes, so those are fetched
- * with the browser's own session, usually the moderator's. Null until that response arrives.
+ * Returns the board view from which the projector reads notes. The projector's public stream omits private notes, so
+ * those are fetched with the browser's own session, usually the moderator's. Null until that response arrives.
  */
 export function useViewWithNotes(): BoardView | null {
   const { boardId } = useBoardLive()
@@ -63,7 +63,7 @@ export function LatestTakeaways({ takeaways }: { takeaways: readonly LineView[] 
   )
 }
 
-/** Says why this screen has no takeaways, and how to get them. */
+/** Explains that the projector shows no takeaways because the notes are private, and how to show them. */
 export function PrivateNotesHint(): ReactNode {
   return (
     <p className="wall-hint">

@@ -18,7 +18,7 @@ import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { RoundView } from '#lib/board/view/view'
 import { FittedPages } from './pages.tsx'
 
-/** The thumb vote on the whole wall: the question and the three choices, then the result with the counts. */
+/** The full-screen thumb vote on the projector: the question and the three choices, then the result with the counts. */
 export function ThumbVote({ round, title }: { round: RoundView; title: string }): ReactNode {
   const result = useBoard(({ view }) => (round.open ? null : resultText(round, view)))
   const rule = useBoard(({ view }) => `${thumbVotePrompt(view)} ${thumbRuleText(view)}`)
@@ -48,7 +48,7 @@ export function ThumbVote({ round, title }: { round: RoundView; title: string })
   )
 }
 
-/** The time to vote, with a dot for each person that fills once they have voted. */
+/** The time left for the thumb vote, with one dot per person, which is filled once they have voted. */
 function Countdown({ round }: { round: RoundView }): ReactNode {
   const length = useBoard(({ view }) => view.settings.romanVoteSeconds)
   const seconds = useSecondsTo(round.endsAt)

@@ -10,7 +10,9 @@ const [long, longest] = [60, 150]
 const wideCharacters =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60]|\p{Extended_Pictographic}/gu
 
-/** By how many steps a title's font must shrink to fit above the timer. Wide and capital letters count extra. */
+/**
+ * The number of steps by which a title's font must shrink to fit above the timer. Wide and capital letters count extra.
+ */
 export function titleShrinkSteps(title: string): 0 | 1 | 2 {
   const counted = (signs: RegExp) => title.match(signs)?.length ?? 0
   const letters = [...title].length + counted(wideCharacters) + counted(/\p{Lu}/gu) / 2
