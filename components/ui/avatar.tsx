@@ -6,12 +6,15 @@ type Size = 'small' | 'medium' | 'large'
 
 const avatarClass = (size: Size) => cx('avatar', size !== 'medium' && `avatar-${size}`)
 
-/** The first letters of a name's first and last word, ignoring parentheses. Without letters, its first character. */
+/**
+ * The initials of a name's first and last word, ignoring text in parentheses. A name without letters gives its first
+ * character.
+ */
 export function initialsOf(name: string): string {
   const words = name.replace(/\([^()]*\)/g, ' ').split(/\s+/)
   const letters = words.flatMap((word) => /\p{L}\p{M}*/u.exec(word) ?? [])
   const [first = [...name.trim()][0] ?? '', ...others] = letters.map((letter) => letter.toUpperCase())
-  // Two Arabic letters would join into a word.
+  // Arabic names get only one initial, because two Arabic letters would join and look like a word.
   return /\p{sc=Arabic}/u.test(first) ? first : first + (others.at(-1) ?? '')
 }
 

@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
-/** A short status label. Its colors never depend on the accent. Use `now` only for something live or about to end. */
+/**
+ * A short status label. It never uses the site's accent color. The tone `now` is only for what is live or about to end.
+ */
 export function Badge({
   tone = 'quiet',
   children,

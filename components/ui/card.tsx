@@ -2,8 +2,8 @@ import type { ComponentProps, ReactNode } from 'react'
 import { cx } from './cx.ts'
 
 /**
- * A card. The tone `act` has a thick border, for the page's main action. `now` marks something live, `remember` is
- * yellow, for takeaways, and `faded` is for something that is closed or may not happen.
+ * A card. Its `tone` is `act` for the page's main action (thick border), `now` for something live, `remember` for
+ * takeaways (yellow), or `faded` for something that is closed or may not happen.
  */
 export function Card({
   as: Tag = 'div',
@@ -17,7 +17,7 @@ export function Card({
   tone?: 'plain' | 'act' | 'now' | 'remember' | 'faded'
 }): ReactNode {
   const classes = cx('card', size !== 'medium' && `card-${size}`, tone !== 'plain' && `card-${tone}`, className)
-  // All allowed tags take the props of a div.
+  // The cast is safe, because all allowed tags accept the props of a div.
   const Element = Tag as 'div'
   return <Element className={classes} {...rest} />
 }

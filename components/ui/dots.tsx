@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
-/** The most dots that are drawn. Larger totals are shown as a bar or an arc, with "n of m". */
+/** The maximum number of dots to draw. A larger total is shown as a bar or an arc, with a text such as "12 of 40". */
 export const maxDots = 24
 
 /**

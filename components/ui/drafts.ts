@@ -23,7 +23,7 @@ export function deleteAllDrafts(): void {
 // This storage entry holds the key of the draft whose form was last submitted.
 const submittedDraftKey = `${draftKeyPrefix}sent`
 
-/** Records which draft's form was submitted. Pass null if the submission was refused. */
+/** Records the key of the draft whose form was just submitted. Pass null if the submission failed. */
 export function markDraftSubmitted(name: string | null): void {
   storeTabDraft(submittedDraftKey, name ?? '')
 }
@@ -44,7 +44,7 @@ function tryStorage<T>(work: () => T): T | null {
   }
 }
 
-/** The name of the DOM event that a form gets once its `markdown` field is autosaved. `detail` is the saved text. */
+/** The name of the DOM event fired on a form once its `markdown` field is autosaved. `detail` is the saved text. */
 export const autosavedEvent = 'autosaved'
 
 export type FormControl = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
@@ -52,7 +52,7 @@ export type FormControl = HTMLInputElement | HTMLTextAreaElement | HTMLSelectEle
 export const isCheckable = (control: FormControl): control is HTMLInputElement =>
   /^(?:checkbox|radio)$/.test(control.type)
 
-/** Sets a value and fires the events of typing, so that React notices the change. */
+/** Sets a form control's value and fires the events that user input would, so that React notices the change. */
 export function setControlValue(control: FormControl, value: string): void {
   if (isCheckable(control)) {
     if (String(control.checked) !== value) control.click()

@@ -8,8 +8,8 @@ import { Icon } from './icon.tsx'
 type InputProps = Pick<ComponentProps<'input'>, 'accept' | 'multiple' | 'required' | 'disabled'>
 
 /**
- * A file field that accepts dropped files or a click. The native input covers it, so both work without JavaScript.
- * `onFiles` may clear the input, either to reject the files or after it has processed them.
+ * A file field that takes dropped files or opens the file picker. The native input covers it, so both work without
+ * JavaScript. `onFiles` may clear the input, either to reject the files or after it has processed them.
  */
 export function DropZone({
   what,
@@ -23,7 +23,7 @@ export function DropZone({
   ...field
 }: FieldProps &
   InputProps & {
-    /** What to choose, as used in the label, such as "a picture". */
+    /** The noun for the prompt "Choose …", such as "a picture". */
     what: string
     /** The URL of the picture that is already uploaded. */
     thumbnail?: string | null | undefined

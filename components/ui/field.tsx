@@ -72,7 +72,7 @@ export function Field({
   )
 }
 
-/** Separates the props of the field from those of the control. */
+/** Separates the props for the `Field` wrapper (label, hint, errors) from the props for the input element. */
 function splitFieldProps<P extends FieldProps>({ name, label, hint, errors, optional, scope, ...rest }: P) {
   return { field: { name, label, hint, errors, scope, ...(optional && { optional }) }, rest }
 }

@@ -22,7 +22,7 @@ export function FlashMessage({ title, className }: { title: string; className?: 
   return asToast ? null : <Notice tone="success" title={title} {...(className && { className })} />
 }
 
-/** Removes the result from the URL, so that a reload does not show it again. */
+/** Removes the `done` and `at` parameters from the URL, so that a reload does not show the success message again. */
 function removeResultFromUrl(): void {
   const url = new URL(window.location.href)
   if (!url.searchParams.has('done')) return

@@ -2,7 +2,7 @@ import type { CSSProperties, ReactElement, ReactNode } from 'react'
 import { maxDots } from './dots.tsx'
 import { logoDots } from './logo.tsx'
 
-// The light colors of tokens.css as hex codes: the image library supports neither oklch nor stylesheets.
+// The light theme's colors from tokens.css, as hex codes, because next/og supports neither oklch nor stylesheets.
 const colors = {
   surface: '#fcfdff',
   ink: '#151d2d',
@@ -34,12 +34,12 @@ export type LinkPreviewContent = {
 type Image = { bytes: Uint8Array; type: string; width: number; height: number }
 
 /**
- * The images of a preview. `generatedCover` is the generated cover, an SVG that fills the background. An uploaded `cover` is
- * shown on the accent color instead.
+ * The images in a link preview. `generatedCover` is an SVG that fills the background. If there is an uploaded `cover`,
+ * it is shown instead, on the accent color.
  */
 type Images = { logo?: Image | null; cover?: Image | null; generatedCover?: string }
 
-// Each font subset is its own family, because the image library reads only one file per family.
+// Each font subset is registered as its own family, because next/og reads only one file per family.
 const fontFamilyOf = (name: string): string =>
   ['latin', 'latin-ext', 'vietnamese'].map((part) => `${name} ${part}`).join(', ')
 
@@ -279,12 +279,12 @@ const unsupportedCharacter = new RegExp(`[^${supportedCharacters}]`, 'gu')
 const letters = /[\p{L}\p{M}\p{N}]/u
 
 /**
- * Removes emoji and symbols that the preview image fonts lack, which the image library would otherwise download fonts
- * for. Returns null if the fonts lack any letter, since half a title would mislead.
+ * Removes the emoji and symbols that the preview image's fonts lack, so that next/og doesn't download more fonts.
+ * Returns null if the fonts lack any letter, because a title with missing letters would mislead.
  */
 export function toDrawableText(text: string): string | null {
   const composed = text.normalize('NFC').replace(/\s/g, ' ')
-  // Variation selectors and the keycap are marks in Unicode, but belong to emoji.
+  // Unicode classifies variation selectors and the keycap sign as marks, but here they count as emoji, not letters.
   const signs = (composed.match(unsupportedCharacter) ?? []).filter((sign) => !/[\uFE0E\uFE0F\u20E3]/u.test(sign))
   if (signs.some((sign) => letters.test(sign))) return null
   return composed.replace(unsupportedCharacter, '').replace(/ +/g, ' ').trim() || null

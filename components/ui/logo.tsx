@@ -11,7 +11,8 @@ export const logoDots = [
 ] as const
 
 /**
- * Quorum's logo: seven dots, four of them filled, around a small cup. Hidden from screen readers. Needs the name next to it.
+ * Quorum's logo: seven dots, four of them filled, around a small cup. Screen readers skip it, so the caller must put
+ * the name next to it.
  */
 export function Logo({ className }: { className?: string }): ReactNode {
   return (

@@ -21,7 +21,7 @@ export function MarkdownLink({ href = '', children, ...rest }: ComponentProps<'a
   )
 }
 
-/** Wide code scrolls, so it must be focusable for keyboard users. */
+/** A code block that scrolls horizontally if it is too wide. It is focusable, so that keyboard users can scroll it. */
 function ScrollingCode(props: ComponentProps<'pre'>): ReactNode {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms
@@ -58,8 +58,8 @@ export function topHeadingLevel(tree: Root): number {
 }
 
 /**
- * Renders a sanitized tree (lib/markdown) as React elements, since user text never becomes HTML (rule 11). `shift` lowers
- * the headings below those of the page. Links to other sites have `nofollow` and `noopener`.
+ * Renders a tree sanitized by lib/markdown as React elements, so that user text is never inserted as HTML (rule 11).
+ * `shift` is the number of levels by which headings are lowered. Links to other sites get `nofollow` and `noopener`.
  */
 export function Markdown({
   tree,
@@ -70,7 +70,7 @@ export function Markdown({
   tree: Root
   shift?: number
   className?: string
-  /** Overrides for single elements. */
+  /** Components that replace the default rendering of individual HTML tags. */
   components?: Components
 }): ReactNode {
   const content = toJsxRuntime(tree, {

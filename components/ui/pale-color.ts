@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react'
 
-/** A style that sets `--paper` to one of the pale colors of tokens.css. The same seed always gives the same color. */
+/** A style that sets the CSS variable `--paper` to a pale color from tokens.css. A seed always gives the same color. */
 export function paleColorStyle(seed: string): CSSProperties {
   let hash = 0
   for (let at = 0; at < seed.length; at++) hash = (hash * 31 + seed.charCodeAt(at)) % 65_521

@@ -7,7 +7,9 @@ function rounded(value: number): number {
   return Math.round(value * 100) / 100
 }
 
-/** The positions of `total` dots on a ring in a 200 × 200 box, clockwise from the top. The more dots, the smaller. */
+/**
+ * The centers and radius of `total` dots on a ring in a 200 × 200 box, clockwise from the top. Many dots are smaller.
+ */
 export function ringDots(total: number): { x: number; y: number; r: number }[] {
   const r = rounded(Math.min(7.6, ((2 * Math.PI * radius) / Math.max(total, 1)) * 0.27))
   return Array.from({ length: total }, (_, at) => {
@@ -16,7 +18,9 @@ export function ringDots(total: number): { x: number; y: number; r: number }[] {
   })
 }
 
-/** The dots around a cup, filled clockwise, or a single arc for many people. Must be inside a 200 × 200 SVG. */
+/**
+ * A ring with one dot per person, filled clockwise, or a single arc for many people. Must be inside a 200 × 200 SVG.
+ */
 export function DotRing({ total, filled }: { total: number; filled: number }): ReactNode {
   if (total > maxDots) {
     const share = Math.round((Math.min(filled, total) / total) * 1000)

@@ -9,7 +9,7 @@ export function StickyNote({
   className,
   ...rest
 }: ComponentProps<'div'> & { as?: 'div' | 'li'; seed: string }): ReactNode {
-  // Both tags take the props of a div.
+  // The cast is safe, because both allowed tags accept the props of a div.
   const Element = Tag as 'div'
   return <Element data-theme="light" className={cx('sticky-note', className)} style={paleColorStyle(seed)} {...rest} />
 }

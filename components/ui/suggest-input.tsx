@@ -13,7 +13,8 @@ const normalizeForSearch = (text: string): string =>
     .replaceAll(/[_/\s]+/g, ' ')
 
 /**
- * A suggestion: `value` goes into the field, and `words` and `aliases` also match it. An alias shows only if matched.
+ * An autocomplete option. `value` goes into the field, and `words` is shown below it. The search also covers `words`
+ * and `aliases`. An alias is shown only when it matches the typed text.
  */
 export type Suggestion = { value: string; words: string; aliases?: string[] }
 

@@ -6,8 +6,8 @@ export type Column = { label: string; end?: boolean; hideLabel?: boolean; classN
 export type Row = { key: string; cells: readonly ReactNode[] }
 
 /**
- * A table for Organize. On phones, each row becomes a card. The first cell is the row's header. `hideLabel` hides a column's
- * label except from screen readers.
+ * A data table for the organizer pages. On phones, each row becomes a card, with the first cell as its header.
+ * `hideLabel` hides a column's label except from screen readers.
  */
 export function Table({
   caption,

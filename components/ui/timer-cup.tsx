@@ -4,13 +4,16 @@ import { type ReactNode, useState } from 'react'
 import { maxDots } from './dots.tsx'
 import { DotRing } from './ring.tsx'
 
-/** Larger changes of the level, in thousandths, are animated. One second is less, even on a one-minute timer. */
+/**
+ * A change in the time left is animated only above this many thousandths of the total. A normal one-second tick is
+ * less, even on a one-minute timer.
+ */
 const jumpThreshold = 50
 
 /**
- * The timer: coffee that drains clockwise, with `label` ("3:06") in the middle and a dot for each person. `fraction` (0 to
- * 1) is the time left. `note` is a word below the label ("paused"), `text` is for screen readers. With `over`, the empty cup
- * has the accent color.
+ * A timer drawn as coffee that drains clockwise, with `label` ("3:06") in the middle and a dot for each person.
+ * `fraction` (0 to 1) is the time left. `note` is a word below the label ("paused"), and `text` is for screen readers.
+ * `over` means that time is up, which highlights the empty cup.
  */
 export function TimerCup({
   fraction,
@@ -63,8 +66,8 @@ export function TimerCup({
 }
 
 /**
- * Whether the coffee level just jumped, as after an added minute, and should be animated. The small steps of each
- * second are not, because that would keep a phone rendering for the whole event.
+ * Whether the time left just changed by a large step, such as an added minute, and should be animated. Normal
+ * one-second ticks are not animated, because that would keep a phone rendering for the whole event.
  */
 function useHasLevelJumped(left: number): boolean {
   const [levels, setLevels] = useState({ now: left, before: left })
@@ -72,7 +75,7 @@ function useHasLevelJumped(left: number): boolean {
   return Math.abs(levels.now - levels.before) > jumpThreshold
 }
 
-/** A smaller font for "12:00" and longer, to fit inside the cup. */
+/** The font size of the timer's label. "12:00" and longer labels get a smaller size, to fit inside the cup. */
 function labelFontSize(label: string): number {
   return label.length > 5 ? 20 : label.length > 4 ? 26 : 32
 }

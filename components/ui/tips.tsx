@@ -2,7 +2,7 @@
 
 import { lazy, type ReactNode, Suspense, type SyntheticEvent, useState } from 'react'
 
-// Loaded when the first tooltip is needed.
+// The tooltip's code is loaded when the first tooltip is shown.
 const TipPopup = lazy(() => import('./tip-popup.tsx'))
 
 const closestWithTooltip = (target: EventTarget): HTMLElement | null =>

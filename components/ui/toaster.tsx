@@ -3,7 +3,7 @@
 import { lazy, type ReactNode, Suspense, useSyncExternalStore } from 'react'
 import { latestToast, subscribeToToasts } from './toasts.ts'
 
-// Loaded with the first toast.
+// The code that renders toasts is loaded when the first toast is shown.
 const ToastArea = lazy(() => import('./toast-area.tsx'))
 const nothing = () => null
 

@@ -2,7 +2,9 @@ import type { ReactNode } from 'react'
 
 export type TopicTime = { label: string; ms: number; extensions: number }
 
-/** An arc of the ring with the positions of its notches, all in thousandths of the circle. */
+/**
+ * One topic's arc in the ring chart, with a notch for each time extension. All values are thousandths of the circle.
+ */
 export type RingArc = { from: number; length: number; notches: number[] }
 
 // The gap between two arcs, in thousandths of the circle.
@@ -24,8 +26,8 @@ export function ringArcsOf(parts: readonly TopicTime[], wholeMs: number): RingAr
 }
 
 /**
- * Rounds each part to whole minutes, at least one, so that the sum stays right. Those with the largest remainder are rounded
- * up.
+ * Rounds each duration to whole minutes (at least one), so that they add up to the rounded total where possible. The
+ * durations with the largest remainders are rounded up.
  */
 export function roundToWholeMinutes(parts: readonly Pick<TopicTime, 'ms'>[]): number[] {
   const exact = parts.map(({ ms }) => ms / 60_000)
@@ -90,7 +92,7 @@ function arc(from: number, length: number) {
     r: 80,
     pathLength: 1000,
     strokeDasharray: `${length} 1000`,
-    // SVG circles start at the right; this one starts at the top.
+    // An SVG circle's stroke starts at 3 o'clock, so subtract 90° to measure `from` from the top.
     transform: `rotate(${from * 0.36 - 90} 100 100)`,
   }
 }

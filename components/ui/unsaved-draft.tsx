@@ -26,7 +26,7 @@ function controlsOf(form: HTMLFormElement): [string, FormControl][] {
     const control = element as FormControl
     if (baseVersionFields.includes(control.name)) return [[control.name, control]]
     const fixed = /^(?:hidden|file|password|submit)$/.test(control.type) || ('readOnly' in control && control.readOnly)
-    // An editor's hidden textarea has passed its id to the editor, so it has the key in `data-draft`.
+    // A Markdown editor takes over the id of its hidden textarea, which has its key in `data-draft` instead.
     const key = control.dataset.draft ?? control.id
     return fixed || !key ? [] : [[key, control]]
   })
@@ -46,7 +46,7 @@ function serverValue(control: FormControl): string {
 
 /**
  * The changed values plus the base version fields, or null if nothing changed. Unchanged fields are left out, so that
- * they show what someone else saves in the meantime.
+ * restoring the draft doesn't overwrite what someone else has saved in them since.
  */
 function changesOf(values: Values, sent: Values): Values | null {
   const changes = Object.entries(values).filter(
@@ -61,13 +61,14 @@ function changesOf(values: Values, sent: Values): Values | null {
 type Autosave = {
   /** An id that changes each time the server renders the page. */
   pageId: string
-  /** The time of the autosave that the form opened with. */
+  /** If the form opened with autosaved text, the time of that autosave. */
   resumedAt: ReactNode
 }
 
 /**
- * Reads the changes stored in this tab. Autosaved text is left out, so that a save or Discard in any tab removes the
- * only copy, the server's. The exception is the Back button, which shows the same page from before the autosave.
+ * Reads the unsaved changes stored in this tab. Text that was already autosaved is left out, so that the server has the
+ * only copy, which Save or Discard in any tab removes. That text is included only if `pageId` is unchanged, as when the
+ * Back button shows the page as it was rendered before the autosave.
  */
 function readStoredChanges(key: string, pageId: string | undefined): Values {
   const { autosavedOn, autosavedField = '', ...stored } = JSON.parse(readTabDraft(key) ?? '{}') as Values
@@ -76,7 +77,8 @@ function readStoredChanges(key: string, pageId: string | undefined): Values {
 }
 
 /**
- * Deletes the stored draft if Discard was pressed before hydration. Does so only once, as a reload has the same URL.
+ * Deletes the stored draft if the URL says that Discard was pressed, which may have happened before hydration. It acts
+ * only once per discard, because a reload has the same URL.
  */
 function completeDiscard(key: string): void {
   const query = new URLSearchParams(location.search)
@@ -139,7 +141,7 @@ export function UnsavedDraft({
     }
     const send = (): void => {
       markDraftSubmitted(key)
-      // Clear the base version after this submission has read the form. The response brings the next one.
+      // Clear the restored base version once this submission has read the form. The response brings a new base version.
       setTimeout(() => {
         restoredBaseVersion.current = {}
       })

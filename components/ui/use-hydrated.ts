@@ -2,7 +2,7 @@ import { useSyncExternalStore } from 'react'
 
 const noSubscription = () => () => undefined
 
-/** False on the server and during hydration. True from the start in a component that appears later. */
+/** False on the server and during hydration, then true. A component that mounts after hydration gets true at once. */
 export function useHydrated(): boolean {
   return useSyncExternalStore(
     noSubscription,

@@ -1,8 +1,8 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
 
 /**
- * Returns a ref for a button, and whether it is submitting a plain form, which loads a new page. The state resets if
- * the user returns with the Back button.
+ * Returns a ref for a button, and whether that button has started a native form submission, which loads a new page. The
+ * state resets if the user returns with the Back button.
  */
 export function useNativeSubmitPending(): [RefObject<HTMLButtonElement | null>, boolean] {
   const button = useRef<HTMLButtonElement>(null)
