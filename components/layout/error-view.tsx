@@ -5,8 +5,8 @@ import { paths } from '#lib/paths'
 import { Page } from './page.tsx'
 
 /**
- * The page for an internal error. `action` is the button to try again; `code` finds the error in the log. `typed` is the
- * text of a form that could not be submitted, so that it is not lost.
+ * The page for an internal error. `action` is the retry button, and `code` identifies the error in the server log.
+ * `typed` holds the fields of a form that failed to submit, which are shown so that the text is not lost.
  */
 export function ErrorView({
   action,

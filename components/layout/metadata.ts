@@ -13,8 +13,8 @@ export function linkPreviewMetadata(
 }
 
 /**
- * Escapes user text for a page’s title: Next inserts it with `String.replace`, where `$&` and the like have a special
- * meaning.
+ * Escapes `$` in a page title, because Next.js inserts the title with `String.replace`, where patterns such as `$&`
+ * have a special meaning.
  */
 export function escapeTitle(words: string): string {
   return words.replaceAll('$', '$$$$')

@@ -4,7 +4,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import { NavLink } from '#components/ui/nav-link.tsx'
 import { paths } from '#lib/paths'
 
-/** The sections of Organize, each with its pages. A section links to its first page. */
+/** The sections of the organizer area ("Organize"), each with its pages. A section links to its first page. */
 const sections = [
   { name: 'Home', icon: House, pages: [{ key: 'home', label: 'Home', href: paths.organize() }] },
   { name: 'Events', icon: CalendarDays, pages: [{ key: 'events', label: 'Events', href: paths.organizeEvents() }] },
@@ -46,13 +46,13 @@ export type EventPageKey = 'overview' | 'guests' | 'door' | 'moderators' | 'mess
 
 type OrganizePage = { key: string; label: string; href: string }
 
-/** The navigation of Organize. Subpages, such as one person's page, pass their parent page as `active`. */
+/** The navigation of the organizer area. Subpages, such as one person's page, pass their parent page as `active`. */
 export function OrganizeNav({ active }: { active: OrganizePageKey }): ReactNode {
   const { name, pages } = sections.find((one) => one.pages.some(({ key }) => key === active)) ?? sections[0]
   return <Nav open={name}>{pages.length > 1 ? <PageLinks label={name} pages={pages} active={active} /> : null}</Nav>
 }
 
-/** The Organize navigation on an event's pages. Moderators see only the event's pages that they may open. */
+/** The navigation on an event's organizer pages. Moderators see only the pages that they may open. */
 export function EventNav({ id, active, edits }: { id: string; active: EventPageKey; edits: boolean }): ReactNode {
   const pages = [
     { key: 'overview', label: 'Overview', href: paths.organizeEvent(id) },

@@ -15,7 +15,7 @@ const choices = [
   { theme: 'system', label: 'Match my device', icon: Monitor },
 ] as const
 
-/** Chooses light, dark or the device’s colors. A plain form; with JavaScript, the page is not reloaded. */
+/** The switch between the light, dark and system theme. It works without JavaScript, and with it avoids a reload. */
 export function ThemeSwitch({ theme }: { theme: ThemeName }): ReactNode {
   const [chosen, setChosen] = useState(theme)
   const router = useRouter()
@@ -31,8 +31,8 @@ export function ThemeSwitch({ theme }: { theme: ThemeName }): ReactNode {
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify({ theme: next }),
     }).catch(() => null)
-    // Updates the color of the browser’s toolbar, which is in the page’s head. If saving failed, the theme lasts until the
-    // next page.
+    // Refresh to update the browser’s toolbar color, which is set in the page’s `<head>`. If saving failed, the chosen
+    // theme lasts only until the next page load.
     if (sent?.ok) router.refresh()
   }
   return (

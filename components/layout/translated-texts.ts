@@ -5,17 +5,17 @@ const isText = (node: Node): node is Text => node.nodeType === Node.TEXT_NODE
 const isTranslation = (node: Node | null): node is Element => node?.nodeName === 'FONT' && node.isConnected
 
 /**
- * Makes the browser’s translation compatible with React. Chrome replaces text nodes with `<font>` elements. React keeps
- * updating the removed nodes, which no one sees, and throws when it removes one of them. So each text node is put back,
- * empty, before its translation. If React changes it, the old translation is removed, and Chrome translates the new text.
- * Returns a function that stops this.
+ * Makes the browser’s page translation compatible with React. Chrome replaces text nodes with `<font>` elements, but
+ * React keeps updating the detached text nodes, and throws when it removes one. So this function reinserts each text
+ * node, emptied, in front of its translation. If React changes the node, the old translation is removed, and Chrome
+ * translates the new text. Returns a function that stops observing the page.
  */
 export function protectTextNodesFromTranslation(page: Node): () => void {
   const translated = new Map<Text, Translated>()
   const originals = new WeakMap<Element, Text>()
 
   function reinsertText(text: Text, by: Element): void {
-    // Some translations keep the text node inside their own element.
+    // Sometimes the translator moves the original text node into its own element. Leave a copy there.
     if (by.contains(text)) text.replaceWith(text.cloneNode())
     translated.set(text, { original: text.data, translation: by })
     originals.set(by, text)
