@@ -25,7 +25,7 @@ export function Autosave({ text }: { text: TextRef }): ReactNode {
   useEffect(() => {
     const form = statusRef.current?.closest('form')
     if (!form) return
-    // A warning stays until a save has worked.
+    // After a failed autosave, keep showing the error while the user types, until an autosave succeeds.
     const saver = createAutosaver(save, (next) =>
       setState((now) => (now.is === 'failed' && next.is === 'typing' ? now : next)),
     )

@@ -1,6 +1,6 @@
 import type { Result } from '#lib/result'
 
-/** The autosave status. It is `typing` until the server has the latest text, and then `kept`. */
+/** The autosave status: `typing` while the server lacks the latest text, and `kept` once the server has stored it. */
 export type AutosaveState = { is: 'untouched' | 'typing' | 'kept' } | { is: 'failed'; message: string }
 
 export type Autosaver = {
@@ -12,7 +12,7 @@ export type Autosaver = {
   cancel: () => void
 }
 
-// Saves are spaced out, because each counts toward the user's hourly rate limit, which must last an hour of typing.
+// The delays before an autosave. They keep an hour of typing within the user's hourly rate limit.
 const pauseMs = { first: 1_000, between: 5_000, afterFailure: 15_000 }
 
 /** Calls `save` after changes, one call at a time, and again after a failure. */

@@ -51,7 +51,7 @@ function linkCompletionSource(findLinks: (typed: string) => Promise<LinkCompleti
   return async (context) => {
     const typed = context.matchBefore(/\[\[[^[\]|]{0,140}/)
     if (!typed) return null
-    // Abort when the text changes, or a late response for the first letters could replace a longer word.
+    // Abort the lookup when the text changes, or a late response for the first letters could replace a longer word.
     context.addEventListener('abort', () => undefined, { onDocChange: true })
     const closed = context.state.sliceDoc(context.pos, context.pos + 2) === ']]'
     const options = (await findLinks(typed.text.slice(2))).map(
@@ -79,7 +79,8 @@ export type Editor = {
 }
 
 /**
- * The CSP nonce of the initially loaded page, whose policy still applies. Scripts from later navigations have others.
+ * The CSP nonce of the initial page load, whose policy still applies. Scripts that arrive with later client-side
+ * navigations have different nonces.
  */
 function documentNonce(): string {
   return document.querySelector<HTMLScriptElement>('body > script[nonce]:not([src])')?.nonce ?? ''
@@ -93,8 +94,8 @@ export function openEditor(
 ): Editor {
   const attributes = new Compartment()
   const marks = new Compartment()
-  // Insert positions for uploads. With `hasCursor`, the cursor moves below the inserted picture; typing or moving the
-  // cursor in the meantime clears that flag.
+  // The positions at which pictures are inserted once they are uploaded. While `hasCursor` is true, the cursor moves
+  // below the inserted picture. Typing or moving the cursor during the upload sets it to false.
   const places: { at: number; hasCursor: boolean }[] = []
   const view = new EditorView({
     parent,

@@ -10,7 +10,9 @@ type Action<T> = (form: FormData) => Promise<Result<T>>
 /** An autocomplete suggestion for a `[[link]]`. `insert` is the text that goes between the brackets. */
 export type LinkCompletion = { kind: string; title: string; insert: string }
 
-/** The server actions that an editor calls. Each form includes the `TextRef` fields that identify the text. */
+/**
+ * The server actions that an editor calls. Each call's `FormData` has `textKind` and `textId`, which identify the text.
+ */
 export type EditorActions = {
   autosave: Action<null>
   preview: Action<Root>

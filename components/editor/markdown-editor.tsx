@@ -170,6 +170,8 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
   )
 }
 
-/** Whether the clipboard holds text. Word processors and spreadsheets also put an image of the copied text there. */
+/**
+ * Whether a paste should be treated as text. Word processors and spreadsheets also copy an image of the selected text.
+ */
 const isTextPaste = (copied: DataTransfer) =>
   copied.types.includes('text/html') && copied.getData('text/plain').trim() !== ''

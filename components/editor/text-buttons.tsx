@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
-/** The `intent` value of the Save button. The server refuses `draft` if the text was published in the meantime. */
+/** The `intent` value that the Save button submits. The server refuses "draft" if the text has been published since. */
 export const saveIntentOf = (isPublished: boolean): string => (isPublished ? 'save' : 'draft')
 
 /** The save and publish buttons for notes or a page. `unpublish` is the `intent` value of the unpublish button. */

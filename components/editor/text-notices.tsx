@@ -27,7 +27,7 @@ export function TextNotices({
   history,
   saveIntent,
 }: {
-  /** The user and the key under which this tab stores unsaved changes. */
+  /** The user's id and the form's name, which together form the storage key for unsaved changes in this tab. */
   draft: { who: string; name: string }
   scope: string
   state: TextFormState
@@ -45,7 +45,7 @@ export function TextNotices({
   const resumed = values.formId ? null : history.resumed
   return (
     <>
-      {/* Enter triggers a form's first submit button. This hidden one makes that Save, never discard or restore. */}
+      {/* Enter triggers a form's first submit button. This hidden one comes first, so that Enter always saves. */}
       <button type="submit" name="intent" value={saveIntent} tabIndex={-1} aria-hidden="true" className="sr-only" />
       {['revision', 'opened', 'formId', 'resumedId'].map((name) => (
         <input key={name} type="hidden" name={name} value={typed[name]} readOnly />

@@ -4,11 +4,11 @@ import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import type { Merge } from '#lib/notes/editor/queries'
 import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/versions/view'
 
-/** The state that the form for notes or a page gets back from any submit other than a successful save. */
+/** The state that the server returns to the editor form for notes or a page, after any submit but a successful save. */
 export type TextFormState = Omit<FormState, 'confirmation'> & {
   /** The rendered preview, for browsers without JavaScript. */
   preview?: Root
-  /** What restoring this version would change. */
+  /** The earlier version that the user chose to compare, and the changes that restoring it would make. */
   compared?: { version: VersionItem; changes: DiffBlock[] }
   isRestored?: boolean
   /** The changes that someone else saved in the meantime. They are already merged into `values`. */

@@ -2,7 +2,9 @@ import { useLayoutEffect, useState, useSyncExternalStore } from 'react'
 
 const noSubscription = () => () => undefined
 
-/** Preserves text typed into a textarea before hydration, which would otherwise restore the server's text. */
+/**
+ * Keeps text that was typed into a textarea before hydration. React would otherwise replace it with the server's text.
+ */
 export function useTextTypedBeforeHydration(id: string): void {
   const isHydrating = useSyncExternalStore(
     noSubscription,

@@ -16,7 +16,8 @@ type Upload = {
 }
 
 /**
- * Uploads pictures for a text. Blocks submitting the form of `field` meanwhile, as the text would lack the pictures.
+ * Uploads pictures for a Markdown text. While an upload runs, the form that contains `field` cannot be submitted,
+ * because the text would lack the pictures.
  */
 export function useUpload(text: TextRef, field: RefObject<HTMLTextAreaElement | null>): Upload {
   const send = useEditorAction('upload', text)

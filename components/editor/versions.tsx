@@ -15,7 +15,8 @@ export function VersionLabel({ version, zone }: { version: VersionItem; zone: st
 }
 
 /**
- * Lists the text's earlier versions as submit buttons, so that nothing typed is lost. Place it after the Save button.
+ * Lists the text's earlier versions. Each is a submit button, so that choosing one keeps the typed text. Place the list
+ * after the Save button.
  */
 export function VersionList({ history: { versions, timeZone } }: { history: TextHistory }): ReactNode {
   if (versions.length === 0) return null
