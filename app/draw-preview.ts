@@ -12,8 +12,8 @@ import { getPreviewLogo } from '#lib/site/queries-logo'
 export const isForPost = (request: Request): boolean => new URL(request.url).searchParams.get('for') === 'linkedin'
 
 /**
- * Answers with a link preview: the facts beside the photo, the event's uploaded cover or a generated cover, whichever
- * exists first. It always shows the public view, since caches share it.
+ * Responds with a link preview image: `facts` beside the photo, the event's uploaded cover or a generated cover,
+ * whichever exists first. It shows only public data, since shared caches store it.
  */
 export function answerWithPreview(
   request: Request,

@@ -5,7 +5,7 @@ import { ErrorView } from '#components/layout/error-view.tsx'
 import { startFormRecovery, storeFailedForm, type TypedField } from '#components/layout/form-recovery.ts'
 import { Button } from '#components/ui/button.tsx'
 
-// Every page loads this file, so it records submitted forms here. If one causes an error, its text can be restored.
+// Every page loads this file, so form recovery starts here: if a submit throws, the typed text can be restored.
 startFormRecovery()
 
 export default function ErrorPage({
@@ -17,7 +17,7 @@ export default function ErrorPage({
 }): ReactNode {
   const [typed, setTyped] = useState<TypedField[]>([])
   useEffect(() => setTyped(storeFailedForm()), [])
-  // After an upgrade, an old form needs a reload of its page. The text is restored there.
+  // A form opened before a site upgrade works again only after a reload, which also restores the typed text.
   const retry = typed.length > 0 ? () => location.reload() : reset
   return <ErrorView code={error.digest} typed={typed} action={<Button onClick={retry}>Try again</Button>} />
 }

@@ -1,8 +1,8 @@
 import localFont from 'next/font/local'
 
-// Each font has two files. Browsers load the one for Latin Extended only if a name needs it. Only the fonts for
+// Each font has two files: Latin, and Latin Extended, which browsers load only if the page needs it. Only the fonts for
 // headings and text are preloaded. next/font requires literals, hence the repetition.
-// lib/cli/serve/fonts.ts writes the files in .cache. Another weight of these fonts must be added there.
+// lib/cli/serve/fonts.ts generates the files in .cache. To use another weight of those fonts, add it there.
 
 const headingLatin = localFont({
   src: '../node_modules/.cache/fonts/heading.woff2',
@@ -34,7 +34,8 @@ const textLatin = localFont({
   weight: '400 700',
   display: 'swap',
   preload: true,
-  // Next's fallback needs Arial, which Android and Linux lack. components/ui/tokens.css has one for them too.
+  // Next's fallback font needs Arial, which Android and Linux lack. components/ui/tokens.css defines one that works
+  // there too.
   adjustFontFallback: false,
 })
 
@@ -88,7 +89,7 @@ const proseLatin = localFont({
   variable: '--font-prose-latin',
   display: 'swap',
   preload: false,
-  // Next supports only the name Times New Roman, and does not measure italics. components/ui/tokens.css has the
+  // Next's serif fallback is always Times New Roman, and ignores italics. components/ui/tokens.css defines our own
   // fallbacks.
   adjustFontFallback: false,
 })

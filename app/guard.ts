@@ -9,7 +9,8 @@ import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { type Failure, statusOfKind } from '#lib/result'
 
-// A page returns these instead of its content. Each also sets the HTTP status, and works without JavaScript.
+// A page returns one of the `…Page` views below instead of its content. They set the HTTP status and need no
+// JavaScript.
 
 /** The signed-in member. Redirects a visitor to sign in, and from there to `returnTo`. */
 export async function requireMember(returnTo: string): Promise<Member> {
@@ -17,7 +18,7 @@ export async function requireMember(returnTo: string): Promise<Member> {
   return actor.kind === 'member' ? actor : redirect(paths.signIn(returnTo))
 }
 
-/** The page for a query that was refused. */
+/** The 404 or "forbidden" page for a failed query, with the matching HTTP status. */
 export function refusedPage({ kind, message }: Pick<Failure, 'kind' | 'message'>): ReactNode {
   setStatus(statusOfKind[kind])
   return createElement(kind === 'not-found' ? NotFoundView : ForbiddenView, null, message)

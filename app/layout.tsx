@@ -49,7 +49,7 @@ function iconsOf(logoVersion: number | null): NonNullable<Metadata['icons']> {
 // The page's background color from components/ui/tokens.css, as hex codes for the browser's toolbar.
 const toolbarColors = { light: '#f4f7fa', dark: '#0d162c' }
 
-/** Colors the browser's toolbar in the chosen theme, or that of the device. */
+/** Colors the browser's toolbar to match the chosen theme, or else the device's theme. */
 export async function generateViewport(): Promise<Viewport> {
   const theme = await currentTheme()
   return {
@@ -63,7 +63,7 @@ export async function generateViewport(): Promise<Viewport> {
   }
 }
 
-/** Pages are never rendered at build time: each has its own nonce, session and seats. */
+/** Pages are never rendered at build time, since the CSP nonce, the session and seat counts differ per request. */
 export default async function RootLayout({ children }: { children: ReactNode }): Promise<ReactNode> {
   await connection()
   const theme = await currentTheme()

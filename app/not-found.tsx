@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-/** Next sends this twice with every page, so it is short. For unknown URLs people see `(site)/[...path]/page.tsx` instead. */
+/** Keep this short: Next embeds it twice in every page. Unknown URLs show `(site)/[...path]/page.tsx` instead. */
 export default function NotFound(): ReactNode {
   return <p>We can’t find that page.</p>
 }

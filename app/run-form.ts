@@ -7,8 +7,8 @@ import { runAction } from '#lib/http/run-action'
 import type { Failure, Result } from '#lib/result'
 
 /**
- * What a form shows if someone else saved first: the differences by field, and the values with which the next save
- * succeeds.
+ * An edit conflict (someone else saved first): a message per differing field, and the form values that let the next
+ * save succeed.
  */
 type Conflict = { fields?: Record<string, string[]>; values: FormValues }
 
@@ -16,18 +16,18 @@ type Steps<Input, Value> = {
   command: (actor: Actor, input: Input) => Promise<Result<Value>>
   /** Runs after a success. Usually redirects. */
   done: (input: Input, value: Value, values: FormValues) => FormState | Promise<FormState>
-  /** Runs if someone else saved first. Null if their version is gone. */
+  /** Runs on an edit conflict (someone else saved first). Returns null if the saved record no longer exists. */
   stale?: (actor: Actor, input: Input, values: FormValues) => Promise<Conflict | null>
   /** Runs after any other refusal of the command, and may change what the form shows. */
   refused?: (state: FormState & { failure: Failure }, input: Input) => FormState | Promise<FormState>
 }
 
 /**
- * The body of a server action: parses the form, and runs one command with a rate limit. After bad input or a refusal, the form
- * gets the failure and keeps its values.
+ * The body of a server action: parses the form, and runs one command with a rate limit. After bad input or a refusal,
+ * the form gets the failure and keeps its values.
  *
- * Actions call this and stay functions. Next's id of an action encodes its parameters, so `export const` would change the id and
- * break forms that were opened before an upgrade.
+ * Declare each action as a function that calls this, not with `export const`. Next derives an action's id from its
+ * parameters, and a changed id breaks forms that were opened before an upgrade.
  */
 export async function runForm<Input, Value>(
   form: FormData,

@@ -5,7 +5,7 @@ import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import { isSample } from '#lib/site/queries'
 
-/** One line that says that the site is a sample. On the site’s own machine, it offers to replace it. */
+/** A banner that says the site shows sample data. On localhost, it links to starting a real community. */
 export async function SampleNotice(): Promise<ReactNode> {
   if (!isSample(await currentSite())) return null
   return (

@@ -52,7 +52,7 @@ export default async function HomePage(): Promise<ReactNode> {
   ])
   const board = gathering?.board ?? null
   const state = next?.mine?.state ?? remembered?.state
-  // Members RSVP on the event’s page.
+  // Only visitors get the RSVP form here. Members RSVP on the event’s page.
   const form = actor.kind === 'visitor' && next !== null && !next.rsvpsClosed && !isActiveRsvp(state)
   const invite = <SubscribeOffer subscribed={subscribed} source="home" />
   return (

@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { getPublicCalendar } from '#lib/events/calendar/queries-feeds'
 import { feedResponse } from '#lib/http/feed'
 
-/** All public events, for calendars that subscribe. */
+/** The iCalendar feed of all public events. */
 export function GET(request: Request): Promise<Response> {
   return feedResponse(request, async () => ({
     type: 'text/calendar; charset=utf-8',

@@ -15,7 +15,9 @@ import { getTopicCount } from '#lib/notes/turnout'
 
 type Props = { event: ManagedEvent; loadedView?: EventView; children: ReactNode }
 
-/** The top of Organize's home and of an event's overview: cover, numbers and the next step. `children` is the heading. */
+/**
+ * A card with an event's cover, numbers and next step, for Organize's home and event pages. `children` is the heading.
+ */
 export async function EventLead({ event, loadedView, children }: Props): Promise<ReactNode> {
   const actor = await currentActor()
   const now = new Date()

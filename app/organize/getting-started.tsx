@@ -7,7 +7,7 @@ import { getFirstSteps } from '#lib/sample/first-steps'
 import { currentSite } from '#lib/site/current'
 import { hideChecklist } from './actions.ts'
 
-/** Leads an organizer from an empty site to the welcome page, then through the first steps. */
+/** Redirects to the welcome page while the site is empty. For a new community, shows the setup checklist. */
 export async function GettingStarted(): Promise<ReactNode> {
   const { stage } = await currentSite()
   if (stage === 'empty') redirect(paths.welcome())

@@ -12,7 +12,7 @@ import { paths } from '#lib/paths'
 const done = (eventId: string | null, id: string, what: string) =>
   redirect(`${paths.organizeMessage(eventId, id)}?done=${what}&at=${Date.now()}`)
 
-/** Saves a message and, depending on the button, sends it to the organizer or to its audience. */
+/** Saves a message and, depending on the button, sends a test to the organizer or sends it to its recipients. */
 export async function write(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, messageBody, {
     command: writeMessage,

@@ -33,7 +33,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
   if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
   const listQuery = await searchParams
   const wanted = pageNumber.parse(listQuery.page)
-  // Bookmarks from when the list of events had this address.
+  // The list of events used to be at this URL, so redirect old bookmarks.
   if (listQuery.q || listQuery.upcoming)
     redirect(
       paths.organizeEvents({

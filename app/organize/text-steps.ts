@@ -12,7 +12,7 @@ import { autosaveBody, autosaveIds, markdownBody, type TextRef } from '#lib/note
 import { type Failure, ok, type Result } from '#lib/result'
 import { compareTexts, mergeLists } from '#lib/site/versions/rules'
 
-// Steps that the actions for notes and for library pages share.
+// Helpers shared by the server actions that edit notes and library pages.
 
 async function discardAutosave(text: TextRef, values: FormValues): Promise<Result<null>> {
   const own = parse(autosaveIds, values)
@@ -88,7 +88,10 @@ export async function afterConflict(
   return { failure: { ...failure, fields: conflict.fields }, values: { ...conflict.values, ...lists, markdown }, merge }
 }
 
-/** The form gets the new revision only if unpublishing was the only change. Otherwise its next save has to merge. */
+/**
+ * The form's values after unpublishing. They take the new revision only if no one else saved in between, so that the
+ * next save still detects a conflict.
+ */
 export function afterUnpublishing(values: FormValues, saved: { revision: number } | null): FormValues {
   const revision = Number(values.revision) + 1
   return saved?.revision === revision ? { ...values, revision: String(revision) } : values

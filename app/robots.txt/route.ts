@@ -2,7 +2,7 @@ import { env } from '#lib/env'
 import { feedResponse } from '#lib/http/feed'
 import { paths } from '#lib/paths'
 
-// Next would make this file during the build, which knows neither the site's address nor its database.
+// Otherwise Next would generate this file at build time, when the site's URL and database are unknown.
 export const dynamic = 'force-dynamic'
 
 /** Keeps crawlers out of the API and Organize. Other private pages say `noindex`, which crawlers must be able to read. */

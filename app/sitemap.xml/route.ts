@@ -3,7 +3,7 @@ import { feedResponse } from '#lib/http/feed'
 import { getSitemap } from '#lib/notes/queries-feeds'
 import { toSitemap } from '#lib/notes/view-feed'
 
-// Next would make this file during the build, which knows neither the site's address nor its database.
+// Otherwise Next would generate this file at build time, when the site's URL and database are unknown.
 export const dynamic = 'force-dynamic'
 
 /** The public pages, for search engines. */

@@ -24,7 +24,7 @@ import { switchSubscription } from '#lib/people/subscriptions/commands'
 import { subscriptionSwitch } from '#lib/people/subscriptions/schema'
 
 function showSection(part: string): never {
-  // A redirect that changes only the hash would show the old page.
+  // Without a refresh, a redirect that changes only the hash would show stale content.
   refresh()
   redirect(`${paths.settings()}#${part}`)
 }
@@ -66,7 +66,7 @@ export async function switchInvitations(_before: FormState, form: FormData): Pro
   })
 }
 
-/** Makes the member a regular of a series, or ends that. */
+/** Makes the member a regular of a series (counted in for all its events), or ends that status. */
 export async function switchRegular(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, regularSwitch, {
     command: (actor, { seriesId, to }) => setOwnRegularStatus(actor, seriesId, to),
@@ -82,7 +82,7 @@ export async function switchFindable(_before: FormState, form: FormData): Promis
   })
 }
 
-/** Gives the member's own calendar a new address. */
+/** Replaces the secret URL of the member's personal calendar feed. */
 export async function replaceCalendar(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, z.object({}), { command: resetCalendarUrl, done: () => showSection('calendar') })
 }

@@ -5,7 +5,7 @@ import { getNextEvent } from '#lib/events/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { getSite } from '#lib/site/queries'
 
-/** The preview picture of the site: its name, the next event, and the number of guests. */
+/** The site's link preview image: its name, the next event, and the number of guests. */
 export async function GET(request: Request): Promise<Response> {
   try {
     const next = await getNextEvent(visitor)

@@ -15,7 +15,7 @@ import { newCommunity } from '#lib/sample/schema'
 import { startCommunity } from '#lib/sample/welcome'
 import { readUpload } from '#lib/site/pictures/queries'
 
-/** Starts the community, and opens Organize as its organizer. */
+/** Creates the community, signs in its first organizer if needed, and redirects to the Organize pages. */
 export async function start(_before: FormState, form: FormData): Promise<FormState> {
   const values = formValues(form)
   const client = { local: localOnly().ok, userAgent: (await headers()).get('user-agent') ?? '' }

@@ -4,7 +4,7 @@ import { answerAddressChange } from '#lib/people/address/commands'
 import { answerAddressChange as operation } from '#lib/people/api'
 import { ok } from '#lib/result'
 
-/** Confirms or refuses a change of email address, by the link that the old or new address got. */
+/** Confirms or refuses a change of email address, using the link emailed to the old or the new address. */
 export const POST = handleForm(
   operation,
   {

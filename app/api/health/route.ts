@@ -20,7 +20,7 @@ export const GET = handle(api.readHealth, async ({ request }) => {
   })
 })
 
-/** Details are for the site's own machine and for organizers. Without a database, organizers cannot be recognized. */
+/** Only requests from localhost and from organizers get details. While the database is down, only localhost does. */
 async function maySeeDetails(request: Request): Promise<boolean> {
   if (requestContext().loopback) return true
   return isOrganizer(await actorOf(request.headers.get('cookie')).catch(() => visitor))

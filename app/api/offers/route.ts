@@ -7,8 +7,8 @@ import { isOfferKind } from '#lib/people/offers/view-forms'
 import { ok } from '#lib/result'
 
 /**
- * Takes an offer to help, speak or host. A visitor's offer has no effect before Confirm, and the answer is the same for
- * every address (rule 4).
+ * Submits an offer to help, speak or host. A visitor's offer takes effect only once the emailed link is confirmed. The
+ * response never reveals whether the address is known (rule 4).
  */
 export const POST = handleForm(
   offerSomething,

@@ -9,8 +9,8 @@ import { requestSubscription } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
 
 /**
- * Requests emails about future events. Has no effect before Confirm, and the answer is the same for every address
- * (rule 4).
+ * Requests emails about future events. Takes effect only once the emailed link is confirmed. The response never reveals
+ * whether the address is known (rule 4).
  */
 export const POST = handleForm(
   subscribe,

@@ -5,7 +5,7 @@ import { ok } from '#lib/result'
 
 export const dynamic = 'force-dynamic'
 
-/** The database's time, in ms since 1970. Timeboxes end by this clock. */
+/** The database's time, in ms since 1970. The board's timers are measured against this clock. */
 export const GET = handle(readTime, async () => {
   await syncServerClock()
   return ok({ now: serverNow() })

@@ -6,7 +6,7 @@ import { pictureNotFound } from '#lib/images/link-preview'
 
 type Context = { params: Promise<{ eventId: string }> }
 
-/** The cover in emails. Its URL names the event, so that sent emails still have a picture after it is replaced. */
+/** An event's cover, for emails. The URL has the event's id, so it keeps working after the cover is replaced. */
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   try {
     const cover = await getCoverImage(visitor, (await params).eventId)

@@ -34,7 +34,7 @@ export async function revokeToken(_before: FormState, form: FormData): Promise<F
   })
 }
 
-/** Runs a command for the webhook or message with the form's id, then shows the confirmation. */
+/** Runs a command on the webhook or delivery whose id is in the form, then shows the confirmation `done`. */
 async function runWithId(
   form: FormData,
   command: (actor: Actor, id: string) => Promise<Result<null>>,
@@ -64,7 +64,7 @@ export async function testHook(_before: FormState, form: FormData): Promise<Form
   return runWithId(form, testWebhook, 'webhook-tested')
 }
 
-/** Sends a failed message again. */
+/** Resends a failed webhook delivery. */
 export async function resendMessage(_before: FormState, form: FormData): Promise<FormState> {
   return runWithId(form, resendWebhook, 'webhook-resent')
 }

@@ -8,7 +8,9 @@ import { paths } from '#lib/paths'
 import { matchOffers } from '#lib/people/offers/commands-organizers'
 import { offerChange, offerListQuery, offerPair } from '#lib/people/offers/schema'
 
-/** Changes an offer's state, and returns to the same filter and page of the list. `shown` is its state before. */
+/**
+ * Changes an offer's state, then returns to the same page of the list. The field `shown` is the list's state filter.
+ */
 export async function move(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, offerChange, {
     command: changeOffer,

@@ -28,7 +28,7 @@ export default async function OffersPage({ searchParams }: PageProps<'/organize/
   const { offers, counts, pages, unconfirmed } = found.value
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   const matches = await getTalkMatches(actor)
-  // The page's forms send these along, to return to the same filter and page of the list.
+  // The list's filter and page number. Forms submit them as hidden fields, so that the action returns to the same view.
   const shown = Object.fromEntries(new URL(paths.organizeOffers(listQuery), 'http://here').searchParams)
   return (
     <Page className="group/organize">

@@ -16,7 +16,7 @@ import { prepareLogo } from '#lib/site/queries-logo'
 import { siteSettings } from '#lib/site/schema'
 
 function done(what: string): never {
-  // The layouts show name, logo and color.
+  // Refresh the layouts too, since they show the site's name, logo and color.
   refresh()
   // The timestamp gives each success its own URL, so that the page resets the form.
   redirect(`${paths.organizeSettings()}?done=${what}&at=${Date.now()}`)

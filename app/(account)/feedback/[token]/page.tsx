@@ -11,7 +11,7 @@ import { getFeedbackLink } from '#lib/notes/feedback'
 
 export const metadata: Metadata = { title: 'Your feedback' }
 
-/** Where the link in a thank-you email leads. Opening the page changes nothing, because email scanners open it too. */
+/** The feedback page, linked from a thank-you email. Opening it changes nothing, as email scanners open it too. */
 export default async function FeedbackPage({
   params,
   searchParams,

@@ -26,7 +26,7 @@ import { currentSite } from '#lib/site/current'
 
 export const metadata: Metadata = { title: 'Your invitation' }
 
-/** Where “Save my seat” in an invitation leads. Mailed links never act on GET (rule 5). */
+/** The page behind “Save my seat” in an invitation email. Opening it saves nothing; only its form does (rule 5). */
 export default async function InvitationPage({
   params,
   searchParams,

@@ -15,7 +15,7 @@ import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Get the notes by email' }
 
-/** Shows what Confirm does, and for which email address. Mailed links never act on GET (rule 5). */
+/** Asks to confirm a request for an event's notes by email. Opening the page changes nothing (rule 5). */
 export default async function NotesRequestPage({
   params,
   searchParams,

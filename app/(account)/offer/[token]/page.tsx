@@ -15,7 +15,7 @@ import { offerFormFor } from '#lib/people/offers/view-forms'
 
 export const metadata: Metadata = { title: 'Your offer' }
 
-/** Shows what will be sent to the organizers, and from which email address. Mailed links never act on GET (rule 5). */
+/** Asks to confirm an offer to help before it goes to the organizers. Opening the page changes nothing (rule 5). */
 export default async function OfferLinkPage({ params, searchParams }: PageProps<'/offer/[token]'>): Promise<ReactNode> {
   markTokenPage()
   const { token } = await params

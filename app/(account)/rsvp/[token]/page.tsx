@@ -28,7 +28,7 @@ import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Your RSVP' }
 
-/** Shows the RSVP and what each button does. Mailed links never act on GET (rule 5). */
+/** The page behind the link in an RSVP email. Opening it changes nothing; only its buttons do (rule 5). */
 export default async function RsvpPage({ params, searchParams }: PageProps<'/rsvp/[token]'>): Promise<ReactNode> {
   markTokenPage()
   const { token } = await params

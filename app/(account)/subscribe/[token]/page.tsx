@@ -16,7 +16,7 @@ import { currentSite } from '#lib/site/current'
 
 export const metadata: Metadata = { title: 'Confirm your subscription' }
 
-/** Shows what Confirm does, and for which email address. Mailed links never act on GET (rule 5). */
+/** Asks to confirm a subscription to future events. Opening the page changes nothing (rule 5). */
 export default async function ConfirmPage({
   params,
   searchParams,

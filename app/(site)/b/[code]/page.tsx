@@ -11,7 +11,7 @@ import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Join a board', robots: { index: false } }
 
-/** Redirects a short link to its board. For an unknown code, asks again. */
+/** Redirects from a board's join code to the board. For an unknown code, shows the form to enter it again. */
 export default async function JoinByCodePage({ params, searchParams }: PageProps<'/b/[code]'>): Promise<ReactNode> {
   const { code } = await params
   const slug = await getSlugOfCode(await currentActor(), code)

@@ -33,7 +33,7 @@ const Form = z.object({
   /** The browser’s time zone, for times in emails. */
   timeZone: optional(timeZone).catch(undefined),
   subscribe: optionalBoolean,
-  /** The series to become a regular of. */
+  /** The id of the series whose events the member wants to attend regularly. */
   series: id.optional(),
 })
 
@@ -55,7 +55,7 @@ export async function undoCancel(form: FormData): Promise<void> {
   await runRsvpCommand(form, 'yes', undoCancelAsMember)
 }
 
-/** Publishes a draft from its preview. */
+/** Publishes a draft event from its preview page. */
 export async function publishDraft(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, z.object({ id }), {
     command: (actor, { id }) => publishEvent(actor, id),
@@ -80,7 +80,7 @@ async function runRsvpCommand(
   if (!done.ok && done.failure.kind === 'unauthenticated') redirect(paths.signIn(paths.event(slug)))
   const browser = await currentBrowserHash()
   if (!done.ok && done.failure.kind === 'invalid' && browser) {
-    // The organizer changed the choices while the form was open.
+    // The organizer changed the event's RSVP options while the form was open.
     const values = Object.fromEntries(Object.entries(read.data).map(([name, value]) => [name, String(value ?? '')]))
     redirect(
       `${paths.event(slug)}?draft=${await saveRejectedForm(browser, 'rsvp', { values, failure: done.failure })}#rsvp`,
@@ -98,7 +98,7 @@ export async function claim(_before: FormState, form: FormData): Promise<FormSta
   return changeRole(form, (actor, { eventId, role }) => claimRole(actor, eventId, role))
 }
 
-/** Gives a role back. */
+/** Gives up the member's role at the event. */
 export async function giveBack(_before: FormState, form: FormData): Promise<FormState> {
   return changeRole(form, (actor, { eventId, role }) => giveUpRole(actor, eventId, role))
 }
@@ -115,7 +115,7 @@ async function changeRole(
   return runForm(form, Role, {
     command,
     done: ({ slug }) => {
-      // A redirect that changes only the hash would show the old page.
+      // Without a refresh, a redirect that changes only the hash would show stale content.
       refresh()
       redirect(`${paths.event(slug)}#roles`)
     },

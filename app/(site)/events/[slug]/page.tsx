@@ -86,7 +86,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const found = await readEvent(slug)
   if (!found) return notFoundPage('We can’t find that event. It may have moved or been removed.')
   if (found.slug !== slug) redirect(keepQuery(paths.event(found.slug), await searchParams))
-  // Only organizers get a draft, and see it as guests will.
+  // Only organizers can load a draft event. They see it as guests will once it is published.
   const draftEvent = found.status === 'draft' ? await getManagedEvent(actor, found.id) : null
   const preview = draftEvent?.ok ? draftEvent.value : null
   const event = preview ? asPublished(found) : found
@@ -128,7 +128,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     event.hasNotes ? getHighlights(actor, event.id) : null,
   ])
   const { board, privacy, showsAvatars } = gathering
-  // After the RSVP form was sent, the page shows that result instead of the remembered seat.
+  // After an RSVP was submitted, the page shows its result instead of the seat that a cookie remembers.
   const remembered =
     over || formDraft || sent === '1' ? null : await getRememberedSeat(actor, await currentCookies(), event.id)
   const access = known && { ...known, joinUrl: joinPath ?? known.joinUrl }
@@ -144,7 +144,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
             acts: { rsvp: saveSeat, cancel: cancelSeat, undo: undoCancel },
             subscribed: subscribed ?? false,
             link,
-            // Leaves out the moderator role, which its holder keeps after canceling.
+            // The roles that the member would lose by canceling. Moderators keep their role.
             roles: roles.flatMap(({ role, mine }) => (mine && role !== 'moderator' ? [role] : [])),
             undo,
           }
@@ -157,7 +157,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     mailbox: env().mode === 'local' ? paths.localMail() : null,
   }
   const { isNew, title } = rsvpCardState(card)
-  // A phone's first screen has room for one button only, so it links to the form below the description.
+  // A phone's first screen has no room for the RSVP form, so a button links to the form below the description.
   const shortcut =
     isNew && !sent && !formDraft && !againDraft
       ? { href: '#rsvp', plain: true, children: title }

@@ -24,7 +24,7 @@ import { pageNumber } from '#lib/text'
 
 type Props = PageProps<'/resources/[slug]'>
 
-// Cached, because metadata and page both need the entry.
+// Cached, because `generateMetadata` and the page component both load the library page.
 const entryOf = cache(async (slug: string) => getEntry(await currentActor(), decodePathParam(slug)))
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {

@@ -4,7 +4,7 @@ import { getBoard } from '#lib/board/queries'
 import { browserOf } from '#lib/http/browser'
 import { handle } from '#lib/http/handler/handle'
 
-/** The board, as this client may see it. */
+/** The board's current state, with only what the caller may see. */
 export const GET = handle(readBoard, async ({ request, params: { boardId } }) => {
   const cookies = request.headers.get('cookie')
   const claim = await claimOf(cookies, boardId)

@@ -4,7 +4,7 @@ import { submitFeedback } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
-/** Rates an event, comments on it, or subscribes to future ones, by the link of a thank-you email. */
+/** Rates an event, comments on it, or subscribes to future ones, using the token from a thank-you email. */
 export const POST = handleForm(
   giveFeedback,
   { name: 'feedback-link', back: ({ token }) => paths.feedback(token), long: ['comment'] },

@@ -3,5 +3,5 @@ import { handle } from '#lib/http/handler/handle'
 import { handleInbound } from '#lib/http/inbound'
 import { receiveInbound } from '#lib/mail/api'
 
-/** Takes emails that a mail provider passes on: answers from calendars, and reports about undeliverable emails. */
+/** The mail provider's webhook for incoming email: replies to calendar invitations, and bounces. */
 export const POST = handle(receiveInbound, ({ request }) => handleInbound(request, receiveMail))

@@ -4,7 +4,7 @@ import { confirmNotesRequest } from '#lib/notes/requests/commands'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
-/** Confirms a request for notes, by its mailed link. */
+/** Confirms a request for an event's notes, using the token from the confirmation email. */
 export const POST = handleForm(
   confirmNotesLink,
   { name: 'notes-link', back: ({ token }) => paths.notesRequest(token) },

@@ -8,7 +8,7 @@ import { runImport } from '#lib/import/api'
 import { importFile } from '#lib/import/commands'
 import { type Progress, progressType } from '#lib/import/view'
 
-/** Imports files or a pasted list, or previews that. */
+/** Imports files or a pasted list, or previews the import. */
 export const POST = handle(runImport, ({ actor, request, body: { text = '', file, fileName = '', ...options } }) => {
   const { response } = requestContext()
   const clientLeft = new AbortController()

@@ -8,7 +8,7 @@ import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
-/** Confirms, changes, cancels or restores an RSVP, by its mailed link. */
+/** Confirms, changes, cancels or restores an RSVP, using the token from an RSVP email. */
 export const POST = handleForm(
   actByLink,
   { name: 'rsvp-link', back: ({ token }) => paths.rsvp(token), long: ['topic', ...Object.keys(answers)] },

@@ -7,7 +7,7 @@ import { ok } from '#lib/result'
 const pageOf = (token: string, action: string | undefined) =>
   action === 'confirm' ? paths.subscribeLink(token) : paths.unsubscribe(token)
 
-/** Confirms, ends or restores a subscription, by its mailed link. */
+/** Confirms, ends or restores a subscription, using the token from an emailed link. */
 export const POST = handleForm(
   answerSubscription,
   { name: 'subscription-link', back: ({ token }, { action }) => pageOf(token, action) },

@@ -10,7 +10,7 @@ export const POST = handle(unsubscribeAtOnce, async ({ params }) => {
   return done.ok ? ok({}) : done
 })
 
-/** Redirects people and link scanners to the page with the button. */
+/** A GET never unsubscribes, since link scanners send one too. It redirects to the page with the button. */
 export const GET = handle(showUnsubscribe, async ({ params }) => {
   const headers = { location: paths.unsubscribe(params.token), 'cache-control': 'no-store' }
   return new Response(null, { status: 303, headers })

@@ -4,7 +4,7 @@ import { feedResponse } from '#lib/http/feed'
 
 type Context = { params: Promise<{ token: string }> }
 
-/** A member's own events, behind the secret address in their settings. */
+/** The iCalendar feed of a member's own events, at the secret URL that their settings page shows. */
 export function GET(request: Request, { params }: Context): Promise<Response> {
   return feedResponse(request, async () => {
     const text = await getOwnCalendar(visitor, (await params).token)

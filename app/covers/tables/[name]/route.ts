@@ -5,7 +5,7 @@ import { pictureNotFound } from '#lib/images/link-preview'
 
 type Context = { params: Promise<{ name: string }> }
 
-/** A generated cover. Its name describes the drawing, so it needs no database and never changes. */
+/** A generated cover. The file name holds all its parameters, so it needs no database and can be cached forever. */
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   const { name } = await params
   const cover = parseCoverFileName(name)

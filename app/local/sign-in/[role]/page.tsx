@@ -13,7 +13,7 @@ import { currentSite } from '#lib/site/current'
 
 export const metadata: Metadata = { title: 'Sign in' }
 
-/** The sign-in links that `npm start` prints. Only in local mode, and on the same machine. */
+/** The page behind the sign-in links that `npm start` prints. Only in local mode, and only from localhost. */
 export default async function LocalSignInPage({ params }: PageProps<'/local/sign-in/[role]'>): Promise<ReactNode> {
   const { role } = await params
   if (!localOnly().ok || (role !== 'organizer' && role !== 'member')) return notFoundPage()

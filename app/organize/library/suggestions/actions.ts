@@ -17,7 +17,7 @@ export async function approve(_before: FormState, form: FormData): Promise<FormS
   })
 }
 
-/** Dismisses a suggestion, or a link from notes or a board. */
+/** Dismisses a URL proposed for the library: a member's suggestion, or a link found in notes or on a board. */
 export async function setAside(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, urlBody, {
     command: (actor, { url }) => declineUrl(actor, url),

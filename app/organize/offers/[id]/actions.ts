@@ -40,7 +40,7 @@ async function runOfferCommand<Input extends { id: string }>(
     // URL: otherwise the refresh below would reset them too, and lose what was typed.
     done: (input) => redirect(`${paths.organizeOffer(input.id)}?done=${done(input)}&round=${Date.now()}`),
     refused: (state) => {
-      // Shows what another organizer did in the meantime.
+      // Reload the offer, since another organizer may have changed it in the meantime.
       refresh()
       return state
     },
@@ -57,7 +57,7 @@ export async function change(_before: FormState, form: FormData): Promise<FormSt
   return runOfferCommand(form, offerChange, changeOffer, ({ state }) => (state === 'open' ? state : `offer-${state}`))
 }
 
-/** Plans the offer for an event. */
+/** Assigns the offer to an event. */
 export async function plan(_before: FormState, form: FormData): Promise<FormState> {
   return runOfferCommand(form, offerPlan, planOffer, () => 'saved')
 }
@@ -67,7 +67,7 @@ export async function match(_before: FormState, form: FormData): Promise<FormSta
   return runOfferCommand(form, offerPair.extend({ id }), matchOffers, () => 'offers-matched')
 }
 
-/** Publishes what someone wants to learn, or withdraws it. */
+/** Publishes the topic of an offer (a talk, or what someone wants to learn), or withdraws it. */
 export async function publish(_before: FormState, form: FormData): Promise<FormState> {
   return runOfferCommand(form, offerTopic, publishTopic, ({ intent }) =>
     intent === 'publish' ? 'topic-published' : 'topic-withdrawn',

@@ -49,7 +49,7 @@ export async function saveSeries(_before: SeriesState, form: FormData): Promise<
   return showSaved(which.value.id)
 }
 
-/** Adds to the form what another organizer has saved in the meantime. */
+/** After an edit conflict, merges the series that another organizer has saved into the form's values. */
 async function withConflict(typed: FormValues, seriesId: string, failure: Failure): Promise<SeriesState> {
   const found = await getManagedSeries(await currentActor(), seriesId)
   if (!found.ok) return { failure: found.failure, values: typed, plan: null }

@@ -10,7 +10,7 @@ import { slugParams } from '#lib/slugs'
 
 type Context = { params: Promise<{ slug: string }> }
 
-/** The preview picture of an event for other sites. */
+/** An event's link preview image, which other sites show. */
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   try {
     const parsed = slugParams.safeParse(await params)

@@ -11,7 +11,7 @@ import { slugParams } from '#lib/slugs'
 
 type Context = { params: Promise<{ slug: string }> }
 
-/** The preview picture of published notes for other sites. */
+/** The link preview image of published notes, which other sites show. */
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   try {
     const parsed = slugParams.safeParse(await params)

@@ -41,7 +41,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
     return answer
   }
 
-  // Starting a sign-in has set the browser's cookie. If it is missing, cookies are blocked.
+  // The request that starts a sign-in sets the browser's cookie. If it is missing now, the browser blocks cookies.
   if (browser.cookie) return refuse(cookiesNeeded().failure)
   const limited = await limitProviders(address)
   const answered = limited.ok ? await readProviderProfile(provider, query, pending) : limited

@@ -6,7 +6,7 @@ import { startProviderSignIn } from '#lib/people/api'
 import { providerDown } from '#lib/people/rules-providers'
 import { fail, ok } from '#lib/result'
 
-/** Redirects to a provider to sign in. */
+/** Starts an OAuth sign-in by redirecting to the provider. */
 export const POST = handleForm(
   startProviderSignIn,
   { name: 'sign-in', back: (_params, { to }) => paths.signIn(to) },

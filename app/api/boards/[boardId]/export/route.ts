@@ -3,7 +3,7 @@ import { exportBoard } from '#lib/export/api'
 import { getBoardFile } from '#lib/export/queries'
 import { handle } from '#lib/http/handler/handle'
 
-/** The board as a file, as this client may see it. */
+/** Downloads the board as a file, with only what the caller may see. */
 export const GET = handle(exportBoard, async ({ request, params: { boardId }, query }) => {
   const claim = await claimOf(request.headers.get('cookie'), boardId)
   const file = await getBoardFile(claim, boardId, query.format)

@@ -3,7 +3,7 @@ import { clearGuestCookie } from '#lib/board/identity'
 import { handle } from '#lib/http/handler/handle'
 import { clearSeatCookie } from '#lib/http/seat-cookie'
 
-/** “Not you?”: this browser forgets its guest. The board doesn't change. */
+/** Handles the “Not you?” button: clears this browser's guest and seat cookies. The board doesn't change. */
 export const POST = handle(leaveBoard, async ({ params: { boardId } }) => {
   const headers = new Headers({ 'cache-control': 'no-store' })
   for (const cookie of [clearGuestCookie(boardId), clearSeatCookie(boardId)]) headers.append('set-cookie', cookie)

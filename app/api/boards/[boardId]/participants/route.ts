@@ -11,14 +11,15 @@ import { ok } from '#lib/result'
 /** Joins a board, as a guest with a name and a cookie, or as the signed-in member. */
 export const POST = handle(api.joinBoard, async ({ request, params: { boardId }, body, address }) => {
   const cookies = request.headers.get('cookie')
-  // Members are limited too, since their cookie may belong to an ended session.
+  // The rate limit applies to members too, since their cookie may belong to an ended session.
   const limited = await limitJoin(address)
   if (!limited.ok) return limited
   const guests = (await actorOf(cookies)).kind === 'visitor' ? await limitGuests(boardId, address) : null
   if (guests && !guests.ok) return guests
   let came = false
   try {
-    // After too many wrong codes, codes are ignored. Participants, and boards that need no code, are not affected.
+    // After too many wrong join codes, the code is ignored. Existing participants, and boards that need no code, are
+    // not affected.
     const { code, ...name } = body
     const codes = code === undefined ? ok(null) : await limitCodes(boardId, address)
     const claim = await claimOf(cookies, boardId)

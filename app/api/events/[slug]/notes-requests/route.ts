@@ -5,7 +5,10 @@ import { requestNotes } from '#lib/notes/requests/commands'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
-/** Requests an event's notes by email. Has no effect before Confirm, and the answer is the same for every address (rule 4). */
+/**
+ * Requests an event's notes by email. Takes effect only once the emailed link is confirmed. The response never reveals
+ * whether the address is known (rule 4).
+ */
 export const POST = handleForm(
   askForNotes,
   { name: 'notes-request', back: ({ slug }) => paths.askForNotes(slug) },

@@ -20,7 +20,7 @@ function runRoleAction(actor: Actor, eventId: string, input: OwnRoleAction): Pro
   return (input.action === 'claim' ? claimRole : giveUpRole)(actor, eventId, input.role)
 }
 
-/** Claims a role for the signed-in member, gives it back, or lets the event's page name them. */
+/** Lets the signed-in member claim a role, give it up, or choose whether the event's page shows their name. */
 export const POST = handle(changeOwnRole, async ({ actor, params, body }) => {
   const event = await getEvent(actor, params.slug)
   return event ? runForActor(actor, (member) => runRoleAction(member, event.id, body)) : noSuchEvent()

@@ -7,7 +7,8 @@ import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
 /**
- * Requests an RSVP by email. It has no effect before Confirm, and the answer is the same for every address (rule 4).
+ * Requests an RSVP by email. Takes effect only once the emailed link is confirmed. The response never reveals whether
+ * the address is known (rule 4).
  */
 export const POST = handleForm(
   askForSeat,
@@ -16,7 +17,7 @@ export const POST = handleForm(
     const limited = await limitMail(address)
     if (!limited.ok) return limited
     const done = await requestRsvp(params.slug, body)
-    // A member who uses this form signs up someone else, so the next page has other words.
+    // A member who uses this form is signing up someone else, so the confirmation is worded differently.
     const sent = actor.kind === 'member' ? paths.rsvpSentToOther : paths.rsvpSent
     return done.ok ? ok({ to: `${sent(params.slug)}#rsvp`, status: 202, json: {} }) : done
   },

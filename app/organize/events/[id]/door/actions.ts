@@ -7,7 +7,7 @@ import { checkIn } from '#lib/events/check-in/commands'
 import { checkInForm } from '#lib/events/check-in/schema'
 import { paths } from '#lib/paths'
 
-/** Checks in the guest whose code was scanned, or takes that back. */
+/** Checks in the guest whose QR code was scanned, or undoes the check-in. */
 export async function tick(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, checkInForm, {
     command: (actor, { id, ...guest }) => checkIn(actor, id, guest),

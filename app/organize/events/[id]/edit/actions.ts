@@ -21,8 +21,8 @@ import { id, revisionNumber } from '#lib/text'
 const Edit = z.object({ id, revision: revisionNumber })
 
 /**
- * Saves an edit. If someone else saved in the meantime, the form gets their changes first. An edit that affects people
- * is saved only after the organizer has seen its consequences.
+ * Saves an edited event. If someone else saved in the meantime, returns the form with their changes merged in. An edit
+ * that affects people is saved only after the organizer has seen its consequences.
  */
 export async function saveEvent(_before: FormState, form: FormData): Promise<FormState> {
   const read = await readEventForm(form, formValues(form))

@@ -44,7 +44,7 @@ export async function decline(_before: FormState, form: FormData): Promise<FormS
   return changeGuest(form, declineGuest, { declined: 'declined' })
 }
 
-/** @param done - the confirmation for each state that the command leads to */
+/** Runs a command on one guest. `done` maps the resulting RSVP state to the key of the confirmation to show. */
 async function changeGuest(
   form: FormData,
   command: typeof removeGuest,

@@ -24,7 +24,7 @@ import { add, approve, decline, remove, seat } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: guests', robots: { index: false } }
 
-/** The most addresses that the page offers to copy. Longer lists must be downloaded. */
+/** With more guests than this, their email addresses can only be downloaded, not copied from the page. */
 const maxCopiedAddresses = 500
 
 export default async function GuestsPage({

@@ -55,7 +55,7 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
   return afterConflict(text, { failure: answer.failure, values }, notesValues(organizer.value.notes), notesConflict)
 }
 
-/** The form's values, with the photos that a browser without JavaScript has sent as files. */
+/** The form's values, after storing any photos that a browser without JavaScript has sent as files. */
 async function withChosenPhotos(text: TextRef, form: FormData): Promise<FormState> {
   const values = formValues(form)
   for (const file of form.getAll('photoFiles')) {
@@ -67,7 +67,7 @@ async function withChosenPhotos(text: TextRef, form: FormData): Promise<FormStat
   return { values, failure: null }
 }
 
-/** Unpublishes the notes even if the text in the form cannot be saved, and explains that. */
+/** Unpublishes the notes even though the form's text cannot be saved, and returns a message that says so. */
 async function unpublishDespiteError(
   eventId: string,
   values: FormValues,

@@ -39,7 +39,7 @@ export default async function EditNotesPage({
   const organizer = await getNotesForEditor(actor, id)
   if (!organizer.ok) return refusedPage(organizer.failure)
   const { event, notes, mayPublish, hiddenWords, recap } = organizer.value
-  // Note-takers see no other page of the event.
+  // Note-takers may not open the event's other Organize pages, so they get no navigation.
   const hosts = (await getManagedEvent(actor, id)).ok
   const { done, at } = await searchParams
   const confirmation = typeof done === 'string' && Object.hasOwn(confirmations, done) ? confirmations[done] : null
@@ -106,7 +106,7 @@ export default async function EditNotesPage({
           title="Post a recap on LinkedIn"
           text={recap}
           slug={event.slug}
-          // The revision keeps a browser from showing the picture from before the last save.
+          // The revision in the URL stops browsers from showing a cached picture of older notes.
           picture={`${paths.notesPicture(event.slug)}?for=linkedin&v=${notes?.revision}`}
           alt="The event’s title and date, with its first photo if it has one"
           open={done === 'published'}

@@ -18,7 +18,7 @@ import { revisionNumber } from '#lib/text'
 
 const done = { draft: 'saved', save: 'saved', publish: 'entry-published', withdraw: 'entry-withdrawn' }
 
-/** Saves an entry and, depending on the button, publishes or unpublishes it. */
+/** Saves a library page and, depending on the button, publishes or unpublishes it. */
 export async function writeEntry(_before: TextFormState, form: FormData): Promise<TextFormState> {
   const values = formValues(form)
   const id = values.id ?? ''
@@ -33,7 +33,7 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
   if (id === 'new') {
     const made = await runAction((actor) => createEntry(actor, input.value, intent))
     if (!made.ok) return refused(made.failure)
-    // Uses the entry's new id, so that the unsaved text of another new page in another tab is not discarded.
+    // Passes the created page's id, not "new", so that the autosave of a new page in another tab is not discarded.
     return finishText(textRefOfEntry(made.value.id), values, paths.organizeEntry(made.value.id), done[intent])
   }
   const revision = parse(revisionNumber, values.revision)
@@ -51,7 +51,7 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
   )
 }
 
-/** Unpublishes an entry even if the form cannot be saved, and explains that. */
+/** Unpublishes a library page even though the form cannot be saved, and returns a message that says so. */
 async function unpublishDespiteError(
   values: FormValues,
   failure: Failure,

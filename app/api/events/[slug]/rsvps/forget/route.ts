@@ -4,7 +4,7 @@ import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
-/** “Not you?”: this browser forgets whose seat it saved. */
+/** Handles the “Not you?” button: clears the cookie with which this browser remembers a guest's seat. */
 export const POST = handleForm(
   forgetInvitation,
   { name: 'rsvp-forget', back: ({ slug }) => paths.event(slug) },

@@ -4,7 +4,7 @@ import { getGuestList } from '#lib/events/queries-organizers'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 
-/** The guest list, for organizers, and without email addresses for the event's moderators. */
+/** The guest list. Organizers get it with email addresses, the event's moderators without. */
 export const GET = handle(listEventGuests, ({ actor, params }) => getGuestList(actor, params.eventId))
 
 /** Adds, approves, seats or removes a guest. */

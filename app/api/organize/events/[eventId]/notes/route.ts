@@ -7,7 +7,7 @@ import { getNotesForEditor } from '#lib/notes/queries'
 import type { NotesAction } from '#lib/notes/schema'
 import { ok, type Result } from '#lib/result'
 
-/** The notes of an event for their editors, also as a draft. */
+/** An event's notes, published or draft, for people who may edit them. */
 export const GET = handle(readNotes, async ({ actor, params }) => {
   const found = await getNotesForEditor(actor, params.eventId)
   if (!found.ok) return found
@@ -23,7 +23,7 @@ function runNotesAction(actor: Actor, eventId: string, input: NotesAction): Prom
   return input.action === 'publish' ? publishNotes(actor, eventId, input) : saveNotes(actor, eventId, input)
 }
 
-/** Begins, saves, publishes or unpublishes the notes. */
+/** Creates, saves, publishes or unpublishes an event's notes. */
 export const POST = handle(changeNotes, ({ actor, params, body }) =>
   runForActor(actor, (editor) => runNotesAction(editor, params.eventId, body)),
 )

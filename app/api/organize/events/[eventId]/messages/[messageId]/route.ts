@@ -4,10 +4,10 @@ import { getMessageForApi } from '#lib/events/messages/queries-api'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 
-/** A message with its email, and what happened for each recipient. */
+/** A message to guests, with its rendered email and each recipient's delivery status. */
 export const GET = handle(readMessage, ({ actor, params, query }) => getMessageForApi(actor, params, query.page))
 
-/** Saves, tests, sends or stops a message. */
+/** Saves a message to guests, sends a test of it, sends it, or cancels its scheduled sending. */
 export const POST = handle(changeMessage, ({ actor, params, body }) =>
   runForActor(actor, (organizer) => runMessageAction(organizer, params, body)),
 )
