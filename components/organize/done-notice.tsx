@@ -74,8 +74,8 @@ const doneMessages = {
 export type Done = keyof typeof doneMessages
 
 /**
- * The success message for the action that the URL names (`?done=`). CSS hides it once a later action fails, if the page
- * has the class `group/organize`.
+ * The success message that the URL's `?done=` parameter selects. On a page with the class `group/organize`, CSS hides
+ * it once a later action fails.
  */
 export function DoneNotice({ done }: { done: string | string[] | undefined }): ReactNode {
   if (typeof done !== 'string' || !Object.hasOwn(doneMessages, done)) return null

@@ -3,12 +3,12 @@ import type { FormValues } from './form-state.ts'
 /** An edit conflict: an error message for each field that both editors changed, and the values for the next save. */
 export type Conflict = { fields: Record<string, string[]>; values: FormValues }
 
-/** Serializes a form's initial values for its hidden field `opened`, which later shows who changed which field. */
+/** Serializes a form's initial values for its hidden field `opened`, the base version for merging an edit conflict. */
 export function serializeOpenedValues({ markdown: _hasVersions, ...saved }: FormValues): string {
   return JSON.stringify(saved)
 }
 
-/** Parses a form's hidden field `opened`. Returns null if it is missing or invalid. */
+/** Parses a form's initial values from its hidden field `opened`. Returns null if the field is missing or invalid. */
 export function parseOpenedValues({ opened = '' }: FormValues): FormValues | null {
   try {
     const values: unknown = JSON.parse(opened)

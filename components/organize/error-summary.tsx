@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import type { Failure } from '#lib/result'
 
-/** The errors of a long form. Takes the focus, since the submit button may be a screen away. */
+/** Lists the errors of a long form. Takes the focus, since the submit button may be far below it. */
 export function ErrorSummary({ failure, scope }: { failure: Failure | null; scope: string }): ReactNode {
   const summary = useRef<HTMLDivElement>(null)
   useEffect(() => {

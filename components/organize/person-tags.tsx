@@ -17,7 +17,7 @@ export function TagsForm({
   changeTags: FormAction
 }): ReactNode {
   const { failure, submit, field, typed } = useForm(changeTags, { scope: 'tags' })
-  // Remembers the tags as first rendered: the page's other forms refresh `tags`, but not the text in this field.
+  // Keep the tags of the first render: other forms on the page refresh the `tags` prop, but not this field's text.
   const [initialTags] = useState(tags)
   return (
     <form action={submit} className="grid max-w-[34rem] gap-4">
