@@ -4,7 +4,7 @@ import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { embedSnippets } from '#lib/events/view-embed'
 import { paths } from '#lib/paths'
 
-/** The snippets that show the next events on other sites, on the settings page. */
+/** The settings section with snippets for embedding the next events in other sites. */
 export function EmbedFold({ name, siteUrl }: { name: string; siteUrl: string }): ReactNode {
   const { frame, readme } = embedSnippets(name, siteUrl)
   return (

@@ -41,7 +41,7 @@ export function EventPeople({
   )
 }
 
-/** "12 came", "12 RSVPs" if attendance wasn't counted, or "12 going". Never "0 going", which puts people off. */
+/** Returns "12 came", "12 RSVPs" (attendance wasn't counted) or "12 going". Never "0 going", which puts people off. */
 function attendanceText({ came, going }: EventView, past: boolean): string {
   if (past && came !== null) return `${peopleText(came)} came`
   if (going === 0) return ''

@@ -19,7 +19,9 @@ const brandingOf = ({ accent, logoVersion }: PreviewSite) => {
   return { accent: fill, rim, logoVersion }
 }
 
-/** The attendance text, and how many dots to draw and fill. Without a seat limit, dots are padded only up to 7. */
+/**
+ * The preview image's attendance text and seat dots. Without a seat limit, it has one dot per guest, and at least 7.
+ */
 function dotsOf(event: PreviewEvent, past: boolean): Pick<LinkPreviewContent, 'count' | 'total' | 'filled'> {
   const { going, came, capacity } = event
   if (past && came !== null) return { count: `${peopleText(came)} came`, total: Math.max(came, 7), filled: came }

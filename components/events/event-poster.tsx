@@ -31,7 +31,8 @@ export function EventPoster({
   const { cover, title, status } = event
   // The box takes an upload's aspect ratio, within limits, so common ratios are not letterboxed.
   const ratio = cover ? Math.min(2.5, Math.max(2 / 3, cover.width / cover.height)) : 1
-  // On phones, a square or tall upload goes beside the title. Above it, it would be tiny, with gaps on both sides.
+  // On phones, a square or tall cover goes beside the title. Above the title, it would be tiny, with gaps on both
+  // sides.
   const beside = compact || (cover !== null && ratio < 1.3)
   return (
     <div className={cx('poster', beside && 'poster-compact')} style={{ '--ratio': ratio.toFixed(3) } as CSSProperties}>

@@ -6,7 +6,7 @@ import { type EventAccess, mapUrl, splitPlaceLabel } from '#lib/events/venue/vie
 import type { PictureView } from '#lib/site/pictures/view'
 import { UploadedPicture } from './uploaded-picture.tsx'
 
-/** An event's location beside an icon. `words` is the text, which starts with the place. `map` adds a map link. */
+/** An event's location beside an icon. `words` is the label, which begins with `place`. `map` adds a map link. */
 export function WhereRow({
   event: { mode, place },
   words,
@@ -61,7 +61,7 @@ export function JoinDetails({ text }: { text: string }): ReactNode {
   )
 }
 
-/** Rows for `Facts`: how to join online, and the door code, for people with a seat. */
+/** Rows for the `Facts` list that only guests with a seat see: how to join online, and the door code. */
 export function accessFacts(access: EventAccess | null): { label: string; value: ReactNode }[] {
   if (!access) return []
   const { joinUrl, joinDetails, doorCode } = access

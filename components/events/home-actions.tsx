@@ -12,7 +12,7 @@ export const homeRsvpFormId = 'save-a-seat'
 export const shortEventDay = ({ startsAt, timeZone }: EventView) => formatShortDay(new Date(startsAt), timeZone)
 const rsvpFormUrl = ({ slug }: EventView) => `${paths.event(slug)}#rsvp`
 
-/** The buttons of the next event, depending on the visitor’s RSVP and the free seats. */
+/** The RSVP buttons on the next event's card. They depend on the viewer’s RSVP and on free seats. */
 export function HomeActions({
   next,
   state,

@@ -57,7 +57,7 @@ export function PastEvents({
   )
 }
 
-/** A badge for an event in a list, unless it is published. */
+/** A "Draft" or "Canceled" badge for an event in a list. Renders nothing for a published event. */
 export function StatusMark({ status }: { status: EventView['status'] }): ReactNode {
   if (status === 'published') return null
   return status === 'draft' ? <Badge>Draft</Badge> : <Badge tone="no">Canceled</Badge>

@@ -5,8 +5,8 @@ import { isFull, seatsLeft, seatsTaken, waitlistExplanation } from '#lib/events/
 import { modeNames, type Pools, type PoolView } from '#lib/events/view'
 
 /**
- * The seats left, as dots and text, and the length of the waitlist, with one line each for in person and online.
- * Renders nothing if seats are unlimited. Put it in a wrapping flex row: the waitlist's explanation takes a full line.
+ * Shows the seats left and the length of the waitlist. With separate seats, in person and online get a line each.
+ * Renders nothing if seats are unlimited. The parent must be a wrapping flex row.
  */
 export function Seats({ event }: { event: PoolView & { pools: Pools | null } }): ReactNode {
   const { pools } = event

@@ -45,10 +45,7 @@ export function When({
   )
 }
 
-/**
- * Like `When`, but beside a date tile, with a line each for day, time and the reader’s time. `children` follow the
- * time.
- */
+/** An event’s date and time beside a calendar icon, with the reader’s local time below. `children` follow the time. */
 export function WhenRow({
   event,
   past = false,

@@ -5,7 +5,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { CalendarLinks } from '#lib/calendar/subscribe'
 import { CalendarSubscription } from './calendar-subscription.tsx'
 
-/** A member's own calendar, with a button that replaces its secret address. */
+/** Links to subscribe to a member's personal calendar feed, and a button that replaces its secret URL. */
 export function OwnCalendar({ links, action }: { links: CalendarLinks; action: FormAction }): ReactNode {
   return (
     <>

@@ -32,7 +32,7 @@ export function DoorList({
 }: {
   eventId: string
   guests: readonly DoorGuest[]
-  /** When people without an RSVP can be added; null for a canceled event or a draft. */
+  /** The time from which hosts can add walk-in guests. Null for a canceled event or a draft. */
   opens: WalkInStart | null
   isOrganizer: boolean
 }): ReactNode {

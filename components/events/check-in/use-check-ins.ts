@@ -57,7 +57,7 @@ type Door = {
   /** Why the server rejected the last check-in, or null if it accepted it. */
   refused: string | null
   tick: (tick: { personId: string; came: boolean }) => void
-  /** Adds someone who came without an RSVP. Returns the id for `tick`. */
+  /** Adds someone who came without an RSVP. Returns a temporary person id, with which the check-in can be undone. */
   add: (who: Omit<WalkInInput, 'id'>) => string
 }
 

@@ -5,7 +5,8 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { WalkInInput } from '#lib/events/check-in/view'
 
 /**
- * Hosts can add walk-in guests from `at` on. `now` is whether that time had come on the server, so hydration matches.
+ * `at` is when hosts can start adding walk-in guests. `now` is true if the server rendered after that time. The first
+ * client render uses it, to avoid a hydration mismatch.
  */
 export type WalkInStart = { at: string; now: boolean }
 

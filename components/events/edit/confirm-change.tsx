@@ -133,8 +133,8 @@ function InvitedNames({ count, names }: NonNullable<Confirmation['invited']>): R
 }
 
 /**
- * Previews what a form will do before it saves. Takes the focus, since Enter submits from a field that may be a screen
- * away.
+ * Shows what a form will do before it saves. Takes the focus, since the user may have pressed Enter in a field far up
+ * the page.
  * @param seen - identifies the preview. The action saves only if the form sends this back and it is still current.
  */
 export function PreviewBeforeSave({

@@ -30,7 +30,7 @@ export function EventFormLayout({
 }: {
   fields: Fields
   extras: SavedCoverAndVenue
-  /** The person and the name under which the unsaved draft is stored. */
+  /** The key of the unsaved draft: the signed-in person's id, and a name for this form. */
   draft: { who: string; name: string }
   when: ReactNode
   /** Renders more collapsible sections. `children` renders the end of the form. Both get the current field values. */

@@ -38,7 +38,7 @@ function fieldValue(value: string | number | boolean | null | undefined): string
 }
 
 /**
- * The value of `separateSeats`. "yes" for an event that isn't hybrid, so it gets separate seats if it becomes hybrid.
+ * The form value of `separateSeats`. Defaults to "yes" for a non-hybrid event, in case the organizer makes it hybrid.
  */
 const separateSeatsValue = (mode: string | undefined, separate: boolean) =>
   separate || mode !== 'hybrid' ? 'yes' : 'no'

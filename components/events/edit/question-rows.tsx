@@ -4,7 +4,10 @@ import { questionSlots } from '#lib/events/rules-questions'
 import { Choice } from './choice.tsx'
 import type { Fields } from './form-fields.ts'
 
-/** Fields for the RSVP questions, from number `slot` on. Blank rows expand one by one, also without JavaScript. */
+/**
+ * Fields for the RSVP questions, starting at question number `slot`. Each blank row is a nested `<details>`, so adding
+ * a question needs no JavaScript.
+ */
 export function QuestionRows({ fields, slot = 1 }: { fields: Fields; slot?: number }): ReactNode {
   if (slot > questionSlots.length) return null
   const { field, typed } = fields

@@ -19,8 +19,8 @@ export function countSeatedPeople(parties: readonly Party[]): number {
 }
 
 /**
- * "12 people going and 3 on the waitlist", or null for no guests. Don't put a verb after it: it may be singular or
- * plural.
+ * Returns a phrase such as "12 people going and 3 on the waitlist", or null for no guests. Callers must not append a
+ * verb, since the phrase may be singular or plural.
  */
 export function expectedGuestsText({ going, waiting, toApprove }: GuestCounts): string | null {
   const groups = Object.entries({ going, 'on the waitlist': waiting, 'to approve': toApprove }).filter(

@@ -128,7 +128,7 @@ function Status({
 }: {
   guest: ManagedGuest
   past: boolean
-  /** Whether it is known who did not come: see `hasCheckIns`. */
+  /** Whether guests were checked in at this event, so that a guest without a check-in is a no-show. */
   counted: boolean
 }): ReactNode {
   if (came && !isEndedByOrganizer(state))

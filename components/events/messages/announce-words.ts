@@ -2,7 +2,7 @@ import { formatDay } from '#lib/date-format'
 import type { AnnouncementState } from '#lib/events/announcements/queries'
 import { counted } from '#lib/wording'
 
-/** "1 subscriber", "1,204 new subscribers". */
+/** Formats a number of subscribers: "1 subscriber", "1,204 new subscribers". */
 export function subscriberCountText(count: number, which?: 'new'): string {
   return counted(count, which ? `${which} subscriber` : 'subscriber')
 }

@@ -9,7 +9,7 @@ import type { ListedMessage } from '#lib/events/messages/queries'
 import { paths } from '#lib/paths'
 import { messageStateLabels } from './message-words.ts'
 
-/** An event's messages, or general ones if `eventId` is null, and a link to write one. */
+/** Lists an event's messages, or those to subscribers if `eventId` is null, with a link to write a new one. */
 export function MessageList({
   eventId,
   timeZone,

@@ -20,7 +20,7 @@ const reminderTexts = {
 }
 const order = Object.keys(reminderTexts)
 
-/** Lists the reminders, each with an on/off button. The buttons apply to `event`, or without it to all events. */
+/** Lists the reminder emails, each with an on/off button that applies to `event`, or to all events if it is omitted. */
 export function ReminderSwitches({
   reminders,
   event,

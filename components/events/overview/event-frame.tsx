@@ -17,10 +17,10 @@ export function EventFrame({
 }: {
   event: ManagedEvent
   room: EventPageKey
-  /** True for organizers. Moderators see only guests and roles. */
+  /** Whether the viewer may edit the event. If not, the navigation offers only the pages that moderators may see. */
   edits: boolean
   now: Date
-  /** The `done` parameter of the URL. */
+  /** The URL's `?done=` parameter, which selects the success message to show. */
   done: string | string[] | undefined
   /** Hides the navigation, for a viewer who has access to no other page of the event. */
   alone?: boolean

@@ -25,7 +25,7 @@ export function EventNumbers({
 }: {
   event: Pick<EventView, 'going' | 'capacity' | 'waiting' | 'pools' | 'came'>
   past: boolean
-  /** How many subscribers were emailed; null if the viewer may not know. */
+  /** How many subscribers got the invitation email. Null if the viewer may not see that number. */
   invited: number | null
   topics: number
   ratings: Ratings | null

@@ -17,7 +17,7 @@ export function lacksJoinLink(event: Pick<ManagedEvent, 'mode' | 'joinUrl'>, pas
   return event.mode !== 'in-person' && !event.joinUrl && !past
 }
 
-/** The notice above a draft, a skipped or canceled event, or one without a link to join. */
+/** A notice for an event that is a draft, skipped, canceled, or still lacks a link to join online. */
 export function EventStatusNotice({
   event,
   past,

@@ -20,7 +20,7 @@ const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: st
   'failed-mails': (count) => [`Check ${counted(count, 'failed email')}`, paths.organizeMail()],
 }
 
-/** The organizers' to-do list. `children` are the open actions of earlier events. */
+/** The organizers' to-do list. `children` lists the open action items from earlier events' notes. */
 export function ToDoList({
   problems,
   toDos,

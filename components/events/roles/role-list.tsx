@@ -20,7 +20,7 @@ export function RoleList({
 }: {
   event: { id: string; slug: string }
   roles: readonly RoleView[]
-  /** Null for visitors, who have to sign in first. */
+  /** The server actions of the role buttons. Null for visitors, who have to sign in first. */
   acts: RoleActions | null
   /** Whether the event is past or canceled, so that no role can be given back. */
   over: boolean
@@ -96,7 +96,7 @@ function OwnRole({
   over: boolean
 }): ReactNode {
   const fields = hiddenFieldsOf(event, view)
-  // A host can help without an organizer's approval, and needs it only to see the guest list.
+  // Members who claim the host role get it at once. They need an organizer's approval only to check guests in.
   const isHost = view.role === 'host'
   const unaccepted = mine.waits && !isHost
   return (

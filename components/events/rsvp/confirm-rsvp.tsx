@@ -15,7 +15,7 @@ import { QuestionFields } from './question-fields.tsx'
 import { ShowNameCheckbox } from './show-name-checkbox.tsx'
 import { ZoneField } from './zone-field.tsx'
 
-/** The text that says what Confirm will do, given the choices from the RSVP form. */
+/** Explains what the Confirm button will do: save a seat, join the waitlist, or ask for approval. */
 function confirmExplanation(event: EventPageView, mode: string | null, plusOnes: number): string {
   if (event.approves) return 'Confirm to finish. We’ll email you once an organizer has approved your RSVP.'
   if (isFull(event))
@@ -29,7 +29,7 @@ function confirmExplanation(event: EventPageView, mode: string | null, plusOnes:
   return 'Confirm to save your seat. We’ll email you a calendar invite.'
 }
 
-/** What was typed into the RSVP form, line by line. */
+/** The submitted RSVP details as lines to display. Each line is a value, or a label and a value. */
 function summaryOf({
   event,
   mayActForGuest,
@@ -53,7 +53,8 @@ function summaryOf({
 }
 
 /**
- * Whether the request has every answer that the event requires. An import or a later edit of the event can leave gaps.
+ * Whether the unconfirmed RSVP has everything the event requires. Answers can be missing if it was imported, or the
+ * event was edited since.
  */
 function isComplete({ event, name, mode, plusOnes, answers }: RsvpLinkView): boolean {
   const { questions } = event
@@ -61,7 +62,7 @@ function isComplete({ event, name, mode, plusOnes, answers }: RsvpLinkView): boo
   return answers ? checkRsvpAnswers(questions, answerFields(questions, answers)).ok : questions.length === 0
 }
 
-/** Whether this email address already has an RSVP that may add another plus-one. */
+/** Whether this email address already has an RSVP, and that RSVP has room for another plus-one. */
 function canBringMore({ known, event }: RsvpLinkView): boolean {
   return !event.rsvpsClosed && (known?.rsvp?.plusOnes ?? Number.POSITIVE_INFINITY) < event.plusOnes
 }
@@ -157,7 +158,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
             ) : null}
             {link.subscribe ? (
               <>
-                {/* Sent if the checkbox is not checked. */}
+                {/* Browsers send nothing for an unchecked checkbox, so this field sends "off" instead. */}
                 <input type="hidden" name="subscribe" value="off" />
                 <Checkbox
                   name="subscribe"

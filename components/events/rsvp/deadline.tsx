@@ -6,8 +6,8 @@ import { useDeviceZone } from '#components/ui/local-time.tsx'
 import { formatDeadline } from '#lib/events/seats/view'
 
 /**
- * A deadline in the event’s time zone, and in the reader’s if clocks there differ.
- * @param readerZone - the time zone in a member’s settings; by default that of the device
+ * A deadline in the event’s time zone, and also in the reader’s if the local time there differs.
+ * @param readerZone - the time zone in a member’s settings; null uses the device’s
  */
 export function Deadline({
   until,

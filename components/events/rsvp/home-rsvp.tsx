@@ -8,7 +8,7 @@ import type { EventPageView } from '#lib/events/view'
 import { plainTextExcerpt } from '#lib/markdown/plain-text'
 import { RsvpForm } from './rsvp-form.tsx'
 
-/** The RSVP form on the home page, beside a cup with a dot for each seat. Submitting leads to the event’s page. */
+/** The RSVP form on the home page, beside a drawing of the taken seats. Submitting leads to the event’s page. */
 export function HomeRsvp({ event, board }: { event: EventPageView; board: BoardState }): ReactNode {
   return (
     <Card

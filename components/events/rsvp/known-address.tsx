@@ -36,7 +36,10 @@ export function KnownEmailNotice({
   )
 }
 
-/** The RSVP form for a second person. It is needed here because the event's page hides its form once signed in. */
+/**
+ * An RSVP form for a second person, with another email address. Signed-in guests can't use the one on the event's page,
+ * which is hidden for them.
+ */
 export function OtherEmailForm({
   link: { known, event, topic },
   open,

@@ -25,7 +25,7 @@ export function RsvpActionForm({
   )
 }
 
-/** The fields for name and topic, if this visitor may change them. */
+/** The guest's name and proposed topic: editable fields, or read-only if the guest must sign in to change them. */
 export function NameAndTopic({
   link,
   draft,

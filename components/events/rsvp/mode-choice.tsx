@@ -20,7 +20,7 @@ export function ModeChoice({
       <legend className="field-label">How will you join?</legend>
       <div className="mt-2 grid gap-3 @md:grid-cols-2">
         {seatModes.map((mode, at) => {
-          // The first button gets the plain id, which the error summary links to.
+          // The first radio button gets the field's id without a suffix, since the error summary links to that id.
           const id = at === 0 ? `${scope}-mode` : `${scope}-mode-${mode}`
           return (
             <div key={mode} className="checkbox">

@@ -52,7 +52,7 @@ function QuestionField({
   draft: Draft | null
 }): ReactNode {
   const { text, choices, required = false } = question
-  // The rejected submission may have had this question at a different position.
+  // The organizer may have reordered the questions since the form was rejected, so find this one by its wording.
   const submittedSlot = questionSlots.find((each) => hasWording(question, draft?.values[`question${each}`]))
   const field = {
     ...{ scope, name: `answer${slot}`, label: <bdi>{text}</bdi>, optional: !required, required },

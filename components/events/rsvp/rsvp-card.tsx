@@ -26,14 +26,14 @@ import { RsvpForm } from './rsvp-form.tsx'
 import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
 import { ZoneField } from './zone-field.tsx'
 
-/** The server actions of a member’s buttons. */
+/** The server actions with which a member makes, cancels or restores an RSVP. */
 export type MemberRsvpActions = Readonly<Record<'rsvp' | 'cancel' | 'undo', (form: FormData) => Promise<void>>>
 
 export type RsvpCardProps = {
   event: EventPageView
   board: BoardState
   past: boolean
-  /** Null for visitors, who get the form. */
+  /** The signed-in member. Null for visitors, who get the RSVP form instead. */
   member: {
     name: string
     acts: MemberRsvpActions
@@ -45,14 +45,14 @@ export type RsvpCardProps = {
     /** What Undo would restore, if the member canceled their RSVP. */
     undo: UndoView | null
   } | null
-  /** The RSVP that a visitor made in this browser, with an invitation. */
+  /** The RSVP that a visitor made through an invitation link, which this browser remembers in a cookie. */
   remembered: RememberedSeat | null
   draft: Draft | null
   /** The rejected input of the form that resends the RSVP link. */
   againDraft: Draft | null
   /** Which email was just sent: a request to confirm, an RSVP's link, or a request to someone the member signed up. */
   sent: 'request' | 'link' | 'other' | null
-  /** Whether the member reached the hourly limit. */
+  /** Whether the member's last RSVP change was refused by the hourly rate limit. */
   later: boolean
   /** The URL of the local mailbox; null in production. */
   mailbox: string | null
@@ -60,11 +60,11 @@ export type RsvpCardProps = {
 
 /** The card's heading, and flags for what this viewer can do now. `isNew` is true if they can make a new RSVP. */
 export function rsvpCardState({ event, past, member, remembered }: RsvpCardProps) {
-  // With approval, being full doesn't matter yet: an organizer decides before anyone goes on the waitlist.
+  // If RSVPs need approval, the event never shows as full: an organizer decides before anyone goes on the waitlist.
   const full = isFull(event) && !event.approves
   const state = event.mine?.state ?? remembered?.state
   const hasRsvp = isActiveRsvp(state)
-  // Moderators need no seat, so they are not offered the waitlist.
+  // Moderators need no seat, so offer them Undo only if it restores a seat, not a place on the waitlist.
   const undo = event.moderates && !member?.undo?.seat ? null : (member?.undo ?? null)
   const upcoming = event.status === 'published' && !past
   const open = upcoming && (hasRsvp || undo !== null || !event.rsvpsClosed)
@@ -88,7 +88,7 @@ export function rsvpCardState({ event, past, member, remembered }: RsvpCardProps
 export function RsvpCard(props: RsvpCardProps): ReactNode {
   const { event, past } = props
   const { full, undo, upcoming, open, title } = rsvpCardState(props)
-  // Guests without an account may need their link after the deadline, too.
+  // Guests without an account may need their RSVP link resent even after RSVPs have closed.
   const canResendLink = props.member === null && upcoming
   return (
     <Card as="section" tone={open ? 'act' : 'plain'} id="rsvp" aria-labelledby="rsvp-title" className="scroll-mt-6">
@@ -96,7 +96,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
         <h2 id="rsvp-title" className="text-title">
           {title}
         </h2>
-        {/* Moderators need no seat. */}
+        {/* Moderators need no seat, so they don't see the seat count. */}
         {upcoming && !event.moderates ? <Seats event={event} /> : null}
       </div>
       {canResendLink && props.sent === 'link' ? (
@@ -268,7 +268,7 @@ function Undo({
   )
 }
 
-/** Moderators need no seat, so they are not offered the waitlist if the event is full. */
+/** A moderator's optional RSVP button. Hidden if the event is full, since moderators need no seat. */
 function ModeratorRsvp({
   event,
   acts,

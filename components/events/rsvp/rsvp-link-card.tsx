@@ -36,7 +36,7 @@ export type RsvpLinkCardProps = {
   /** The action that the guest just completed, or null. */
   done: string | null
   changing: boolean
-  /** The id of the next change, which makes repeated submits idempotent. */
+  /** An idempotency key for the next change, so that submitting it twice applies it once. */
   changeId: string
   signedInAs: string | null
   /** The time zone in a member’s settings. */
@@ -97,8 +97,8 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
       <LeaveButton state={link.state} roles={link.roles} />
     </RsvpActionForm>
   )
-  // A waitlisted guest with a seat offer gets the decline button beside Accept, as the email says. A guest who only
-  // wants to switch seats doesn't, since they can keep their current seat.
+  // A waitlisted guest who was offered a seat gets the cancel button beside Accept, as the email promises. A seated
+  // guest who was offered the other kind of seat doesn't, since they can keep their current one.
   const declines = link.state === 'offered'
   const pool = link.event.pools?.[link.event.mine?.mode ?? 'in-person'] ?? link.event
   const isSaved = done !== null && ['save', 'change', 'party', 'answer', 'plus-one'].includes(done)
@@ -145,7 +145,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
           slug={link.event.slug}
           board={props.board}
           wide
-          // A button above is the primary one.
+          // Use the secondary style if there is already a primary button above.
           {...((asksStillComing || joinUrl || link.event.mine?.offeredUntil) && { variant: 'secondary' })}
         />
       )}

@@ -5,7 +5,7 @@ import { Checkbox } from '#components/ui/field.tsx'
 export function ShowNameCheckbox({ checked }: { checked: boolean }): ReactNode {
   return (
     <>
-      {/* Sent if the checkbox is not checked. */}
+      {/* Browsers send nothing for an unchecked checkbox, so this field sends "off" instead. */}
       <input type="hidden" name="named" value="off" />
       <Checkbox
         name="named"

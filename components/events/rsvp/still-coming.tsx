@@ -15,7 +15,7 @@ export function StillComing({
 }: {
   token: string
   roles: readonly EventRole[]
-  /** Whether someone on the waitlist would get the seat, so that Undo could not bring it back. */
+  /** Whether people are on the waitlist. One of them would get a released seat, so releasing needs a confirmation. */
   othersWait: boolean
 }): ReactNode {
   return (

@@ -12,7 +12,7 @@ import { settingsPhrase } from '#lib/events/series/rules-settings'
 import type { SeriesDate } from '#lib/events/series/view'
 import { paths } from '#lib/paths'
 
-/** The upcoming dates of a series: each with its event, or skipped. */
+/** A table of a series' upcoming dates, each with its event or marked as skipped. */
 export function SeriesDates({
   seriesId,
   dates,

@@ -46,7 +46,8 @@ export function seriesValues(series: ManagedSeries): FormValues {
 }
 
 /**
- * The initial form values for a new series: copied from the `repeated` event, or else defaults from the latest event.
+ * The initial form values for a new series: copied from the event to repeat (`repeated`), or else defaults from the
+ * latest event.
  */
 export function newSeriesValues(
   given: { timeZone: string; today: string; last: EventView | null },
