@@ -2,9 +2,8 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import type { Privacy } from '#lib/board/model/state'
 
 /**
- * The board's privacy settings that this save changes: only those that differ from the form's initial values, since a
- * moderator may have changed the others meanwhile. Saving a draft never changes `notesHidden`, because that checkbox is
- * preselected.
+ * The privacy settings that the editor changed in this form. Untouched ones are left out, since a moderator may have
+ * changed them meanwhile. Saving a draft never changes `notesHidden`, because its checkbox starts out checked.
  */
 export function changedPrivacySettings(values: FormValues, isPublic: boolean): Partial<Privacy> {
   const names = isPublic ? (['notesHidden', 'chathamHouse'] as const) : (['chathamHouse'] as const)

@@ -23,7 +23,7 @@ const kindLabels = {
 
 const kindOf = ({ line }: MissingItem) => line?.kind ?? 'topic'
 
-/** "2 topics and 1 decision". */
+/** Counts the items by kind, such as "2 topics and 1 decision". */
 function summaryOf(offers: readonly MissingItem[]): string {
   const counts = Object.keys(kindLabels).map(
     (kind) => [offers.filter((offer) => kindOf(offer) === kind).length, kind] as const,
@@ -31,12 +31,12 @@ function summaryOf(offers: readonly MissingItem[]): string {
   return withAnd(counts.filter(([count]) => count > 0).map(([count, kind]) => counted(count, kind)))
 }
 
-/** A longer list starts collapsed, since editors may have left its items out on purpose. */
+/** With more items than this, the list starts collapsed, since editors may have left them out on purpose. */
 const maxExpandedItems = 4
 
 /**
- * Lists the board's items that the saved notes lack, with buttons that insert them into the editor. Added rows stay, so
- * that nothing moves or loses focus.
+ * Lists the board's items that are missing from the saved notes, with buttons that insert them into the editor. A row
+ * stays after it is inserted, so that nothing moves or loses focus.
  */
 export function MissingBoardItems({ offers, typed }: { offers: readonly MissingItem[]; typed: FormValues }): ReactNode {
   const [markdown, setMarkdown] = useState(typed.markdown ?? '')

@@ -16,7 +16,7 @@ export function NamesNotice({
 }: {
   record: BoardPrivacyInfo
   typed: FormValues
-  /** Called with whether the Chatham House Rule checkbox is checked. */
+  /** Called on each form change, with the state of the Chatham House Rule checkbox. */
   onRule: (applies: boolean) => void
 }): ReactNode {
   const applies = typed.chathamHouseWas === undefined ? record.chathamHouse : typed.chathamHouse === 'on'

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 
 type PublishState = { isPublished: boolean; mayPublish: boolean; eventIsDraft: boolean }
 
-/** Says beside the buttons who can read these notes. */
+/** A sentence beside the editor's buttons that says who can read these notes, now or once published. */
 export function NotesReaders(publishState: PublishState): ReactNode {
   return <p className="font-semibold">{readersOf(publishState)}</p>
 }

@@ -29,7 +29,10 @@ const rootOf = (children: Element[]): Root => ({ type: 'root', children })
 /** How many levels to shift a text's headings so that the top level becomes h2. */
 const headingShiftOf = (tree: Root) => 2 - topHeadingLevel(tree)
 
-/** The text of notes: takeaways first, then a card for each topic. With `next`, topics from a board can be proposed again. */
+/**
+ * Renders an event's notes: takeaways, then a card per topic. If there is a `next` board, topics that came from a board
+ * get a "Propose again" link.
+ */
 export function NotesText({ tree, known, next }: Text & { next: NextBoard | null }): ReactNode {
   const { chapters, ...summary } = outlineOf(tree, known)
   const shift = headingShiftOf(tree)
@@ -67,7 +70,7 @@ export function NotesText({ tree, known, next }: Text & { next: NextBoard | null
   )
 }
 
-/** The text of one topic, as the same card without its title. */
+/** Renders the notes on a single topic as a card, without the topic's title. */
 export function TopicText({ tree, known }: Text): ReactNode {
   const { parts, ...facts } = topicBodyOf(tree.children, known)
   return (
@@ -148,8 +151,8 @@ function Entries({ entries }: { entries: readonly LinkedLibraryItem[] }): ReactN
   return (
     <ul aria-label="In our library" className="notes-entries">
       {entries.map(({ item, href, said }, at) => {
-        // Keep an internal link as typed, since it may point to a section of the item. The date of the last mention is
-        // hidden: for a single mention, it is the date of these notes.
+        // An internal link keeps its original href, which may point to a section of the library item. The date of the
+        // item's last mention is hidden, since for a single mention it is just the date of these notes.
         const isInternal = href.startsWith('/')
         return (
           <EntryRow

@@ -46,8 +46,8 @@ export function OpenActions({
 
 function CheckOffForm({ action, checkOff }: { action: OpenAction; checkOff: FormAction }): ReactNode {
   const { failure, submit, typed } = useForm(checkOff)
-  // Without JavaScript, the list is rendered again and React may give this form another row's result, so compare the
-  // text.
+  // Without JavaScript, React may pass another row's result to this form after the list re-renders. Comparing the text
+  // rules that out.
   const done = typed.done === 'true' && typed.text === action.text
   const label = done ? 'Undo' : 'Done'
   return (
