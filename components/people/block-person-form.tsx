@@ -14,9 +14,9 @@ export function BlockPersonForm({
   action: FormAction
   personId: string
   removed: boolean
-  /** Whether this is the signed-in organizer. */
+  /** Whether the person is the signed-in organizer, who cannot block themselves. */
   self: boolean
-  /** The number of upcoming events that they have RSVP’d to. */
+  /** The number of upcoming events that the person has RSVP’d to. */
   ahead: number
 }): ReactNode {
   if (self) return <p className="text-muted">That’s you. You can’t block yourself, so ask another organizer.</p>

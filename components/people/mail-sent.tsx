@@ -3,7 +3,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 
 /**
- * Says that a link was emailed. `children` says what the link does. The text must be the same for every email address.
+ * The "Check your email" notice. `children` says what the link does, and must not reveal whether the address is known.
  */
 export function MailSent({
   mailbox,

@@ -8,7 +8,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
-/** `token` is the new access token, which is shown only once. */
+/** The state of the form that creates an access token. `token` is the new token, which is shown only once. */
 export type TokenState = FormState & { token: string | null }
 
 /** Makes an access token and shows it. */

@@ -20,7 +20,9 @@ export function OfferAnswer({
   who: string
   action: FormAction
   id: string
-  /** How many emails about the offer the page shows. */
+  /**
+   * How many emails about the offer the page shows, so that the server can tell if another organizer sent one since.
+   */
   seen: number
   replyTo: string
 }): ReactNode {

@@ -8,7 +8,7 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { OfferState } from '#lib/people/offers/view'
 
-/** The form that selects the event that an offer is planned for. */
+/** The form that assigns a planned offer to an event. */
 export function OfferEventForm({
   id,
   state,
@@ -30,7 +30,7 @@ export function OfferEventForm({
     scope: 'plan',
     defaults: ({ values }) => ({ eventId: chosen, ...values }),
   })
-  // After an error, the form stays to show it, even if someone else has changed the offer's state.
+  // After an error, keep the form visible to show the message, even if the offer is no longer in the state "planned".
   if (state !== 'planned' && !failure) return null
   return (
     <form action={submit} className="mt-6 grid max-w-[28rem] gap-4">

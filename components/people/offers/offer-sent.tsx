@@ -4,7 +4,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { paths } from '#lib/paths'
 import type { OfferKind } from '#lib/people/offers/view-forms'
 
-/** Asks a visitor to confirm their offer by email. The text must be the same for every email address. */
+/** Asks a visitor to confirm their offer by email. The text must not reveal whether the address is known. */
 export function OfferSent({
   kind,
   side,

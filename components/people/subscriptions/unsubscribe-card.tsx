@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 import type { UnsubscribeLink } from '#lib/people/subscriptions/queries'
 import type { Failure } from '#lib/result'
 
-/** The buttons Unsubscribe and Undo. Plain forms, which work without JavaScript. */
+/** The Unsubscribe button, or afterward a confirmation with Undo. Plain forms, which work without JavaScript. */
 export function UnsubscribeCard({
   token,
   link,
