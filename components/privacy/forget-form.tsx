@@ -8,7 +8,8 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
 /**
- * The final confirmation before an account is deleted: the typed email address, and whether to delete topics and notes too.
+ * The form that deletes an account. Asks the member to type their email address, and whether to delete their topics and
+ * notes too.
  */
 export function ForgetForm({ action }: { action: FormAction }): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'forget' })

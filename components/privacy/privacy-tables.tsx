@@ -3,7 +3,7 @@ import { Table } from '#components/ui/table.tsx'
 import { formatRetention, type RetentionRule } from '#lib/privacy/rules-retention'
 import type { KnownCookie } from '#lib/privacy/view'
 
-/** The table of what is deleted automatically, and when. Its rows are the same rules that the deletion uses. */
+/** The table of data that is deleted automatically, and when. The cleanup job uses the same retention rules. */
 export function RetentionTable({ kept }: { kept: readonly RetentionRule[] }): ReactNode {
   return (
     <Table
