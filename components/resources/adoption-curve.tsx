@@ -7,8 +7,8 @@ import { type CurveStage, curveStages, stageOrder, type TagItem } from '#lib/res
 import { TagLinks } from './tag-links.tsx'
 
 /**
- * SVG points for one stage's part of the bell curve, in a 100 by 100 box. A stage is one standard deviation wide, and
- * the third ends at the peak.
+ * SVG points for one adoption stage's slice of the bell curve, in a 100 by 100 box. Each stage is one standard
+ * deviation wide, and the third stage ends at the peak.
  */
 function bellCurvePoints(stage: number): string {
   const points = Array.from({ length: 11 }, (_, step) => {

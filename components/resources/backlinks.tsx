@@ -7,7 +7,7 @@ import { type Backlink, type Backlinks, pathOf } from '#lib/resources/mentions/v
 
 const kindNames = { topic: 'Topic', notes: 'Notes', page: 'Page', event: 'Event' }
 
-/** A date such as `2026-04-09`, in words. */
+/** Formats an ISO date such as `2026-04-09` for display. */
 export const dayInWords = (day: string): string => formatDay(new Date(`${day}T12:00:00Z`), 'UTC')
 
 /** The backlinks to the page at `path`, with links to older and newer ones. Renders nothing if there are none. */
@@ -35,7 +35,7 @@ export function BacklinkSection({
   )
 }
 
-/** Lists linking topics, notes, pages and events, each with its date and an excerpt. */
+/** Lists the topics, notes, library pages and events that link to a page, each with its date and an excerpt. */
 export function BacklinkList({ places }: { places: readonly Backlink[] }): ReactNode {
   return (
     <ul className="card entry-rows max-w-[43.5rem]">

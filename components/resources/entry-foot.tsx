@@ -4,7 +4,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { EntrySource, EntryView } from '#lib/resources/view-entry'
 
-/** The "Based on" line that cites a library entry's sources. */
+/** The "Based on" line that cites a library page's sources. */
 export function EntrySources({ sources }: { sources: readonly EntrySource[] }): ReactNode {
   if (sources.length === 0) return null
   return (
@@ -26,7 +26,9 @@ export function EntrySources({ sources }: { sources: readonly EntrySource[] }): 
   )
 }
 
-/** Open questions of an entry. If the next event’s board takes topics, each question has a link to propose it there. */
+/**
+ * A library page's discussion questions. If the next event’s board accepts topics, each has a link to propose it there.
+ */
 export function EntryIdeas({ ideas, board }: { ideas: readonly string[]; board: string | null }): ReactNode {
   if (ideas.length === 0) return null
   return (
@@ -52,7 +54,7 @@ export function EntryIdeas({ ideas, board }: { ideas: readonly string[]; board: 
   )
 }
 
-/** Links to the next newer and older entry. */
+/** Links to the next newer and the next older library page. */
 export function EntryNeighbours({ newer, older }: Pick<EntryView, 'newer' | 'older'>): ReactNode {
   if (!newer && !older) return null
   return (

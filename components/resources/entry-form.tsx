@@ -17,7 +17,7 @@ import type { TextHistory } from '#lib/site/versions/view'
 
 const scope = 'entry'
 
-/** The form to create or edit a library entry. Keeps its values after an error or a preview. */
+/** The form to create or edit a library page. Keeps its values after an error or a preview. */
 export function EntryForm({
   who,
   action,

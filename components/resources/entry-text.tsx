@@ -21,7 +21,7 @@ function createAnchoredHeading(Tag: Heading) {
 
 const headings = { h2: createAnchoredHeading('h2'), h3: createAnchoredHeading('h3'), h4: createAnchoredHeading('h4') }
 
-/** The text of an entry, with links to its headings. */
+/** The text of a library page, with an anchor link on each heading. */
 export function EntryText({ tree }: { tree: Root }): ReactNode {
   return <Markdown tree={tree} shift={0} className="entry" components={headings} />
 }

@@ -25,8 +25,8 @@ type Props = {
 const discussedLabel = 'Discussed at our events'
 
 /**
- * The search field and filters of a library list. Changing one preserves the others. Inside `.library`, the extra
- * filters are a sidebar on wide screens; otherwise they are collapsed.
+ * The search field and filters of a library list. Changing one filter preserves the others. Inside an element with the
+ * class `library`, the extra filters are a sidebar on wide screens; otherwise they are collapsed.
  */
 export function LibraryFilter({
   library,

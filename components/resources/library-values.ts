@@ -3,7 +3,7 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import type { SavedResource } from '#lib/resources/view'
 import type { EntryForEditor } from '#lib/resources/view-entry'
 
-/** The form’s values for an entry. Sources and questions are one per line. */
+/** The form’s values for a library page. Sources and questions are one per line. */
 export function entryValues(entry: EntryForEditor): FormValues {
   return {
     id: entry.id,
@@ -20,7 +20,7 @@ export function entryValues(entry: EntryForEditor): FormValues {
   }
 }
 
-/** The form’s values for a new entry. `today` is the date in the site’s time zone. */
+/** The form’s values for a new library page. `today` is the date in the site’s time zone. */
 export function newEntryValues(today: string): FormValues {
   return { id: 'new', revision: '0', kind: 'article', day: today }
 }
@@ -47,7 +47,7 @@ const fieldLabels = {
   sources: 'list of sources',
 }
 
-/** Merges a submitted resource or entry form with what another editor saved in the meantime. */
+/** Merges the submitted form of a resource or library page with what another editor saved in the meantime. */
 export function libraryConflict(typed: FormValues, saved: FormValues): Conflict {
   return mergeConcurrentEdit(fieldLabels, typed, saved)
 }

@@ -15,7 +15,8 @@ import { kindOrder, resourceKinds } from '#lib/resources/view'
 const scope = 'resource'
 
 /**
- * The form to add, suggest or edit a resource. If the action returns a slug as `existing`, it links to that resource.
+ * The form to add, suggest or edit a resource. If the URL is already in the library, the action returns that resource's
+ * slug as `existing`, and the form links to it.
  */
 export function ResourceForm({
   who,

@@ -6,7 +6,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { UrlLookup } from '#lib/resources/suggestions/view'
 
-/** Asks for a URL. The page at `action` looks it up. */
+/** Asks for a resource's URL, and submits it to the page at `action`, which looks up its title and author. */
 export function UrlLookupForm({
   action,
   typed,
