@@ -8,8 +8,8 @@ const pollIntervalMs = 1_500
 const maxPolls = 60
 
 /**
- * Refreshes the page while an email is being delivered. Its link is for browsers without JavaScript, and for after
- * polling stops.
+ * Refreshes the page while an email is being delivered. Also renders a reload link, for browsers without JavaScript and
+ * for after polling stops.
  */
 export function DeliveryStatusPoller({ href }: { href: string }): ReactNode {
   const router = useRouter()

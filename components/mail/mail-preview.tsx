@@ -12,7 +12,7 @@ export function MailPreview({
   live?: boolean
   children?: ReactNode
 }): ReactNode {
-  // Our CSP blocks style elements without a nonce. An email only has them for dark mode, so they can be removed.
+  // Our CSP blocks `<style>` elements without a nonce. Emails use them only for dark mode, so the preview drops them.
   const html = mail.html.replace(/<style>[^<]*<\/style>/g, '')
   return (
     <Card className="overflow-hidden p-0">

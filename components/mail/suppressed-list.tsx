@@ -6,7 +6,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import type { SuppressedRecipient } from '#lib/mail/queries'
 
-/** The addresses that are blocked after a bounce, each with a button to allow it again. */
+/** The email addresses that we stopped sending to after a bounce, each with a button to allow it again. */
 export function SuppressedList({
   addresses,
   zone,
