@@ -9,7 +9,7 @@ import { longestQuery } from '#lib/search/rules'
 /**
  * The search box above a list. It is a plain form, so that it works without JavaScript.
  * @param otherFilters - the list's other query parameters, which a search preserves
- * @param unfilteredHref - the URL of the list without this search
+ * @param all - the URL of the list without this search
  * @param maxLength - the maximum length of the search text
  */
 export function ListFilter({
