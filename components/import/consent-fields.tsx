@@ -12,7 +12,8 @@ const choices = [
 ] as const
 
 /**
- * Asks whether these people agreed, and where the list is from. No answer is preselected: the organizer must state it.
+ * Asks whether the imported people agreed to get emails, and where the list is from. No answer is preselected: the
+ * organizer must state it.
  */
 export function ConsentFields({
   options: { consent, source = '', message = '' },

@@ -13,13 +13,18 @@ import { PeoplePreview } from './people-preview.tsx'
 import { encodeFiles, sendImport, type Upload } from './send-import.ts'
 import { UploadFields } from './upload-fields.tsx'
 
-// Moves the focus to a new step, since each step removes the button that had it.
+// A ref callback that focuses each new step, since the button that had the focus is gone by then.
 const focus = (element: HTMLElement | null) => element?.focus()
 
-/** The upload and report on screen. `asked` also has the questions from earlier previews of the same upload. */
+/**
+ * The upload and its report that the form shows. `asked` also keeps the questions of earlier previews of this upload.
+ */
 type ShownReport = { upload: Upload; report: Report; asked: Report['questions']; imported: boolean }
 
-/** Takes files or a pasted list, previews them, and imports them. People become guests of the event, or else subscribers. */
+/**
+ * Uploads, previews and imports files or a pasted list. Imported people become guests of `eventId`, or else
+ * subscribers.
+ */
 export function ImportForm({
   eventId,
   separateSeats,

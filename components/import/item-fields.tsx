@@ -71,7 +71,9 @@ export function ImportQuestionFields({
   )
 }
 
-/** Fields to correct the import's guesses: the kind of each text file, and the mode of events without a place. */
+/**
+ * Fields to correct what the import guessed: the kind of each text file, and whether events without a place are online.
+ */
 export function GuessFields({ report: { files, added }, options: { as = [], mode }, onChange }: Props): ReactNode {
   if (files.length === 0 && added.event === 0) return null
   const kinds = textKinds.map((kind) => (
@@ -128,7 +130,10 @@ export function GuessFields({ report: { files, added }, options: { as = [], mode
   )
 }
 
-/** Checkboxes to replace the site's own texts, replace links to old tools, and import as drafts. */
+/**
+ * Checkboxes for import options: overwrite the site's texts, rewrite links to the community's old tools, import as
+ * drafts.
+ */
 export function PublishingFields({ report, options, onChange }: Props): ReactNode {
   const { added, isExport, canReplaceTexts, canReplaceLinks } = report
   if (isExport) return null

@@ -97,7 +97,7 @@ function ItemCheckbox({
   )
 }
 
-/** Counts the new items of each kind that are still selected. `skip` holds item keys and kinds. */
+/** Counts the new items of each kind that are still selected. `skip` lists deselected items by key, and whole kinds. */
 export function countSelected({ added, items }: Report, skip: readonly string[] = []): Report['added'] {
   const chosen = { ...added }
   for (const { kind, key, outcome } of items) if (outcome === 'new' && skip.includes(key)) chosen[kind] -= 1

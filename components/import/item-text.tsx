@@ -8,7 +8,7 @@ function OutsideLink(props: ComponentProps<'a'>): ReactNode {
   return <MarkdownLink {...props} target="_blank" />
 }
 
-/** A text of an item as the site will show it. */
+/** Renders one Markdown text of an imported item as the site will show it. */
 export default function ItemText({ text: { label, markdown, kind } }: { text: ReportText }): ReactNode {
   const rendered = renderMarkdown(markdown, kind)
   return (

@@ -22,7 +22,9 @@ const valueLabels = new Map([
 
 const hasUnknown = ({ values }: StatusColumn) => values.some(({ known }) => !known)
 
-/** Lets the organizer say what each value means in the columns that may mark opt-outs or absences. */
+/**
+ * Lets the organizer map each value in a spreadsheet's status columns to an outcome, such as "Import" or "Leave out".
+ */
 export function StatusMeaningFields({
   columns,
   decisions = [],
@@ -44,7 +46,7 @@ export function StatusMeaningFields({
       ...decisions.filter((one) => !places.some(({ column, value }) => one.column === column && one.value === value)),
       ...(means ? places.map((place) => ({ ...place, means })) : []),
     ])
-  // The organizer's choice shows at once, before the next preview arrives.
+  // Prefer the organizer's choice over the server's report, so that it shows before the next preview arrives.
   const chosen = (column: number, { value, known, means }: StatusValue) =>
     decided(column, value) ?? (known ? means : decided(column)) ?? ''
   const acceptAll = (name: string, label: string, some: StatusColumn[]) => (

@@ -7,7 +7,10 @@ import { ConsentFields } from './consent-fields.tsx'
 import { StatusMeaningFields } from './meaning-fields.tsx'
 import { ColumnFields, PeopleByOutcome } from './preview.tsx'
 
-/** The preview of a list of people. `onChange` also requests a new preview; `onText` only stores the options. */
+/**
+ * Previews the import of a list of people. `onChange` updates options and requests a new preview; `onText` doesn't
+ * request one.
+ */
 export function PeoplePreview({
   report,
   options,

@@ -12,7 +12,9 @@ import {
 } from '#lib/import/view'
 import { FoldedList } from './item-lists.tsx'
 
-/** Selects for the columns that hold the email address, name and status. Nothing for a list without columns. */
+/**
+ * Dropdowns to pick the columns with the email address, name and status. Renders nothing for a list without columns.
+ */
 export function ColumnFields({
   report: { headers, columns },
   chosen,

@@ -8,7 +8,7 @@ type Line = { progress: Progress } | { result: Report } | { problem: Problem }
 
 const refusalOf = ({ code, detail, fields }: Problem) => fail('invalid', code, detail, fields && { fields })
 
-/** `file` is in base64. */
+/** A file to import. `file` is its content in base64. */
 export type Upload = { file: string; fileName: string }
 
 const cannotOpen = fail('invalid', 'unreadable-file', 'We couldn’t open that file. Choose it again.')
