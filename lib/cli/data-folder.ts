@@ -32,7 +32,7 @@ export function backupFolder(mode: 'local' | 'production'): string {
   return backupFolderOf(dataFolder(mode))
 }
 
-/** Whether the data folder is persistent. In a container it is only on a volume, which entrypoint.sh detects. */
+/** Whether the data folder survives a restart. In a container that takes a volume, which entrypoint.sh detects. */
 export const isDataPersistent: boolean = !inContainer || Boolean(process.env.QUORUM_VOLUME)
 
 /** Whether no command has used this data folder yet. */
@@ -40,7 +40,7 @@ export function isNewFolder(folder: string): boolean {
   return !existsSync(join(folder, 'id'))
 }
 
-/** The folder's id, which is part of cookie names, and the default site key. Both are generated once. */
+/** The data folder's id (part of cookie names) and the default secret key of the site. Both are generated once. */
 export function identityOf(folder: string): { instance: string; secret: string } {
   mkdirSync(folder, { recursive: true })
   return {
@@ -49,9 +49,7 @@ export function identityOf(folder: string): { instance: string; secret: string }
   }
 }
 
-/**
- * Returns the file's text. The first caller creates it atomically. An empty file, left by a system crash, is created again.
- */
+/** Reads a file, first creating it atomically from `make()` if it is missing or was left empty by a system crash. */
 function readOrCreate(file: string, make: () => string, mode: number): string {
   try {
     const stored = readFileSync(file, 'utf8')

@@ -21,7 +21,7 @@ await runCommand(async (lifecycle) => {
     () => client.end(),
   )
   await client.query('BEGIN READ ONLY')
-  // The extended protocol takes one statement only, so that none can end the transaction and write.
+  // PostgreSQL's extended protocol allows one statement only, so the input cannot end the transaction and then write.
   const query = { text, queryMode: 'extended' }
   const { rows } = await client.query(query).catch(({ code, message }: Error & { code?: string }) => {
     const unknown = code === '42P01' || code === '42703'

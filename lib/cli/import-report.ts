@@ -13,7 +13,7 @@ import {
   type Report,
 } from '#lib/import/view'
 
-/** For each question that an import can ask, the hint about the option that answers it. */
+/** For each missing detail that an import can ask for, a hint that names the command-line option to add. */
 export const optionHints = {
   dates: 'Add --dates day-first or --dates month-first.',
   timeZone: 'Add it, as in --time-zone Europe/Berlin.',
@@ -59,7 +59,10 @@ function peopleLines({ found, problems, headers, columns, statusColumns, undecid
   ]
 }
 
-/** The report's lines about items. A dry run lists each new item; a real import lists only those with a note. */
+/**
+ * The report's lines about imported events, notes and other items. A dry run lists each new item; a real import lists
+ * only those with a remark (`note`).
+ */
 function itemLines(
   { canReplaceLinks, items, added, problems, boards: [board] }: Report,
   { dryRun }: ImportOptions,

@@ -10,7 +10,7 @@ export type Lifecycle = {
    * @param withinMs - time limit for closing, after which the process continues without it
    */
   open<T>(start: () => Promise<T>, close?: (opened: T) => Promise<unknown>, withinMs?: number): Promise<T>
-  /** Waits for a stop signal, which from now on is a normal end with exit code 0. Never resolves. */
+  /** Waits for a stop signal, and makes the process exit with code 0 when it comes. Never resolves. */
   untilStopped(): Promise<never>
   /** Closes all resources in reverse order. */
   closeAll(): Promise<void>

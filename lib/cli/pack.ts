@@ -9,8 +9,7 @@ import { printStep, runCommand } from './steps.ts'
 
 // Writes the npm package into .next/package; bootstrap-pack.mjs runs this before npm packs. The package is one archive
 // and the code that unpacks it. The archive holds our code as JavaScript (Node strips no types below node_modules), the
-// build, and the npm packages that both load. Those are included because npm ignores the lockfile of a package that it
-// installs.
+// build, and their npm dependencies, which are included because npm ignores the lockfile of a package that it installs.
 
 const outputFolder = join(root, packageFolder)
 

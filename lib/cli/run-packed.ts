@@ -27,7 +27,7 @@ async function ensureCopy(metadata: PackageMetadata): Promise<string> {
     if (isBuilt(version, build)) return
     rmSync(version, { recursive: true, force: true })
     unpackSite(root, metadata, copy)
-    // After an upgrade, the next version serves the assets of still open pages from `static`, as it does for a build.
+    // After an upgrade, pages that are still open load this version's assets, which the server looks for in `static`.
     symlinkSync(join('package', build, 'static'), join(version, 'static'), 'junction')
     stampBuild(version, build)
   })

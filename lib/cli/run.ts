@@ -15,7 +15,7 @@ export const toolEnvironment = { NEXT_TELEMETRY_DISABLED: '1', CHECKPOINT_DISABL
 
 const running = new Set<ChildProcess>()
 
-/** `show` passes the output through instead of capturing it. `env` is added to ours. */
+/** `show` prints the program's output instead of capturing it. `env` is added to this process's environment. */
 export type RunOptions = { show?: boolean; env?: Record<string, string>; timeoutMs?: number }
 
 /**

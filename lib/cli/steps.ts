@@ -37,8 +37,8 @@ export async function runCommand(work: (lifecycle: Lifecycle) => Promise<void>):
 }
 
 /**
- * The error's message, with a hint if a disk is full. A failed write rarely names its file, and PostgreSQL can't log
- * it.
+ * The error's message, with a hint if a disk is full: failed writes rarely name their file, and PostgreSQL cannot write
+ * its log then.
  */
 async function errorMessageWithDiskHint(error: unknown): Promise<string> {
   const disks = await Promise.all([dataFolder(modeOf(process.env)), home].map(measureDisk))

@@ -1,4 +1,4 @@
-// The format of systemd's EnvironmentFile= (systemd.exec). It is not a shell script, so `$` has no special meaning.
+// Parses settings files in systemd's EnvironmentFile= format (systemd.exec). Unlike in a shell, `$` is plain text.
 import { closestMatch } from './nearest.mjs'
 
 /** @typedef {{ line: number, name: string, value: string, commented: boolean }} Assignment */

@@ -21,8 +21,7 @@ export function isSupportedNode() {
 
 /** Returns the path of a suitable Node, and installs one if needed. Exits with a message if that fails. */
 export async function ensureNode() {
-  // Release 0.1.0 installed Node as an npm package. npm prefers that Node to the machine's, but `npm ci` will delete
-  // it.
+  // Release 0.1.0 installed Node in node_modules. npm scripts prefer that Node, but `npm ci` is about to delete it.
   const survivesInstall = !/[\\/]node_modules[\\/]node-/.test(process.execPath)
   if (isSupportedNode() && survivesInstall) return process.execPath
   try {
@@ -42,8 +41,8 @@ export async function ensureNode() {
 }
 
 /**
- * Creates two symlinks to the chosen Node. The one in node_modules/.bin, which is first in PATH, is for scripts that
- * start with `env node`. The other is at the path with which a running site of release 0.1.0 starts its next version.
+ * Creates two symlinks to the chosen Node: one in node_modules/.bin (first in PATH) for scripts that start with `env
+ * node`, and one where a running site of release 0.1.0 looks for Node when it starts its next version.
  * @type {(root: string, node: string) => void}
  */
 export function linkNode(root, node) {

@@ -32,7 +32,7 @@ const identifyingSettings = ['SITE_URL', 'DATABASE_URL', 'QUORUM_DATA']
 export function resolveSettings(command, args, env, place) {
   const { warn = console.warn } = place
   const { file, rest } = extractEnvFileOption(args)
-  // Without these options, a dry run only reads its files.
+  // A dry run of `import` needs no site settings unless it has one of these options.
   const usesSite = rest.some((arg) => /^--(?:agreed|ask|event|compare)\b/.test(arg))
   if (command === 'import' && rest.includes('--dry-run') && !usesSite) return { args: rest, env }
   const site = file
@@ -128,7 +128,7 @@ function warnAboutDotEnv(command, resolved, { home, call }, warn) {
 }
 
 /**
- * Whether the file's settings arrived some other way, such as from systemd or the running site.
+ * Whether all settings in the file are already in effect, for example because systemd loaded it.
  * @type {(file: string, settled: Env) => boolean}
  */
 function isInUse(file, resolved) {
@@ -202,7 +202,7 @@ function readSiteRecords(home) {
 }
 
 /**
- * Whether the process with this signature is alive: its id and, where available, start time
+ * Whether a process is alive. Its signature is `PID-STARTTIME`, with the start time 0 where it is unavailable
  * (lib/db/embedded/processes.ts).
  * @type {(signature: string) => boolean}
  */

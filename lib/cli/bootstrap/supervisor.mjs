@@ -67,9 +67,9 @@ export function supervise(node, args, options) {
   // On Windows, Ctrl-C always reaches the child too, and a forwarded signal would kill it before it stops the database.
   const windows = process.platform === 'win32'
   for (const signal of stopSignals) process.on(signal, () => windows || forward(signal))
-  // npm signals only the shell that started this process, which exits without forwarding. So a new parent means stop.
+  // npm signals only our parent shell, which exits without forwarding. So stop when the parent process changes.
   const parent = process.ppid
-  // One signal only: a second one would end the child before it has stopped the database.
+  // Sends SIGTERM only once: a second signal would end the child before it has stopped the database.
   /** @type {() => unknown} */
   const watch = () => (process.ppid === parent ? setTimeout(watch, 250).unref() : forward('SIGTERM'))
   if (process.env.npm_lifecycle_event) watch()

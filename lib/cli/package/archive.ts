@@ -9,8 +9,8 @@ import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 export type Files = Map<string, Buffer>
 
 /**
- * Adds the files of a folder.
- * @param isWanted - leaves out files and folders by their path below `from`, which begins with a slash
+ * Adds the files in the folder `from` to `files`, under the path `to`.
+ * @param isWanted - filters files and folders by their path below `from`, which begins with a slash
  */
 export function addFolder(files: Files, from: string, to: string, isWanted: (path: string) => boolean): void {
   const walk = (folder: string): void => {
@@ -27,7 +27,7 @@ export function addFolder(files: Files, from: string, to: string, isWanted: (pat
 /** An archive of these files: a line with their paths and lengths, then their contents, compressed. */
 export function archiveOf(files: Files): Buffer {
   const list = [...files].map(([path, { length }]) => [path, length])
-  // Higher qualities save little and take several times as long.
+  // Higher Brotli quality levels save little space and take several times as long.
   const params = {
     [constants.BROTLI_PARAM_QUALITY]: 3,
     [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS,

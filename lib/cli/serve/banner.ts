@@ -3,12 +3,12 @@ import { renderUnicodeCompact } from 'uqr'
 import type { Env } from '#lib/env'
 import { networkUrl } from '#lib/http/shared-url'
 
-/** The last output of `npm start`: the site's URL and, in local mode, the sign-in links. */
+/** The startup message of `npm start`: the site's URL and, in local mode, the sign-in links. */
 export function startupBanner(env: Env, networks?: typeof networkInterfaces): string {
   return [siteLinks(env, networks), '  Ctrl-C stops it.', ''].join('\n')
 }
 
-/** The last output of a start in a container. It has no sign-in links, because they work only from the same machine. */
+/** The startup message in a container. It omits the sign-in links, which work only from the server's own machine. */
 export function containerBanner(env: Env): string {
   const sample = [
     '  This is local mode, because SITE_URL is not set.',

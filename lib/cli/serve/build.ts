@@ -56,7 +56,7 @@ export async function ensureBuild(): Promise<string> {
     printStep('building for production (half a minute or so)')
     rmSync(join(root, build), { recursive: true, force: true })
     await trimFonts()
-    // Next adds each build's folder to the tsconfig.json, unless that one extends another.
+    // Gives Next a tsconfig that extends ours: it would otherwise add each build's folder to our tsconfig.json.
     mkdirSync(join(root, '.next'), { recursive: true })
     writeFileSync(join(root, TSCONFIG), JSON.stringify({ extends: '../tsconfig.json' }))
     try {
@@ -83,7 +83,8 @@ function copyExistingBuild(build: string, hash: string): void {
 }
 
 /**
- * Whether a path belongs to the build itself. Running sites add files to its folder, which may change during a copy.
+ * False for what a running site adds to its build's folder (process markers, compile cache), which may change during a
+ * copy.
  */
 export function isBuildOutput(path: string): boolean {
   return !/quorum-(?:users|compiled)$/.test(path)

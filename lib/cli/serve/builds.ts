@@ -11,7 +11,7 @@ const STAMP = 'quorum-stamp'
 const USERS = 'quorum-users'
 const COMPILED = 'quorum-compiled'
 
-/** Whether the folder has a complete build of these sources. The stamp is inside, so it is deleted with the build. */
+/** Whether the folder holds a complete build of the sources with this hash, according to the stamp file inside it. */
 export function isBuilt(folder: string, hash: string): boolean {
   const stamp = join(folder, STAMP)
   return existsSync(stamp) && readFileSync(stamp, 'utf8') === hash
@@ -22,7 +22,7 @@ export function stampBuild(folder: string, hash: string): void {
   writeFileSync(join(folder, STAMP), hash)
 }
 
-/** Registers this process as a user of the build. */
+/** Records that this process runs from the build, so that `deleteOldBuilds` keeps it. */
 export function markBuildInUse(folder: string): void {
   mkdirSync(join(folder, USERS), { recursive: true })
   writeFileSync(join(folder, USERS, processSignature(process.pid)), '')

@@ -6,17 +6,14 @@ import { root } from '#lib/cli/data-folder'
 type Axes = Record<string, number | { min: number; max: number }>
 type SubsetFont = (font: Buffer, text: null, options: { keepAllGlyphs: true; variationAxes: Axes }) => Promise<Buffer>
 
-/** The widths and weights that app/globals.css uses. Headings keep their axis for the optical size. */
+/** The font widths and weights that app/globals.css uses. The heading font also keeps its optical-size axis. */
 const fonts: Record<string, { from: string; axes: Axes }> = {
   heading: { from: 'bricolage-grotesque/files/bricolage-grotesque-latin-standard', axes: { wdth: 88, wght: 650 } },
   text: { from: 'hanken-grotesk/files/hanken-grotesk-latin-wght', axes: { wght: { min: 400, max: 700 } } },
   mono: { from: 'spline-sans-mono/files/spline-sans-mono-latin-wght', axes: { wght: { min: 400, max: 700 } } },
 }
 
-/**
- * Writes smaller font files for app/fonts.ts, which a first visit loads. They lack the widths and weights that no page
- * uses.
- */
+/** Writes the font files for app/fonts.ts without unused widths and weights, so that a first visit loads less. */
 export async function trimFonts(): Promise<void> {
   // Loaded lazily, because an installed package builds nothing and lacks this dependency.
   const subsetFont: SubsetFont = createRequire(import.meta.url)('subset-font')

@@ -4,9 +4,7 @@ import { nodeMajor } from '../../programs/install.mjs'
 
 /** How much the heap may grow between two full garbage collections, in percent. */
 const growthPercent = 30
-/**
- * With this many open board streams, latency matters more than memory: a full collection triples the p99 of 500 voters.
- */
+/** From this many open board streams on, V8's default applies: a full GC triples the p99 latency of 500 voters. */
 const largeMeetingStreams = 50
 
 /** Whether the operator has given Node a limit for its heap. */

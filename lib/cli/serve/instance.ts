@@ -1,14 +1,14 @@
 import { type Env, setEnv } from '#lib/env'
 
 /**
- * How long a server with a new data folder waits for an older server to store its instance id, if both upgrade
- * together.
+ * How long a server with a new data folder waits for an existing server to store its instance id in the database. This
+ * matters when both are upgraded at the same time.
  */
 const INSTANCE_WAIT_MS = 15_000
 
 /**
  * Switches a public site to the instance id in its database. Cookie names contain that id, so all servers then
- * recognize the same sessions. Local mode keeps the data folder's id, as it does the site key.
+ * recognize the same sessions. Local mode keeps the id from its data folder.
  */
 export async function adoptSharedInstanceId(env: Env, isNewFolder: boolean): Promise<Env> {
   if (env.mode === 'local') return env

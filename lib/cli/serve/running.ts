@@ -4,7 +4,10 @@ import { dataFolder, home } from '#lib/cli/data-folder'
 import { isSignatureAlive, processSignature } from '#lib/db/embedded/processes'
 import { environmentNames, modeOf } from '#lib/env'
 
-/** A running site: the signatures of its process and its supervisor (null if it cannot be upgraded), and its build. */
+/**
+ * A running site: its build, and the process signatures (id and start time) of itself and its supervisor (`keeper`,
+ * null if the site cannot be upgraded).
+ */
 export type RunningSite = { signature: string; keeper: string | null; build: string }
 
 /** The running site for this data folder and port; null if there is none. */
@@ -19,8 +22,7 @@ export function findRunningSite(port: number): RunningSite | null {
 
 /** Registers this process as the running site. Returns the function that removes the entry. */
 export function registerRunningSite(port: number, build: string): () => void {
-  // The variable may be inherited from another command, such as `npm test`, whose supervisor would restart that
-  // command.
+  // QUORUM_KEEPER counts only if it names our parent. One inherited from `npm test`, say, would restart that command.
   const supervisor = Number(process.env.QUORUM_KEEPER) === process.ppid ? process.ppid : 0
   const site: RunningSite = {
     signature: processSignature(process.pid),
@@ -49,7 +51,7 @@ function recordSiteForCommands(signature: string, port: number): void {
   writeFileSync(join(folder, `${port}.json`), JSON.stringify(note))
 }
 
-/** The process id in a signature. */
+/** The process id in a process signature, which has the form `PID-STARTTIME`. */
 export function pidOf(signatureText: string): number {
   return Number.parseInt(signatureText, 10)
 }

@@ -50,7 +50,7 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: Serving): P
         ...(!dev && { builds: dirname(versionFolder(serving.build)) }),
         ...(after && { takesOver: () => takeOver(after) }),
       })
-      // Retries waiting emails again, because until now the old version's worker could take them, with its old
+      // Retries the waiting emails a second time: until now, the old version's worker could try them with its old
       // settings.
       if (after) await (await import('#lib/mail/send')).retryWaitingMails()
       return { worker, server, forget: dev || inContainer ? undefined : finishStartup(env, serving.build) }
@@ -73,9 +73,9 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: Serving): P
 }
 
 /**
- * Next's configuration at build time, in the format of the variable that Next's standalone server reads. With it Next does
- * not load next.config.ts, which takes a compiler. Only the successor of a running site loads all pages before it serves:
- * that takes a second or two, in which the running site still answers. Otherwise each page is loaded when it is first opened.
+ * The build's Next configuration, as JSON for the variable that Next's standalone server reads. It saves loading
+ * next.config.ts, which needs a compiler. All pages are preloaded only in an upgrade, where the old version answers
+ * during the second or two that this takes. Otherwise each page is loaded when it is first opened.
  */
 function nextConfigOf({ build, after }: Served): string {
   const { config } = JSON.parse(readFileSync(join(root, build, 'required-server-files.json'), 'utf8'))

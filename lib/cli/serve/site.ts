@@ -53,10 +53,7 @@ export async function checkPort(env: Env): Promise<void> {
   )
 }
 
-/**
- * Starts or joins the data folder's database, or uses the external one, and sets the environment for all modules. Does not
- * migrate.
- */
+/** Starts or reuses the data folder's database, or uses the external one, and calls `setEnv`. Does not migrate. */
 export async function connectDatabase(lifecycle: Lifecycle): Promise<Env> {
   const folder = dataFolder(modeOf(process.env))
   const identity = identityOf(folder)
