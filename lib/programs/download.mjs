@@ -87,7 +87,7 @@ async function tunnel(proxy, { hostname, port }) {
 }
 
 /**
- * TLS does not allow an IP address as the server name.
+ * The TLS server name (SNI) for a host. Empty for an IP address, which TLS does not allow there.
  * @type {(hostname: string) => string}
  */
 const serverName = (hostname) => (isIP(hostname) ? '' : hostname)

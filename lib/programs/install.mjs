@@ -44,7 +44,7 @@ export const nodeMajor = Number.parseInt(minimumNodeVersion, 10)
 /** The major version of the PostgreSQL that is installed with the site. */
 export const postgresMajor = Number.parseInt(programs.postgresql.since, 10)
 
-/** The folder for all programs. The bootstrap passes it on to other processes. */
+/** The folder into which Node and PostgreSQL are installed. The bootstrap sets QUORUM_PROGRAMS for child processes. */
 const programsFolder = () => resolve(process.env.QUORUM_PROGRAMS || join('.data', 'programs'))
 
 /**
@@ -56,8 +56,8 @@ function installFolderOf(name) {
 }
 
 /**
- * The path of an installed program; null if it has not been installed yet, or was moved since: PostgreSQL contains the path
- * of its files.
+ * The path of an installed program. Null if it is not installed, or if its folder has moved, because PostgreSQL's
+ * binaries contain their installation path.
  * @type {(name: Program) => string | null}
  */
 export function findProgram(name) {

@@ -9,7 +9,7 @@ import { download } from './download.mjs'
 const VERSION = '2.9.0-0'
 
 /**
- * Each system's file in that release, and the SHA-256 that is published beside it.
+ * For each platform, the name suffix of its micromamba download and the published SHA-256.
  * @type {Record<string, [name: string, sha256: string]>}
  */
 const files = {

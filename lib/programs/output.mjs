@@ -1,4 +1,4 @@
-// Output of the bootstrap. lib/cli/steps.ts continues with the same format and start time.
+// Prints the bootstrap's progress and errors. lib/cli/steps.ts uses the same format and start time for later steps.
 import process from 'node:process'
 
 /**
