@@ -3,7 +3,7 @@ import { isOutage } from './outage.ts'
 type Waiting<Item, Answer> = { item: Item; resolve: (answer: Answer) => void; reject: (error: unknown) => void }
 
 type Options<Item, Answer> = {
-  /** The most items in one batch. */
+  /** The maximum number of items in one batch. */
   size: number
   /**
    * Processes the items in one transaction and returns their results in order. If it throws or returns null for a batch
@@ -43,7 +43,7 @@ export class Batcher<Item, Answer> {
     return promise
   }
 
-  /** Never rejects: an error rejects the promises of `push` instead. */
+  /** Processes batches until the queue is empty. Never rejects: errors go to the promises that `push` returned. */
   async #run(): Promise<void> {
     this.#running = true
     // Yield once, so that items from the same event loop iteration share the first batch.

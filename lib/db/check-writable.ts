@@ -2,7 +2,7 @@ import { db } from './client.ts'
 import { isDiskFull } from './disk.ts'
 import { isOutage } from './outage.ts'
 
-/** How long a result is cached, in ms, because anyone can request the site's health, and each check is a write. */
+/** How long a result is cached, in ms. Each check writes to the database, and anyone can request a health check. */
 const cacheMs = 5_000
 
 type Outcome = 'up' | 'disk-full' | 'read-only'

@@ -34,7 +34,7 @@ function connect(max: number, name: string): PrismaClient {
   const [Pool, Client] = databaseUrl === directUrl ? [PreparingPool, PreparingClient] : [RetryingPool, SequentialClient]
   const pool = new Pool({ ...connectionOptions(databaseUrl, name), ...settings, Client })
   openPools().set(name, pool)
-  // Any query of a page can be the first to notice an outage, so all of them report it.
+  // Every query reports database outages, because any query of a page can be the first to fail.
   return new PrismaClient({
     adapter: new PrismaPg(pool, { disposeExternalPool: true }),
     // The other formats capture a stack trace for every query.
@@ -100,7 +100,7 @@ export async function transaction<T>(
   }
 }
 
-/** Thrown to roll back a transaction that ends in a refusal. */
+/** Thrown to roll back a transaction whose work returned a failure. */
 class Rollback extends Error {
   readonly failure: Failure
   constructor(failure: Failure) {
@@ -127,7 +127,7 @@ export async function allOrNothing<T>(
   }
 }
 
-/** The database's current time, not the start of the transaction. Read it after taking the lock. */
+/** The database's current time (`now()` would be the transaction's start). Callers read it after locking their rows. */
 export async function clockTimestamp(tx: Tx): Promise<Date> {
   const rows = await tx.$queryRaw<{ now: Date }[]>`SELECT clock_timestamp() AS now`
   const now = rows[0]?.now

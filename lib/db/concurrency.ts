@@ -1,11 +1,11 @@
-/** How many of the main pool's ten connections may run such transactions at once. */
+/** How many transactions `limitConcurrency` runs at once. The main pool has ten connections. */
 const maxConcurrent = 4
 let running = 0
 const waiting: (() => void)[] = []
 
 /**
- * Runs a transaction that waits for a lock that many people want at the same moment, such as that of an event. Only a few
- * wait with a connection; the others wait in line without one, so that pages still get connections.
+ * Runs a transaction that needs a contended lock, such as an event's. Only a few run at once; the others are queued in
+ * memory without a database connection, so that pages still get connections.
  */
 export async function limitConcurrency<T>(work: () => Promise<T>): Promise<T> {
   if (running < maxConcurrent) running += 1

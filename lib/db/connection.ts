@@ -30,8 +30,8 @@ type ConnectionOptions = Required<Pick<pg.ClientConfig, 'connectionString' | 'ap
   }
 
 /**
- * Options common to all our connections, which only this file opens (rule 13). `name` is the application_name in
- * PostgreSQL.
+ * The options for all our database connections, which must be opened through this file (rule 13). `name` is the
+ * application_name in PostgreSQL.
  */
 export function connectionOptions(url: string, name: string): ConnectionOptions {
   return {
@@ -62,7 +62,7 @@ export function withLibpqTls(url: string): string {
     query.set('sslmode', 'require')
     query.set('uselibpqcompat', 'true')
   } else if (mode === 'verify-ca') {
-    // Any site can get a certificate from a public authority, so without a private one the host name is verified too.
+    // Without `sslrootcert`, also verify the host name, because anyone can get a certificate from a public authority.
     if (root) query.set('uselibpqcompat', 'true')
     else query.set('sslmode', 'verify-full')
   } else return url

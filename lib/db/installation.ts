@@ -5,9 +5,9 @@ const POLL_MS = 100
 
 /**
  * Returns the id that all servers of this database use in cookie names. The first server to start stores the id from
- * its data folder, which is the one that earlier releases used for session cookies.
- * @param yieldMs - how long to let another server store its id first, if people are signed in. Use it with a new data
- * folder, whose id can't be in their cookies.
+ * its data folder (`offered`), which is the one that earlier releases used for session cookies.
+ * @param yieldMs - how long to wait for another server to store its id first, if people are signed in. Pass it for a
+ * new data folder, whose id can't be in their cookies.
  */
 export async function agreeOnInstance(offered: string, yieldMs = 0): Promise<string> {
   const end = performance.now() + yieldMs

@@ -59,8 +59,8 @@ export function outageMessage(error: unknown): string {
 }
 
 /**
- * Announces database outages. Subscribers run in the async context of the failed query. Next's bundles share it by
- * name.
+ * The diagnostics channel for database outages. Subscribers run in the async context of the failed query. Channels are
+ * global by name, so all of Next's bundles share this one.
  */
 export const outageChannel = channel('quorum:database-outage')
 

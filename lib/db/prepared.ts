@@ -10,8 +10,8 @@ import { SequentialClient } from './sequential-client.ts'
 const mark = '/* prepared */'
 
 /**
- * Put this in front of a frequent statement that takes longer to plan than to run. Each connection then keeps its plan.
- * Only for rows found by key, or without parameters: the best plan of a search or a list depends on its parameters.
+ * An SQL prefix that makes a query a prepared statement, for frequent ones that take longer to plan than to run. Use it
+ * only for lookups by key or without parameters: the best plan of a search or list depends on its parameters.
  */
 export const prepared = Prisma.raw(mark)
 
@@ -24,8 +24,8 @@ const isMarked = (args: unknown[]): args is [pg.QueryConfig] =>
   args.length === 1 && (args[0] as pg.QueryConfig).text?.includes(mark)
 
 /**
- * Part of every prepared statement's name. It increases when one is outdated, so that all connections prepare theirs
- * again.
+ * A counter in every prepared statement's name. It increases when a statement is outdated, so that all connections
+ * prepare their statements again.
  */
 let generation = 0
 

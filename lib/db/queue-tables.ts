@@ -32,7 +32,7 @@ export const shiftedJobTimes = [
   `key ~ '^(message|thanks|seats):' AND extract(second FROM run_at) = 0`,
 ] as const
 
-/** Makes a task's jobs due now if they are waiting for a retry, and gives each one attempt back. Returns how many. */
+/** Makes a task's jobs that await a retry due now, and lowers their attempt count by one. Returns how many. */
 export function makeRetriesDue(tx: Tx, task: string): Promise<number> {
   return tx.$executeRaw`
     UPDATE graphile_worker._private_jobs SET run_at = now(), attempts = attempts - 1
@@ -73,7 +73,7 @@ export async function unlockAllJobs(client: Client): Promise<void> {
   await client.query('UPDATE graphile_worker._private_job_queues SET locked_at = NULL, locked_by = NULL')
 }
 
-/** A subquery for the `id` of each worker that holds jobs and locked the latest one more than `seconds` ago, a placeholder. */
+/** A subquery for the `id` of each worker whose newest job lock is older than `seconds` (an SQL placeholder). */
 export const jobHoldersSql = (seconds: `$${number}`): string => `
   SELECT locked_by AS id FROM graphile_worker._private_jobs
    WHERE locked_by IS NOT NULL GROUP BY locked_by

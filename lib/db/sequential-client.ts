@@ -2,8 +2,8 @@ import type { QueryConfig } from 'pg'
 import { UtcClient } from './connection.ts'
 
 /**
- * Rule 1 needs READ COMMITTED, whatever the server's default is. Prisma's own option for it would cost a second
- * statement.
+ * Sets READ COMMITTED, which our row locking needs (rule 1), whatever the server's default is. Prisma's own option for
+ * it would cost a second statement.
  */
 const begin = { text: 'BEGIN ISOLATION LEVEL READ COMMITTED' }
 

@@ -18,10 +18,10 @@ const partialSuffix = '.partial'
 const backupNamePattern = /^quorum-\d{4}-\d\d-\d\dT\d{6}\.\d{3}Z(?:-(daily)|-(before)-[\w-]*)?\.backup\.gz$/
 
 /**
- * Makes a backup in a folder and deletes the oldest ones of its kind. It is written under a temporary name, flushed to disk,
- * then renamed, so that a file with the final name is complete. Only its owner can read it, because it contains email
- * addresses.
- * @param before - the migration that follows it; null for a backup by the command
+ * Makes a backup in a folder and deletes the oldest ones of its kind. It is written under a temporary name, flushed to
+ * disk, then renamed, so that a file with the final name is complete. Only its owner can read it, because it contains
+ * email addresses.
+ * @param before - the name of the migration about to run; null for `npm run backup`
  * @throws BackupError with what to do
  */
 export function saveBackup(folder: string, databaseUrl: string, before: string | null = null): Promise<SavedBackup> {
@@ -96,7 +96,7 @@ async function write(folder: string, name: string, fill: (out: Writable) => Prom
     await flushFolder(folder)
     return file
   } catch (error) {
-    // The stream may still be creating the file.
+    // Waits for the stream to close first, because it may still be creating the file.
     out.destroy()
     await closed
     await rm(draft, { force: true })

@@ -5,9 +5,7 @@ export function backupFolderOf(dataFolder: string): string {
   return join(dataFolder, 'backups')
 }
 
-/**
- * Makes backups in the site's data folder. `before` names the change that follows, and becomes part of the file name.
- */
+/** Makes backups in the site's data folder. `before` names the upcoming change, and becomes part of the file name. */
 export type BackupService = { folder: string; save: (before: string) => Promise<unknown> }
 
 const shared = globalThis as { __quorumBackups?: BackupService }

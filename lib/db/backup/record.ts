@@ -3,8 +3,8 @@ import { newClient } from '#lib/db/connection'
 const hour = 3_600_000
 
 /**
- * The time until the worker's next backup in ms, by who made the last one. The wait after `npm run backup` is longer,
- * so that a nightly timer runs first, even with its random delay and on a 25-hour day.
+ * The ms until the worker's next backup, depending on what made the last one. It is longer after `npm run backup`, so
+ * that an operator's nightly timer runs first, even with its random delay and on a 25-hour day.
  */
 export const backupInterval = { worker: 24 * hour, command: 26 * hour }
 

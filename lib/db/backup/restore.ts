@@ -49,7 +49,7 @@ async function listTokens(client: Client): Promise<RestoredToken[]> {
   return rows
 }
 
-/** Reads a backup to its end, to detect a truncated or foreign file before anything is changed. */
+/** Reads the whole backup before anything is changed, to detect a file that is truncated or is not a Quorum backup. */
 async function verifyBackup(file: string): Promise<{ head: BackupHeader; end: BackupFooter }> {
   const lines = new BackupLines(file)
   try {
@@ -116,13 +116,13 @@ async function loadTables(client: Client, file: string, known: TableHeader[]): P
   for (const { table } of known)
     if (['public."BackupState"', 'public."SiteProblem"'].includes(table)) await client.query(`DELETE FROM ${table}`)
   for (const key of keys) await client.query(`ALTER TABLE ${key.table} ADD CONSTRAINT ${key.name} ${key.definition}`)
-  // The workers that had locked jobs at the time of the backup no longer exist.
+  // Jobs in the backup may be locked by workers that no longer exist.
   await unlockAllJobs(client)
 }
 
 /**
- * Ends all sessions and sign-in links, so that none that ended after the backup becomes valid again. The rows of email
- * changes stay, because deleting a person finds their former addresses there.
+ * Ends all sessions, sign-in links and email-change links, so that the restore revives none that ended after the
+ * backup. AddressChange rows are kept, because deleting a person looks up their former addresses there.
  */
 async function endSessionsAndLinks(client: Client, known: TableHeader[]): Promise<void> {
   await client.query('DELETE FROM public."Session"')
@@ -131,7 +131,7 @@ async function endSessionsAndLinks(client: Client, known: TableHeader[]): Promis
       await client.query(`UPDATE ${table} SET "endedAt" = now() WHERE "endedAt" IS NULL`)
 }
 
-/** Names from the file become part of SQL, so only tables and columns of the newly created schema are allowed. */
+/** Rejects tables and columns that the new schema lacks, because names from the backup file are put into SQL. */
 function assertKnownTable({ table, columns }: TableHeader, known: TableHeader[], file: string): void {
   const own = known.find((other) => other.table === table)
   if (own && Array.isArray(columns) && columns.every((column) => own.columns.includes(column))) return

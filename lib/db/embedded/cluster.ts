@@ -17,7 +17,7 @@ export function clusterFolderOf(launchConfig: LaunchConfig): string {
 export async function passwordOf(dataDir: string): Promise<string> {
   const file = join(dataDir, 'postgres-password')
   if (!existsSync(file)) {
-    // Written atomically: a start that is killed here must not leave an empty password.
+    // Written atomically, so that a process that is killed here does not leave an empty password file.
     const draft = `${file}.new`
     await writeFile(draft, randomBytes(24).toString('base64url'), { mode: 0o600 })
     await rename(draft, file)
@@ -25,7 +25,7 @@ export async function passwordOf(dataDir: string): Promise<string> {
   return readFile(file, 'utf8')
 }
 
-/** Creates the database files if there are none. Replaces the incomplete files of a killed start. */
+/** Creates PostgreSQL's data files if there are none. Replaces incomplete ones left by a killed process. */
 export async function ensureCluster(launchConfig: LaunchConfig, password: string): Promise<void> {
   const cluster = clusterFolderOf(launchConfig)
   setOwner(launchConfig, cluster)

@@ -25,7 +25,7 @@ export async function copyPrograms(binaries: Binaries, to: string): Promise<Bina
     spawnSync('chmod', ['-R', 'go+rX', draft])
     await rename(draft, to)
   } catch (error) {
-    // Another site may have made the same copy in the meantime.
+    // Ignore the error if another Quorum process has made the same copy in the meantime.
     if (!existsSync(to)) throw error
   } finally {
     await rm(draft, { recursive: true, force: true })

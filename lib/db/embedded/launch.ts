@@ -12,7 +12,7 @@ export type LaunchConfig = {
   binaries: Binaries
   /** A wrapper command, such as `unshare`, that goes before the program on the command line. */
   prefix: readonly string[]
-  /** The account that must own the files, if we can set it. */
+  /** The account that must own the database files. Undefined unless we run as root. */
   files: Owner | undefined
   /** The account to run as, if not our own. */
   runAs: Owner | undefined
@@ -25,9 +25,10 @@ export type LaunchConfig = {
 const UNSHARE = ['unshare', '--user', '--map-user=1000', '--map-group=1000']
 
 /**
- * Chooses how to run PostgreSQL for a data folder. A normal user runs it directly. Root runs it as the system's `postgres`
- * or `nobody`. If that account cannot reach the folder or the programs, root uses a user namespace. Without namespaces, the
- * account gets a copy of the programs in `copies`, and the folder as an open file (see `launch`).
+ * Chooses how to run PostgreSQL for a data folder. A normal user runs it directly. Root runs it as the system's
+ * `postgres` or `nobody`. If that account cannot enter the data folder or the programs' folder, root uses a user
+ * namespace. Without namespaces, the programs are copied into `copies`, and the data folder is passed as a file
+ * descriptor (see `launch`).
  */
 export async function chooseLaunchConfig(dataDir: string, copies = '/var/lib'): Promise<LaunchConfig> {
   const binaries = await binariesFor(dataDir)
@@ -83,9 +84,9 @@ export function setOwner(launchConfig: LaunchConfig, folder: string): void {
 }
 
 /**
- * Starts one of PostgreSQL's programs. `command` must pass each path through `reach`. If the account cannot enter a
- * path's parent folders, `reach` opens the path and returns the inherited file descriptor, so that their permissions
- * need not change.
+ * Starts one of PostgreSQL's programs. `command` must wrap each path in `reach`. If the account cannot enter the path's
+ * parent folders, `reach` opens the path and returns it as an inherited /proc/self/fd/N, so that no folder permissions
+ * need to change.
  */
 export function launch(
   launchConfig: LaunchConfig,

@@ -14,22 +14,22 @@ export type Postmaster = { pid: number; port: number }
 
 const LOG_LIMIT = 5_000_000
 const POLL_MS = 20
-/** How long a dead postmaster may remain as a zombie, and its children may take to exit. */
+/** How long to wait for a dead postmaster (PostgreSQL's main process) to be reaped and for its children to exit. */
 const LEFTOVER_MS = 5_000
 /** How long the server may take to start, including crash recovery. */
 const READY_MS = 60_000
-/** How long a running database may take to accept a connection. Must be shorter than the timeout of the folder's lock. */
+/** How long a running database may take to accept a connection. Must be shorter than `withLock`'s timeout. */
 const BUSY_MS = 30_000
 const STOP_MS = 8_000
 
-/** Reads postmaster.pid. Returns its process if that is a live postmaster of this folder; deletes a stale file. */
+/** Finds the running postmaster (PostgreSQL's main process) of this folder by postmaster.pid. Deletes a stale file. */
 export async function findPostmaster(launchConfig: LaunchConfig): Promise<Postmaster | undefined> {
   const cluster = await realpath(clusterFolderOf(launchConfig))
   const file = join(cluster, 'postmaster.pid')
   const [pid, , , port] = readLines(file).map(Number)
   if (!pid || !isAlive(pid)) return undefined
   const processIds = processesIn(cluster)
-  // In a container, even root may not see the working directory of another account's process.
+  // Also checks the command line: in a container, even root may not see another account's working directory.
   const isOurs =
     !processIds || processIds.includes(pid) || postmastersStartedOn(clusterFolderOf(launchConfig)).includes(pid)
   if (isOurs) return port ? { pid, port } : undefined
@@ -113,7 +113,7 @@ async function tryStart(
   const log = openSync(logFile, size > LOG_LIMIT ? 'w' : 'a', 0o600)
   const settings = ['listen_addresses=127.0.0.1', 'unix_socket_directories=', 'max_connections=100', 'jit=off']
   settings.push('timezone=UTC', 'log_timezone=UTC')
-  // Details and statements of errors contain user input.
+  // Keeps error details and failed statements out of PostgreSQL's log, because they contain user input.
   settings.push('log_error_verbosity=terse', 'log_min_error_statement=panic')
   if (!durable) settings.push('fsync=off', 'synchronous_commit=off', 'full_page_writes=off')
   const args = ['-p', String(port), ...settings.flatMap((setting) => ['-c', setting])]

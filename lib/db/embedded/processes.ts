@@ -39,14 +39,14 @@ function allProcessIds(): number[] | undefined {
 }
 
 /**
- * A dummy setting that puts the real data folder on a postmaster's command line. `-D` may name a file descriptor
- * instead.
+ * A dummy PostgreSQL setting that shows the data folder's real path on the server's command line, where `-D` may be
+ * only a file descriptor.
  */
 export function folderSetting(folder: string): string {
   return `quorum.folder=${join(realpathSync(dirname(folder)), basename(folder))}`
 }
 
-/** Postmasters that were started on this path, even if its files have been moved since. Empty without /proc. */
+/** The ids of PostgreSQL servers started with this data folder, even if it has moved since. Empty without /proc. */
 export function postmastersStartedOn(folder: string): number[] {
   const names = [folder, folderSetting(folder)]
   const started = (pid: number) => {

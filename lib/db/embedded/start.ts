@@ -23,9 +23,7 @@ export type EmbeddedDatabase = {
   pid: number
   /** PostgreSQL's version, such as "18.4". */
   version: string
-  /**
-   * Whether the database was already running, because another command of this clone uses it or a killed one left it.
-   */
+  /** Whether the database was already running: another command is using it, or a killed command left it running. */
   reused: boolean
   /**
    * Ends this process's use of the database. If no other process uses it, also stops it and waits until it has exited.

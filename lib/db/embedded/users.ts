@@ -5,7 +5,7 @@ import { isSignatureAlive, processSignature } from './processes.ts'
 // `npm start` and commands such as `npm run seed` share one database. Each process keeps a marker file while it uses
 // the database, and the last to leave stops it. The files of killed processes are ignored.
 
-/** Registers this process as a user of the database. */
+/** Writes a marker file for this process, so that other processes don't stop the database while this one uses it. */
 export async function registerProcess(dataDir: string, key: string): Promise<void> {
   await mkdir(markerFolderOf(dataDir), { recursive: true })
   await writeFile(join(markerFolderOf(dataDir), `${processSignature(process.pid)}.${key}`), '')

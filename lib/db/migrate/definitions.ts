@@ -15,8 +15,8 @@ export async function readDefinitions(): Promise<Script[]> {
 }
 
 /**
- * Our functions, then our triggers, in the order of creation. `identity` is the part that CREATE OR REPLACE cannot
- * change. For a trigger that is all of it, because PostgreSQL 13 cannot replace triggers.
+ * Lists our SQL functions, then our triggers, in the order of creation. `identity` is the part that CREATE OR REPLACE
+ * cannot change: for a trigger the whole definition, because PostgreSQL 13 cannot replace triggers.
  */
 const catalogQuery = `
   SELECT 1 AS step, p.oid, pg_get_functiondef(p.oid) AS "create", 'DROP FUNCTION ' || p.oid::regprocedure AS "drop",
@@ -62,8 +62,8 @@ export async function buildMigration(scratchUrl: string, files: readonly Script[
 }
 
 /**
- * Lists our functions and triggers. First recreates each trigger from its printed form, because PostgreSQL prints a
- * condition differently after that.
+ * Lists our SQL functions and triggers. First recreates each trigger from the definition that PostgreSQL prints,
+ * because that changes how its condition is printed, and the texts are compared.
  */
 async function readCatalog(client: Client): Promise<Definition[]> {
   const { rows } = await client.query<Definition>(catalogQuery)

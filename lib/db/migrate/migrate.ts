@@ -9,7 +9,7 @@ import { assertNoTransactionPooler, assertPrivileges, warnOfPublicTables } from 
 /** If two processes start at once, this advisory lock lets one migrate while the other waits. */
 const LOCK = [0x71756f, 1]
 
-/** Databases and backups without this migration were written in the server's time zone. */
+/** Databases and backups that lack this migration have their times stored in the database server's time zone. */
 const utcMigration = '20261225120000_utc_times'
 
 const silentLogger = new Logger(() => () => undefined)
@@ -128,7 +128,7 @@ async function applyMigration(client: Client, name: string, script: string): Pro
   try {
     await client.query('BEGIN; SET LOCAL statement_timeout = 0')
     await client.query(script)
-    // Earlier releases left a record of a failed attempt.
+    // Earlier releases may have left a row for a failed attempt at this migration.
     await client.query('DELETE FROM public._prisma_migrations WHERE migration_name = $1', [name])
     await client.query(
       `INSERT INTO public._prisma_migrations (id, migration_name, checksum, finished_at, applied_steps_count)

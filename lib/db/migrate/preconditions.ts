@@ -78,8 +78,7 @@ export async function assertNoTransactionPooler(client: Client, url: string): Pr
   const other = newClient(url, 'quorum-start')
   await other.connect()
   try {
-    // A pooler reuses the most recently returned connection, so behind one this transaction would get the session of
-    // `client`.
+    // A pooler lends out the most recently returned connection, so `other` would get the session marked by `client`.
     await other.query('BEGIN')
     if (!(await isMarked(other)) && (await isMarked(client))) return
     throw new DatabaseError(

@@ -5,7 +5,8 @@ import { shiftedJobTimes } from '#lib/db/queue-tables'
 import { log } from '#lib/log'
 
 // Releases up to 0.2.0 sent times without an offset, so PostgreSQL read 06:00 UTC as 06:00 in its own time zone. Times
-// that came from the database's clock were stored correctly. This file works on the tables of those releases.
+// that came from the database's clock were stored correctly. This file corrects the shifted ones, in the schema of
+// those releases.
 
 /** A stored time, and the correct value that it should have. */
 type Sample = { stored: Date; right: Date }
@@ -16,14 +17,15 @@ const tablesWithShiftedCreatedAt =
   Notes Offer OutgoingMail Person Picture Report Resource RsvpRequest Series SeriesRegular Session SignInRequest
   SubscriptionRequest SuppressedAddress Webhook WebhookDelivery`.split(/\s+/)
 
-/** The shifted columns, in the order of their correction. With a condition, only some rows are shifted. */
+/** The columns whose times were stored with a wrong offset, in the order of correction. `condition` limits the rows. */
 const shiftedColumns: (readonly [table: string, column: string, condition?: string])[] = [
   ...['Entry', 'Event', 'Notes', 'Series'].map((table) => [table, 'updatedAt', '"updatedAt" = "createdAt"'] as const),
   ...tablesWithShiftedCreatedAt.map((table) => [table, 'createdAt'] as const),
   ['AccessToken', 'usedAt'],
   ['AuditEntry', 'at'],
   ['FormDraft', 'expiresAt'],
-  // Typed times, and those derived from an event's start, are whole minutes. The others came from the database's clock.
+  // Only whole-minute times are shifted: users entered them, or they derive from an event's start. The others came from
+  // the database's clock.
   ['GuestMessage', 'sendAt', 'extract(second FROM "sendAt") = 0'],
   ['Rsvp', 'offeredUntil', 'extract(second FROM "offeredUntil") = 0'],
   ['Rsvp', 'weekReminder'],
@@ -68,7 +70,7 @@ type EventRow = Record<'id' | 'date' | 'timeZone', string> &
   Record<'startTime' | 'endTime', string | null> &
   Record<'startsAt' | 'endsAt', Date>
 
-/** Reads a sample from each event. Its local date and time give the correct instant (rule 7). */
+/** Reads each event's stored start, and computes the correct one from its local date, time and zone (rule 7). */
 async function readEvents(client: Client): Promise<EventSample[]> {
   const { rows } = await client.query<EventRow>(
     'SELECT "id", "date", "startTime", "endTime", "timeZone", "startsAt", "endsAt" FROM "Event"',
@@ -85,8 +87,8 @@ async function readEvents(client: Client): Promise<EventSample[]> {
 }
 
 /**
- * Reads a sample from the latest sign-in request, for sites without events. The request expires ten minutes after its
- * creation by the database's clock, which gives the correct time.
+ * Reads the latest sign-in request's stored and correct creation time, for sites without events. The correct one is ten
+ * minutes before its expiry, which the database's clock set.
  */
 async function readSignIns(client: Client): Promise<Sample[]> {
   const { rows } = await client.query<Sample>(
