@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http'
 
 /** The socket of a streamed response. */
 export type StreamConnection = {
-  /** Whether the response headers are sent and the socket is there, so that the body can be written. */
+  /** Whether the body can be written: the response's headers are sent, and it has a socket. */
   isOpen(): boolean
   /** Writes to the body. `bytes` must not be empty, because an empty chunk ends the body. */
   write(bytes: Uint8Array): void

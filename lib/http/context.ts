@@ -3,7 +3,7 @@ import type { ServerResponse } from 'node:http'
 import { isDiskFull } from '#lib/db/disk'
 import { outageChannel } from '#lib/db/outage'
 
-/** Request data from our own server, set before Next runs. */
+/** Data about the current request, which our HTTP server sets before it passes the request to Next. */
 export type RequestContext = {
   response: ServerResponse
   /** The client's IP address: the socket's, or the one reported by a trusted proxy. */
@@ -12,7 +12,7 @@ export type RequestContext = {
   loopback: boolean
   /** The nonce of this response's Content-Security-Policy. */
   nonce: string
-  /** Set once our code has read the session. Until then, a server action has had no effect. */
+  /** Set once our code has read the session. If it is unset, a server action cannot have changed anything yet. */
   identified?: boolean
   /** Set if the database was unavailable. */
   outage?: boolean

@@ -2,7 +2,7 @@ import { env } from '#lib/env'
 
 const secure = () => env().siteUrl.startsWith('https:')
 
-/** The full name of a cookie. It includes the site's id, so that two clones work side by side in one browser. */
+/** A cookie's full name. It includes the site's instance id, so that two local sites can share a browser. */
 export function cookieName(name: string): string {
   return `${secure() ? '__Host-' : ''}quorum-${env().instance}-${name}`
 }

@@ -34,8 +34,7 @@ export async function resolveHost(
     ])
     const found = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []))
     if (found.length > 0) return found
-    // A name server without internet access may report every name as unknown, so trust it only if it knows a top-level
-    // domain.
+    // An offline name server may report every name as unknown, so trust "not found" only if it can resolve `org`.
     const isSure = answers.every(isUnknown) && (await resolver.resolveNs('org').catch(() => [])).length > 0
     throw Object.assign(new Error('The name could not be resolved.'), { code: isSure ? 'ENOTFOUND' : 'EAI_AGAIN' })
   } finally {

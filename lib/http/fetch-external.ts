@@ -3,7 +3,7 @@ import https from 'node:https'
 import { type Resolve, resolveHost } from './dns.ts'
 import { guardedLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-address.ts'
 
-/** The same limits as browsers have. Node's default limit for headers is only 16 KB. */
+/** The limits on redirects and header bytes, as in browsers. Node's default for headers is only 16 KB. */
 const [maxRedirects, maxHeaderSize] = [20, 262_144]
 const redirectStatuses = new Set([301, 302, 303, 307, 308])
 

@@ -27,7 +27,7 @@ export function contentSecurityPolicy(nonce: string, options: { dev: boolean; ht
 export const nonPagePolicy =
   "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
-/** The policy of `/embed`, the only address that other sites may frame. It has pictures and styles, and no scripts or forms. */
+/** The Content-Security-Policy of `/embed`, the only page that other sites may frame. It allows no scripts or forms. */
 export const embedPolicy =
   "default-src 'none'; img-src 'self'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors *"
 

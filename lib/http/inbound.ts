@@ -4,10 +4,10 @@ import { problem } from '#lib/http/handler/problem'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
 
-/** How many bytes of a body are kept, far more than a reply or a bounce has. The rest is read and discarded. */
+/** How many bytes of an inbound email are kept, far more than a reply or a bounce has. The rest is discarded. */
 const maxBytes = 8 * 1024 * 1024
 
-/** The body of a request to the inbound hook. `cut` is true if it was truncated. */
+/** The body of a request to the webhook for inbound email. `cut` is true if it was truncated. */
 export type InboundBody = { text: string; contentType: string; cut: boolean }
 
 /** The secret in a request: a bearer token, or the password of a URL such as https://any:secret@meet.example.org/. */
@@ -44,7 +44,7 @@ async function readInbound(request: Request): Promise<Result<InboundBody>> {
   return ok({ text, contentType: request.headers.get('content-type') ?? '', cut: room < 0 })
 }
 
-/** Checks a request to the inbound hook, and hands its body to `receive`. */
+/** Authenticates a request to the webhook for inbound email, and passes its body to `receive`. */
 export async function handleInbound<T>(
   request: Request,
   receive: (body: InboundBody) => Promise<Result<T>>,
@@ -53,7 +53,7 @@ export async function handleInbound<T>(
   const received = body.ok ? await receive(body.value) : body
   if (received.ok) return ok({ done: received.value })
   const refusal = problem(received.failure)
-  // Amazon SNS sends its password only after this challenge.
+  // Amazon SNS sends its password only after a 401 with a WWW-Authenticate header.
   if (refusal.status === 401) refusal.headers.set('www-authenticate', 'Basic realm="Inbound email"')
   return refusal
 }

@@ -8,10 +8,10 @@ import type { IncomingMessage } from 'node:http'
 const header = 'x-quorum-inside'
 const key = randomBytes(24).toString('base64url')
 
-/** Replaces the client's address when the page cache renders a page for a client on this machine. */
+/** A placeholder for the client's IP address, used when the page cache renders a page for a client on this machine. */
 export const thisMachine = 'this-machine'
 
-/** The client's address if this process sent the request to itself; else null. */
+/** If this process sent the request to itself, the IP address of the original client; otherwise null. */
 export function internalClientAddress(request: IncomingMessage): string | null {
   const value = request.headers[header]
   if (typeof value !== 'string' || value.length < key.length) return null

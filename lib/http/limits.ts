@@ -11,8 +11,9 @@ type Limiters = { pool: pg.Pool; of: Record<Limit, RateLimiterPostgres> }
 const shared = globalThis as { __quorumLimits?: Limiters }
 
 /**
- * How many requests each limit allows per hour. They are counted in the database, so that all processes share them.
- * Limits per IP address allow for a cafe of 500 people. No one can reach those per person or RSVP link by hand.
+ * How many requests each rate limit allows per hour. They are counted in the database, so that all processes share
+ * them. Limits per IP address allow for 500 people on one Wi-Fi. Limits per person or RSVP link are too high to reach
+ * by hand.
  */
 const points = {
   mail: 600,
@@ -32,9 +33,9 @@ const points = {
 type Limit = keyof typeof points
 const hour = 3_600
 /**
- * The windows that aren't an hour long, in seconds. `guests` lasts a day, because guests stay on a board and its
- * capacity is limited (lib/board/rules/limits.ts). `codes` lasts minutes, so that someone who guesses codes in a cafe
- * doesn't lock out the others for long. It still allows too few guesses to succeed.
+ * The rate-limit windows that aren't an hour long, in seconds. `guests` is a day, because guests stay on a board, whose
+ * capacity is limited (lib/board/rules/limits.ts). `codes` (wrong join codes) is five minutes, so that one guesser
+ * doesn't lock out everyone on the same Wi-Fi for long. That still allows too few guesses to succeed.
  */
 const windowSeconds: Partial<Record<Limit, number>> = { guests: 24 * hour, codes: 5 * 60 }
 
@@ -59,7 +60,7 @@ function limiters(): Limiters {
   return shared.__quorumLimits
 }
 
-/** The key of a counter. It is an HMAC, so that no one can be identified without the site key. */
+/** The key of a rate-limit counter. It is an HMAC, so that no one can be identified without the site's secret. */
 const counterKeyOf = (purpose: string, who: string) => sign(purpose, who).toString('base64url')
 
 async function consume(limit: Limit, key: string, message: string): Promise<Result<null>> {
@@ -77,8 +78,8 @@ function tooManyRequests({ msBeforeNext }: RateLimiterRes, message: string): Res
 }
 
 /**
- * Counts a request by its IP address. Each limit derives its own key, or an anonymous report could be matched to a
- * person who joined a board.
+ * Counts a request against its IP address's limit. Each limit hashes the address differently, so that an anonymous
+ * report cannot be matched to a person who joined a board.
  */
 function consumeByAddress(limit: Limit, address: string): Promise<Result<null>> {
   const key = counterKeyOf(`client-address ${limit}`, rateLimitKeyOf(address))
@@ -122,14 +123,14 @@ export async function limitGuests(boardId: string, address: string): Promise<Res
 const wrongCodesKeyOf = (boardId: string, address: string) =>
   counterKeyOf('codes-address', `${boardId} ${rateLimitKeyOf(address)}`)
 
-/** Refuses further codes for this board after too many wrong ones from this client address. */
+/** Refuses further join codes for this board after too many wrong ones from this IP address. */
 export async function limitCodes(boardId: string, address: string): Promise<Result<null>> {
   const tried = await limiters().of.codes.get(wrongCodesKeyOf(boardId, address))
   if (!tried || tried.consumedPoints < points.codes) return ok(null)
   return tooManyRequests(tried, 'Too many wrong codes from your network. Wait a few minutes, then try again.')
 }
 
-/** Counts a wrong code for this board and client address. */
+/** Counts a wrong join code for this board and IP address. */
 export async function countWrongCode(boardId: string, address: string): Promise<void> {
   await limiters().of.codes.penalty(wrongCodesKeyOf(boardId, address))
 }
@@ -174,7 +175,7 @@ export function limitFetches(personId: string): Promise<Result<null>> {
   return consumeById('fetch', personId)
 }
 
-/** Limits actions through an RSVP's link, per RSVP. */
+/** Rate-limits the actions taken through the emailed link of one RSVP. */
 export function limitRsvpLink(rsvpId: string): Promise<Result<null>> {
   return consumeById('link', rsvpId)
 }

@@ -2,9 +2,9 @@ import { RateLimiterMemory, RateLimiterRes } from 'rate-limiter-flexible'
 import { rateLimitKeyOf } from '#lib/http/server/address'
 import { fail, ok, type Result } from '#lib/result'
 
-/** Lookups per person and minute; more than anyone types. */
+/** The limit on search-as-you-type requests per person and minute; more than anyone types. */
 const person = { points: 120, duration: 60 }
-/** Lookups per IP address and minute. Enough for a cafe of 500 people, many of them typing at once. */
+/** The limit on search-as-you-type requests per IP address and minute. Enough for 500 people on one Wi-Fi. */
 const perAddress = { points: 6_000, duration: 60 }
 
 type Lookups = { person: RateLimiterMemory; perAddress: RateLimiterMemory }
@@ -12,8 +12,7 @@ type Lookups = { person: RateLimiterMemory; perAddress: RateLimiterMemory }
 const shared = globalThis as { __quorumLookups?: Lookups }
 
 /**
- * Limits lookups that a page makes while a person types. Counted in this process only, which is cheaper than a row per
- * lookup.
+ * Rate-limits search-as-you-type requests. Counts in this process's memory, which is cheaper than a database write.
  * @param who - the participant, from a signed cookie; null before joining
  */
 export async function limitLookups(who: string | null, address: string): Promise<Result<null>> {

@@ -24,7 +24,7 @@ export async function postExternal(
   if (!isOwn && isPrivateHost(target.hostname)) throw notPublicError()
   const lookup = isOwn ? guardedLookup(() => true, resolveInternalHost) : guardedLookup(isPublicAddress, resolveHost)
   const client = target.protocol === 'https:' ? https : http
-  // An agent of its own, so that no connection or proxy of another request is used.
+  // Uses a new HTTP agent, so that this request shares no connection or proxy with other requests.
   const agent = new client.Agent({ keepAlive: false })
   const signal = AbortSignal.timeout(timeoutMs)
   try {

@@ -29,7 +29,7 @@ export function isPublicAddress(address: string): boolean {
   return isIP(address) === 6 && public6.check(address, 'ipv6') && !refused6.check(address, 'ipv6')
 }
 
-/** Names without a dot, and top-level domains that are not in the public DNS. */
+/** Matches host names without a dot, and those in top-level domains that are not in the public DNS. */
 const privateName = /(?:^[^.]+|\.(?:localhost|local|internal|lan|home\.arpa|onion))\.?$/
 
 /** Whether a URL's `hostname` shows, without a lookup, that it is not on the public internet. */

@@ -5,7 +5,7 @@ export function pathOf(url: string): string {
   return url.split('?')[0] ?? ''
 }
 
-/** Whether a URL is under /api, where answers are for programs. */
+/** Whether a URL's path is /api or below it. */
 export function isApi(url: string): boolean {
   const path = pathOf(url)
   return path === '/api' || path.startsWith('/api/')

@@ -31,11 +31,11 @@ async function runRateLimited<T>(
   actor: Actor,
 ): Promise<Result<T>> {
   try {
-    // Visitors are refused by the command itself.
+    // Signed-out visitors are not rate-limited here, because the command itself rejects them.
     const limited = actor.kind === 'member' ? await count(actor.id) : ok(null)
     return limited.ok ? await command(actor) : limited
   } catch (error) {
-    // Pages still work on a full disk, so the form can say so and keep its values.
+    // A full disk becomes a form error, because pages still render then and the form can keep its values.
     if (!isDiskFull(error)) throw error
     log().error({ err: error }, 'the disk is full')
     return fail('overloaded', 'unavailable', outageMessage(error), { retryAfter: 5 })

@@ -18,7 +18,7 @@ export function readSeatCookie(header: string | null, eventId: string): string |
   return readCookie(header, `seat-${eventId}`)
 }
 
-/** Whether a Cookie header has a token for any event. */
+/** Whether a Cookie header has the seat cookie (a remembered invitation token) of any event. */
 export function hasSeatCookie(header: string | null): boolean {
   return header?.includes(cookieName('seat-')) ?? false
 }

@@ -7,7 +7,9 @@ import { isApi, isMultipart } from './request.ts'
 /** The Retry-After during an outage, in seconds. */
 export const outageRetrySeconds = 5
 
-/** Whether the request has a body or headers of Next's client code. Next answers 500 if it cannot decode them. */
+/**
+ * Whether the request has a body or headers from Next's client-side code. Next answers 500 if it cannot decode them.
+ */
 const isInNextFormat = (request: IncomingMessage) =>
   isMultipart(request) ||
   ['next-action', 'rsc', 'next-router-state-tree'].some((name) => request.headers[name] !== undefined)

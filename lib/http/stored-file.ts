@@ -4,11 +4,11 @@ import { clientHasEtag } from './feed.ts'
 export type StoredFile = {
   bytes: Uint8Array<ArrayBuffer>
   type: string
-  /** Changes with the content. */
+  /** The version for the ETag. It changes whenever the content does. */
   version: string
   /**
-   * How it may be cached: `forever` if the URL's content never changes, `revalidate` with revalidation, `private` only by
-   * the browser.
+   * How it may be cached: `forever` if the URL's content never changes, `revalidate` if caches must check it before
+   * each use, `private` if only the browser may store it.
    */
   caching: 'forever' | 'revalidate' | 'private'
 }

@@ -7,8 +7,8 @@ import type { Failure } from '#lib/result'
 export type Draft = { values: Record<string, string>; failure: Failure }
 
 /**
- * The owner key of a draft. Reports get a key of their own: sign-in requests store the browser's hash next to an email
- * address, which would identify the reporter.
+ * The key that ties a form draft to a browser. For code-of-conduct reports the browser's hash is hashed again: sign-in
+ * requests store it next to an email address, which would identify the reporter.
  */
 const ownerOf = (browser: string, form: string) =>
   form === 'report' ? createHash('sha256').update(`${form} ${browser}`).digest('base64url') : browser
@@ -19,7 +19,7 @@ const maxDraftsPerBrowser = 20
 /**
  * Stores a rejected form for ten minutes, readable only by the same browser. Also deletes expired drafts and this
  * browser's oldest ones. Returns the id for `?draft=`.
- * @param cookieless - the form came without cookies. If the browser rejects ours too, the id alone opens the draft.
+ * @param cookieless - whether the request had no cookies. A browser that blocks cookies can then open the draft by id.
  */
 export async function saveRejectedForm(
   browser: string,

@@ -53,7 +53,7 @@ function refusalsOf(operation: Operation): Map<number, string[]> {
   return all.set(421, ['foreign-host'])
 }
 
-/** The page that a rate-limited browser gets for a plain form. */
+/** The OpenAPI content of the HTML page that a browser gets when its form is rate-limited. */
 const waitPage = { 'text/html': { schema: { type: 'string' } } }
 
 /** The schemas of a response, by media type. */

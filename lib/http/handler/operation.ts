@@ -2,7 +2,7 @@ import type { z } from 'zod'
 
 type Schema = z.ZodType | undefined
 
-/** Refusal codes by status, in addition to those common to all operations of a kind (lib/http/handler/openapi.ts). */
+/** An operation's own error codes by HTTP status. openapi.ts adds the codes that all operations can return. */
 export type Refusals = Partial<Record<400 | 401 | 403 | 404 | 409 | 413 | 415 | 422 | 429 | 503, readonly string[]>>
 
 /** A file in one of several media types: a schema for JSON, 'text' for others. */
@@ -26,7 +26,7 @@ export type Operation<P extends Schema = Schema, Q extends Schema = Schema, B ex
   /** The schemas of successful responses by status. `stream` means Server-Sent Events. */
   answers: Partial<Record<200 | 201 | 202 | 503, z.ZodType | 'stream' | Files>>
   refusals?: Refusals
-  /** Also accepts plain forms, which get 303 (lib/http/handler/handle-form.ts). */
+  /** Whether it also accepts plain HTML forms, which are answered with a 303 redirect (handle-form.ts). */
   form?: true
   /** Answers with a redirect (303). */
   redirects?: true

@@ -2,7 +2,7 @@ import { type Failure, statusOfKind } from '#lib/result'
 
 export const problemType = 'application/problem+json'
 
-/** The HTTP status of a refusal. */
+/** The HTTP status code for a failure's kind. */
 export function statusOf(failure: Failure): number {
   return statusOfKind[failure.kind]
 }
@@ -19,7 +19,7 @@ export function problemText(
   return JSON.stringify({ ...body, ...(fields && { fields }) })
 }
 
-/** A refusal as `application/problem+json`, with its stable `code` (rule 10), and `fields` if there are any. */
+/** The `application/problem+json` response for a failure, with its stable `code` (rule 10) and any field errors. */
 export function problem(failure: Failure): Response {
   const status = statusOf(failure)
   const headers = new Headers({ 'content-type': problemType, 'cache-control': 'no-store' })

@@ -6,7 +6,7 @@ import type { ServerResponse } from 'node:http'
  */
 export function bufferPage(response: ServerResponse): void {
   const { flushHeaders } = response
-  // Next calls this before the first chunk, when it has set the type and patched the response for compression.
+  // Next calls `flushHeaders` before the first chunk, after it has set Content-Type and set up compression.
   response.flushHeaders = () => {
     if (String(response.getHeader('content-type')).startsWith('text/html')) bufferBody(response)
     flushHeaders.call(response)
@@ -21,7 +21,7 @@ function bufferBody(response: ServerResponse): void {
     flush: () => undefined,
     end: (...last: Parameters<ServerResponse['end']>) => {
       Object.assign(response, { write, end })
-      // Latin-1 keeps every byte, and is faster than UTF-8.
+      // Decodes as Latin-1, which preserves every byte and is faster than UTF-8.
       response.write(Buffer.from(withoutNonces(Buffer.concat(chunks).toString('latin1')), 'latin1'))
       return response.end(...last)
     },

@@ -1,12 +1,12 @@
 import { isTrackingParameter } from '#lib/tracking'
 
-/** The pages that links from outside lead to: home, events, notes and the library. */
+/** The paths of cached pages, which are those that other sites link to: home, events, notes and the library. */
 const pagePaths = /^\/(?:(?:events|notes)(?:\/[^/]+)?|resources)?$/
 
-/** Generated covers, covers in emails, and link previews. They are the same for everyone. */
+/** The paths of cached pictures, which are the same for everyone: generated covers, email covers and link previews. */
 const picturePaths = /^\/(?:covers\/(?:tables\/)?[^/]+|(?:(?:events|notes)\/[^/]+\/|embed\/)?picture\.png)$/
 
-/** The path under which the answer for this URL is cached. Null for other paths, and with a parameter that a route may read. */
+/** The path under which a URL is cached. Null if the path is not cacheable, or has a non-tracking query parameter. */
 export function cachedPathOf(url: string): { path: string; isPicture: boolean } | null {
   const [path = ''] = url.split('?', 1)
   const isPicture = picturePaths.test(path)

@@ -60,7 +60,7 @@ function wrongMethod(allowed: readonly string[]): Verdict {
 }
 
 function checkLocalRequest(request: RequestHead, url: string, host: string, method: string): Verdict {
-  // Browsers and programs speak HTTP/1.1; a proxy that adds no headers often speaks 1.0.
+  // Treats HTTP/1.0 as a sign of a proxy that adds no headers, because browsers and API clients use HTTP/1.1.
   if (request.httpVersion !== '1.0') return guardLocal(request.headers, url, host, method)
   const message = 'Local mode does not answer over HTTP/1.0, which proxies speak. Set SITE_URL.'
   return { status: 403, code: 'proxied', message }

@@ -23,9 +23,9 @@ function browserHostOf(headers: IncomingHttpHeaders): string | null {
 }
 
 /**
- * Guards local mode: it answers only to loopback names or, if HOST opens it to the network, to IP addresses. It refuses
- * DNS names, which could point here (DNS rebinding), and proxies, so that a production site that lost its SITE_URL
- * fails. A proxy that adds no headers is detected by the browser's Origin or Referer.
+ * Checks a request in local mode. Accepts only loopback host names or, if HOST opens the site to the network, IP
+ * addresses. Rejects DNS names, which an attacker could point here (DNS rebinding), and proxied requests, so that a
+ * production site that lost its SITE_URL fails. A proxy that adds no headers is detected by Origin or Referer.
  * @param listens - the address that the server listens on
  */
 export function guardLocal(headers: IncomingHttpHeaders, url: string, listens: string, method: string): Verdict {
@@ -56,7 +56,7 @@ export function guardLocal(headers: IncomingHttpHeaders, url: string, listens: s
   )
 }
 
-/** `.` and `..` segments. Browsers normalize them, so a request that has one is disguising its path. */
+/** Matches `.` and `..` path segments. Browsers resolve them, so a request that has one is disguising its path. */
 const dotSegment = /\/(?:\.|%2e){1,2}(?:\/|$)/i
 
 /** Refuses paths that cannot be decoded, which Next would answer with 500, and those with `.` or `..` segments. */

@@ -1,8 +1,8 @@
 import { constants, crc32, deflateRawSync } from 'node:zlib'
 
-// Each response has its own nonce, and compressing a cached page again would cost more than the rest of the request. So
-// the parts between the nonces are compressed once, and each response joins them with its nonce in uncompressed blocks
-// (RFC 1951 and 1952).
+// Gzips a cached page with a new CSP nonce for each response. Compressing it again would cost more than the rest of the
+// request, so the parts between the nonces are compressed once, and joined with the nonce in uncompressed blocks (RFC
+// 1951 and 1952).
 
 const gzipHeader = Buffer.from([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff])
 const lastBlock = Buffer.from([3, 0])

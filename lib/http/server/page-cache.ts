@@ -19,7 +19,7 @@ export type RenderedPage = { body: Buffer; headers: Record<string, string>; nonc
 type Sources = {
   /** Renders a page. Null unless the response is a 200 that sets no cookie. */
   render(key: PageKey): Promise<RenderedPage | null>
-  /** Whether the cache has been invalidated for every database change so far. */
+  /** Resolves to true if every database change committed so far has already invalidated the cache. */
   caughtUp(): Promise<boolean>
 }
 
@@ -28,14 +28,14 @@ export const pageTtlMs = 2_000
 export const maxCachedPages = 128
 const maxPageLength = 500_000
 
-/** The body is a Buffer for a PNG or JPEG picture, which has no nonce and is compressed already. */
+/** A cached response. Its body is a plain Buffer for a PNG or JPEG, which has no nonce and is already compressed. */
 type Page = { body: NonceText | Buffer; headers: RenderedPage['headers']; nonce: string }
 /** A cache entry. `began` is null while its render waits for the previous one to finish. */
 type CacheEntry = { page: Promise<Page | null>; began: { generation: number; at: number } | null }
 
 /**
- * Answers from memory: pages for visitors without a session or a remembered seat, and covers and link previews for everyone. No
- * answer is older than the last change in the database.
+ * An in-memory cache of pages for visitors without a session or seat cookie, and of covers and link previews for
+ * everyone. It never serves a response that is older than the last change in the database.
  */
 export class PageCache {
   readonly #entries = new Map<string, CacheEntry>()
@@ -55,7 +55,7 @@ export class PageCache {
   async answer(request: IncomingMessage, context: RequestContext): Promise<boolean> {
     const { response, loopback, nonce } = context
     const key = keyOf(request, loopback)
-    // A response without a socket belongs to a pipelined request, and such responses would pile up in memory.
+    // Skips pipelined requests (their response has no socket yet), because cached responses would pile up in memory.
     if (!key || !response.socket) return false
     const name = JSON.stringify(key)
     if (!this.#entries.has(name)) {

@@ -66,8 +66,8 @@ export function externalRedirectPage(to: string, cookies: readonly string[]): Re
 }
 
 /**
- * Whether a person will see the answer in a browser: after a form, or after following a link. Some HTTP libraries accept
- * HTML by default, so that alone is not enough.
+ * Whether a browser will show the response as a page: after a form or a followed link. `Accept: text/html` alone is not
+ * enough, because some HTTP libraries send it by default.
  */
 function wantsPage(method: string | undefined, header: HeaderOf): boolean {
   if (!header('accept')?.includes('text/html')) return false

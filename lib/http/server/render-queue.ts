@@ -2,10 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 
 /** How many pages render at once, and how many may wait. */
 const defaultSize = { atOnce: 8, maxWaiting: 300 }
-/**
- * After this many ms, a page gives up its render slot, because its client may be slow or it may be waiting for
- * something else.
- */
+/** A request frees its render slot after this many ms even if unfinished, so that a slow one cannot block the queue. */
 const maxSlotMs = 2_000
 
 type Turn = { request: IncomingMessage; response: ServerResponse; begin: () => Promise<void> }

@@ -89,10 +89,7 @@ export function makeRequestHandler(
   }
 }
 
-/**
- * Lets any origin read the response (CORS). Removes the cookies of cross-site requests, so they get what a visitor
- * gets.
- */
+/** Lets any origin read the response (CORS). Removes a cross-site request's cookies, so it gets only public data. */
 function allowAnyOrigin(
   request: IncomingMessage,
   response: ServerResponse,

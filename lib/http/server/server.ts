@@ -23,8 +23,8 @@ import { makeServer } from './timeouts.ts'
 export type RunningServer = { url: string; close(): Promise<void> }
 
 /**
- * If another process holds the port, `takesOver` is called once everything is loaded, to ask that process to release
- * it. Connections are refused until this process listens.
+ * Where and how to serve. In an upgrade, `takesOver` is called once everything is loaded, to ask the old process to
+ * release the port. Connections are refused from then until this process listens.
  */
 export type ServerOptions = {
   dev: boolean
@@ -54,8 +54,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     // Next requests the target of a server action's redirect from this host and port.
     hostname,
     port: options.port,
-    // Next listens for upgrades on this server, and leaves the sockets of unknown ones open forever. So in production
-    // it gets an unused server. Node then treats an upgrade as a normal request, which our request handler checks.
+    // In production, Next gets an unused server for its HTTP Upgrade (WebSocket) listener, which would leave unknown
+    // upgrades open forever. Node then treats an upgrade as a normal request, which our request handler checks.
     httpServer: options.dev ? server : createServer(),
   })
   await app.prepare()

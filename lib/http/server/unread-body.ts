@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 
 /**
- * How many bytes of an unread body are discarded, and for how many ms. The size is the most that a proxy passes on
+ * The limits, in bytes and ms, for draining an unread request body. The size is the most that a proxy passes on
  * (lib/cli/deploy). A proxy that is cut off while sending would answer 502 instead of our error.
  */
 const maxDrainBytes = 28_000_000
