@@ -3,17 +3,17 @@ import { newClient } from '#lib/db/connection'
 import { jobHoldersSql } from '#lib/db/queue-tables'
 import { log } from '#lib/log'
 
-/** First half of the advisory lock's key; the second is a hash of the worker's id. */
+/** The first half of the key of a worker's advisory lock. The second half is a hash of the worker's id. */
 export const livenessLockNamespace = 0x71756f
 
-/** A new worker may lock a job shortly before it holds its liveness lock, so recent jobs are left alone. */
+/** Jobs locked within this many seconds are never released, because a new worker may not hold its liveness lock yet. */
 const graceSeconds = 5
 
 const retryMs = 250
 
 /**
- * Proves that a worker is alive: one connection holds an advisory lock for each id that locks jobs, and reconnects with
- * all of them. PostgreSQL releases the locks when the process dies.
+ * Shows other processes that our workers are alive: one connection holds an advisory lock for each worker id, and takes
+ * them all again after a reconnect. PostgreSQL releases the locks when the process dies.
  */
 export class LivenessLocks {
   readonly #url: string

@@ -5,7 +5,7 @@ import { makeRetriesDue } from '#lib/db/queue-tables'
 export type Tasks = {
   'send-mail': { mailId: string }
   'board-closed': { boardId: string }
-  /** A closed board has changed, or is open again. */
+  /** Queued when a closed board has changed or was reopened. */
   'board-changed': { boardId: string }
   'event-put-off': { eventId: string }
   'person-renamed': { personId: string }
@@ -27,7 +27,7 @@ export type Tasks = {
     subjectId: string
     status: string | null
     detail?: boolean
-    /** An RSVP that was deleted with its guest's account. */
+    /** Describes the RSVP if it was deleted along with its guest's account. */
     deleted?: { eventId: string; personId: string; mode: string | null; plusOnes: number }
     at: string
     messageId: string
@@ -41,7 +41,7 @@ export type Tasks = {
 
 export type TaskName = keyof Tasks
 
-/** Default number of attempts. */
+/** How many times a job is attempted, unless its caller sets `maxAttempts`. */
 const defaultMaxAttempts = 12
 
 /** The priority of bulk jobs; all others have 0 and run first. */

@@ -8,7 +8,7 @@ import type { LivenessLocks } from './liveness.ts'
 
 /** One run of graphile-worker. It ends when stopped, or when it loses the database. */
 export type WorkerRun = {
-  /** Resolves when the run takes no more jobs, or may have stopped doing so. */
+  /** Resolves when this run has stopped taking jobs, or has had a database error after which it may have. */
   broken: Promise<void>
   /** Resolves when no worker is fetching a job. */
   fetchesDone(): Promise<void>
@@ -30,8 +30,8 @@ const schedule = [
 ]
 
 /**
- * How long a stopping run may take to record its last jobs, in ms. graphile-worker 0.18.0 never stops if several of
- * those writes failed, because it miscounts them. `unlockJobs` then unlocks their jobs.
+ * How long to wait at shutdown for finished jobs to be recorded, in ms. graphile-worker 0.18.0 never stops if several
+ * of those writes failed, because it miscounts them. `unlockJobs` then unlocks their jobs.
  */
 const recordMs = 3_000
 
@@ -53,8 +53,8 @@ export async function startWorkerRun(pool: pg.Pool, locks: LivenessLocks, taskLi
   events.on('pool:gracefulShutdown:complete', () => markIdle())
   events.on('pool:gracefulShutdown:error', () => markIdle())
   const { promise: broken, resolve: markBroken } = Promise.withResolvers<void>()
-  // Treat these events as the end of the run. After a failed write it takes no more jobs, and after a lost connection
-  // it may not fetch one for minutes.
+  // These events count as the end of the run: graphile-worker takes no more jobs after a failed write, and may fetch
+  // none for minutes after a lost connection.
   events.on('pool:gracefulShutdown', () => markBroken())
   events.on('pool:listen:error', () => markBroken())
   events.on('worker:getJob:error', () => markBroken())
@@ -77,7 +77,7 @@ export async function startWorkerRun(pool: pg.Pool, locks: LivenessLocks, taskLi
     broken,
     fetchesDone,
     stop: async () => {
-      // Rejects if the runner has already stopped.
+      // The error is ignored, because `runner.stop()` rejects if the runner has already stopped.
       const stopped = runner.stop().catch(() => undefined)
       const late = idle.then(() => wait(recordMs, undefined, { ref: false }))
       await Promise.race([stopped.then(() => ended), late])
@@ -92,7 +92,7 @@ export async function startWorkerRun(pool: pg.Pool, locks: LivenessLocks, taskLi
 }
 
 /**
- * Returns a function that waits until no worker is fetching a job. A fetch that began before the stop can still lock a
+ * Returns a function that waits until no worker is fetching a job. A fetch that began before shutdown can still lock a
  * job, even one that was just unlocked for the next worker.
  */
 function trackFetches(events: WorkerEvents): () => Promise<void> {

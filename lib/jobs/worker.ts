@@ -11,7 +11,7 @@ import { startWorkerRun, type WorkerRun } from './run.ts'
 /** One attempt at a job: its number, and whether it is the last. */
 export type Attempt = { attempt: number; last: boolean }
 
-/** The function for each task. It may run twice after a crash, so each is idempotent. */
+/** The handler of each task. Handlers must be idempotent, because a job may run twice after a crash. */
 export type Workers = { [T in TaskName]: (payload: Tasks[T], attempt: Attempt) => Promise<void> }
 
 /**
@@ -25,7 +25,7 @@ const stopTimeoutMs = 6_000
 /** In ms: the first and the longest pause before a failed worker restarts. */
 const backoffMs = { first: 250, longest: 10_000 }
 
-/** If a run lasted this many ms, its failure counts as a new outage and the backoff is reset. */
+/** If the worker ran for this many ms before it failed, its restart backoff is reset. */
 const stableRunMs = 60_000
 
 function taskList(workers: Partial<Workers>): TaskList {
@@ -136,9 +136,9 @@ class Supervisor {
     }
   }
 
-  /** Lets a run finish. A job whose completion could not be recorded runs again. */
+  /** Stops a failed graphile-worker run and unlocks its jobs. A job whose completion was not recorded runs again. */
   async #retire(run: WorkerRun): Promise<void> {
-    // graphile-worker prints a stack trace if it is stopped during a failing fetch.
+    // Waits for job fetches first, because graphile-worker prints a stack trace if it is stopped during a failing one.
     await Promise.race([run.fetchesDone(), wait(1_000)])
     await run.stop()
     if ((await this.#again(() => run.unlockJobs(), backoffMs.first)) !== null) this.#runs.delete(run)
