@@ -1,7 +1,7 @@
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from '@prometheus-io/client'
 import type { Result } from '#lib/result'
 
-// Every label has a small, fixed set of values. None comes from a client, so none is personal.
+// Every metric label has a small, fixed set of values. No value comes from a client, so none is personal data.
 
 function makeMeters() {
   const registry = new Registry()
