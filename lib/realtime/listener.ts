@@ -15,9 +15,9 @@ type Subscriber = { onNotification: (payload: string) => void; onGap: () => void
 class Listener {
   readonly #subscribers = new Map<string, Set<Subscriber>>()
   #client: pg.Client | null = null
-  /** The client, once it listens on all channels. */
+  /** The same connection as `#client` once it has run LISTEN for all channels; null until then. */
   #listening: pg.Client | null = null
-  /** The last query queued on that client. `#nextPing` is the ping that is queued but not sent yet. */
+  /** The last query queued on the LISTEN connection. `#nextPing` is the ping that is queued but not sent yet. */
   #last: Promise<unknown> = Promise.resolve()
   #nextPing: Promise<boolean> | null = null
   #stopped = false
@@ -93,7 +93,7 @@ class Listener {
     this.#listening = client
     this.#last = Promise.resolve()
     this.#nextPing = null
-    // Report a gap after the first connection too, because notifications between `add` and now were missed.
+    // Calls `onGap` after the first connection too, because notifications between `add` and now were missed.
     for (const subscribers of this.#subscribers.values()) for (const subscriber of subscribers) subscriber.onGap()
   }
 

@@ -3,8 +3,8 @@ import { Prisma } from '#lib/db/generated/client'
 import { listener } from './listener.ts'
 
 /**
- * Notification channels: a board changed (payload `id:version`), a person's sessions changed (payload: person id), or a table
- * that visitors' pages show changed (from triggers, without payload).
+ * The PostgreSQL NOTIFY channels. `quorum_board`: a board changed (payload `id:version`). `quorum_person`: a person's
+ * sessions changed (payload: their id). `quorum_pages`: data on public pages changed (sent by triggers, no payload).
  */
 export type Channel = 'quorum_board' | 'quorum_person' | 'quorum_pages'
 
