@@ -6,8 +6,9 @@ import { backUpIfDue } from './daily-backup.ts'
 const intervalMs = 60_000
 
 /**
- * Runs the checks every minute, and in a worker's process also the daily backup. These are not jobs: each server has to check
- * its own disk, and a long backup must not look like a job that hangs. `stop` aborts a backup and waits until its file is removed.
+ * Runs the health checks every minute, and in a worker's process also the daily backup. Neither is a queued job: each
+ * server must check its own disk, and a long backup must not look like a stuck job. `stop` aborts a running backup and
+ * waits until its file is removed.
  */
 export function startHealthMonitor({ hasWorker }: { hasWorker: boolean }): { stop(): Promise<void> } {
   const stopping = new AbortController()

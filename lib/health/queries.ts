@@ -104,7 +104,7 @@ function isWorkerActive({ workers, untaken, taken }: QueueRow): boolean {
   return workers > 0 && (untaken < workerIdleSeconds || (taken ?? workerIdleSeconds) < workerIdleSeconds)
 }
 
-/** The result of a query; null if it fails or takes too long. Waits again if this process was too busy to read it. */
+/** A query's result; null if it fails or times out. Extends the timeout (twice at most) while this process is busy. */
 async function withTimeout<T>(promise: Promise<T>, ms: number): Promise<T | null> {
   const answer = promise.catch(() => null)
   for (let tries = 0; tries < 3; tries++) {

@@ -13,7 +13,7 @@ export type Problem = { check: CheckName; title: string; advice: string }
 
 /** A group of emails that failed in the same way and are waiting for a retry. */
 export type MailFailureGroup = {
-  /** The text for people, from one of the emails. */
+  /** The readable error message of one of these emails. */
   reason: string
   cause: DeliveryCause | null
   setting: MailSetting | null
@@ -41,7 +41,7 @@ export type HealthFacts = {
   /** `oldest` is the longest wait of a due job, in seconds. */
   jobs: { worker: 'up' | 'down'; oldest: number } | null
   refusals: readonly MailFailureGroup[]
-  /** Also null if backups are turned off. */
+  /** Null if the state of backups could not be read, or if they are turned off. */
   backup: BackupFacts | null
 }
 
@@ -66,7 +66,7 @@ export function findProblems(facts: HealthFacts): Problem[] {
   })
 }
 
-/** Whether daily backups work. They also count if a separate worker makes them on a volume that this server lacks. */
+/** Whether daily backups work, including those that a separate worker saves on a volume that this server lacks. */
 export function backsUpDaily(facts: Pick<HealthFacts, 'now' | 'uptime' | 'backup'>): boolean {
   return facts.backup !== null && (facts.backup.onVolume || facts.backup.byWorker) && checkBackup(facts) === null
 }
@@ -124,7 +124,7 @@ function checkMail(facts: HealthFacts): Finding {
   return { title: `${what} isn’t going out (${counted(waiting, 'email')} waiting)`, advice: outage.reason }
 }
 
-/** The refusal that shows a lasting failure of a mail server. The main server comes first. */
+/** The group of failed emails that shows a lasting outage of the main mail server, or else of the broadcast server. */
 function findMailOutage({ refusals, now }: HealthFacts): MailFailureGroup | undefined {
   const longAgo = (at: Date | null) => at === null || now.getTime() - at.getTime() >= maxWaitMs
   const serious = refusals.filter(
@@ -147,7 +147,7 @@ function checkBackup({ backup, now, uptime }: Pick<HealthFacts, 'now' | 'uptime'
   if (!backup) return null
   if (backup.error)
     return { title: 'The daily backup failed', advice: `${backup.error} We try again every five minutes.` }
-  // After a start, the worker needs a moment for a backup that is due.
+  // No alert in the first minutes after a start, when the worker may still be making a backup that is due.
   if (uptime * 1000 < maxWaitMs || (backup.madeAt && now.getTime() - backup.madeAt.getTime() < maxBackupAgeMs))
     return null
   return {

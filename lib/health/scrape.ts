@@ -32,8 +32,8 @@ function measurePools({ pool: connections, poolWaiting }: Meters): void {
 }
 
 /**
- * Reads jobs and emails from the database, because the worker may be another process. Omits them while the database is
- * down.
+ * Sets the health, job and email metrics from the database, because the worker may be another process. Omits job and
+ * email counts while the database is down.
  */
 async function measureSite(all: Meters): Promise<void> {
   const { database, writes, problems, freeBytes, lastBackup, worker, jobs, oldestJob, emails } = all

@@ -27,9 +27,9 @@ export function readQueueStats(): Promise<QueueRow[]> {
 }
 
 /**
- * Groups the emails that are waiting for a retry by their failure, largest group first. Of a server's response only the
- * reply code counts, because the rest often has an id for each email. Starts from the failed jobs, so that a healthy
- * site reads no emails.
+ * Groups the emails that await a retry by their failure, largest group first. Compares only the SMTP reply code,
+ * because the rest of a response often has an id for each email. The query starts from the failed jobs, so that a
+ * healthy site reads no email rows.
  */
 export function readMailFailureGroups(): Promise<MailFailureGroup[]> {
   return db().$queryRaw<MailFailureGroup[]>`
