@@ -40,7 +40,7 @@ export async function resendFailedMails(actor: Actor): Promise<Result<null>> {
   })
 }
 
-/** Retries all emails that are waiting for another attempt now. Idempotent. */
+/** Immediately retries all emails that are waiting for another attempt. Only for organizers. Idempotent. */
 export async function tryWaitingMails(actor: Actor): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {

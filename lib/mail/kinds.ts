@@ -17,10 +17,10 @@ export type EventBefore = {
   choice?: boolean
 }
 
-/** What an email says about a change. `note` is what the organizer wrote. */
+/** The data for an email about an edited event: the event before the edit, and the organizer's `note`. */
 type Changed = { before?: EventBefore; note?: string }
 
-/** As in lib/events/roles/rules.ts. */
+/** The roles that a person can have at an event. Must match lib/events/roles/rules.ts. */
 type EventRole = 'moderator' | 'note-taker' | 'host' | 'speaker'
 
 /**
@@ -42,7 +42,10 @@ export type MailPayloads = {
   'rsvp-link': { eventId: string; declined?: true }
   /** `added` means that an organizer put the recipient on the guest list. */
   'rsvp-confirmed': { rsvpId: string; sequence: number; regular?: true; added?: true }
-  /** `lost` is what the guest lost through a change. If `sequence` is set, the event is removed from their calendar. */
+  /**
+   * `lost` says whether an event change cost the guest a seat or an offer. With `sequence`, the email also removes the
+   * event from their calendar.
+   */
   'rsvp-waitlisted': Changed & {
     rsvpId: string
     changed?: true
@@ -58,7 +61,7 @@ export type MailPayloads = {
    * `expired` means that the guest didn't accept an offered seat in time. `reason` is what an organizer wrote to them.
    */
   'rsvp-cancelled': { rsvpId: string; sequence: number | null; byDesk?: true; expired?: true; reason?: string }
-  /** `until` is an ISO string. */
+  /** Offers a seat to a waitlisted guest. `until` is when the offer expires, as an ISO string. */
   'seat-offered': { rsvpId: string; until: string }
   /** To organizers, about all RSVPs that wait for approval. */
   'approval-needed': Record<string, never>
@@ -67,24 +70,24 @@ export type MailPayloads = {
   'event-restored': { rsvpId: string; sequence: number } & Changed
   /** Sent to people who had a role at a deleted draft event. */
   'event-deleted': { title: string }
-  /** To people with a role but no seat. */
+  /** Tells people who have a role at an event, but no seat, that it was changed, canceled or restored. */
   'role-news': { eventId: string; news: 'changed' | 'cancelled' | 'restored' } & Changed
-  /** To people who were invited and have not answered. */
+  /** Tells invited people who have not answered that the event was changed, canceled or restored. */
   'invitation-changed': Omit<MailPayloads['role-news'], 'note'>
   /** Combines the emails to one person about a change that affects several events. */
   'series-changed': { parts: MailPart[] }
   'event-reminder': { rsvpId: string; reminder: 'week' | 'day' | 'hour' }
   /**
-   * Sent to people with a role but no seat. `startsAt` is the event's start that the email states, as an ISO string.
+   * Reminds people who have a role at an event but no seat. `startsAt` is the start that it states, as an ISO string.
    */
   'role-reminder': { eventId: string; reminder: 'week' | 'day' | 'hour'; startsAt: string }
   'event-thanks': { rsvpId: string }
   'notes-request': { requestId: string }
   'notes-sent': { requestId: string }
   /**
-   * Guests of the last event get it without `rsvpId`, `subscriptionId` and `tagged`. `tagged` means that the recipient
-   * was chosen by a tag, `test` that it goes to the organizer who wrote it, and `published` that the event was
-   * published when this was queued.
+   * An organizer's message. It has none of `rsvpId`, `subscriptionId` and `tagged` if it goes to guests of the last
+   * event. `tagged` means that the recipient was chosen by a tag, `test` that it goes to the organizer who wrote it,
+   * and `published` that the event was published when the email was queued.
    */
   'guest-message': {
     messageId: string
@@ -94,9 +97,11 @@ export type MailPayloads = {
     test?: true
     published?: true
   }
-  /** Without `subscriptionId`, it is an organizer's test. */
+  /** Announces an event to a subscriber. Without `subscriptionId`, it is a test that an organizer requested. */
   'event-announced': { eventId: string; subscriptionId?: string }
-  /** `published` if the email reports that a draft was published. */
+  /**
+   * Tells a person that they moderate an event. `published` is set if the email reports that its draft was published.
+   */
   'moderator-chosen': { eventId: string; published?: true }
   'moderator-released': { eventId: string }
   'event-role-assigned': { eventId: string; role: EventRole }

@@ -9,7 +9,9 @@ import type { MailPicture, RenderedMail } from './kinds.ts'
 /** A link with a label. Bare URLs are not shown in HTML, since long ones make phones scroll sideways. */
 export type MailLink = { label: string; url: string }
 
-/** An event as a card. `facts` are date and place, one per line. The cover has its full URL, and is not in the plain text. */
+/**
+ * An event card in an email. `facts` are date and place, one per line. `cover` needs an absolute URL, and is HTML only.
+ */
 export type EventCard = {
   title: string
   facts: readonly (string | MailLink)[]
@@ -21,7 +23,7 @@ export type EventCard = {
 /** A part of an email. `link` is shown as a button, at most one per email. */
 export type MailBlock =
   | EventCard
-  /** What has changed, in bold. It comes first. */
+  /** Lines that say what has changed, shown in bold at the start of the email. */
   | { news: readonly string[] }
   /** A few topics or takeaways, as sticky notes. */
   | { heading: string; notes: readonly string[] }
@@ -34,10 +36,10 @@ export type MailBlock =
   | { code: string }
   /** Small print. With `asksForReply`, it is omitted if the community has no contact address. */
   | { small: string; asksForReply?: true }
-  /** A small picture, and a link to the same for readers without pictures. */
+  /** A small embedded picture, with an equivalent link for readers whose mail program hides pictures. */
   | { picture: MailPicture; link: MailLink }
 
-/** The community that an email comes from. Replies go to `contactEmail`; without one, we don't know that anyone reads them. */
+/** The community that an email comes from. `contactEmail` is the Reply-To; without it, replies may go unread. */
 export type MailSender = { name: string; contactEmail: string | null; accent?: string | null; mailLogo?: string | null }
 
 export const organizerFooter = 'You got this email because you’re an organizer.'
@@ -83,7 +85,7 @@ const small = 'font-size:13px;line-height:20px;color:#5a6276'
 const fullWidthTable = (rows: string) =>
   `<table ${tableAttributes} width="100%" style="table-layout:fixed">${rows}</table>`
 
-/** A box of rows, with space below it. */
+/** The HTML of a styled box around table rows, with `below` pixels of space under it. */
 const box = (name: string, style: string, rows: string, below = 20) =>
   `<tr><td style="padding:0 0 ${below}px">${fullWidthTable(`<tr><td class="${name}" style="${style}">${fullWidthTable(rows)}</td></tr>`)}</td></tr>`
 
@@ -116,8 +118,8 @@ function eventCard({ title, facts, tile, cover, canceled }: EventCard, shades: S
 }
 
 /**
- * The colors of sticky notes: the first pale ones in components/ui/tokens.css. They and their text stay the same in
- * dark mode.
+ * The colors of sticky notes in emails: the first pale ones in components/ui/tokens.css. Dark mode changes neither them
+ * nor their text.
  */
 const stickyNoteColors = ['#fbe38e', '#bfeed3', '#d2dcfe']
 

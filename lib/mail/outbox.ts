@@ -10,11 +10,11 @@ export type MailLimit = 'request' | 'sign-in' | 'sign-in-known' | 'address' | 'r
 export const maxMailsPerHour = 3
 
 /**
- * Saves an email in the transaction of the change that it reports, so that both are committed or neither. It is
+ * Queues an email in the transaction of the change that it reports, so that both are committed or neither. It is
  * rendered when it is sent, and its id becomes the Message-ID. Past the hourly limit it is saved as `dropped`, because
  * the response must not reveal whether an email was sent.
- * @param mail.late - delays the first email past the limit instead of dropping it. That email then also stands for
- * later ones.
+ * @param mail.late - delays the first email past the limit instead of dropping it. Later ones are dropped, and the
+ * delayed email substitutes for them.
  */
 export async function enqueueMail<K extends MailKind>(
   tx: Tx,
@@ -57,7 +57,7 @@ export async function enqueueMails(
   await enqueueJobs(tx, 'send-mail', jobs, options)
 }
 
-/** Whether such an email was dropped, because it was past its hourly limit or out of date. */
+/** Whether an email with this kind, recipient and payload was dropped, as past its hourly limit or out of date. */
 export async function wasDropped<K extends MailKind>(
   tx: Tx,
   mail: { kind: K; to: string; payload: MailPayloads[K] },

@@ -108,8 +108,8 @@ export async function getLocalMailPage(wanted: number): Promise<{ mails: LocalMa
 export type RetryingMails = { count: number; reason: string }
 
 /**
- * Counts the emails that are waiting for a retry by their failure, largest group first. Of a server's response only the
- * reply code counts, because the rest often has an id for each email.
+ * Counts the emails that await a retry, grouped by failure, largest group first. Compares only the SMTP reply code,
+ * because the rest of a response often has an id for each email.
  */
 async function countRetryingMails(): Promise<RetryingMails[]> {
   return db().$queryRaw<RetryingMails[]>`

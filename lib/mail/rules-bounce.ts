@@ -5,10 +5,10 @@ export type Bounce = {
   reason: string
 }
 
-/** How many characters of a report are read. A report about one recipient has a few hundred. */
+/** How many characters of a bounce report are read. A report about one recipient has a few hundred. */
 const maxReportLength = 16_384
 
-/** The fields of a report's block, by name. */
+/** Parses the "Name: value" lines in one block of a bounce report into a map with lower-case names. */
 function fieldsOf(block: string): Map<string, string> {
   return new Map(
     block.split('\n').map((line) => {
@@ -23,7 +23,7 @@ const statusesIn = (text: string) => text.match(/(?<![\d.])[45]\.[0-7]\.\d{1,3}(
 
 /** Reads the part `message/delivery-status` of a report (RFC 3464). Null if the email was delivered, or can still be. */
 export function readBounce(report: string): Bounce | null {
-  // Long values continue on lines that start with a space. Each recipient has a block.
+  // Joins folded lines (continued with a leading space). Blank lines then separate the block of each recipient.
   const unfolded = report
     .slice(0, maxReportLength)
     .replaceAll('\r', '')
@@ -35,7 +35,7 @@ export function readBounce(report: string): Bounce | null {
   return { status, reason: (failed.get('diagnostic-code') ?? '').replace(/^[\w-]+;\s*/, '') }
 }
 
-/** A server’s response on one short line, without email addresses and links, since it can quote the email. */
+/** Shortens an SMTP response to one line, and removes email addresses and links, since it can quote the email. */
 export function cleanResponse(response: string): string {
   return response
     .slice(0, maxReportLength)
@@ -74,7 +74,7 @@ const otherWords =
 /** Whether a bounce shows that the address doesn't exist, so that we should stop sending to it. False if in doubt. */
 export function isDeadAddress({ status, reason }: Bounce): boolean {
   const response = cleanResponse(reason)
-  // Many servers report just 5.0.0, and quote the real code.
+  // Also checks the codes in the reason text, because many servers report just 5.0.0 and quote the real code there.
   const statuses = [status, ...statusesIn(response)]
   if (/^4\d\d\b/.test(response) || statuses.some((one) => otherStatus.test(one)) || otherWords.test(response))
     return false
@@ -82,8 +82,7 @@ export function isDeadAddress({ status, reason }: Bounce): boolean {
 }
 
 /**
- * The responses of Outlook.com and Microsoft 365 for a dead address. They sometimes send the same for faults of their
- * own.
+ * Matches Outlook.com's and Microsoft 365's responses for a dead address, which they also send for their own faults.
  */
 const probablyDead = /\b5\.5\.0 .{0,40}mailbox unavailable|\b5\.4\.1 .{0,40}recipient address rejected: access denied/i
 
@@ -106,8 +105,8 @@ export function keepsBouncing(failed: readonly FailedDelivery[]): boolean {
 }
 
 /**
- * Finds the candidate ids of a bounced email in a report's Message-IDs, which are ours or a provider's replacements.
- * Skips short ids, which could be guessed.
+ * The ids in a bounce report's Message-IDs (ours, or a provider's replacements), any of which may identify the bounced
+ * email. Skips short ids, which could be guessed.
  */
 export function bouncedMailIds(text: string): string[] {
   const found = text.matchAll(/<([\w-]{20,100})@[^\s<>]+>/g)

@@ -63,8 +63,8 @@ export function causeOf(error: DeliveryError): DeliveryCause {
   if (code === 'EAUTH') return responseCode < 500 ? 'busy' : 'password'
   if (responseCode === 530 || noLogin.test(response)) return 'login'
   const permanent = responseCode >= 500
-  // Only blame the recipient at RCPT TO. Later, the same words can be about the sender: Microsoft 365 reports our own
-  // full mailbox then.
+  // The recipient is blamed only for a failure at RCPT TO. After later commands the same words can be about the sender:
+  // Microsoft 365 reports our own full mailbox then.
   if (command === 'RCPT TO') {
     if (permanent && isDeadAddress({ status: '', reason: response })) return 'dead-address'
     const isFull = detail === '2.2' || fullMailbox.test(response)
@@ -73,7 +73,7 @@ export function causeOf(error: DeliveryError): DeliveryCause {
   if (code === 'EMESSAGE' && (/^(?:2\.3$|3\.4$|6\.)/.test(detail) || aboutMessage.test(response))) return 'message'
   if (detail === '4.5' || quota.test(response)) return 'quota'
   if (!permanent) return 'busy'
-  // Many servers refuse a sender only after the first recipient, or after the message.
+  // Checks the response's words too, because many servers reject a sender only at RCPT TO or after the message.
   return command === 'MAIL FROM' || aboutSender.test(response) ? 'sender' : 'unknown'
 }
 
@@ -85,7 +85,7 @@ export function isPermanentFailure(error: DeliveryError): boolean {
   return (error.responseCode ?? 0) >= 500 && ['dead-address', 'recipient', 'message'].includes(causeOf(error))
 }
 
-/** Whether a failure affects all emails. A “try later” in reply to a recipient or a message may affect just that email. */
+/** Whether a failure affects all emails. A temporary failure at RCPT TO or DATA may affect only that one email. */
 export function isServerWideFailure(cause: DeliveryCause | null, command: string | null): boolean {
   if (cause === 'busy') return command !== 'RCPT TO' && command !== 'DATA'
   return cause !== null && !['dead-address', 'recipient', 'message', 'unknown'].includes(cause)

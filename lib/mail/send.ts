@@ -51,15 +51,14 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
     if (final) await finishMail(mail, { failure, final })
     else await recordAttemptResult(mailId, { failure, final })
     log().warn({ mailId, kind: mail.kind, final, code: (error as { code?: string }).code }, 'a mail was not accepted')
-    // Don't suppress after an email that was requested in a form. Anyone can type any address there, which must have no
-    // effect (rule 4).
+    // A dead address is not blocked if the email was requested in a form: anyone can type any address there, and that
+    // must have no effect on its owner (rule 4).
     if (failure.errorCause === 'dead-address' && !isRequestedKind(mail.kind))
       await transaction((tx) => suppressRecipient(tx, mailId, failure.lastError))
     if (final) return
     throw new Error(`mail ${mailId} was not accepted`)
   }
-  // The email is sent. Retry the write if the database is restarting, because without this record it would be sent
-  // again.
+  // The email is sent. Recording that is retried during a database outage, or else the email would be sent again.
   await retryDuringOutage(() => finishMail(mail, { sent: true, response: response && cleanResponse(response) }))
   if (mail.kind === 'test') await retryWaitingMails()
 }

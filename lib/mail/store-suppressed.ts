@@ -68,7 +68,7 @@ export async function findBounced(tx: Tx, ids: readonly string[]): Promise<strin
   if (own) return own.id
   const rows = await tx.$queryRaw<{ id: string }[]>`
     SELECT "id" FROM "OutgoingMail" WHERE string_to_array(lower("response"), ' ') && ${ids}::text[] LIMIT 2`
-  // A word that occurs in several responses is not an id.
+  // Several matches mean that the candidate is a common word in SMTP responses, not an id.
   return rows.length === 1 ? (rows[0]?.id ?? null) : null
 }
 

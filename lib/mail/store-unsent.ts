@@ -2,8 +2,8 @@ import type { Tx } from '#lib/db/client'
 import type { MailKind, MailPart, MailPayloads } from './kinds.ts'
 
 /**
- * The unsent emails of these kinds about an RSVP, since the last sent one, oldest first. A newer email replaces them,
- * so it must include their changes too.
+ * The unsent emails of these kinds about an RSVP, since the last sent one, oldest first. The email that replaces them
+ * must report their changes too.
  */
 export async function readUnsentMails(
   tx: Tx,

@@ -21,8 +21,8 @@ export async function findMail(id: string): Promise<OutgoingMail | null> {
 export type MailToSend = Pick<OutgoingMail, 'id' | 'kind' | 'recipient' | 'payload'> & { suppressed: string | null }
 
 /**
- * Counts an attempt and returns the email; null if it was sent, dropped or deleted. Throws if the database is read-only. One
- * statement, because thousands of emails may wait.
+ * Counts a delivery attempt and returns the email; null if it was sent, dropped or deleted. Throws if the database is
+ * read-only. Uses a single SQL statement for speed, because thousands of emails may be waiting.
  */
 export async function beginAttempt(id: string): Promise<MailToSend | null> {
   const rows = await db().$queryRaw<MailToSend[]>`
@@ -95,7 +95,7 @@ export async function recordAttemptResult(
             lastError: end.failure.lastError.slice(0, 500),
             ...(end.final && { failedAt: now }),
           }
-  // Not `update`, which throws if the recipient and this row were deleted in the meantime.
+  // Uses `updateMany`, because `update` throws if this row was deleted with its recipient in the meantime.
   await db().outgoingMail.updateMany({ where: { id }, data })
 }
 
@@ -156,8 +156,8 @@ export async function listLocalMail({ to, skip = 0, take }: { to?: string | unde
 }
 
 /**
- * More emails than ever wait for a send slot at once. A slot further ahead than that was set by a wrong clock, and is
- * ignored.
+ * An upper bound on the emails that wait for a send slot at once. A slot reserved further ahead is ignored, because
+ * only a wrong clock can have set it.
  */
 const maxReservedSlots = 200
 

@@ -7,7 +7,7 @@ import { type LocalAttachment, putLocalMail } from './store.ts'
 
 const shared = globalThis as { __quorumMail?: Transporter; __quorumBroadcast?: Transporter }
 
-/** Timeouts in ms, so that a mail server without a response delays only one job. */
+/** Timeouts in ms, so that an unresponsive mail server holds up a job only briefly. */
 const timeouts = { connectionTimeout: 10_000, greetingTimeout: 10_000, socketTimeout: 30_000 }
 
 /**
@@ -31,7 +31,10 @@ export function transportOptions(mailUrl: string) {
 
 type Pool = keyof typeof shared
 
-/** The mail server for an email, and the setting that names it. Only emails to subscribers have List-Unsubscribe. */
+/**
+ * The mail server for an email, and its setting. Emails to subscribers, recognized by their List-Unsubscribe header,
+ * use the broadcast server if there is one.
+ */
 export function serverFor(mail: RenderedMail): { url: string | null; setting: MailSetting; pool: Pool } {
   const { mailUrl, mailBroadcastUrl } = env()
   return mailBroadcastUrl && mail.headers?.['List-Unsubscribe']
@@ -92,7 +95,7 @@ export async function sendMessage(mailId: string, to: string, mail: RenderedMail
     await putLocalMail({ id: mailId, recipient: to, subject, text, html, attachments: calendars, headers })
     return null
   }
-  // Postmark replaces the Message-ID, and reports a bounce with this metadata.
+  // Postmark replaces our Message-ID, so this header carries the email's id into Postmark's bounce reports.
   const headers = { ...extraHeaders(mail), 'X-PM-Metadata-mail': mailId }
   const { response } = await smtp(url, pool).sendMail({
     messageId: messageId(mailId),
@@ -103,7 +106,8 @@ export async function sendMessage(mailId: string, to: string, mail: RenderedMail
     text: mail.text,
     html: mail.html,
     headers: Object.fromEntries(
-      // Never fold these headers, however long they are. Some relays fold them again, which breaks the DKIM signature.
+      // `prepared` stops nodemailer from folding long headers. Some relays would refold them and break the DKIM
+      // signature.
       Object.entries(headers).map(([name, value]) => [name, { prepared: true, value }]),
     ),
     attachments: [
