@@ -103,7 +103,7 @@ export function formatTimeInput(at: Date, timeZone: string): string {
   return formatter(timeZone, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(at)
 }
 
-/** "Thu, Dec 10, 2026, 6:00 PM" in the zone, for tables; the day alone without an hour cycle. */
+/** "Thu, Dec 10, 2026, 6:00 PM" in the zone, for tables. Only the date if `hourCycle` is null. */
 export function formatTimestamp(at: Date, timeZone: string, hourCycle: HourCycle | null): string {
   const day = formatter(timeZone, { weekday: 'short', month: 'short', day: 'numeric', year: 'numeric' }).format(at)
   return hourCycle ? `${day}, ${formatTime(at, timeZone, hourCycle)}` : day

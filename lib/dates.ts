@@ -18,7 +18,7 @@ export function isTimeZone(zone: string): boolean {
   }
 }
 
-/** Whether the date exists. Allows the years 1900 to 2999: others are typing errors, and PostgreSQL has no year 0. */
+/** Whether a "YYYY-MM-DD" date exists, in the years 1900 to 2999. Others are typos, and PostgreSQL has no year 0. */
 export function isDate(date: string): boolean {
   try {
     return (

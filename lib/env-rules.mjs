@@ -57,7 +57,7 @@ const rules = {
       ? null
       : 'must be one address, such as Coffee Chat <hello@example.org>',
   MAIL_RATE: (text) =>
-    // Workers wait for their turn, so a lower rate would hold up other jobs.
+    // A job worker sleeps until it may send, so a rate below 0.1 would hold up other jobs.
     /^(?:\d{1,4}|\d{0,4}\.\d+)$/.test(text) && (Number(text) === 0 || Number(text) >= 0.1)
       ? null
       : 'must be a number of emails a second, such as 10 or 0.5 (at least 0.1), or 0 for no limit',
@@ -81,8 +81,7 @@ const rules = {
   WORKER: (text) => (['inside', 'apart'].includes(text) ? null : 'must be inside or apart'),
   BACKUPS: (text) => (['daily', 'off'].includes(text) ? null : 'must be daily or off'),
   LOG_LEVEL: (text) => (logLevels.includes(text) ? null : `must be one of ${logLevels.join(', ')}`),
-  // Not checked here. It is read earlier, because the data folder provides defaults for other settings
-  // (lib/cli/data-folder.ts).
+  // QUORUM_DATA is not validated here: lib/cli/data-folder.ts reads it earlier, for the defaults of other settings.
   QUORUM_DATA: () => null,
 }
 
@@ -206,7 +205,7 @@ function isNetwork(text) {
   )
 }
 
-// Sample keys from documentation are public, and repetitive ones are easy to guess.
+// Sample keys from documentation are public, and repetitive keys are easy to guess.
 /** @type {(key: string) => boolean} */
 function isGuessableKey(key) {
   return (

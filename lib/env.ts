@@ -10,12 +10,12 @@ export type SignInProvider = { name: string; clientId: string; clientSecret: str
 )
 
 /**
- * This server's data folder. `lasts` is false in a container without a volume. `embedded` is true if it holds the
- * database.
+ * This server's data folder. `lasts` is whether it is persistent, which is false in a container without a volume.
+ * `embedded` is whether it holds the database.
  */
 export type DataFolder = { folder: string; lasts: boolean; embedded: boolean }
 
-/** The checked environment. */
+/** The site's settings, read from environment variables and validated. */
 export type Env = {
   mode: 'local' | 'production'
   /** Origin without a trailing slash. */
@@ -23,11 +23,11 @@ export type Env = {
   host: string
   port: number
   databaseUrl: string
-  /** Bypasses a pooler, for connections that need a session: LISTEN, the worker, rate limits. */
+  /** A database URL that bypasses any pooler, for connections that need a session: LISTEN, the worker, rate limits. */
   directUrl: string
   /** The site key: signs links, sessions and guests' cookies. */
   secret: string
-  /** Part of cookie names, so that two clones work side by side in one browser. The same on all servers of a public site. */
+  /** An id in cookie names, so that two local sites can share a browser. All servers of a public site have the same. */
   instance: string
   mailUrl: string | null
   /** The mail server for emails to subscribers; null if they use `mailUrl` too. */

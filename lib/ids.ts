@@ -7,7 +7,9 @@ export function newId(): string {
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-${hex.slice(12, 16)}-${hex.slice(16, 20)}-${hex.slice(20)}`
 }
 
-/** Whether the text is a UUID in its canonical form. Other text must never reach a uuid column. */
+/**
+ * Whether the text is a UUID in its canonical form. Check this before querying a uuid column, which rejects other text.
+ */
 export function isId(text: string): boolean {
   return /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i.test(text)
 }
@@ -20,7 +22,7 @@ export const codeAlphabet = '23456789ABCDEFGHJKMNPQRSTVWXYZ'
  * secret.
  */
 export function newShortCode(): string {
-  // 8 * 30 = 240: higher bytes would make some characters more likely than others.
+  // Skips bytes from 240 (8 times the alphabet's 30) up, which would make some characters more likely than others.
   const unbiased: number[] = []
   while (unbiased.length < 6) unbiased.push(...crypto.getRandomValues(new Uint8Array(12)).filter((byte) => byte < 240))
   return unbiased

@@ -26,12 +26,12 @@ type LibraryListQuery = {
 const libraryQuery = ({ kind, tag, year, discussed, sort, q, page }: LibraryListQuery) =>
   query({ kind, tag, year, discussed: discussed ? 'on' : '', sort, q, page })
 
-/** A tag's name as it appears in URLs. The SQL function `tag_key` gives the slug and the name the same key. */
+/** A tag's name as it appears in URLs. Lookups by the SQL function `tag_key` treat the slug and the name as equal. */
 export function tagSlug(name: string): string {
   return name.replace(/[ /-]+/g, '-').replace(/[A-Z]+/g, (capitals) => capitals.toLowerCase())
 }
 
-/** Browsers resolve `.` and `..` in a path, even if encoded. These tags get a trailing space, which the lookup trims. */
+/** A tag as a path segment. "." and ".." get a trailing space (trimmed at lookup), or browsers would resolve them. */
 const tagPart = (name: string) => encodePart(tagSlug(name).replace(/^\.\.?$/, '$& '))
 
 /** Decodes a path parameter, which Next leaves encoded. Returns an empty string if it is malformed. */

@@ -63,7 +63,7 @@ export function organizersOnly(action: string): { ok: false; failure: Failure } 
   return fail('forbidden', 'organizers-only', `Only organizers can ${action}.`)
 }
 
-/** The refusal of a stale save. `did` is what someone else did first, such as "saved this event". */
+/** The failure for an edit conflict. `did` is what someone else did first, such as "saved this event". */
 export function editedMeanwhile(
   did: string,
   advice = 'Check their changes, then save again.',

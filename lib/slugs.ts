@@ -30,7 +30,7 @@ export const numberedSlug = (wanted: string, attempt: number): string =>
 /** Returns a function that makes slugs unique: it returns the wanted slug or, if that is taken, adds a number. */
 export function uniqueSlugMaker(isTaken: (slug: string) => boolean): (wanted: string) => string {
   const given = new Set<string>()
-  // Resumes at the last attempt, so that many equal titles take linear time.
+  // The last number tried for each slug. Resuming there keeps many equal titles from taking quadratic time.
   const attempts = new Map<string, number>()
   return (wanted) => {
     for (let attempt = attempts.get(wanted) ?? 1; ; attempt++) {
@@ -44,8 +44,8 @@ export function uniqueSlugMaker(isTaken: (slug: string) => boolean): (wanted: st
 }
 
 /**
- * A slug in a request or an export: any one segment of a path. Earlier releases also stored periods, `_`, `~` and letters of
- * any script, so only a lookup can tell whether a slug exists.
+ * The schema of a slug in a request or an export: any single path segment. It is this lenient because earlier releases
+ * also stored periods, `_`, `~` and letters of any script.
  */
 export const storedSlug = z
   .string()

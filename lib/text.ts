@@ -1,7 +1,7 @@
 import { z } from 'zod'
 
 // The patterns below find invisible characters: all that Unicode marks as ignorable, blanks that count as letters or
-// symbols, and line and paragraph separators. Some are part of a script or an emoji, so the adjacent characters decide.
+// symbols, and line and paragraph separators. Some are allowed next to the script or emoji that needs them.
 const wordSpaceScripts = [
   ...['Thai', 'Lao', 'Khmer', 'Myanmar', 'Tibetan', 'Javanese', 'Balinese', 'Cham'],
   ...['Tai_Tham', 'Tai_Le', 'Tai_Viet', 'New_Tai_Lue'],
@@ -108,10 +108,13 @@ export const searchText = z
 /** A page number from a URL, from 1; an invalid value counts as 1. */
 export const pageNumber = z.coerce.number().int().min(1).max(100_000).catch(1)
 
-/** The revision that a user edited, within the range of a PostgreSQL integer. */
+/** The schema of the revision number that an edit is based on, within the range of a PostgreSQL integer. */
 export const revisionNumber = z.coerce.number('The revision is missing.').int().min(0).max(2_147_483_647)
 
-/** A title or name: one line, not empty. Refuses invisible characters, because a name identifies something. */
+/**
+ * The schema of a title or name: one line, not empty. Rejects invisible characters, so that equal-looking names are
+ * equal.
+ */
 export function label(what: string, max: number): z.ZodString {
   return z
     .string(`${what} is missing.`)
@@ -128,8 +131,8 @@ export function label(what: string, max: number): z.ZodString {
 }
 
 /**
- * Text of one or more lines. Removes invisible characters, which usually come from pasted text, and converts the line breaks
- * of word processors and PDFs.
+ * The schema of free text, of one or more lines. Removes invisible characters, which usually come from pasted text, and
+ * converts the line breaks of word processors and PDFs.
  */
 export function prose(what: string, max: number, lines: 'one' | 'many' = 'many'): z.ZodString {
   const refused = lines === 'one' ? control : controlExceptWhitespace
@@ -158,7 +161,8 @@ function withAsciiDomain(text: string): string {
   return URL.canParse(url) ? text.slice(0, at) + new URL(url).hostname : text
 }
 
-// The local part as browsers and RFC 5322 accept it unquoted. The last label of the domain is a word, in ASCII or punycode.
+// Matches an email address: a local part that browsers and RFC 5322 accept unquoted, and a domain whose top-level part
+// is ASCII letters or punycode.
 const mailPattern =
   /^[a-z0-9!#$%&'*+/=?^_`{|}~-]+(?:\.[a-z0-9!#$%&'*+/=?^_`{|}~-]+)*@(?:[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?\.)+(?:[a-z]{2,63}|xn--[a-z0-9-]{0,58}[a-z0-9])$/
 
@@ -180,10 +184,12 @@ export const webAddress = z
   .max(longestUrl, 'That web address is too long.')
   .refine((text) => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text), 'Start with https:// or http://.')
   .refine((text) => isStorable(text, control), { error: invalidCharacterError('The web address', control) })
-  // Phone keyboards write "Https://".
+  // Lowercases the scheme, because phone keyboards write "Https://".
   .overwrite((text) => text.replace(/^https?:/i, (scheme) => scheme.toLowerCase()))
 
-/** Any text that PostgreSQL can store, unchanged. For data that was saved before, as in an export. */
+/**
+ * The schema of any text that PostgreSQL can store, left unchanged. For data that was saved before, as in an export.
+ */
 export function storable(max: number): z.ZodString {
   return z
     .string()

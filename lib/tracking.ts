@@ -1,13 +1,14 @@
-// The parameters that social networks, ads and newsletters add to links. `url_key` in prisma/sql/links.sql ignores the first two
-// groups; a test compares them. Stored keys depend on it, so a change to these needs a migration.
+// The tracking parameters that social networks, ads and newsletters add to links. The SQL function `url_key`
+// (prisma/sql/links.sql) also ignores `anySite` and `largeSites`, which a test checks. Changing those two needs a
+// migration, because its keys are stored.
 
 /** Patterns of tracking parameters, grouped by the sites on which they can be removed safely. */
 export const trackingNames = {
   anySite:
     'utm_.*|(?:fb|g|d|ms|tw|tt|y)cli?k?id|[gw]braid|mc_[ce]id|_hs(?:enc|mi)|_g[al]|igsh(?:id)?|mkt_tok|ref_src|li_fat_id',
-  /** YouTube, Spotify and LinkedIn. Other sites may need parameters with these names. */
+  /** Removed only from links to YouTube, Spotify and LinkedIn. Other sites may need parameters with these names. */
   largeSites: 'si|trk|trackingid',
-  /** No page of ours reads these. */
+  /** Ignored only in requests to this site, whose pages never read them. */
   thisSite: 'gad_campaignid|gad_source|lipi|rcm|ref|srsltid',
 } as const
 
