@@ -21,7 +21,7 @@ export function scheduleThanks(tx: Tx, eventId: string, runAt: Date): Promise<vo
   return enqueueJob(tx, 'thank-guests', { eventId }, { key: `thanks:${eventId}`, runAt })
 }
 
-/** Runs after a board is closed. Sends notes that are already published now, instead of at the event's planned end. */
+/** Sends the thank-you emails for published notes when the board closes, instead of at the event's planned end. */
 export async function sendQueuedThanksNow(eventId: string): Promise<void> {
   const queued = await db().$queryRaw<
     unknown[]

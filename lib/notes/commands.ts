@@ -42,8 +42,8 @@ export async function updateDraft(boardId: string): Promise<void> {
 }
 
 /**
- * Regenerates unedited drafts after a member is renamed. Boards read the name from the account, so a rename causes no
- * board change that would do this. Idempotent.
+ * Regenerates unedited drafts after a member is renamed. A rename changes only the account, so no board event triggers
+ * the regeneration. Idempotent.
  */
 export async function updateDraftsOfPerson(personId: string): Promise<void> {
   const where = { fromBoard: true, event: { board: { participants: { some: { personId } } } } }
@@ -86,11 +86,13 @@ async function emailEditors(
   )
 }
 
-// Draft styles, tried in order, because a draft with users’ text can exceed the limits of lib/markdown.
+// Ever simpler formats for the draft, tried in order, because users’ text can exceed the limits of lib/markdown.
 const draftStyles = [fullDraft, ...[36_000, 12_000, 3_000].map((longest) => ({ longest, links: false }))]
 const fallbackDraft = '*We couldn’t write down what was said here. It’s on the board.*\n'
 
-/** Renders the draft of the notes. If it exceeds the limits, retries without links and ever shorter. Never fails. */
+/**
+ * Renders the draft notes. If Markdown's limits are exceeded, retries without links and with less text. Never fails.
+ */
 export function renderDraft(topics: readonly DraftTopic[], closing: readonly string[] = []): Rendered {
   for (const style of draftStyles) {
     const draft = renderMarkdown(draftMarkdown(topics, style, closing))
@@ -115,7 +117,7 @@ type DraftRefresh = {
  * @param byHand - creates the notes even without a closed board
  */
 async function regenerateDraft(tx: Tx, eventId: string, byHand: boolean): Promise<DraftRefresh> {
-  // The board is read after the lock, so that an earlier job cannot replace the draft of a later one.
+  // Lock before reading the board, so that a job with older board data cannot overwrite a newer draft.
   await store.lockNotes(tx, eventId)
   const meeting = await store.readMeeting(tx, { id: eventId })
   const board = meeting?.board === 'closed' ? await store.readBoardNotes(tx, eventId) : null
@@ -126,7 +128,7 @@ async function regenerateDraft(tx: Tx, eventId: string, byHand: boolean): Promis
   if (!before)
     return (await store.createNotes(tx, eventId, draft)) ? done('first') : regenerateDraft(tx, eventId, byHand)
   if (!(await store.replaceUntouchedDraft(tx, eventId, draft, await clockTimestamp(tx)))) return done(null)
-  // Someone may be editing the earlier draft, and a merge needs it.
+  // Keep the previous draft as a version: someone may be editing it, and merging their changes needs it as the base.
   await saveVersion(tx, versionOwnerOf(eventId), before, null)
   return done(before.markdown ? 'later' : 'first')
 }
@@ -238,7 +240,7 @@ async function writeNotes(
     if (!(await reviseNotes(tx, eventId, notes, change, actor.kind === 'member' ? actor.id : null)))
       return editedMeanwhile('saved these notes')
     if (input.board) await saveBoardPrivacy(tx, actor, eventId, input.board)
-    // Schedule on every save, for guests and requesters who haven't received the notes yet, as after an import.
+    // Schedule the thank-you job on every save: some recipients may not have the notes yet, such as after an import.
     if (willBePublic) await scheduleThanks(tx, eventId, new Date(meeting.value.event.overAt))
     const act = status === 'published' ? 'notes-published' : status === 'draft' ? 'notes-withdrawn' : 'notes-saved'
     await recordAuditEntry(tx, actor, { act, subject: 'notes', subjectId: eventId })
@@ -248,7 +250,9 @@ async function writeNotes(
 
 const versionOwnerOf = (notesId: string) => ({ notesId, entryId: null })
 
-/** Updates the notes and stores the old and new text as versions. Returns false if `before` is out of date. */
+/**
+ * Updates the notes and stores the old and new text as versions. False if their revision has changed since `before`.
+ */
 export async function reviseNotes(
   tx: Tx,
   eventId: string,

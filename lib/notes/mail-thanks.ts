@@ -21,7 +21,7 @@ import { getSite } from '#lib/site/queries'
 import { readMeeting } from './store.ts'
 import type { NotesExtras } from './view.ts'
 
-/** The most characters of notes in an email. Gmail truncates emails over 102 KB. */
+/** The maximum length of the notes in an email, in characters. Gmail truncates emails over 102 KB. */
 const maxNotesLength = 8_000
 
 /** The beginning of the notes, up to the last whole paragraph or list that fits. */
@@ -88,7 +88,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const { siteUrl } = env()
     const scope = feedbackScope({ eventId: event.id, email: to })
     const feedback = siteUrl + paths.feedback(makeToken(rsvpId, feedbackExpiry(event.endsAt), scope))
-    // The guest wasn't checked in but may still have come, so the email doesn't assume either.
+    // Attendance was counted but this guest wasn't checked in. They may still have come, so the email asks them.
     const uncounted = !came && (await countAttendance(db(), event.id)) !== null
     const alreadySent =
       thankedAt !== null && (await wereNotesSentBefore(db(), { eventId: event.id, email: to }, thankedAt))

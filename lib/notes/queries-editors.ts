@@ -19,8 +19,8 @@ export async function isNoteTaker(actor: Actor, eventId: string): Promise<boolea
 }
 
 /**
- * Checks that a person may edit an event's draft as its note-taker. The draft contains the board's notes, and any
- * member can claim the role. So if those notes are private, a self-claimed role counts only for someone who took part.
+ * Checks that a person may edit an event's draft notes as its note-taker. Any member can claim that role, and the draft
+ * contains the board's notes. So if those are private, someone who claimed the role must also have taken part.
  */
 export async function checkNoteTaker(tx: Tx, eventId: string, personId: string): Promise<Result<null>> {
   const role = await findNoteTakerRole(tx, eventId, personId)

@@ -37,8 +37,8 @@ export async function getHighlights(_actor: Actor, eventId: string): Promise<Hig
 }
 
 /**
- * The highlights of the previous event: the one in the same series, or else the site's latest. Null unless that event's
- * notes are published, because older notes are not from "last time".
+ * The highlights of the previous event in the same series, or else of the site's previous event. Null if its notes are
+ * unpublished: older events are not used instead, because the page says "last time".
  */
 export async function getPreviousEventHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
   const last = (among: Prisma.Sql) => Prisma.sql`(

@@ -8,7 +8,7 @@ import { getPreviousEventHighlights, type Highlights } from './queries-highlight
 
 /** Content from earlier events to show on an upcoming event's page. All of it is public and names no author. */
 export type WarmUp = {
-  /** Topics that earlier events didn't get to, latest event first. People can carry them over on the board. */
+  /** Topics that earlier events didn't get to, latest event first. People can add them to this event's board. */
   waiting: { id: string; title: string }[]
   lastTime: Highlights | null
 }

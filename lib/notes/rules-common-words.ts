@@ -4,8 +4,8 @@ const setOf = (words: string): ReadonlySet<string> => new Set(words.trim().split
 export const nameParticles = setOf('and da de del der di do dr el jr la le mr mrs ms of sr the van von')
 
 /**
- * English words that are also names, or that guests type as a name. They are flagged only when used as a name, so a
- * word missing from this list causes false alarms.
+ * Ordinary English words that are also names, or that guests type as a name. The check for attendees' names in notes
+ * flags these only where they are used as a name. Other names are flagged everywhere, so gaps here cause false alarms.
  */
 export const commonWords = setOf(`
   ace admin alpha amber an angel anonymous apple april archer art ash august autumn baker ball banks bar barber bay bear bell

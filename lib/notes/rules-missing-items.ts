@@ -9,10 +9,12 @@ import {
 } from './rules.ts'
 import { normalizeForMatching } from './rules-quotes.ts'
 
-/** A board item that the notes lack and an editor can add: a topic, one of its lines, or a closing-round takeaway. */
+/**
+ * A board item that is missing from the notes: a topic, a note, link, takeaway or action on it, or a closing takeaway.
+ */
 export type MissingItem = { topic: DraftTopic; line: DraftLine | null } | { topic: null; line: DraftLine }
 
-/** The text of a missing item: that of its line, or else its topic's title. */
+/** The text of a missing item: the text of its note (`line`), or else its topic's title. */
 export const textOfMissingItem = ({ topic, line }: MissingItem): string => line?.text ?? topic?.title ?? ''
 
 /** Normalizes a Markdown line and strips its heading or list marker. */
@@ -58,7 +60,7 @@ export function missingBoardItems(markdown: string, { topics, closing }: BoardNo
   ].filter((missingItem) => !has(missingItem))
 }
 
-/** A section as line indexes: the heading is at `from`, its text ends before `next`, its subsections before `to`. */
+/** A section's line indexes: `from` is its heading, `next` the next heading, `to` the end of its subsections. */
 type Section = { title: string; level: number; from: number; next: number; to: number }
 
 function sectionsIn(lines: readonly string[]): Section[] {
@@ -131,7 +133,7 @@ function withTakeaway(lines: string[], line: DraftLine): string[] {
   )
 }
 
-/** Inserts missing items where the draft would have them. Adds a line's topic if needed, and changes nothing else. */
+/** Inserts missing board items into the notes where a generated draft has them, adding their topics if needed. */
 export function withMissingItems(markdown: string, items: readonly MissingItem[]): string {
   let lines = markdown.trim() === '' ? [] : markdown.split('\n')
   for (const { topic, line } of items) {

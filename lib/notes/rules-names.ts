@@ -28,7 +28,8 @@ function foldCaseAndAccents(word: string): string {
 export type TextRange = { from: number; to: number }
 
 /**
- * The ranges in a text that match a word of these names, in order. Ignores accents, and case except in common words.
+ * Finds where any word of these names occurs in a text, in order. Ignores accents and case, but a name that is also an
+ * ordinary word ("Will") matches only where it is used as a name.
  */
 export function findNameRanges(text: string, names: readonly string[]): TextRange[] {
   // Also match names without punctuation or spaces, to find O'Brien in "OBrien" and Mary-Jane in "maryjane".

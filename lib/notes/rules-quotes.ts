@@ -2,8 +2,8 @@
 const token = /(?:(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}])[\p{L}\p{M}\p{N}])+|\S/gu
 
 /**
- * A text as tokens with a space around each, for comparing. Drops case, escapes, emphasis and percent-encoding, so that
- * a board's text and its Markdown in the draft give the same result.
+ * Normalizes a text to space-separated tokens, with a space at each end. Drops case, escapes, emphasis and
+ * percent-encoding, so that a board's text and its Markdown in the draft notes compare equal.
  */
 export function normalizeForMatching(text: string): string {
   const decoded = text.replace(/%([2-7][0-9a-f])/gi, (_, code: string) =>

@@ -5,7 +5,9 @@ import { isWebUrl } from '#lib/markdown/urls'
 import { fail, ok, type Result } from '#lib/result'
 import { counted } from '#lib/wording'
 
-/** An entry under a topic. An action can have an owner and a due date (YYYY-MM-DD). */
+/**
+ * A note, takeaway, decision, action or link under a topic. An action can have an owner and a due date (YYYY-MM-DD).
+ */
 export type DraftLine = {
   kind: 'note' | 'takeaway' | 'decision' | 'action' | 'link'
   text: string
@@ -32,10 +34,10 @@ export type DraftTopic = {
 /** A board's content for the notes: its topics in the order proposed, and the takeaways of its closing round. */
 export type BoardNotes = { topics: readonly DraftTopic[]; closing: readonly string[] }
 
-/** The heading above topics that were not discussed. `topicsOf` recognizes it in published notes, so it must not change. */
+/** The heading above topics that were not discussed. Never change it: published notes are parsed by this text. */
 export const notReachedHeading = 'Not reached'
 
-/** The kinds of lines that get their own subheading below a topic. */
+/** The kinds of board items that get their own subheading below a topic in the draft notes. */
 export const lineGroups = [
   { kind: 'takeaway', heading: 'Takeaways' },
   { kind: 'decision', heading: 'Decisions' },
@@ -75,7 +77,7 @@ function autolink(url: string): string {
 const maxMarkupCharacters = 30
 const balancedParentheses = /^[^()]*(?:\([^()]*\)[^()]*)*$/
 
-/** An autolink for an entry that is only a URL. Changes as few characters as possible. */
+/** A Markdown autolink for a board item that is only a URL. Percent-encodes as few characters as possible. */
 function linkLine(url: string): string {
   const signs = url.match(/[*_~(!]/g)?.length ?? 0
   return signs > maxMarkupCharacters || !balancedParentheses.test(url)
@@ -86,7 +88,9 @@ function linkLine(url: string): string {
 /** A function that escapes users’ text for Markdown. `links` is set if it also turns URLs into links. */
 type Escaper = ((text: string) => string) & { links?: true }
 
-/** Wraps an escape function so that URLs become links. NUL is the placeholder for a URL, since user text has none. */
+/**
+ * Wraps an escape function so that URLs become links. During escaping, NUL replaces each URL (user text has no NUL).
+ */
 function withAutolinks(asText: (text: string) => string): Escaper {
   const words = (text: string) => {
     const links: string[] = []
@@ -103,14 +107,16 @@ function withAutolinks(asText: (text: string) => string): Escaper {
   return Object.assign(words, { links: true as const })
 }
 
-/** Formats lines as list items. An indented action has no "Actions" heading above it, so it gets a checkbox. */
+/**
+ * Formats board items as a Markdown list. An indented action has no "Actions" heading above it, so it gets a checkbox.
+ */
 const bullets = (lines: readonly DraftLine[], words: Escaper, indent = '') =>
   lines.map(
     (line) =>
       `${indent}- ${indent && line.kind === 'action' ? '[ ] ' : ''}${lineText(line, words)}${ownerAndDueSuffix(line, words)}`,
   )
 
-/** One board line as a Markdown list item, in the draft's format. */
+/** Formats one board item (such as a note or an action) as a Markdown list item of the draft notes. */
 export const lineMarkdown = (line: DraftLine, indent = ''): string =>
   bullets([line], withAutolinks(escapeMarkdown), indent).join('')
 
@@ -130,8 +136,8 @@ const mergedTopicsLine = (topic: DraftTopic, words: Escaper) =>
 const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [counted(votes, 'vote')])
 
 /**
- * Formats a question as a block quote, so that its headings and checkboxes don't become topics or actions. Its Markdown
- * is escaped if it would be slow to parse.
+ * Formats a topic's details as a block quote, so that headings and checkboxes in them don't become topics or actions.
+ * Escapes their Markdown if it would be slow to parse.
  */
 function quotation(question: string, words: Escaper, indent = ''): string {
   const lines = question.trim().split(/\r\n?|\n/)
@@ -168,7 +174,7 @@ function undiscussedTopicBlocks(topics: readonly DraftTopic[], words: Escaper, h
   return [`## ${heading}`, items.join('\n')]
 }
 
-/** The closing round's section. The notes page shows this heading's takeaways at the top, and not as a topic. */
+/** The "Takeaways" section for the board's closing round. The notes page shows it at the top, not as a topic. */
 function closingRoundBlocks(takeaways: readonly string[], words: Escaper): string[] {
   return takeaways.length > 0 ? ['## Takeaways', takeaways.map((text) => `- ${words(text)}`).join('\n')] : []
 }
@@ -190,7 +196,7 @@ function truncateBlocks(blocks: readonly string[], longest: number): string[] {
  */
 export type DraftStyle = { longest: number; links: boolean; left?: string }
 
-/** The default style. It is shorter than the limit of lib/markdown, so that people can add to the draft. */
+/** The default format of draft notes. Its length stays below the limit of lib/markdown, leaving room for edits. */
 export const fullDraft: DraftStyle = { longest: 36_000, links: true }
 
 /**
@@ -214,7 +220,7 @@ export function draftMarkdown(
       ...closingRoundBlocks(closing, words),
       ...undiscussedTopicBlocks(rest, words, style.left ?? notReachedHeading),
     ]
-    // If the draft is too long, drop questions before notes, starting with those of topics that were not discussed.
+    // If the draft is too long, drop the topics' details before any notes, starting with undiscussed topics.
     const withQuestions = [blocksOf(inOrder, left), blocksOf(inOrder, withoutQuestions(left))]
     const blocks =
       withQuestions.find((all) => all.join('\n\n').length + 2 <= style.longest) ??
@@ -226,7 +232,10 @@ export function draftMarkdown(
   return isTooSlowToParse(draft) ? write(escapeAllMarkdown) : draft
 }
 
-/** Checks that notes can be started by hand. Fails while the board is open, since its draft would not replace them. */
+/**
+ * Checks that an editor can start an event's notes. Fails while the board is open, because the draft that is generated
+ * when it closes would not replace them.
+ */
 export function checkMayStartNotes(
   meeting: { startsAt: Date; status: string; board: 'before' | 'running' | 'closed' | null },
   now: Date,

@@ -37,7 +37,7 @@ export const notesBody = z.object({
 
 export type NotesInput = z.output<typeof notesBody>
 
-/** The button that submitted the form. */
+/** Which button submitted the notes editor's form. */
 export const notesIntent = z.enum(['draft', 'save', 'publish', 'unpublish']).catch('draft')
 
 /** The API request that starts, saves, publishes or unpublishes an event's notes. */

@@ -15,8 +15,8 @@ export async function readBoardEventStatus(
 const title = Prisma.raw('title')
 
 /**
- * Topics on this board with a similar title, the most similar first. Leaves out hidden, removed and merged ones, and those
- * that only their author may read yet (`isSecret`).
+ * Topics on this board with a similar title, the most similar first. Leaves out hidden, removed and merged topics, and
+ * topics that only their author may read until the board starts (`isSecret`).
  */
 export async function findSimilarOnBoard(
   tx: Tx,

@@ -140,8 +140,8 @@ export async function readBoardNotes(tx: Tx, boardId: string): Promise<ClosedBoa
   const merged = Map.groupBy(rows, ({ mergedInto }) => mergedInto)
   const topics = (merged.get(null) ?? []).flatMap((row) => {
     const topic = toDraft(row, merged.get(row.id) ?? [], names)
-    // Dropping a topic only stops it from being carried over, so it stays in the notes if it was discussed or has
-    // lines.
+    // Leave out a dropped or withdrawn topic only if it was never discussed and has no notes. Dropping a topic only
+    // stops it from being carried over to later events.
     const isBlank = topic.lines.length === 0 && topic.discussedOrder === null
     return isBlank && (row.dropped || (row.takenBack && !topic.merged)) ? [] : [topic]
   })
@@ -180,7 +180,7 @@ async function readClosingRound(tx: Tx, boardId: string): Promise<string[]> {
   )
 }
 
-/** The titles, questions, entries and names that moderators have hidden on an event’s board. */
+/** The topic titles and details, notes and participants' names that moderators have hidden on an event’s board. */
 export async function readHiddenTexts(tx: Tx, eventId: string): Promise<string[]> {
   const where = { boardId: eventId, hidden: true }
   const topics = await tx.topic.findMany({ where, select: { title: true, details: true } })
@@ -194,8 +194,8 @@ export async function readHiddenTexts(tx: Tx, eventId: string): Promise<string[]
 }
 
 /**
- * The confidentiality of these events, which need not exist yet. For an event without a board, the site's default
- * applies too, because no one knows which rule people met under.
+ * Whether each event has the Chatham House Rule or private notes. The events need not exist yet. Without a board, the
+ * site's default for that rule also counts, because no one knows which rule people met under.
  */
 export async function readConfidentiality(
   tx: Tx,
@@ -216,7 +216,7 @@ export type NewNotes = { eventId: string; text: Rendered; publishedAt: Date | nu
 /**
  * Creates notes with their topics, and returns the ids of their events. Skips events that already have notes. Uses one
  * statement, so that the triggers on "Notes" see the topics and run once.
- * @param saved - the revision and time if the notes count as saved; without it, they are a board's generated draft
+ * @param saved - the revision and time to store; omit it for an unedited draft generated from a board
  */
 export async function createManyNotes(
   tx: Tx,
@@ -249,9 +249,7 @@ export async function createNotes(tx: Tx, eventId: string, text: Rendered): Prom
   return (await createManyNotes(tx, [{ eventId, text, publishedAt: null }])).has(eventId)
 }
 
-/**
- * Replaces a draft that no one has saved, because its board has changed. Returns whether it did.
- */
+/** Replaces an unedited draft with newly generated text. False if there is no such draft, or its text is the same. */
 export async function replaceUntouchedDraft(tx: Tx, eventId: string, text: Rendered, now: Date): Promise<boolean> {
   const filled = await tx.notes.updateMany({
     where: { eventId, status: 'draft', fromBoard: true, markdown: { not: text.markdown } },

@@ -41,7 +41,8 @@ export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutP
   const events = past.map((event) => {
     const { returning = 0, first = 0, topics = null, comparable = false } = counts.get(event.id) ?? {}
     const known = returning + first
-    // An attendance entered in the notes overrides the records. If it is lower than their count, show no breakdown.
+    // A head count entered in the notes overrides the attendance records. If it is below the number of recorded
+    // attendees, don't show returning and new guests.
     const people = comparable && known > 0 && known <= (event.came ?? 0) ? { returning, first } : null
     const rated = ratings.get(event.id)
     return { event, people, topics, rating: rated ? averageRatingOf(rated) : null }
@@ -58,9 +59,9 @@ export async function getTopicCount(actor: Actor, eventId: string): Promise<numb
 type Counts = { id: string; returning: number; first: number; topics: number | null; comparable: boolean }
 
 /**
- * Counts returning and first-time guests. A guest is returning if they are known to have attended an earlier event.
- * Otherwise they are new, unless they had a seat at an event without check-ins. An event is `comparable` if it is the
- * very first, or attendance was counted at an earlier one. Otherwise all regulars would look new.
+ * Counts returning and first-time guests. A guest is returning if they are known to have attended an earlier event, and
+ * new if not. Guests who had a seat at an earlier event without check-ins may be neither. `comparable` is true for the
+ * first event, and if attendance was counted at an earlier one; without that, all regulars would look new.
  */
 async function readCounts(ids: readonly string[]): Promise<Map<string, Counts>> {
   const rows = await db().$queryRaw<Counts[]>`

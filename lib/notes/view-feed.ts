@@ -2,7 +2,7 @@ import { escapeHtml } from '#lib/html'
 
 /** An entry of the feed: an event, or the notes of one. */
 export type FeedItem = {
-  /** An IRI that never changes, even if the page's URL does. */
+  /** The feed entry's permanent id (an IRI), which stays the same even if the page's URL changes. */
   id: string
   url: string
   title: string

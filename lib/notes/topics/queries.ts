@@ -38,7 +38,7 @@ export async function getTopic(
   return covered ? { ...topic, tree, covered, library, earlier, later, backlinks } : null
 }
 
-/** A topic's blocks. Loads the whole notes only if the topic has links to headings, which is rare. */
+/** A topic's blocks of the rendered notes. Loads the whole notes only to resolve links to headings, which are rare. */
 async function blocksOf({ event, firstBlock, blocks }: store.TopicRow): Promise<RootContent[]> {
   if (!blocks.flatMap(linksIn).some(isFragmentLink)) return blocks
   const [tree, headings] = await Promise.all([store.readNotesTree(db(), event.id), store.listHeadings(db(), event.id)])
@@ -55,8 +55,8 @@ export async function getLinkedNotes(
     store.listHeadings(db(), event.id),
     getBacklinks(actor, { kind: 'notes', id: event.id }, page),
   ])
-  // Add ids first, because links to headings need them. Link the headings last, once a broken link in one has become
-  // text.
+  // The order matters: add heading ids first, because `#fragment` links need them. Turn headings into links last, after
+  // `resolveLinks` has replaced any broken link inside a heading with text.
   const resolved = await resolveLinks(actor, withAnchors(tree, headings, null), { source: `notes:${event.id}` })
   const isPublic = status === 'published' && event.status !== 'draft'
   return { tree: isPublic ? withAnchors(resolved, headings, event.slug) : resolved, backlinks }

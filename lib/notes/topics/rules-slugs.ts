@@ -8,13 +8,13 @@ export type SavedTopic = { id: string; slug: string; formerSlugs: string[]; titl
 export type TopicWithSlug = Section & { id?: string; slug: string; formerSlugs: string[] }
 
 const maxFormerSlugs = 20
-/** Limits the similarity search, which compares every changed topic with every saved one. */
+/** The most topics on each side of the similarity search, which compares every changed topic with every saved one. */
 const maxCompared = 100
 
 /**
  * Assigns ids and slugs to the topics of edited notes. A topic keeps its id when it is moved, renamed or rewritten. Its
- * slug follows its title, so that a name removed from the title also leaves the URL. The old slug redirects only if it
- * was public.
+ * slug changes with its title, so that a person's name removed from the title also disappears from the URL. The old
+ * slug redirects only if it was public.
  */
 export function assignTopicSlugs(
   sections: readonly Section[],

@@ -4,8 +4,8 @@ const maxStemsForSingleStemMatch = 3
 const maxStems = 8
 
 /**
- * Criteria for finding the same subject. `parts` are the subsets of its stems, which match exactly. A longer subject
- * matches if it has all `stems` and at most `longest` stems in total.
+ * The criteria for finding topics on the same subject. A topic matches if its subject equals one of `parts` (subsets of
+ * this subject's word stems), or if it contains all `stems` and has at most `longest` stems.
  */
 export function subjectMatchCriteria(subject: string): { stems: string[]; parts: string[]; longest: number } {
   const stems = subject.split(' ').filter(Boolean)

@@ -39,7 +39,8 @@ export function topicSectionsOf(tree: Root): Section[] {
   const all = headingsOf(tree)
   const end = tree.children.findLastIndex((node) => !isFootnotes(node)) + 1
   const below = all.filter((heading, at) => !isAboveTopics(heading, at, all))
-  // With "## Topics", "### Raft", "## Actions", topics are at level 3. With "## Actions", "### Ana", there are none.
+  // Find the topics' heading level. "## Topics", "### Raft", "## Actions" gives level 3. "## Actions", "### Ana" gives
+  // no topics.
   const headings = below.length < all.length ? below.filter(isTopicHeading) : below
   const level = Math.min(...headings.map((heading) => heading.level))
   const starts = all.filter((heading) => heading.level <= level)

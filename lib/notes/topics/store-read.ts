@@ -32,7 +32,7 @@ export async function listHeadings(tx: Tx, eventId: string): Promise<{ slug: str
   return tx.notesTopic.findMany({ where: { eventId }, select: { slug: true, firstBlock: true } })
 }
 
-/** The most rows to examine among the longer titles that match a subject. */
+/** The row limit when searching for topics whose titles contain all the word stems of a subject. */
 const maxLongerMatches = 300
 
 /**

@@ -23,11 +23,12 @@ export function topicRowsOf(
 }
 
 /**
- * Saves the topics of notes, and their mentions if the notes are public. Call it after every change to the text.
+ * Rebuilds the "NotesTopic" rows of an event's notes, and the links they mention if the notes are public. Call it after
+ * every change to the text.
  * @param werePublic - false if the notes are being published by this same change
  */
 export async function syncNotesTopics(tx: Tx, eventId: string, text: { tree: Root }, werePublic = true): Promise<void> {
-  // Take the lock first, because deleting topics changes the mention counts of resources.
+  // For public notes, take `mentions_lock` first, because deleting topics changes the mention counts of resources.
   await tx.$executeRaw`SELECT mentions_lock() WHERE notes_day(${eventId}::uuid) IS NOT NULL`
   const saved = await tx.notesTopic.findMany({ where: { eventId }, orderBy: { position: 'asc' } })
   const data = topicRowsOf(eventId, text, saved, werePublic && saved.some(({ day }) => day !== null))

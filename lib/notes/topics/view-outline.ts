@@ -18,7 +18,7 @@ import {
 /** Library items, keyed by the `href` of the links that point to them. */
 export type LibraryItemsByHref = ReadonlyMap<string, LibraryItem>
 
-/** A link to a library item. `remark` is any text on the link's line besides the item's title. */
+/** A link to a library item. `said` is any text on the link's line besides the item's title. */
 export type LinkedLibraryItem = { item: LibraryItem; href: string; said: string }
 
 export type ShownPart = NotesPart | { kind: 'entries'; entries: LinkedLibraryItem[] }
@@ -26,7 +26,7 @@ export type ShownPart = NotesPart | { kind: 'entries'; entries: LinkedLibraryIte
 /** The content of a topic. `facts` is a line with its votes, time and table, and may be empty. */
 export type TopicBody = { votes: number | null; facts: string; parts: ShownPart[] }
 
-/** A topic, or the text between topics. */
+/** A section of the notes page: one topic, or the text between topics (`topic` is null). */
 export type Chapter = {
   topic: ({ title: string; heading: Element } & Omit<TopicBody, 'parts'>) | null
   parts: ShownPart[]
@@ -51,7 +51,7 @@ export function outlineOf(tree: Root, known: LibraryItemsByHref): Outline {
   }
   let from = 0
   for (const { title, firstBlock, lastBlock } of topicSectionsOf(tree)) {
-    // A heading such as "Key takeaways" has its own page like a topic, but is shown at the top instead.
+    // Skip headings such as "Key takeaways": they are stored as topics, but the notes page shows them at the top.
     if (partKindOfLabel(title)) continue
     addTextBetweenTopics(tree.children.slice(from, firstBlock))
     from = lastBlock + 1
@@ -72,8 +72,8 @@ const factsLine =
   /^(?:(\d[\d,]{0,8}) votes?(?:, | · |$))?(?:(?:less than a minute|\d[\d,]{0,8} min(?:utes?)?)(?:(?:, | · )table \d{1,2})?)?$/
 
 /**
- * Parses the blocks below a topic's heading. As in a draft, they may start with votes, time and table, then the
- * question.
+ * Parses the blocks below a topic's heading. Generated drafts start with a line of votes, time and table number,
+ * followed by the topic's details (`question`). Both are optional.
  */
 export function topicBodyOf(nodes: readonly RootContent[], known: LibraryItemsByHref): TopicBody {
   const blocks = nodes.filter(isElement)
@@ -97,8 +97,8 @@ const isPlain = (node: ElementContent): boolean =>
   !isElement(node) || (/^(?:p|em|strong)$/.test(node.tagName) && node.children.every(isPlain))
 
 /**
- * Prepares parts for display. A library link on its own line is replaced by a library entry. A library link inside a
- * sentence stays, and gets an entry at the end.
+ * Prepares a topic's parts for display. A link to a library item on its own line is replaced by a listing of that item.
+ * A link inside a sentence stays, and its item is listed at the end.
  */
 function toShownParts(parts: readonly NotesPart[], known: LibraryItemsByHref): ShownPart[] {
   const all: ShownPart[] = []
@@ -130,7 +130,7 @@ function toShownParts(parts: readonly NotesPart[], known: LibraryItemsByHref): S
   return all
 }
 
-/** Styles a short line above a list as a lead-in. Notes without headings use such lines as headings. */
+/** Styles a short paragraph above a list as its label, because notes without headings use such lines as headings. */
 function withLeadIn(block: Element, next: Element | undefined): Element {
   const leadsIn = block.tagName === 'p' && isList(next) && /^.{0,59}[^.!]$/.test(blockTextOf(block))
   return leadsIn ? { ...block, properties: { className: ['notes-lead-in'] } } : block
@@ -138,7 +138,7 @@ function withLeadIn(block: Element, next: Element | undefined): Element {
 
 const contentOf = ({ children }: Element) => children.filter((node) => isElement(node) || textOf(node).trim() !== '')
 
-/** The library entry for a line that has only a library link, optionally followed by a dash or colon and a remark. */
+/** The linked library item, if the line is only a link to one, optionally followed by a dash or colon and a remark. */
 function entryOf(line: Element, known: LibraryItemsByHref): LinkedLibraryItem | undefined {
   const [link, ...rest] = contentOf(line)
   if (!link || !isElement(link)) return undefined

@@ -64,7 +64,7 @@ function kindTitledBy(block: Element, next: Element | undefined): NotesPart['kin
   return blockTextOf(block) === notReachedHeading ? 'unreached' : partKindOfLabel(blockTextOf(block))
 }
 
-/** The index at which a titled part ends: after its last list, or else at the next heading of the same level. */
+/** The end index of the part whose title is at `at`: after its last list, or else at the next heading of its level. */
 function endOfPart(blocks: readonly Element[], at: number): number {
   const { tagName: title = 'p' } = blocks[at] ?? {}
   if (title === 'p') return at + 2

@@ -57,7 +57,7 @@ function linkHeading(heading: Element, href: string): Element {
     children,
   })
   if (linksIn(heading).length === 0) return { ...heading, children: [link(heading.children)] }
-  // Links cannot be nested.
+  // The heading already contains a link, and links can't be nested, so append a separate one.
   const words = link([{ type: 'text', value: 'topic page' }])
   return { ...heading, children: [...heading.children, { type: 'text', value: ' · ' }, words] }
 }
