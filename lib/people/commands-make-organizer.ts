@@ -10,7 +10,9 @@ import { emailAddress } from '#lib/text'
 import { signInMinutes, signInScope } from './rules.ts'
 import * as store from './store.ts'
 
-/** Stored instead of a browser's hash. It matches no browser, so only the link can complete the sign-in. */
+/**
+ * A placeholder for the browser hash of a sign-in request. No browser matches it, so only the link works, not a code.
+ */
 const commandLineBrowser = 'the command line'
 
 /**
@@ -26,7 +28,7 @@ export async function makeOrganizer(address: string): Promise<Result<{ email: st
   })
 }
 
-/** Makes ORGANIZER_EMAIL an organizer if there is none. */
+/** Makes the person with this email address (ORGANIZER_EMAIL) an organizer, if the site has no organizer. */
 export async function ensureFirstOrganizer(email: string): Promise<void> {
   await transaction(async (tx) => {
     await store.lockFirstOrganizer(tx)

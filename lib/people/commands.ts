@@ -22,7 +22,7 @@ import {
 } from './rules.ts'
 import * as store from './store.ts'
 
-/** Ends this session and closes its open streams. */
+/** Ends the actor's current session and closes its open live-update streams. */
 export async function signOut(actor: Actor): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
@@ -113,8 +113,8 @@ async function giveRole(tx: Tx, actor: Member, person: Person, role: Person['rol
 }
 
 /**
- * Sends a sign-in email. Known and unknown email addresses get the same rows, email and response. The link works in any
- * browser, and the code only in this one.
+ * Sends a sign-in email. Behaves the same whether or not the address has an account, so as not to reveal that. The link
+ * works in any browser, and the code only in this one.
  * @param known - whether this browser has signed in with the email address before, which gives it its own rate limit
  */
 export async function requestSignIn(
@@ -154,8 +154,8 @@ export async function signInByCode(
     const request = await store.lockSignInRequest(tx, attempt.request)
     const now = await clockTimestamp(tx)
     if (!request || request.browser !== browser || !isSignInRequestOpen(request, now)) return signInEnded()
-    // Reject even the right code if its email was never sent. Otherwise requests over the limit would allow more
-    // guesses.
+    // Reject even the right code if the rate limit dropped its email. Otherwise an attacker could get more guesses by
+    // making more requests.
     const unsent = await wasDropped(tx, { kind: 'sign-in', to: request.email, payload: { requestId: request.id } })
     if (!isSignInCodeFor(request.id, attempt.code) || unsent) {
       await store.recordWrongCode(tx, request.id)
@@ -248,7 +248,7 @@ async function beginSession(
   return ok({ sessionId, email: person.email, to: returnTo ?? paths.home() })
 }
 
-/** Ends one of the actor's sessions and closes its streams. Idempotent. */
+/** Ends one of the actor's sessions and closes its live-update streams. Idempotent. */
 export async function endSession(actor: Actor, sessionId: string): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {

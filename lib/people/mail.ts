@@ -58,7 +58,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
   },
   'report-filed': async ({ reportId }) => {
     const report = await findReport(reportId)
-    // Also count later reports, whose own emails the rate limit may have dropped: see fileReport.
+    // Count later reports too, because the rate limit may have dropped their notification emails (see `fileReport`).
     const open = report ? await countOpenReports(report.createdAt) : 0
     if (open === 0) return null
     return renderMail(

@@ -51,7 +51,9 @@ export async function getManagedPerson(actor: Actor, id: string): Promise<Result
   return person ? ok(person) : noSuchPerson()
 }
 
-/** The sample person that local mode signs in for this role. Null if there is none, and in production. */
+/**
+ * The sample person that local mode's one-click sign-in uses for this role. Null if there is none, or in production.
+ */
 export async function getLocalPerson(role: 'organizer' | 'member'): Promise<{ name: string } | null> {
   if (env().mode !== 'local') return null
   const person = await findByRole(role)

@@ -26,7 +26,7 @@ export function providerFailed(provider: string): ReturnType<typeof fail> {
   return fail('conflict', 'provider-failed', `Signing in with ${provider} didn’t work. Try again, or use your email.`)
 }
 
-/** The refusal if the browser returns without our cookies. */
+/** The error when the browser comes back from the sign-in provider without our cookies. */
 export function cookiesNeeded(): ReturnType<typeof fail> {
   const message =
     'Signing in needs cookies, and your browser didn’t keep ours. Allow cookies for this site, then try again.'
@@ -43,7 +43,7 @@ export function checkProfile(
   const email = emailAddress.safeParse(isPlain ? profile.email : undefined)
   if (!email.success)
     return fail('conflict', 'no-address', `${provider} didn’t share your email address. Enter it here instead.`)
-  // Some providers send a string. If the field is missing, the address counts as unverified.
+  // Some providers send `email_verified` as a string. If it is missing, the address counts as unverified.
   if (profile.email_verified !== true && profile.email_verified !== 'true') {
     const message = `${provider} hasn’t verified your email address. We can email you a link instead.`
     return fail('conflict', 'unverified-address', message)

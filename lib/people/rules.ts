@@ -46,7 +46,7 @@ export function checkRoleChange(
   return ok(null)
 }
 
-/** The scope of the token in a sign-in link. */
+/** The values signed into the token of a sign-in link. */
 export function signInScope(request: { email: string }): TokenScope {
   return { purpose: 'sign-in', subject: request.email, generation: 0 }
 }

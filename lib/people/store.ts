@@ -151,7 +151,7 @@ export async function lastSignInRequest(
   return found?.id ?? null
 }
 
-/** Ends this browser's requests for the email address, apart from `except`. */
+/** Ends this browser's open sign-in requests for the email address, apart from the one with the id `except`. */
 export async function endSignInRequests(
   tx: Tx,
   { email, browser, now, except }: SignInRequestKey & { except: string },
@@ -176,7 +176,7 @@ export async function recordWrongCode(tx: Tx, id: string): Promise<void> {
   await tx.signInRequest.update({ where: { id }, data: { tries: { increment: 1 } } })
 }
 
-/** Ends a used request. */
+/** Ends a sign-in request, so that its link and code can't be used again. */
 export async function endSignInRequest(tx: Tx, id: string, now: Date): Promise<void> {
   await tx.signInRequest.update({ where: { id }, data: { endedAt: now } })
 }
@@ -193,7 +193,7 @@ export async function lockOrganizers(tx: Tx): Promise<string[]> {
   return rows.map((row) => row.id)
 }
 
-/** Serializes processes that check for a first organizer. An advisory lock, since there may be no row yet. */
+/** Takes an advisory lock, so that only one process creates the first organizer. There may be no row to lock yet. */
 export async function lockFirstOrganizer(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('first-organizer'))`
 }
@@ -204,12 +204,15 @@ export async function setPersonRole(tx: Tx, personId: string, role: 'member' | '
   if (role === 'organizer') await deleteLinkSessions(tx, personId)
 }
 
-/** Ends sessions started by an RSVP link. The link may have been forwarded, so they must not get organizer rights. */
+/**
+ * Ends a person's sessions that came from an RSVP link. Such a link can be forwarded, so it must not give organizer
+ * rights.
+ */
 async function deleteLinkSessions(tx: Tx, personId: string): Promise<void> {
   await tx.session.deleteMany({ where: { personId, bySignIn: false } })
 }
 
-/** Hides a name, or shows it again. */
+/** Sets whether a person's name is hidden. */
 export async function setNameHidden(tx: Tx, personId: string, nameHidden: boolean): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { nameHidden } })
 }

@@ -64,7 +64,7 @@ async function emailOffer(tx: Tx, offer: Offer, text: string, by: string): Promi
 }
 
 /**
- * Publishes or unpublishes a topic: one that someone wants to learn, or a planned talk on its event's page. Idempotent.
+ * Publishes or unpublishes the topic of a talk request, or of a planned talk on its event's page. Idempotent.
  * @param input.seen - the published topic that the organizer's page showed, or empty for none
  */
 export async function publishTopic(
@@ -132,5 +132,5 @@ export async function matchOffers(
   })
 }
 
-/** A talk's topic. Prefers the published wording, because organizers may have removed a name from it. */
+/** A talk's topic. Prefers the published wording, because organizers may have removed a person's name from it. */
 const topicOf = ({ answers, publicTopic }: Offer) => publicTopic ?? (answers as Record<string, string>).topic ?? ''

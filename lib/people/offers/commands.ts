@@ -19,8 +19,8 @@ function answersOf(input: OfferInput): Record<string, string> {
 }
 
 /**
- * Submits an offer to help, speak or host. Organizers see a member's offer immediately. Anyone else first confirms
- * their email address (rule 4). The response is the same for every address, even over the hourly limit.
+ * Submits an offer to help, speak or host. Organizers see a member's offer immediately. Anyone else must first confirm
+ * their email address (rule 4), and always gets the same response, even if the hourly limit dropped the email.
  */
 export async function sendOffer(actor: Actor, input: OfferInput): Promise<Result<{ confirmed: boolean }>> {
   const { kind, name, email } = input
@@ -63,8 +63,8 @@ export async function confirmOffer(text: string): Promise<Result<{ kind: OfferKi
 const badOfferLink = () => fail('not-found', 'bad-link', 'This link no longer works. Links work for 7 days.')
 
 /**
- * Emails each organizer that there is an offer, without its text. At most three an hour; the last one is delayed
- * instead of dropped, so that no offer goes unnoticed.
+ * Emails each organizer that an offer has arrived, without its text. Sends at most three emails an hour, and delays the
+ * last one instead of dropping it, so that no offer goes unnoticed.
  */
 async function notifyOrganizers(tx: Tx, offerId: string): Promise<void> {
   for (const to of await organizerAddresses(tx))

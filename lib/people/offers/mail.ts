@@ -13,7 +13,7 @@ const formOf = ({ kind, answers }: { kind: string; answers: unknown }): OfferFor
   offerFormFor(kind as OfferKind, answers as Record<string, string>)
 
 export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' | 'offer-answered' | 'offer-email'> = {
-  // Quotes nothing from the form, since a stranger may have filled it in.
+  // This email quotes nothing from the form, because a stranger may have entered someone else's address.
   'offer-request': async ({ offerId }) => {
     const offer = await findOffer(offerId)
     if (!offer || offer.confirmedAt) return null
@@ -32,7 +32,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
   },
   'offer-arrived': async ({ offerId }) => {
     const offer = await findOffer(offerId)
-    // Also count later offers, whose own emails the rate limit may have dropped: see `notifyOrganizers`.
+    // Count later offers too, because the rate limit may have dropped their emails (see `notifyOrganizers`).
     const waiting = offer?.confirmedAt ? await countNewOffers(offer.confirmedAt) : 0
     if (!offer || waiting === 0) return null
     const site = await getSite(visitor)

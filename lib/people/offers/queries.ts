@@ -28,8 +28,8 @@ export async function getOffer(actor: Actor, id: string): Promise<Result<OfferVi
 }
 
 /**
- * Matches between people who want to learn a topic and people who can explain it. With `offerId`, returns that offer's
- * matches, and otherwise those not yet introduced. Empty unless the actor is an organizer.
+ * Matches between people who want to learn a topic and people who can explain it: all matches of `offerId`, or else the
+ * pairs that organizers haven't introduced to each other yet. Empty unless the actor is an organizer.
  */
 export async function getTalkMatches(actor: Actor, offerId: string | null = null): Promise<TalkMatch[]> {
   return isOrganizer(actor) ? listMatches({ offerId, limit: 10 }) : []

@@ -9,7 +9,7 @@ export const unconfirmedOfferDays = 7
 /** The most offers that one member can send per hour. */
 export const maxOffersPerHour = 3
 
-/** The scope of the token in a confirmation link. */
+/** The values signed into the token of an offer's confirmation link. */
 export function offerScope(offer: { email: string }): TokenScope {
   return { purpose: 'offer', subject: offer.email, generation: 0 }
 }
@@ -31,8 +31,8 @@ export function noSuchOfferEvent(): ReturnType<typeof fail> {
 }
 
 /**
- * Checks that an organizer has read all emails `sent` so far before sending another. `seen` is how many they have read.
- * Returns `again` if this same text was already sent.
+ * Checks that an organizer has read all earlier emails about an offer before sending another. `seen` is how many of the
+ * `sent` emails they have read. Returns `again` if an unread email has this same text.
  */
 export function checkEmail(
   sent: readonly string[],

@@ -41,7 +41,7 @@ function kindCondition({ kind = 'all', ...space }: Partial<OfferFilter>): Prisma
   return Prisma.sql`"kind" = 'speaker' AND ${isTalkRequestSql} = ${kind === 'learn'}`
 }
 
-/** SQL condition for rooms that match the filters. A room without a capacity or dates is not excluded for that. */
+/** The SQL condition for offered rooms that match the filters. A missing capacity or date counts as a match. */
 function roomCondition({ people = null, month = null, stepFree = false }: Partial<OfferFilter>): Prisma.Sql {
   const holds = Prisma.sql`CASE WHEN "answers" ->> 'capacity' ~ '^[0-9]{1,6}$' THEN ("answers" ->> 'capacity')::int END`
   return Prisma.join(

@@ -8,13 +8,13 @@ export type OfferField = {
   name: string
   label: string
   hint?: string
-  /** Several lines of text. */
+  /** Whether the field is a multi-line text area. */
   long?: true
-  /** A whole number. */
+  /** Whether the field takes a whole number. */
   count?: true
-  /** A day, as YYYY-MM-DD. */
+  /** Whether the field takes a date (YYYY-MM-DD). */
   day?: true
-  /** A checkbox, whose answer is "yes". */
+  /** Whether the field is a checkbox, which is stored as "yes" when checked. */
   checkbox?: true
   optional?: true
   max?: number
@@ -138,7 +138,9 @@ const talkRequestForm: OfferForm = {
 /** The kind filters in the organizers' list. `speaker` shows talk offers, and `learn` shows talk requests. */
 export const offerFilters = ['all', 'volunteer', 'speaker', 'learn', 'host'] as const
 
-/** The two sides of a talk: "I can explain" and "I want to learn". A talk without a side counts as `explain`. */
+/**
+ * Whether someone offers a talk (`explain`) or requests one (`learn`). An offer without a `side` counts as `explain`.
+ */
 export const talkSides = ['explain', 'learn'] as const
 
 /** Whether someone asks for a talk, instead of offering one. */

@@ -13,8 +13,8 @@ import * as store from './store.ts'
 import type { FormSource, SubscriptionSource } from './view.ts'
 
 /**
- * Sends an email that asks to confirm a subscription to future events (rule 4). The rows, email and response are the
- * same for every email address, even over the hourly limit.
+ * Sends the email that asks someone to confirm their subscription to future events (rule 4). Behaves the same for every
+ * email address, even over the hourly limit, so as not to reveal who is subscribed.
  */
 export async function requestSubscription(input: {
   email: string
@@ -29,7 +29,7 @@ export async function requestSubscription(input: {
 }
 
 /**
- * Subscribes someone who has just confirmed, in the same transaction.
+ * Subscribes someone who has just confirmed their email address, within the caller's transaction.
  * @param confirmedFrom - their IP address, as proof of consent; defaults to that of the current request
  */
 export async function subscribeConfirmed(

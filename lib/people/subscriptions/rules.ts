@@ -5,8 +5,8 @@ import { fail } from '#lib/result'
 export const confirmationDays = 7
 
 /**
- * How many days a request to imported people lasts. It is longer because they don't expect it. No one is asked twice in
- * that time.
+ * How many days the confirmation link for imported people is valid: longer than usual, because they don't expect the
+ * email. No one is asked to subscribe twice in that time.
  */
 export const importRequestDays = 90
 
@@ -15,7 +15,7 @@ export const undoDays = 7
 
 const dayMs = 86_400_000
 
-/** The scope of the token in a confirmation link. */
+/** The values signed into the token of a subscription's confirmation link. */
 export function subscribeRequestScope(request: { email: string }): TokenScope {
   return { purpose: 'subscribe', subject: request.email, generation: 0 }
 }
@@ -26,8 +26,8 @@ export function requestExpiry(createdAt: Date, days = confirmationDays): Date {
 }
 
 /**
- * The scope of the token in an unsubscribe link. Covers the id only, so that links in old emails still work after the
- * person changes their email address, and stay valid after the subscription is deleted.
+ * The values signed into the token of an unsubscribe link. Only the id is signed, so that links in old emails still
+ * work after the person changes their email address, or the subscription is deleted.
  */
 export function unsubscribeScope(id: string): TokenScope {
   return { purpose: 'unsubscribe', subject: id, generation: 0 }

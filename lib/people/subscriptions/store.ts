@@ -77,7 +77,7 @@ export async function findActiveSubscriptionId(tx: Tx, email: string): Promise<s
   return (await tx.subscription.findUnique({ where: { email, endedAt: null }, select: { id: true } }))?.id ?? null
 }
 
-/** Undoes the end of a subscription. */
+/** Reactivates a subscription that was ended. */
 export async function restoreSubscription(tx: Tx, id: string): Promise<void> {
   await tx.subscription.update({ where: { id }, data: { endedAt: null } })
 }
@@ -126,11 +126,12 @@ export async function deleteSubscriptionsOf(tx: Tx, emails: readonly string[]): 
   await tx.subscription.deleteMany({ where })
 }
 
-/** Moves a subscription or opt-out to a new email address. If both addresses have one, the later choice wins. */
+/** Moves a subscription or opt-out to a new email address. If both addresses have one, the more recent one is kept. */
 export async function moveSubscription(tx: Tx, change: { oldEmail: string; newEmail: string }): Promise<void> {
   const { oldEmail, newEmail } = change
   const emails = [oldEmail, newEmail]
-  // Delete both rows, so that the trigger turns ended subscriptions into opt-outs. One row is recreated below.
+  // Delete the subscriptions of both addresses, so that a database trigger turns ended ones into opt-outs. The new
+  // address's row is created below.
   const rows = await tx.$queryRaw<Subscription[]>`DELETE FROM "Subscription" WHERE "email" = ANY(${emails}) RETURNING *`
   const optOuts = await takeOptOuts(tx, emails)
   const formerIds = [
@@ -206,7 +207,7 @@ export async function listSubscribers(): Promise<Subscriber[]> {
 }
 
 /**
- * Searches the imported people who were asked and have not confirmed. Returns the count and the first 500 addresses.
+ * Searches the imported people who were asked to subscribe and haven't confirmed. Returns the count and 500 at most.
  */
 export async function listUnconfirmedImports(search: string): Promise<UnconfirmedImports> {
   const rows = await db().$queryRaw<{ email: string; count: number }[]>`
