@@ -29,7 +29,7 @@ const resource = z.strictObject({
 
 const orNull = <T extends z.ZodType>(schema: T) => schema.nullish().transform((value) => value ?? undefined)
 
-/** The form's fields in the format that the API returns, so that clients can send back what they read. */
+/** The resource form's fields, typed as the API returns them, so that a client can post back a resource it has read. */
 const resourceApiBody = resourceBody.extend({
   otherNames: otherNames.exactOptional(),
   url: orNull(url),

@@ -23,10 +23,10 @@ const auditActionByIntent = {
   withdraw: 'entry-withdrawn',
 } as const
 
-/** How many former titles an entry keeps. Links by a former title still work. */
+/** How many former titles a library page keeps. A `[[link]]` with a former title still works. */
 const maxFormerTitles = 20
 
-/** Which button was pressed: save, publish or unpublish. `draft` saves only if the entry is still unpublished. */
+/** Which button of the library page editor was pressed. `draft` saves only if the page is still unpublished. */
 export type EntryIntent = keyof typeof auditActionByIntent
 
 const statusAfter: Record<EntryIntent, EntryStatus | null> = {
@@ -36,7 +36,7 @@ const statusAfter: Record<EntryIntent, EntryStatus | null> = {
   withdraw: 'draft',
 }
 
-/** Adds an entry, as a draft or published. Its slug follows the title until it is first published. */
+/** Adds a library page, as a draft or published. Until it is first published, its slug changes with its title. */
 export async function createEntry(
   actor: Actor,
   input: EntryInput,
@@ -55,10 +55,12 @@ export async function createEntry(
   })
 }
 
-/** A complete entry to store. `slug` gets a number if it is taken. The entry is a draft if `publishedAt` is null. */
+/**
+ * A library page to store. `slug` gets a numeric suffix if it is taken. The page is a draft if `publishedAt` is null.
+ */
 type WholeEntry = store.EntryText & { id: string; slug?: string; formerTitles?: string[]; publishedAt: Date | null }
 
-/** Creates or replaces an entry, for imports. An entry that was ever published keeps its slug. */
+/** Creates or replaces a library page, for imports. A page that was ever published keeps its slug. */
 export async function upsertEntry(tx: Tx, entry: WholeEntry): Promise<{ slug: string }> {
   const { id, slug: _wish, publishedAt, ...text } = entry
   await store.lockEntry(tx, id)
@@ -77,7 +79,7 @@ export async function upsertEntry(tx: Tx, entry: WholeEntry): Promise<{ slug: st
 const authorOf = (actor: Actor) => (actor.kind === 'member' ? actor.id : null)
 const versionOwnerOf = (entryId: string) => ({ notesId: null, entryId })
 
-/** Inserts an entry with the first free slug, stores its first version, and returns the slug. */
+/** Inserts a library page with the first free slug, stores its first version, and returns the slug. */
 async function insertEntry(tx: Tx, entry: WholeEntry, authorId: string | null): Promise<string> {
   const wanted = entry.slug ?? librarySlugOf(entry.title)
   let slug = wanted
@@ -89,7 +91,8 @@ async function insertEntry(tx: Tx, entry: WholeEntry, authorId: string | null): 
 }
 
 /**
- * Updates an entry and stores the old and new text as versions. Returns its slug, or null if `before` is out of date.
+ * Updates a library page and stores the old and new text as versions. Returns its slug, or null if its revision has
+ * changed since `before`.
  */
 async function reviseEntry(
   tx: Tx,
@@ -106,7 +109,8 @@ async function reviseEntry(
 }
 
 /**
- * The slug and former titles after a title change. A draft's earlier titles must never become public through either.
+ * A library page's new slug and former titles after a title change. A page that was never published gets a new slug and
+ * no former titles, so that its earlier titles stay private.
  */
 async function slugAndTitlesAfterRename(
   tx: Tx,
@@ -118,14 +122,14 @@ async function slugAndTitlesAfterRename(
     return isRenamed
       ? { formerTitles: [...new Set([...before.formerTitles, before.title])].slice(-maxFormerTitles) }
       : {}
-  // Also clean up unrenamed drafts from earlier releases, which kept their first slug and former titles.
+  // A draft with former titles is reset even without a rename: earlier releases kept drafts' old slugs and titles.
   if ((!isRenamed && before.formerTitles.length === 0) || (await store.wasPublished(tx, before.id))) return {}
   return { slug: await store.freeEntrySlug(tx, before.id, librarySlugOf(title)), formerTitles: [] }
 }
 
 /**
- * Saves an entry, and publishes or unpublishes it. The date of the first publication is kept. Without `input`, it only
- * unpublishes the entry, so that unpublishing works even when the form’s text can't be saved.
+ * Saves a library page, and publishes or unpublishes it. The date of the first publication is kept. Without `input`, it
+ * only unpublishes the page, so that unpublishing works even when the form’s text can't be saved.
  */
 export async function saveEntry(
   actor: Actor,
@@ -161,7 +165,7 @@ export async function saveEntry(
   })
 }
 
-/** Unpublishes an entry, whatever its revision. */
+/** Unpublishes a library page, without checking its revision. */
 async function withdraw(actor: Actor, id: string): Promise<Result<{ slug: string }>> {
   return transaction(async (tx) => {
     const entry = await store.readEntry(tx, { id })

@@ -22,7 +22,9 @@ export const resourceRow = ({ url, author, year, ...rest }: ResourceInput) => ({
   year: year ?? null,
 })
 
-/** Checks that no resource other than `ownId` has this URL. Locks the library until commit, so that no one adds it. */
+/**
+ * Checks that no resource other than `ownId` has this URL. Locks the library until commit, so that the URL stays free.
+ */
 export async function claimResourceUrl(tx: Tx, url: string, ownId?: string): Promise<Result<null>> {
   await store.lockLibrary(tx)
   const found = await findResourceByUrl(tx, url)
@@ -121,7 +123,9 @@ function unionIgnoringCase(own: readonly string[], more: readonly string[], most
   return [...own, ...added.slice(0, Math.max(0, most - own.length))]
 }
 
-/** The fields of `into` after a merge: its own, those of `from` where it has none, and the tags and names of both. */
+/**
+ * The fields of a merged resource: the values of `into`, with gaps filled by `from`, and the tags and names of both.
+ */
 function mergedFields(from: SavedResource, into: SavedResource): ResourceFields {
   const names = unionIgnoringCase([into.title, ...into.otherNames], [from.title, ...from.otherNames], 1 + maxOtherNames)
   return {

@@ -5,7 +5,7 @@ export function mayEditLibrary(actor: Actor): boolean {
   return isOrganizer(actor)
 }
 
-/** Everyone can read published entries; only organizers read drafts. */
+/** Everyone can read published library pages; only organizers read drafts. */
 export function mayReadEntry(actor: Actor, entry: { status: 'draft' | 'published' }): boolean {
   return entry.status === 'published' || mayEditLibrary(actor)
 }

@@ -24,8 +24,8 @@ const tagsOffered = 24
 const duplicatesShown = 5
 
 /**
- * A page of resources and our own pages. Only organizers get drafts.
- * @param ids - the matches of a search, if there is one
+ * One page of the library's list of resources and library pages. Only organizers get drafts.
+ * @param ids - the ids of the items that match the search text, if there is one
  */
 export async function getLibrary(
   actor: Actor,
@@ -110,7 +110,7 @@ export async function getPossibleDuplicates(
 }
 
 /**
- * Filters URLs to those that are not in the library, declined, suggested or in published notes. Only for organizers.
+ * Returns the URLs that aren't already in the library, dismissed, suggested or in published notes. For organizers only.
  */
 export async function getNewUrls(actor: Actor, urls: readonly string[]): Promise<Result<string[]>> {
   return mayEditLibrary(actor) ? ok(await listNewUrls(db(), urls)) : libraryEditRefusal()

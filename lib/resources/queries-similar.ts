@@ -3,17 +3,17 @@ import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { isSimilarTitle, similarityOf } from '#lib/search/store'
 
-/** Resources and published entries with a similar title. */
+/** Resources and published library pages whose title is similar to these words. */
 export async function getSimilarInLibrary(_actor: Actor, words: string, limit: number): Promise<LibraryHit[]> {
   return findInLibrary(db(), words, limit)
 }
 
-/** A search result. `entry` is the slug of an entry; `url` is the URL of a resource, if it has one. */
+/** A search result. `entry` is the slug if it is a library page; `url` is the URL of a resource, if it has one. */
 export type LibraryHit = { title: string; entry: string | null; url: string | null; kind: string }
 
 const title = Prisma.raw('title')
 
-/** Resources and published entries with a similar title, the most similar first. */
+/** Resources and published library pages with a similar title, the most similar first. */
 async function findInLibrary(tx: Tx, words: string, limit: number): Promise<LibraryHit[]> {
   return tx.$queryRaw<LibraryHit[]>`
     SELECT title, entry, url, kind FROM (

@@ -12,12 +12,12 @@ import { readNeighbors } from './store-entries.ts'
 import type { SavedResource } from './view.ts'
 import type { EntryForEditor, EntryItem, EntryView } from './view-entry.ts'
 
-/** Entries without their text, latest first. Only organizers get drafts. */
+/** Library pages without their text, latest first. Only organizers get drafts. */
 export async function listEntries(actor: Actor): Promise<EntryItem[]> {
   return entries.listEntries(db(), mayEditLibrary(actor))
 }
 
-/** An entry by its slug; null if there is none that the actor may read. */
+/** A library page by its slug; null if there is none that the actor may read. */
 export async function getEntry(actor: Actor, slug: string): Promise<EntryView | null> {
   if (!storedSlug.safeParse(slug).success) return null
   const found = await entries.readEntry(db(), { slug })
@@ -30,7 +30,7 @@ export async function getEntry(actor: Actor, slug: string): Promise<EntryView | 
   return { ...entry, ...neighbours, tree, mayEdit: mayEditLibrary(actor), updatedAt: updatedAt.toISOString() }
 }
 
-/** An entry for editing. */
+/** A library page for the editor. Only for organizers. */
 export async function getEntryForEditor(actor: Actor, id: string): Promise<Result<EntryForEditor>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const entry = isId(id) ? await entries.readEntry(db(), { id }) : null

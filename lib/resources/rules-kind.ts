@@ -15,7 +15,9 @@ const kindNouns: readonly [RegExp, ResourceKind][] = [
   [/^ask hn$/, 'discussion'],
 ]
 
-/** Nouns for tools. They count only in a description, because in a title they are usually an article's subject. */
+/**
+ * Nouns that identify a tool. They count only in a description: a title with one is usually an article about a tool.
+ */
 const toolNouns = /(?:^|\s)(?:tool|toolkit|library|framework)$/
 
 /** The opening noun phrase of a text, up to the first preposition. Empty if it is a clause, like "Writing a book". */

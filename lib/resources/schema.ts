@@ -27,7 +27,7 @@ const sourceLines = prose('The sources', 4000).transform((text) =>
   }),
 )
 
-/** One question per line. Each can become the title of a topic. */
+/** Parses a library page's discussion questions, one per line. Each must be short enough for a topic's title. */
 const ideaLines = prose('The questions', 4000)
   .transform(linesOf)
   .refine((lines) => lines.length <= 20, 'You can list up to 20 questions.')
@@ -55,7 +55,7 @@ export const entryBody = z.object({
 })
 export type EntryInput = z.output<typeof entryBody>
 
-/** The button that submitted the form. */
+/** Which button submitted the library page editor's form. */
 export const entryIntent = z.enum(['draft', 'save', 'publish', 'withdraw']).catch('draft')
 
 export const maxOtherNames = 10
@@ -85,7 +85,7 @@ export const resourceBody = z.object({
 })
 export type ResourceInput = z.output<typeof resourceBody>
 
-/** A URL to suggest or decline. It has the same length limit as a line on a board. */
+/** A URL to suggest for the library, or to dismiss. It has the same length limit as a note on a board. */
 export const urlBody = z.object({
   url: z.preprocess(normalizeUrlInput, webAddress.max(500, 'That web address is too long.')),
 })

@@ -46,8 +46,8 @@ export async function findResources(tx: Tx, items: readonly NewResource[]): Prom
 }
 
 /**
- * Adds the items that `findResources` doesn't find, each once, and changes no existing ones. Results are in input
- * order.
+ * Adds the resources that aren't in the library yet, without duplicates. Existing ones are unchanged. Returns one
+ * result per item, in input order.
  */
 export async function addManyResources(
   tx: Tx,
@@ -75,7 +75,7 @@ export async function addManyResources(
   return answers
 }
 
-/** Returns a function that allocates free slugs: the requested one, or the same with a number. */
+/** Returns a function that allocates unused resource slugs, adding a numeric suffix if the requested one is taken. */
 async function slugMaker(tx: Tx): Promise<(wanted: string) => string> {
   // "LibraryKey" also has the paths of merged resources, whose slugs must not be reused.
   const keys = await tx.libraryKey.findMany({

@@ -31,7 +31,7 @@ type ItemRow = Prisma.EntryGetPayload<{ select: typeof itemColumns }>
 
 const toItem = (row: ItemRow): EntryItem => ({ ...row, kind: isEntryKind(row.kind) ? row.kind : 'article' })
 
-/** Entries without their text, latest first. */
+/** Up to 500 library pages without their text, latest first. */
 export async function listEntries(tx: Tx, drafts: boolean): Promise<EntryItem[]> {
   const rows = await tx.entry.findMany({
     ...(!drafts && { where: { status: 'published' } }),
@@ -42,7 +42,7 @@ export async function listEntries(tx: Tx, drafts: boolean): Promise<EntryItem[]>
   return rows.map(toItem)
 }
 
-/** An entry by its slug or id; null if there is none. */
+/** A library page by its slug or id; null if there is none. */
 export async function readEntry(
   tx: Tx,
   which: { slug: string } | { id: string },
@@ -62,12 +62,12 @@ export async function readEntry(
   }
 }
 
-/** Locks an entry until commit, if there is one. */
+/** Locks a library page's row until commit, if it exists. */
 export async function lockEntry(tx: Tx, id: string): Promise<void> {
   await tx.$queryRaw`SELECT 1 FROM "Entry" WHERE "id" = ${id}::uuid FOR NO KEY UPDATE`
 }
 
-/** The columns of an entry that organizers edit. */
+/** The columns of a library page that organizers edit. */
 export type EntryText = Pick<
   EntryForEditor,
   'kind' | 'title' | 'description' | 'author' | 'day' | 'sources' | 'ideas' | 'tags'
@@ -82,7 +82,7 @@ const toColumns = ({ text, sources, ideas, ...rest }: EntryText) => ({
   words: Math.round(countWords(text.tree)),
 })
 
-/** Adds an entry. Returns false if its slug is taken. */
+/** Adds a library page. Returns false if its slug is taken. */
 export async function createEntry(
   tx: Tx,
   entry: EntryText & { id: string; slug: string; formerTitles?: string[]; publishedAt: Date | null },
@@ -96,12 +96,12 @@ export async function createEntry(
   return made.count === 1
 }
 
-/** Whether an entry is or ever was public. */
+/** Whether a library page is or ever was public. */
 export async function wasPublished(tx: Tx, id: string): Promise<boolean> {
   return (await tx.entry.count({ where: { id, publishedAt: { not: null } } })) === 1
 }
 
-/** The requested slug, with a number if another entry has it. Locks the library, so that it stays free until commit. */
+/** The requested slug, with a numeric suffix if another library page has it. Locks the library until commit. */
 export async function freeEntrySlug(tx: Tx, id: string, wanted: string): Promise<string> {
   await lockLibrary(tx)
   for (let attempt = 1; ; attempt++) {
@@ -110,7 +110,7 @@ export async function freeEntrySlug(tx: Tx, id: string, wanted: string): Promise
   }
 }
 
-/** Unpublishes an entry, whatever its revision. Returns false if it was not published. */
+/** Unpublishes a library page, without checking its revision. Returns false if it was not published. */
 export async function withdrawEntry(tx: Tx, id: string, now: Date): Promise<boolean> {
   const data = { status: 'draft', revision: { increment: 1 }, updatedAt: now } as const
   return (await tx.entry.updateMany({ where: { id, status: 'published' }, data })).count === 1
@@ -125,7 +125,7 @@ export type EntryChange = {
   now: Date
 }
 
-/** Saves an entry, unless it was changed since `revision`. Returns false if it was. */
+/** Saves a library page, unless it was changed since `revision`. Returns false if it was. */
 export async function updateEntry(tx: Tx, id: string, revision: number, change: EntryChange): Promise<boolean> {
   const { said: content, slug, formerTitles, status, publishedAt, now } = change
   const saved = await tx.entry.updateMany({
@@ -143,7 +143,7 @@ export async function updateEntry(tx: Tx, id: string, revision: number, change: 
   return saved.count === 1
 }
 
-/** The published entries before and after one, in the order of the library. */
+/** The next newer and next older published library page, relative to the one with this date and slug. */
 export async function readNeighbors(
   tx: Tx,
   { day, slug }: { day: string; slug: string },

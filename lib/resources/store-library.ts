@@ -4,7 +4,7 @@ import { resourceKindOf } from './view.ts'
 import { isEntryKind } from './view-entry.ts'
 import type { LibraryFilters, LibraryItem, LibraryKind, LibrarySort } from './view-library.ts'
 
-/** Which resources and pages to read. `ids` are the matches of a search. */
+/** The filters for reading resources and library pages. `ids` limits the result to the matches of a search. */
 export type Selection = Pick<LibraryFilters, 'tag' | 'year' | 'discussed'> & {
   ids?: readonly string[] | undefined
   drafts?: boolean
@@ -25,7 +25,7 @@ const pages = (which: Selection) => Prisma.sql`"Entry" WHERE ${selectionConditio
   ${which.year ? Prisma.sql`AND "day" LIKE ${`${which.year}-%`}` : Prisma.empty}
   ${which.drafts ? Prisma.empty : Prisma.sql`AND "status" = 'published'`}`
 
-/** Each order has an index on "Resource" (see the migration `library`). */
+/** The ORDER BY clause for each sort order. Each has an index on "Resource" (see the migration `library`). */
 const orders: Record<LibrarySort, Prisma.Sql> = {
   recent: Prisma.sql`"latest" DESC, "sortTitle", "id"`,
   mentions: Prisma.sql`"mentionCount" DESC, "sortTitle", "id"`,
@@ -39,8 +39,8 @@ const common = Prisma.sql`"id", "slug", "title", "author", "tags", "revision", "
 type Row = Omit<LibraryItem, 'kind' | 'page'> & { kind: string; words: number | null; draft: boolean }
 
 /**
- * A range of resources and pages, sorted together. A page counts as mentioned on its own date, so that a new one is
- * near the top.
+ * A range of resources and library pages, sorted together. When sorting by latest mention, a page's own date counts as
+ * a mention, so that a new page is near the top.
  * @param kinds - undefined for all kinds
  */
 export async function listLibraryItems(

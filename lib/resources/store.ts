@@ -47,14 +47,14 @@ export async function removeResource(tx: Tx, id: string): Promise<boolean> {
   return (await tx.resource.deleteMany({ where: { id } })).count === 1
 }
 
-/** Declines a URL. Returns false if it already was declined. */
+/** Records that organizers dismissed a suggested URL. Returns false if it was already recorded. */
 export async function addDeclinedUrl(tx: Tx, url: string): Promise<boolean> {
   return (await tx.declinedAddress.createMany({ data: [{ url }], skipDuplicates: true })).count === 1
 }
 
 /**
- * Filters URLs to those that are not in the library, declined, suggested or in published notes. Of several variants of
- * one URL, it returns the first.
+ * Returns the URLs that aren't already in the library, dismissed, suggested or in published notes. Of several variants
+ * of one URL, it returns the first.
  */
 export async function listNewUrls(tx: Tx, urls: readonly string[]): Promise<string[]> {
   const rows = await tx.$queryRaw<{ url: string }[]>`

@@ -1,6 +1,6 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
 
-/** The kinds of entries. An entry is a page that the community has written; a resource was made elsewhere. */
+/** The kinds of library pages (entries). The community writes these itself, while resources were made elsewhere. */
 export const entryKinds = {
   article: 'Article',
   topic: 'Topic page',
@@ -11,7 +11,7 @@ export type EntryKind = keyof typeof entryKinds
 export type EntryStatus = 'draft' | 'published'
 export type EntrySource = { label: string; url: string | null }
 
-/** An entry without its text. `day` is `YYYY-MM-DD`. */
+/** A library page without its text. `day` is its date (YYYY-MM-DD). */
 export type EntryItem = {
   id: string
   slug: string
@@ -22,13 +22,13 @@ export type EntryItem = {
   day: string
   words: number
   status: EntryStatus
-  /** Oldest first. `[[former title]]` in other entries still links here. */
+  /** The page's earlier titles, oldest first. A `[[former title]]` link still points to this page. */
   formerTitles: string[]
 }
 
 type Neighbour = Pick<EntryItem, 'slug' | 'title'>
 
-/** An entry on its own page. Its `[[links]]` are resolved. */
+/** A library page as readers see it, with its `[[links]]` resolved. */
 export type EntryView = EntryItem & {
   tree: Root
   sources: EntrySource[]
@@ -40,7 +40,7 @@ export type EntryView = EntryItem & {
   updatedAt: string
 }
 
-/** An entry in the editor. */
+/** A library page in the editor. */
 export type EntryForEditor = EntryItem & {
   markdown: string
   tree: Root

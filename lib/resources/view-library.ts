@@ -28,7 +28,8 @@ export type LibraryFilters = {
 }
 
 /**
- * A resource or page in a list. `meetingCount` counts the notes that link to it, and `mentionCount` notes and pages.
+ * A resource or library page in a list. `meetingCount` is the number of events' notes that link to it, and
+ * `mentionCount` also includes library pages that do.
  */
 export type LibraryItem = {
   id: string

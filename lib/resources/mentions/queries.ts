@@ -33,8 +33,8 @@ const listLimits = { backlinks: 10, related: 6, linked: 30, broken: 200 }
 const sanitizeName = (typed: string) => typed.replaceAll('\0', ' ').slice(0, 200).toWellFormed().trim()
 
 /**
- * Points each `[[link]]` at the target that it is bound to in the text `source`, and fixes links to headings. Broken
- * links become plain text, or are marked with `markBroken`. Only public items are targets, even for organizers.
+ * Resolves each `[[link]]` to the target saved for it in the text `source`, and fixes links to headings. Broken links
+ * become plain text, or are marked if `markBroken` is set. Only public items are targets, even for organizers.
  */
 export async function resolveLinks(
   _actor: Actor,
@@ -42,7 +42,7 @@ export async function resolveLinks(
   { source, markBroken = false }: { source?: LinkSource | undefined; markBroken?: boolean } = {},
 ): Promise<Root> {
   const listLimits = await store.resolveTree(db(), tree, source, markBroken)
-  // Notes get bare URLs that people pasted on the board, so show the library's title for them.
+  // Notes contain bare URLs that people pasted on the board. Show the resource's title for those in the library.
   const urls = source?.startsWith('notes:') ? linksIn(listLimits).flatMap((link) => bareUrlOf(link) ?? []) : []
   return urls.length === 0 ? listLimits : withTitles(listLimits, await store.findTitles(db(), [...new Set(urls)]))
 }
@@ -61,7 +61,7 @@ export async function getLinkedLibraryItems(_actor: Actor, tree: Root): Promise<
   return new Map(linked.flatMap(({ href, id }) => (items.get(id) ?? []).map((item) => [href, item] as const)))
 }
 
-/** The path that `[[name]]` points to, or null. With `eventId`, the bindings of that event's description apply. */
+/** The path that `[[name]]` points to, or null. With `eventId`, uses the target saved for that event's description. */
 export async function getWikiLinkPath(_actor: Actor, name: string, eventId = ''): Promise<string | null> {
   const source = isId(eventId) ? (`event:${eventId}` as const) : undefined
   const [target] = (await store.findTargets(db(), [sanitizeName(name)], source)).values()

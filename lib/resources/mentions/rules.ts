@@ -1,5 +1,5 @@
-/** The "LibraryKey" rank of a resource's former title or URL. Another resource can take over such a key. */
+/** The `rank` of a "LibraryKey" row for a resource's former title or URL, which another resource may take over. */
 export const formerRank = 4
 
-/** The "LibraryKey" rank of the title and URL of a resource that was merged into another. */
+/** The `rank` of the "LibraryKey" rows for the title and URL of a resource that was merged into another. */
 export const mergedRank = 5

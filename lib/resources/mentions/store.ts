@@ -25,7 +25,9 @@ export async function findResourceByUrl(
   return found ?? null
 }
 
-/** Moves a resource's bindings and keys to another resource. Call it before deleting the first one. */
+/**
+ * Moves the links to a resource, and its lookup keys ("LibraryKey"), to another one. Call it before deleting `fromId`.
+ */
 export async function mergeMentions(tx: Tx, fromId: string, intoId: string): Promise<void> {
   await tx.$executeRaw`SELECT mentions_lock()`
   await tx.linkBinding.updateMany({ where: { targetId: fromId }, data: { targetId: intoId } })
@@ -37,7 +39,7 @@ export async function mergeMentions(tx: Tx, fromId: string, intoId: string): Pro
      WHERE "resourceId" = ${fromId}::uuid AND "key" NOT IN (SELECT "key" FROM "LibraryKey" WHERE "resourceId" = ${intoId}::uuid)`
 }
 
-/** The latest web links of published notes that are neither in the library nor declined, each once. */
+/** The latest distinct web links in published notes that are neither in the library nor dismissed by an organizer. */
 export async function listLinksNotInLibrary(tx: Tx, limit: number): Promise<LinkNotInLibrary[]> {
   return tx.$queryRaw<LinkNotInLibrary[]>`
     SELECT m."url", m."label", m."said", t."title" AS "topic", m."day",
@@ -50,7 +52,9 @@ export async function listLinksNotInLibrary(tx: Tx, limit: number): Promise<Link
      ORDER BY m."day" DESC, m."eventId", m."position" LIMIT ${limit}`
 }
 
-/** Resolves names or paths to targets: by the bindings of the text `source`, or else by name. Omits unresolved ones. */
+/**
+ * Resolves `[[link]]` names or paths to the targets saved for the text `source`, or else by name. Omits broken links.
+ */
 export async function findTargets(
   tx: Tx,
   names: readonly string[],
@@ -84,7 +88,7 @@ export async function findLinked(tx: Tx, hrefs: readonly string[]): Promise<{ hr
      WHERE coalesce("resourceId", "entryId") IS NOT NULL`
 }
 
-/** Saves the link bindings from an export. `boundLinks` maps each link's key to its target's id. */
+/** Imports the saved targets of each text's `[[links]]`. `boundLinks` maps a link's key to its target's id. */
 export async function upsertBindings(
   tx: Tx,
   texts: readonly { source: LinkSource; boundLinks: Record<string, string> }[],
@@ -100,8 +104,8 @@ export async function upsertBindings(
 
 /**
  * Public link targets whose title contains all these words. Titles that begin with the first word come first, then
- * pages, resources, notes and topics, latest first. `byTitle` is true if the title alone resolves to this target in any
- * text: no text has bound it to something else, and no other event has it.
+ * pages, resources, notes and topics, latest first. `byTitle` is true if `[[title]]` is unambiguous: no text has a
+ * different target saved for that title, and no other event has it.
  */
 export async function findTargetsByWords(
   tx: Tx,

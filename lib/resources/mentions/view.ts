@@ -10,7 +10,7 @@ export type LinkTarget = {
   topic: string | null
 }
 
-/** Identifies a text that has link bindings: an event's notes or description, a page, or a site text by its key. */
+/** Identifies a text that can contain `[[links]]`: an event's notes or description, a library page, or a site text. */
 export type LinkSource = `${'notes' | 'event' | 'page' | 'site'}:${string}`
 
 /** A suggestion for a half-typed `[[link]]`. `insert` goes between the brackets. */
@@ -54,7 +54,7 @@ export type Backlink = Pick<LinkTarget, 'id' | 'title' | 'slug' | 'topic'> & {
 /** One page of backlinks, latest first. */
 export type Backlinks = { items: Backlink[]; page: number; hasOlder: boolean }
 
-/** A resource or page in a short list. `type` is its kind in the library. */
+/** A resource or library page in a short list of links. `type` is its subtype, such as `paper` or `study-notes`. */
 export type LibraryLink = {
   kind: 'resource' | 'page'
   slug: string
@@ -63,7 +63,7 @@ export type LibraryLink = {
   author: string | null
 }
 
-/** A resource on its own page. */
+/** The data for a resource's detail page. */
 export type ResourcePage = SavedResource & { mentions: Backlinks; related: LibraryLink[]; mayEdit: boolean }
 
 /** A `[[link]]` without a target, and the text that contains it. The `id` of a site text is its key. */
