@@ -26,8 +26,8 @@ async function parseSearch(text: string, now: Date): Promise<Result<Query>> {
 }
 
 /**
- * Whether to look for partial matches. A sentence also gets them after a few exact ones, because a long text may have
- * all of its words by chance.
+ * Whether to look for partial matches: if nothing matched exactly, or if a sentence-like search had only a few exact
+ * matches, because a long text may contain all of its words by chance.
  */
 function needsPartialMatches(query: Query, found: number): boolean {
   if (found === 0) return hasWords(query)

@@ -12,7 +12,9 @@ const fillers = new Set(
 
 const speaker = '(?:somebody|someone|we|they|he|she|i|you|people|who|guy|person)'
 
-/** Filler phrases. Their words still count elsewhere, such as “shared” in “shared cache”. */
+/**
+ * Matches filler phrases such as “someone shared”. Elsewhere their words are still searched for, as in “shared cache”.
+ */
 const phrases = new RegExp(
   `(?<=^| )(?:${[
     `${speaker} (?:had |has |have |once )?(?:shared|linked|posted|showed|suggested|quoted|brought|saw|read|watched|heard|spoke|covered|say|talk|go)`,
@@ -34,13 +36,13 @@ const phrases = new RegExp(
 /** Stop words that are still searched for: Go is a programming language, and a talk is a kind of resource. */
 const alsoNames = new Set(['go', 'talk'])
 
-/** The keywords of a folded text: its words without filler and stop words. */
+/** The keywords of a text normalized by `foldText`: its words without filler and stop words. */
 export function withoutFiller(text: string): string[] {
   const words = text.replace(phrases, '').split(' ')
   return words.filter((word) => word !== '' && !fillers.has(word) && (alsoNames.has(word) || !isCommonWord(word)))
 }
 
-/** Words for subtypes, with the subtypes that they can mean. People mix up talks and videos. */
+/** Search words that name a kind of resource, with the kinds that each can mean. People mix up talks and videos. */
 const kindWords: readonly (readonly [words: string, kinds: readonly string[]])[] = [
   ['paper whitepaper', ['paper']],
   ['book textbook', ['book']],
@@ -61,7 +63,7 @@ const kindsByWord = new Map([
   ...itemKinds.flatMap((kind) => kinds[kind].words.map((word) => [word, indexedAs(kind)] as const)),
 ])
 
-/** The kinds that a folded word names, in the singular or plural. */
+/** The kinds of items that a lowercase search word such as “paper” or “papers” refers to. */
 export function kindsNamed(word: string): readonly string[] {
   return kindsByWord.get(word) ?? kindsByWord.get(word.replace(/s$/, '')) ?? []
 }

@@ -3,7 +3,7 @@ export const itemKinds = ['event', 'topic', 'notes', 'page', 'resource', 'person
 export type ItemKind = (typeof itemKinds)[number]
 
 type Kind = {
-  /** The label on a result. `filter` is the label of the kind's filter, if it has one. */
+  /** `name` is the label on a search result, and `filter` the label of the kind's filter, if it has one. */
   name: string
   filter: string | null
   /** The words in a search that suggest this kind. */
@@ -11,11 +11,11 @@ type Kind = {
   seenBy: 'everyone' | 'members'
   /** Where an item's date comes from: its event, or the item itself. */
   date: 'event' | 'own' | null
-  /** The kind has thousands of items, so it is queried separately and cannot crowd out the other kinds. */
+  /** Set if this kind has thousands of items. It is then queried separately, so that it can't crowd out the others. */
   numerous?: true
 }
 
-/** What the search needs to know of each kind. */
+/** The labels, visibility and date source of each kind of searchable item. */
 export const kinds: Readonly<Record<ItemKind, Kind>> = {
   event: { name: 'Event', filter: 'Events', words: ['event', 'meetup', 'meeting'], seenBy: 'everyone', date: 'event' },
   topic: { name: 'Topic', filter: 'Topics', words: ['topic'], seenBy: 'everyone', date: 'event', numerous: true },
@@ -32,7 +32,7 @@ export const kinds: Readonly<Record<ItemKind, Kind>> = {
   person: { name: 'Member', filter: null, words: [], seenBy: 'members', date: null },
 }
 
-/** The kinds that pass a test. */
+/** The kinds of searchable items whose settings satisfy a predicate. */
 export function kindsWhere(test: (kind: Kind) => unknown): ItemKind[] {
   return itemKinds.filter((kind) => test(kinds[kind]))
 }

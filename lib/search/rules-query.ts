@@ -18,12 +18,15 @@ import {
   wordTerm,
 } from './rules-words.ts'
 
-/** In bytes. PostgreSQL refuses a word of 2 KB, and `foldText` makes some scripts, such as Korean, several times as long. */
+/**
+ * The size limit of a normalized search word, in bytes. PostgreSQL rejects a word of 2 KB, and `foldText` makes some
+ * scripts, such as Korean, several times as long.
+ */
 const maxFoldedBytes = 2_000
 
-/** A search as text for PostgreSQL's `to_tsquery`; empty parts have no effect. */
+/** A parsed search. Its strings are input for PostgreSQL's `to_tsquery`; empty ones have no effect. */
 export type Query = {
-  /** All of these must occur, in any order. */
+  /** The search terms, which must all match, in any order. */
   terms: readonly Term[]
   /** Time expressions such as “last spring”. `withCalendar` turns them into a term. */
   times: readonly TimeExpression[]
@@ -34,14 +37,17 @@ export type Query = {
   phraseTerms: readonly Term[]
   /** The excluded words, none of which may occur. */
   without: string
-  /** The filters `kind:` and `tag:`, and excluded text in scripts without spaces, for a cast to `tsquery`. */
+  /** A `tsquery` string for the `kind:` and `tag:` filters, and for excluded text in scripts without spaces. */
   marks: string
   /** Exclusive limits for the date, as YYYY, YYYY-MM or YYYY-MM-DD. */
   before: string | null
   after: string | null
 }
 
-/** The score that a hint adds. For comparison, the word itself scores 1 in a title and 0.45 in a long text. */
+/**
+ * The score of an item whose kind or date matches a search word, such as “paper” or “last spring”. For comparison, the
+ * word itself scores 1 in a title and 0.45 in a long text.
+ */
 const hintWeight = {
   kind: (isSentence: boolean) => (isSentence ? 1.1 : 0.95),
   time: (isSentence: boolean) => (isSentence ? 0.9 : 0.4),
@@ -53,9 +59,7 @@ export function withKinds(query: Query, kinds: readonly string[]): Query {
   return { ...query, marks: query.marks ? `${query.marks} & ${marks}` : marks }
 }
 
-/**
- * Turns the time expressions of a search into one more term. An item matches it by its date, or by having the words.
- */
+/** Turns a search's time expressions into one more term, which matches an item by its date or by the literal words. */
 export function withCalendar(query: Query, calendar: Calendar): Query {
   const { times, isSentence } = query
   const typed = times.map(({ words }) => words.replaceAll('_', '-')).join(', ')
@@ -65,7 +69,7 @@ export function withCalendar(query: Query, calendar: Calendar): Query {
     ...{ typed, whole: literal, start: literal, spelled: times.flatMap(({ name, year }) => name ?? year ?? []) },
     ...timeHints(times, calendar, hintWeight.time(isSentence)),
   }
-  // The new term goes first, because the last term is treated as incomplete.
+  // Put the time term first, because the last term is matched as a prefix: the user may still be typing it.
   return { ...query, times: [], terms: [term, ...query.terms] }
 }
 
@@ -82,7 +86,7 @@ function filterQueryOf(field: string, value: string): string {
   return anyWordQuery([...new Set(names)].map((each) => `${field}:${each}`))
 }
 
-/** Parses the words outside quotes, and drops filler. If only filler was typed, `needsWords` keeps it. */
+/** Parses a search's unquoted words and drops filler words. If all are filler and `needsWords` is set, keeps them. */
 function readSentence(text: string, needsWords: boolean): Pick<Query, 'terms' | 'times' | 'isSentence'> {
   const { runs, rest: spaced } = splitUnspaced(text)
   const words = readWords(spaced)
@@ -96,8 +100,8 @@ function readSentence(text: string, needsWords: boolean): Pick<Query, 'terms' | 
   const termOf = (word: Word): Term => {
     const marks = kindsNamed(word.key).map((kind) => `kind:${kind}`)
     const term = { ...wordTerm(word), hints: marks.length > 0 ? [{ marks, worth: hintWeight.kind(isSentence) }] : [] }
-    // A word with several capitals, such as DDIA or PoEAA, also matches the initials of titles. Other words do so only
-    // if no text contains them.
+    // A word with several capitals, such as DDIA or PoEAA, also matches the initials of titles. Other words are tried
+    // as initials only if no item contains them.
     return /[A-Z].*[A-Z]/.test(word.typed) ? withInitials(term, initialsOf(term).slice(0, 1)) : term
   }
   const byKey = new Map(words.map((word) => [word.key, word]))

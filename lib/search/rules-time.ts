@@ -15,7 +15,7 @@ export type TimeExpression = Partial<
 
 const months = 'january february march april may june july august september october november december'.split(' ')
 
-/** The first of each season’s three months in the northern hemisphere, from 0. */
+/** The index (January is 0) of each season’s first month in the northern hemisphere. */
 const seasons: Readonly<Record<string, number>> = { spring: 2, summer: 5, fall: 8, autumn: 8, winter: 11 }
 
 const southern =
@@ -65,7 +65,7 @@ export function extractTimes(text: string): { times: TimeExpression[]; rest: str
   return { times, rest }
 }
 
-/** The month of a day, counted from January of the year 0. */
+/** Converts a YYYY-MM-DD date to the number of months since January of the year 0. */
 const monthOf = (day: string) => Number(day.slice(0, 4)) * 12 + Number(day.slice(5, 7)) - 1
 const range = (first: number, length: number) => Array.from({ length }, (_, at) => first + at)
 const inYear = (month: number) => String((month % 12) + 1).padStart(2, '0')
@@ -143,7 +143,7 @@ function dateTokensOf(time: TimeExpression, calendar: Calendar): DateTokens {
   return someMonths(monthOf((event === 'first' ? calendar.firstEvent : calendar.lastEvent) ?? calendar.today), 1)
 }
 
-/** The hints that match any of these time expressions. `worth` is the score of the most likely meaning. */
+/** The index's date tokens for these time expressions, with their scores. `worth` is the likeliest meaning's score. */
 export function timeHints(
   times: readonly TimeExpression[],
   calendar: Calendar,

@@ -2,10 +2,12 @@
 
 import { isCommonWord } from './rules.ts'
 
-/** Tokens of the index that are not words, such as `kind:paper`, and the score that an item gets for having one. */
+/**
+ * Metadata tokens of the search index (`marks`), such as `kind:paper`, and the score of an item that has one (`worth`).
+ */
 export type Hint = { marks: readonly string[]; worth: number }
 
-/** One search term. An item matches it by having the word in any of its forms, or a token of one of the hints. */
+/** One search term. An item matches if it has the word in any form, or a metadata token from `hints` (`kind:paper`). */
 export type Term = {
   /** The word as it was typed, for telling the user which words a result lacks. */
   typed: string
@@ -14,12 +16,12 @@ export type Term = {
   start: string
   /** For scripts without spaces: the pairs of adjacent characters, for a cast to `tsquery`. */
   pairs: string
-  /** The tokens that can match instead of the word, best first. */
+  /** Metadata tokens, such as `kind:paper` for “paper”, that can match instead of the word, best first. */
   hints: readonly Hint[]
-  /** A hint that raises the score but is not a match, such as the month before the one that was typed. */
+  /** Date tokens that raise the score but don't count as a match, such as the month before the one that was typed. */
   near: Hint | null
   /**
-   * For highlighting: `spellingsOf` has the word in all spellings, and `needle` is text to highlight wherever it occurs.
+   * For highlighting: `spelled` has the word in all spellings, and `needle` is text to highlight wherever it occurs.
    */
   spelled: readonly string[]
   needle: string | null
@@ -53,12 +55,12 @@ export function foldText(text: string): string {
     .trim()
 }
 
-/** The folded words of a text. */
+/** The words of a text in lower case, without accents and punctuation. */
 export function wordsOf(text: string): string[] {
   return foldText(text).split(' ').filter(Boolean)
 }
 
-/** A query that matches any of these folded words. They contain no quotes or backslashes, so they need no escaping. */
+/** A `tsquery` for any of these words. They must have no quotes or backslashes (see `foldText`): nothing is escaped. */
 export function anyWordQuery(words: readonly string[], end = ''): string {
   return `(${words.map((word) => `'${word}'${end}`).join(' | ')})`
 }
@@ -78,7 +80,7 @@ export function splitUnspaced(text: string): { runs: string[]; rest: string } {
 const particle = /^(?:\p{Script=Hiragana}{1,2}|[的了和是在吗])$/u
 
 /**
- * Splits a run of a script without spaces into words, and drops particles. A single character joins the word before it.
+ * Splits unspaced text, such as Japanese, into words. Drops particles, and appends lone characters to the last word.
  */
 export function wordsOfRun(run: string): string[] {
   const words = ['']
@@ -91,8 +93,7 @@ export function wordsOfRun(run: string): string[] {
 }
 
 /**
- * The term for a run of a script without spaces. It matches anywhere in a text, since the index has all character
- * pairs.
+ * The search term for unspaced text, such as Japanese. It matches anywhere, since the index has all character pairs.
  */
 export function runTerm(run: string): Term {
   const characters = [...run]
@@ -100,10 +101,10 @@ export function runTerm(run: string): Term {
   return { ...emptyTerm, typed: run, needle: run, pairs: `(${pairs.join(' & ') || `'${run}':*`})` }
 }
 
-/** A typed word. `key` is its folded form, with `_` for punctuation inside it, as in `vue_js`. */
+/** A word of a search. `key` is its normalized form, with `_` for punctuation inside it, as in `vue_js`. */
 export type Word = { key: string; typed: string; isName: boolean }
 
-/** Names that folding would destroy, with the words that the SQL function `search_names` indexes for them. */
+/** Names such as C++ that `foldText` would garble, with the words that SQL's `search_names` indexes for them. */
 const names: readonly [RegExp, string][] = [
   [/^c\+\+$/i, 'cplusplus'],
   [/^([a-z])#$/i, '$1sharp'],
@@ -174,7 +175,7 @@ export function wordTerm({ key, typed, isName }: Word): Term {
 }
 
 /**
- * The index tokens for a term read as initials: of a title, then of a phrase in a text. Empty if it can’t be initials.
+ * The index tokens that match a term as an acronym: of a title, then of a phrase in a text. Empty if it can’t be one.
  */
 export function initialsOf({ typed, plain }: Term): string[] {
   // Drops the plural s of “RPCs”.
@@ -182,7 +183,7 @@ export function initialsOf({ typed, plain }: Term): string[] {
   return letters && /^(?!\d+$)[a-z\d]{3,8}$/.test(letters) ? [`initials:${letters}`, `phrase:${letters}`] : []
 }
 
-/** Lets a term also match as initials, by these tokens. They score less than the word itself in a short text. */
+/** Lets a term also match these acronym tokens (`marks`), with a lower score than the word itself in a short text. */
 export function withInitials(term: Term, marks: readonly string[]): Term {
   const hints = marks.map((mark) => ({ marks: [mark], worth: mark.startsWith('initials:') ? 0.6 : 0.4 }))
   return { ...term, hints: [...term.hints, ...hints], initials: marks[0]?.split(':')[1] ?? null }
@@ -193,10 +194,7 @@ export function correctedTerm(term: Term, words: readonly string[]): Term {
   return { ...term, whole: anyWordQuery(words), start: anyWordQuery(words), spelled: words, plain: null }
 }
 
-/**
- * The longest word that is checked for typos, in letters. Each letter adds 53 candidates, and natural words are
- * shorter.
- */
+/** The longest word that is checked for typos. Each letter adds 53 candidates, and real words are rarely longer. */
 const maxCorrectedLength = 20
 
 const alphabet = [...'abcdefghijklmnopqrstuvwxyz']

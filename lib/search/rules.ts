@@ -1,7 +1,7 @@
 // Similarity of titles. The database uses pg_trgm (lib/search/store.ts); this is the same measure for a few hundred
 // titles in memory.
 
-/** Stop words. English only: titles in other languages are compared whole. */
+/** English stop words. Titles in other languages are compared with all their words. */
 export const commonWords: readonly string[] =
   `a about all an and any are as at be been by can could did do does for from get go had has have how i if in into is it its
    let lets like me my need of on or our out should so some talk than that the their them then there these they this to up us
@@ -17,8 +17,7 @@ export function isCommonWord(word: string): boolean {
 export const longestQuery = 300
 
 /**
- * The longest text for which similar titles are looked up, in characters. It exceeds any title, so that pasted text
- * works.
+ * The length limit, in characters, of the input for finding similar titles. Longer than any title, to allow pasting.
  */
 export const longestTyped = 300
 
@@ -47,8 +46,7 @@ function trigramsOf(words: readonly string[]): Set<string> {
 const similarityOf = (same: number, one: number, other: number): number => same / (one + other - same || 1)
 
 /**
- * The least similarity at which two titles count as one topic. "Event sourcing" and "Event flows" in the sample data
- * are below it.
+ * The minimum trigram similarity for two titles to count as one topic. "Event sourcing" and "Event flows" score less.
  */
 const minSameTopicSimilarity = 0.6
 
@@ -65,7 +63,7 @@ function keyWords(title: string): string[] {
   return long.length > 0 ? long : words
 }
 
-/** A topic that was discussed, and its event. Titles are sorted by event, latest first. */
+/** The title of a discussed topic, and the id of its event. Lists of these are sorted latest event first. */
 export type DiscussedTitle = { title: string; meetingId: string }
 
 type Group = { title: string; trigrams: ReadonlySet<string>; meetings: Set<string> }

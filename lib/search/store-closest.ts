@@ -24,14 +24,14 @@ import {
   termScoreSql,
 } from './store-items.ts'
 
-/** The most terms that are looked up, and the most that are checked for typos. */
+/** How many terms of a search are looked up at most, and how many of them are checked for typos. */
 const maxTerms = 12
 const maxCorrected = 6
 
-/** How many common words are tried as the missing one. Each costs a look-up. */
+/** How many of a search's common words are left out in turn to find partial matches. Each costs an index lookup. */
 const maxDropped = 4
 
-/** Matches that score less than this share of the best one are left out. */
+/** Partial matches that score less than this fraction of the best match's score are left out. */
 const minScoreShare = 0.5
 
 /** A term, how many items have it (at most `maxRanked`), and whether a typo in it was corrected. */
@@ -46,7 +46,7 @@ async function countTerms(tx: Tx, query: Query, who: Searcher, terms: readonly C
   return terms.map((term, at) => ({ ...term, count: row?.counts[at] ?? 0, isGuess: false }))
 }
 
-/** Returns those of the words and tokens that occur in the index. */
+/** Filters words and tokens to those that occur in the search index. */
 async function filterIndexed(tx: Tx, words: readonly string[]): Promise<string[]> {
   if (words.length === 0) return []
   const rows = await tx.$queryRaw<{ word: string }[]>`
@@ -67,7 +67,7 @@ async function wordsLike(tx: Tx, word: string): Promise<string[]> {
   return similar.map((row) => row.word)
 }
 
-/** Replaces the terms that no item has with typo corrections or initials. */
+/** Replaces each term that matches no item with its typo corrections, or lets it match as an acronym. */
 async function correctTerms(tx: Tx, query: Query, terms: readonly CountedTerm[]): Promise<readonly CountedTerm[]> {
   const unknown = terms.filter(({ plain, count }) => count === 0 && (plain?.length ?? 0) > 2).slice(0, maxCorrected)
   if (unknown.length === 0) return terms
@@ -86,8 +86,8 @@ async function correctTerms(tx: Tx, query: Query, terms: readonly CountedTerm[])
 }
 
 /**
- * The weight of a term. Rare words count more than common ones. Corrections count less, since they may be wrong: “slow”
- * is no typo of “show”.
+ * A term's weight in the score. Rare words count more than common ones. Typo corrections count less, since they may be
+ * wrong: someone who typed “slow” may not mean “show”.
  */
 function weightOf({ count, isGuess }: CountedTerm): number {
   return isGuess ? 0.8 : 1 + 0.25 * Math.log(maxRanked / Math.max(count, 1))

@@ -23,12 +23,14 @@ type PageRange = [skip: number, limit: number]
  */
 export type CompiledTerm = Term & { words: string; wholeWords: string }
 
-/** The term without prefix matching. */
+/** Returns a copy of a search term that matches only whole words, not prefixes. */
 export function asWhole<T extends CompiledTerm>(term: T): T {
   return { ...term, words: term.wholeWords }
 }
 
-/** The query for a term: it matches the term's words, or the tokens of one of its hints. */
+/**
+ * The `tsquery` for a term. It matches the term's words, or one of its metadata tokens (`hints`), such as `kind:paper`.
+ */
 export function queryOf({ words, hints }: CompiledTerm): string {
   return anyOf([words, ...hints.map(({ marks }) => anyWordQuery(marks))])
 }
@@ -57,7 +59,7 @@ export const anyOf = joined(' | ')
 const textArray = (list: readonly Prisma.Sql[]) =>
   Prisma.sql`ARRAY[${list.length > 0 ? Prisma.join(list) : Prisma.empty}]::text[]`
 
-/** SQL condition: row `s` of the index is of one of these kinds. Literals, so that the planner knows them. */
+/** SQL condition: row `s` of the index is of one of these kinds. They are inlined, so that the planner can use them. */
 const isOfKind = (kinds: readonly ItemKind[]) =>
   Prisma.raw(`s."kind" IN (${kinds.map((kind) => `'${kind}'`).join(', ')})`)
 
@@ -104,7 +106,10 @@ export async function compileQuery(
   }
 }
 
-/** SQL for `isSecret` (lib/board/model/state.ts): topics that only their authors and moderators may read yet. */
+/**
+ * SQL condition: row `s` is a topic that only its author and moderators may read yet (`isSecret` in
+ * lib/board/model/state.ts).
+ */
 const isSecret = Prisma.sql`(s."kind" = 'topic' AND (s."ownerId", s."id") IN (
   SELECT t."boardId", t."id" FROM "Board" b JOIN "Topic" t ON t."boardId" = b."id"
   WHERE b."topicsHidden" AND b."stage" = 'before' AND t."carriedTopicId" IS NULL))`
@@ -131,7 +136,8 @@ const mentionWithin = (query: Query) => Prisma.sql`CASE WHEN s."mentioned" <> '{
  * searcher may see.
  */
 function matching(query: Query, who: Searcher, where: Prisma.Sql): Prisma.Sql {
-  // `= 1` gets a low selectivity estimate. Otherwise the planner would scan the table, hoping for early matches of the dates.
+  // The `::int = 1` below makes the planner expect few rows from the date filter. Otherwise it would scan the table,
+  // expecting to reach the LIMIT early.
   const date = Prisma.sql`coalesce(e."date", ${mentionWithin(query)}, s."day")`
   return Prisma.sql`
     FROM "SearchItem" s LEFT JOIN "Event" e ON e."id" = s."ownerId" WHERE ${where} AND ${visible(who)} AND (${isWithinDates(query, date)})::int = 1`
@@ -140,10 +146,7 @@ function matching(query: Query, who: Searcher, where: Prisma.Sql): Prisma.Sql {
 /** The most matches of a kind that are scored, so that a common word costs little more than a rare one. */
 export const maxRanked = 300
 
-/**
- * The groups of kinds that are queried together, and how many matches of each are scored. Each query reads the index
- * again.
- */
+/** The groups of kinds that share one index lookup, each with the number of matches to score. */
 const lookups = [
   [kindsWhere(({ numerous }) => !numerous), 4 * maxRanked] as const,
   ...kindsWhere(({ numerous }) => numerous).map((kind) => [[kind], maxRanked] as const),
@@ -154,8 +157,8 @@ const kindFilterOf = (kinds: readonly ItemKind[]) =>
 
 /** SQL query: up to `most` matches in no particular order, as candidates for scoring. */
 export function candidatesSql(query: Query, who: Searcher, compiled: string, most: number): Prisma.Sql {
-  // This `setweight` changes nothing, but decompresses a long text's words once instead of for each comparison of the
-  // score.
+  // This `setweight` changes no weights. It makes PostgreSQL decompress a long text's `words` once, instead of once for
+  // each comparison in the score.
   return Prisma.sql`(
     SELECT s."kind", s."ownerId", s."id", setweight(s."words", 'A', '{}') AS "words",
            coalesce(e."date", s."mentioned"[1], s."day") AS "date"
@@ -197,7 +200,7 @@ function newestItemsSql(query: Query, who: Searcher, most: number): Prisma.Sql[]
   return [ofEvents, mentioned, ...ofTheirOwn]
 }
 
-/** A word's score by where it occurs: in the title (A); in author, tags or headings (B); in a short text (C). */
+/** A word's score by its `tsvector` weight: A is the title; B the author, tags or headings; C a short text. */
 const scoreByWeight = [
   ['A', 1],
   ['B', 0.8],
@@ -214,7 +217,7 @@ export function termScoreSql({ words, hints, near }: CompiledTerm): Prisma.Sql {
   return Prisma.sql`greatest(${Prisma.join([byWords, ...[...hints, ...(near ? [near] : [])].map(byHint)])})`
 }
 
-/** SQL queries whose matches are combined, an SQL score for them, and the terms that a match may lack. */
+/** The inputs for ranking: SQL queries for the candidates, an SQL score, and the terms that a result may lack. */
 type Ranking = { matches: readonly Prisma.Sql[]; score: Prisma.Sql; optional?: readonly CompiledTerm[] }
 
 /** Scores the candidates and reads one page of the best. Returns only the part of each text around its first match. */
@@ -259,7 +262,7 @@ export async function findItems(
   const finished = terms.map((term, at) => (at < terms.length - 1 ? asWhole(term) : term))
   const found = await findCompiled(tx, query, { ...compiled, terms: finished }, who, page)
   if (found.items.length > 0) return found
-  // No `LIMIT 1`: for that the planner would read the table, hoping for an early match.
+  // Count instead of using `LIMIT 1`, which would make the planner scan the table, expecting an early match.
   const exists = async (list: readonly CompiledTerm[]) => {
     const count = matchCountSql(query, who, allOf([...list.map(queryOf), phrases, marks]))
     return (await tx.$queryRaw<unknown[]>`SELECT 1 WHERE ${count} > 0`).length > 0
@@ -292,7 +295,8 @@ async function findCompiled(
   const matches = lookups.map(([kinds, most]) =>
     candidatesSql(query, who, allOf([words, marks, kindFilterOf(kinds)]), most),
   )
-  // PostgreSQL’s rank also considers how frequent and how close together words are, but it can't score hints.
+  // `ts_rank` also considers word frequency and proximity, but it can't score matches on an item's kind, date or
+  // initials (`hints`). Searches with those use our own score.
   const rank = words ? Prisma.sql`ts_rank(s."words", ${words}::tsquery)` : Prisma.sql`0`
   const score = terms.some(({ hints }) => hints.length > 0) ? Prisma.join(terms.map(termScoreSql), ' + ') : rank
   return readRanked(tx, compiled, { matches, score }, page)

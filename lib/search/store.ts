@@ -4,8 +4,8 @@ import { commonWords } from './rules.ts'
 import { typoCandidates } from './rules-words.ts'
 
 /**
- * SQL condition: whether a title matches the output of `wordsToFind`. Either it contains most of the words (`%>`, word
- * similarity from 0.6), or both are similar as a whole (`%`, from 0.3), as when the typed text is longer than the
+ * SQL condition: whether a title is similar to these keywords. Either it contains most of them (`%>`, word similarity
+ * of at least 0.6), or both are similar as a whole (`%`, at least 0.3), as when the typed text is longer than the
  * title. Both are pg_trgm's default thresholds, and both use the GIN index. Tested on the sample's 120 titles: at 0.6
  * "distributd systms", "at least once delivery" and "consistancy" find the right ones; at 0.55 "remote work" finds
  * "Remote procedure calls", at 0.5 "tea" finds "Do you test failure on purpose?".
@@ -20,8 +20,8 @@ export function similarityOf(title: Prisma.Sql, words: string): Prisma.Sql {
 }
 
 /**
- * Makes PostgreSQL use the trigram index until the end of the transaction. Its planner underestimates the cost of
- * comparing texts and would scan the table: 10,000 titles take 200 to 350 ms here, with the index 10 to 90.
+ * Makes PostgreSQL use the trigram index until the end of the transaction. The planner underestimates the cost of
+ * comparing texts and would scan the table: 10,000 titles take 200 to 350 ms with a scan, 10 to 90 ms with the index.
  */
 export async function forceTrigramIndex(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT set_config('enable_seqscan', 'off', true), set_config('enable_indexscan', 'off', true)`
@@ -43,8 +43,8 @@ export function isPersonNamed(person: Prisma.Sql, typed: string, more = Prisma.s
   const like = (word: string) => `%${word.toLowerCase().replace(/[\\%_]/g, '\\$&')}%`
   const folded = (word: string) =>
     Prisma.sql`search_fold(${person}."name") LIKE '%' || nullif(search_fold(${word}), '') || '%'`
-  // The index can't find words this short, so all names are scanned. Folding is slow, so only names with accents are
-  // folded.
+  // The index can't find words of one or two characters, so all names are scanned. `search_fold` is slow, so it runs
+  // only on non-ASCII names.
   const named = (word: string) =>
     /^[a-z\d]{1,2}$/i.test(word)
       ? Prisma.sql`CASE WHEN octet_length(${person}."name") = length(${person}."name")

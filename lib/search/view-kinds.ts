@@ -5,7 +5,7 @@ export function kindInQuery(typed: string): string {
   return kindPart.exec(typed)?.[1]?.toLowerCase() ?? ''
 }
 
-/** The same search, limited to another kind, or to none. */
+/** Replaces the `kind:` filter in a search's text, or removes it if `kind` is empty. */
 export function withKind(typed: string, kind: string): string {
   const rest = typed.replace(kindPart, '').trim()
   return kind ? `${rest} kind:${kind}`.trim() : rest

@@ -18,7 +18,7 @@ export type FoundItem = {
   eventTitle: string | null
   eventStatus: string | null
   score: number
-  /** The typed words that it lacks. */
+  /** The search words that this item lacks, if it is a partial match. */
   missing: string[]
 }
 
@@ -30,12 +30,12 @@ const charsBeforeMatch = 60
 export type Matcher = (text: string) => { index: number; length: number }[]
 
 /**
- * Leaves out notes if one of their topics is in the results; that topic takes the better of the two positions. With
- * `wantsNotes`, the notes replace their topics instead.
+ * Removes notes from the results if one of their topics is there too; the topic moves up if the notes ranked higher.
+ * With `wantsNotes`, the notes replace their topics instead.
  */
 export function withoutDuplicateNotes(items: readonly FoundItem[], wantsNotes: boolean): FoundItem[] {
   const [stays, goes] = wantsNotes ? ['notes', 'topic'] : ['topic', 'notes']
-  // A topic without an address is on a board, not in the notes, so it is no duplicate.
+  // A topic without a slug (`address`) is on a board, not in the notes, so it doesn't duplicate them.
   const isOfNotes = ({ kind, address }: FoundItem) => kind === 'notes' || (kind === 'topic' && address !== null)
   const replacementOf = (item: FoundItem) =>
     item.kind === goes && isOfNotes(item)
@@ -69,7 +69,7 @@ function hrefOf({ kind, id, label, title, address, eventSlug }: FoundItem, forOr
       return paths.event(event)
     case 'topic':
       if (address === null) return `${paths.board(event)}#topic-${id}`
-      // Right after an upgrade, topics of notes have no address yet.
+      // Right after an upgrade, a notes topic's slug (`address`) is still empty, so link to the notes instead.
       return address ? paths.topic(event, address) : paths.notes(event)
     case 'notes':
       return paths.notes(event)
@@ -107,17 +107,17 @@ export function markMatches(text: string, matchesIn: Matcher): Excerpt {
 }
 
 /**
- * Finds the words of a search in a text.
+ * Returns a function that finds a search's words in a text, for highlighting.
  * @param stems - the searched words as the English dictionary stems them: "consist" for "consistency"
  * @param needles - text that matches wherever it occurs, such as F# or words of Japanese
- * @param initials - lower-case letters and digits, which match words in a row that begin with them
+ * @param initials - acronyms in lower case, which match consecutive words with those first letters
  */
 export function createMatcher(
   stems: readonly string[],
   needles: readonly string[] = [],
   initials: readonly string[] = [],
 ): Matcher {
-  // A stem may end in i where the word has y: "queri".
+  // Drop a stem's final i, because the word may have a y there: "queri" is the stem of "query".
   const starts = stems.map((stem) => (stem.length > 3 ? stem.replace(/i$/, '') : stem))
   const isMatch = (folded: string) =>
     starts.some((start) => (start.length > 2 ? folded.startsWith(start) : folded === start))
