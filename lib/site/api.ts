@@ -29,7 +29,7 @@ const details = z.strictObject({
 
 const health = z.union([details, z.strictObject({ status })])
 
-/** The public answer has only the status; load and failures are private. */
+/** The health check's response. The public gets only the status, because load and failures are private. */
 export type ShownHealth = z.infer<typeof health>
 
 export const readHealth = operation({

@@ -12,7 +12,7 @@ import {
 import { mayEditSite } from './policy.ts'
 import { getLogo } from './queries.ts'
 
-/** Three times the largest size on a page, for high-resolution screens. */
+/** The logo's maximum size in pixels: three times its largest size on a page, for high-resolution screens. */
 const maxLogoSize = { width: 720, height: 288 }
 
 /** Converts an uploaded picture into a logo: upright, small and without metadata. */

@@ -20,7 +20,10 @@ export function isSample({ stage }: Pick<SiteView, 'stage'>): boolean {
   return stage === 'sample' && env().mode === 'local'
 }
 
-/** The site’s name for link previews, feeds and calendars. It marks the sample, since they lack the pages’ notice. */
+/**
+ * The site’s name for link previews, feeds and calendars. Adds "(sample)" for the sample community, because these don't
+ * show the notice that pages do.
+ */
 export function externalSiteName(site: Pick<SiteView, 'name' | 'stage'>): string {
   return isSample(site) ? `${site.name} (sample)` : site.name
 }

@@ -1,4 +1,4 @@
-/** The value of `--rim` in the light theme of components/ui/tokens.css. */
+/** The default accent color. It must equal `--rim` in the light theme of components/ui/tokens.css. */
 export const defaultAccent = '#1a48bc'
 
 /** The accent as the site stores it: null for the default, which has its own colors in the dark theme. */
@@ -37,8 +37,8 @@ function mixUntil(color: string, other: string, isEnough: (luminance: number) =>
 }
 
 /**
- * The shades of an accent color (#rrggbb) for both themes. Contrast depends on luminance alone, so these bounds keep every
- * pair of tokens at WCAG AA, whatever the hue.
+ * The shades of an accent color (#rrggbb) for both themes. Contrast depends only on luminance, so the luminance limits
+ * below give each text and background pair WCAG AA contrast, whatever the hue.
  */
 export function accentShades(accent: string | null): { light: Shades; dark: Shades } {
   const color = accent ?? defaultAccent

@@ -3,7 +3,7 @@ import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from './rules-timeboxes.ts'
 
 const range = (what: string, least: number, most: number) => `${what} can be ${least} to ${most} seconds.`
 
-/** A number of whole seconds, up to an hour. */
+/** The schema for a board's duration setting: whole seconds, from `least` up to an hour. */
 export function boardSeconds(what: string, least: number): z.ZodInt {
   const error = range(what, least, 3600)
   return z.int(error).min(least, error).max(3600, error)
@@ -51,7 +51,7 @@ export const boardRules = z.strictObject(rules)
 /** The rules of a board. A new board copies those of the site. */
 export type BoardDefaults = z.infer<typeof boardRules>
 
-/** Changes to some of the rules. */
+/** The schema for changing one or more of a board's rules. */
 export const boardRuleChanges = z
   .strictObject({
     votesEach: rules.votesEach.exactOptional(),

@@ -71,7 +71,7 @@ export const siteSettings = z
       (value) => (value === '' ? undefined : value),
       count('Seconds for the thumb vote', 0, 300, defaultBoard.romanVoteSeconds),
     ),
-    /** Overrides `romanVoteSeconds`. */
+    /** If checked, thumb votes have no time limit, whatever `romanVoteSeconds` says. */
     noThumbLimit: checkbox,
   })
   .refine(({ ladder, extensions = [] }) => ladder.length + extensions.length <= maxTimeboxes, {

@@ -125,8 +125,8 @@ export async function lockLogo(tx: Tx): Promise<number> {
 }
 
 /**
- * Saves or deletes the logo. The new version changes its URL, which browsers cache. Returns false if the site has no
- * settings yet.
+ * Saves or deletes the logo, and increments its version, which is part of its URL so that browsers reload it. Returns
+ * false if the site has no settings yet.
  */
 export async function saveLogo(
   tx: Tx,

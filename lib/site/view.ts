@@ -22,7 +22,7 @@ export type SiteView = {
   tagline: string
   frequency: string
   timeZone: string
-  /** The time format on the server and in emails. Browsers use their own. */
+  /** The 12- or 24-hour format for times rendered on the server and in emails. Browsers use their own setting. */
   hourCycle: HourCycle
   contactEmail: string | null
   topics: string[]

@@ -26,7 +26,9 @@ import { maxWebhooks } from './view.ts'
 
 const wrongUrl = (code: string, message: string) => fail('invalid', code, message, { fields: { url: [message] } })
 
-/** Adds a webhook. A host name's IP address is checked at each delivery, not here, since it can change. */
+/**
+ * Adds a webhook. Whether its host name resolves to a public IP address is checked at each delivery: DNS can change.
+ */
 export async function addWebhook(
   actor: Actor,
   { url, kinds, format = 'standard' }: WebhookInput,
@@ -53,7 +55,7 @@ export async function removeWebhook(actor: Actor, id: string): Promise<Result<nu
   })
 }
 
-/** Sends a test message at once. The log has the result. */
+/** Sends a test message to a webhook immediately. The result appears in the delivery log. */
 export async function testWebhook(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly('manage webhooks')
   const { name } = await getSite(actor)
@@ -87,7 +89,7 @@ export async function sendWebhook(deliveryId: string, { last }: Attempt): Promis
   if (!(await store.postponeDelivery(deliveryId))) await deliver(deliveryId, last)
 }
 
-/** Attempts are counted on the message, since postponing a job resets the job's own count. */
+/** The limit on delivery attempts. They are counted in the delivery's row, since postponing a job resets its count. */
 const maxTries = 12
 
 async function deliver(deliveryId: string, last: boolean): Promise<void> {

@@ -29,7 +29,7 @@ export async function deleteWebhook(tx: Tx, id: string): Promise<boolean> {
 /** A message for webhooks. */
 export type Message = { messageId: string; kind: string; body: string }
 
-/** Saves a message for each webhook that wants it, with the job that sends it. Idempotent. */
+/** Saves a delivery for each webhook subscribed to the message's kind, and enqueues a job to send it. Idempotent. */
 export async function addDeliveries(tx: Tx, message: Message): Promise<void> {
   const wanted = await tx.webhook.findMany({
     where: { stoppedAt: null, kinds: { has: message.kind } },
@@ -42,7 +42,7 @@ export async function addDeliveries(tx: Tx, message: Message): Promise<void> {
   }
 }
 
-/** Saves a message for one webhook, without a job. Returns its id; null if there is no such webhook. */
+/** Saves a delivery for one webhook, without enqueuing a job. Returns its id; null if there is no such webhook. */
 export async function addDelivery(tx: Tx, webhookId: string, message: Message): Promise<string | null> {
   if (!(await tx.webhook.findUnique({ where: { id: webhookId }, select: { id: true } }))) return null
   const id = newId()
@@ -93,7 +93,7 @@ export async function pauseWebhook(id: string, pausedUntil: Date): Promise<void>
   await db().webhook.updateMany({ where: { id }, data: { pausedUntil } })
 }
 
-/** Moves a message's job to the end of its webhook's pause. Returns false if there is no pause. */
+/** If a delivery's webhook is paused, reschedules its job for the end of the pause. Returns whether it did. */
 export async function postponeDelivery(id: string): Promise<boolean> {
   const where = { deliveries: { some: { id } }, pausedUntil: { gt: new Date() } }
   const runAt = (await db().webhook.findFirst({ where }))?.pausedUntil
@@ -109,7 +109,7 @@ export async function retryDelivery(tx: Tx, id: string): Promise<boolean> {
   return true
 }
 
-/** The latest messages. */
+/** The latest webhook deliveries, newest first. */
 export async function listDeliveries(limit: number): Promise<DeliveryView[]> {
   const rows = await db().webhookDelivery.findMany({
     include: { webhook: { select: { url: true } } },

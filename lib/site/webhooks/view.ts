@@ -14,7 +14,7 @@ export const formatLabels: Record<WebhookFormat, string> = {
 
 export const maxWebhooks = 20
 
-/** A webhook in Organize, with the secret that signs its messages. */
+/** A webhook as organizers see it, with the secret that signs its messages. */
 export type WebhookView = {
   id: string
   url: string
@@ -24,7 +24,7 @@ export type WebhookView = {
   stopped: boolean
 }
 
-/** A message to a webhook, for the log in Organize. */
+/** A message to a webhook, for the organizers' delivery log. */
 export type DeliveryView = {
   id: string
   url: string
@@ -48,7 +48,7 @@ export function kindLabel(kind: string): string {
   return Object.hasOwn(kindLabels, kind) ? (kindLabels[kind] ?? kind) : kind
 }
 
-/** A webhook's URL, shortened for display. For many services, its end is a secret. */
+/** A webhook's URL, truncated for display, because many services put a secret at its end. */
 export function shortUrl(url: string): string {
   const { host, pathname } = new URL(url)
   return pathname.length > 12 ? `${host}${pathname.slice(0, 12)}…` : `${host}${pathname}`
