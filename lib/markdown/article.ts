@@ -10,7 +10,7 @@ import { linkify } from './wiki.ts'
 
 const footnotes = { footnoteLabel: 'Footnotes', footnoteLabelTagName: 'h2', footnoteLabelProperties: {} }
 
-// Sanitizing comes first: the later steps add classes, ids and spans of our own, and no user input.
+// Sanitize first. That is safe because the later plugins add only our own classes, ids and spans, no user input.
 const processor = unified()
   .use(remarkRehype, footnotes)
   .use(rehypeSanitize, sanitizeSchema)

@@ -16,7 +16,7 @@ const startOf = (node: Md.Node) => node.position?.start.offset ?? 0
 const sourceOf = (node: Md.Node, { markdown }: Context) => markdown.slice(startOf(node), node.position?.end.offset)
 const keyOf = (node: Md.Node & Md.Association) => `${node.type.startsWith('footnote')} ${node.identifier}`
 
-/** Rewrites the parts of a parsed text in which Markdown would drop or change what someone typed. */
+/** Rewrites a syntax tree in place wherever Markdown would drop or change what the author typed. */
 export function keepAsTyped(tree: Md.Root, markdown: string, kind: TextKind): void {
   rewrite(tree, { markdown, kind, definitions: usedDefinitions(tree, kind), inLink: false })
 }
@@ -53,7 +53,7 @@ function replacementOf(node: Md.RootContent, context: Context): Md.RootContent |
       return withTaskBox(node)
     case 'table': {
       for (const row of node.children.slice(1)) row.children = joinSplitWikiLinks(row.children)
-      // Rows can have more cells than the header.
+      // Widen the table to its longest row, or cells beyond the header's width would be dropped.
       const length = Math.max(...node.children.map((row) => row.children.length))
       return { ...node, align: Array.from({ length }, (_, at) => node.align?.[at] ?? null) }
     }

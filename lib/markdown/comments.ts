@@ -7,7 +7,7 @@ import type { Rendered } from './render.ts'
  */
 export function withoutHiddenComments({ markdown, tree }: Rendered): string {
   const shown = tree.children.map(textOf).join('')
-  // Compare counts of `<!--`, because a visible comment that contains markup differs from its source.
+  // Count `<!--` to tell whether all comments are visible: one with markup in it doesn't match its source text.
   const allShown = shown.split('<!--').length >= markdown.split('<!--').length
   // An unclosed comment matches to the end of the text and is kept, so that the text is scanned only once.
   const comments = /<!--(?:[\s\S]*?-->|([\s\S]*))|^\[[^\]\n]+\]: (?:#|<>) .*/gm

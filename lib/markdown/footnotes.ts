@@ -2,7 +2,7 @@ import type { Element, Root } from 'hast'
 
 const withIdPrefix = (id: string) => (id === 'footnote-label' ? 'user-content-footnote-label' : id)
 
-/** Adds the common id prefix to the footnotes' heading and to the references to it. */
+/** Adds the `user-content-` prefix to the id of the footnotes' heading, and to the ARIA references to that id. */
 export function prefixFootnoteLabel(tree: Root): void {
   const waiting: (Root | Element)[] = [tree]
   for (let node = waiting.pop(); node; node = waiting.pop()) {

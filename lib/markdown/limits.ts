@@ -2,8 +2,8 @@ import type { Nodes as TreeNodes } from 'hast'
 import type { Nodes as SourceNodes } from 'mdast'
 
 const maxDepth = 24
-// The limit for the parser's backward searches, estimated as punctuation characters times searches started. 4 million
-// steps take up to 0.4 s.
+// The limit on the Markdown parser's estimated backtracking steps (punctuation characters times searches started). 4
+// million steps take up to 0.4 s.
 const maxSteps = 4_000_000
 const maxBrackets = 4_000
 const maxCells = 3_000
@@ -24,7 +24,7 @@ const blockBoundary = /\n[ \t]*\n|\n(?= {0,3}[*+-][ \t]+\S)/
  * its stack. This counts the expensive ones in a single pass each; ordinary text of any length stays far below the limits.
  */
 export function isTooSlowToParse(markdown: string): boolean {
-  // Escaped characters start no markup.
+  // Mask escaped characters, because they can't start markup.
   const bare = markdown.replace(/\\./g, '\\\\')
   return (
     countOf(bare, /[[\]]/g) > maxBrackets ||

@@ -72,7 +72,7 @@ function inlineText(node: RootContent | ElementContent, siteUrl: string): string
   if (node.tagName === 'br') return '\n'
   if (node.tagName === 'img') return `${node.properties.alt} (${absoluteUrl(node.properties.src, siteUrl)})`
   const text = node.children.map((child) => inlineText(child, siteUrl)).join('')
-  // Mark these, or a struck-out time would look valid, and a footnote's number would look like part of the word.
+  // Mark strikethrough and superscript, or deleted text would look valid and a footnote number would join its word.
   if (node.tagName === 'del') return `~~${text}~~`
   if (node.tagName === 'sup') return `[${text}]`
   const address = absoluteUrl(node.properties.href, siteUrl)?.replace(/^(?:mailto|tel|sms):/, '')

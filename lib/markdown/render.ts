@@ -18,8 +18,8 @@ export type Rendered = { markdown: string; tree: Root }
 const maxLength = 40_000
 
 /**
- * The allowed elements and attributes. Ids are kept as they are: we create them ourselves, with a prefix, and footnotes
- * refer to them.
+ * The allowed elements and attributes. The sanitizer must not prefix ids (`clobber`): they already have our prefix, and
+ * footnote links point to them.
  */
 export const sanitizeSchema: Schema = {
   ...defaultSchema,
@@ -29,8 +29,8 @@ export const sanitizeSchema: Schema = {
   protocols: { ...defaultSchema.protocols, href: linkSchemes },
 }
 
-// HTML is off, so that `List<String>` stays text. Single-tilde strikethrough is off, so that `3~5 or 7~9` does too.
-// Email autolinks are off, because they are quadratic after an open bracket, and remark-gfm adds them later anyway.
+// Disabled: HTML, so that `List<String>` stays text; single-tilde strikethrough, so that `3~5 or 7~9` stays text; and
+// email autolinks, which take quadratic time after an open bracket (remark-gfm adds them later anyway).
 const parser = unified()
   .data('micromarkExtensions', [{ disable: { null: ['htmlFlow', 'htmlText', 'emailAutolink'] } }])
   .use(remarkParse)

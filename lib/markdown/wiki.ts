@@ -60,7 +60,9 @@ export function replaceLinks<T extends Root | Element>(node: T, replace: (link: 
   return { ...node, children }
 }
 
-/** Adds the event's id to each `[[link]]` in its description, so that the links resolve by that event's bindings. */
+/**
+ * Adds an event's id to each `[[link]]` URL in its description, so that the link opens the target saved for that event.
+ */
 export function withEventLinks(tree: Root, eventId: string): Root {
   return replaceLinks(tree, (link) => {
     const name = wikiNameOf(link)
