@@ -14,7 +14,7 @@ export function newAccessToken(): { token: string; hash: string } {
   return { token, hash: hashOf(token) }
 }
 
-/** The hash needs no salt, because a token is random and too long to guess. */
+/** Hashes an access token. No salt is needed, because the token is random and too long to guess. */
 const hashOf = (token: string) => createHash('sha256').update(token).digest('base64url')
 
 /** The access token in an Authorization header, or null. Other kinds of credentials are ignored. */

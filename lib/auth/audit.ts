@@ -41,7 +41,7 @@ export type AuditActions = {
   'guest-removed': { subject: 'event'; detail: { personId: string } }
   'role-changed': { subject: 'person'; detail: { role: 'member' | 'organizer' } }
   'offer-answered': { subject: 'offer' }
-  /** Only in older entries, written before offers had five states. */
+  /** Occurs only in older audit entries, written before offers to help had five states. */
   'offer-closed': { subject: 'offer' }
   'offer-reopened': { subject: 'offer' }
   'offer-moved': { subject: 'offer'; detail: { to: string } }

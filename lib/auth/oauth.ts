@@ -30,7 +30,7 @@ export async function startOAuth(
   provider: SignInProvider,
   returnTo?: string,
 ): Promise<{ to: string; cookie: string } | null> {
-  // `checkOrigin` has already refused forms of other sites, so next-auth's own check gets a token that passes.
+  // `checkOrigin` has already blocked cross-site forms, so give next-auth a fixed CSRF token that passes its check.
   const csrfToken = 'checked'
   const hash = createHash('sha256').update(`${csrfToken}${env().secret}`).digest('hex')
   const { location, cookies } = await callNextAuth(provider, {
@@ -90,7 +90,7 @@ type NextAuthCall = {
 
 type Handler = (request: object, response: object, options: NextAuthOptions) => Promise<unknown>
 
-// Node imports the whole CommonJS module, bundlers only its default export.
+// next-auth is CommonJS: Node's default import is the whole module, while a bundler's is the default export.
 const handler = ((nextAuth as { default?: unknown }).default ?? nextAuth) as Handler
 
 /** Calls next-auth's handler with one request, in the format of Next's API routes. Returns its redirect and cookies. */

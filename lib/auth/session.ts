@@ -7,7 +7,7 @@ import { isId } from '#lib/ids'
 import { type Actor, type Member, visitor } from './actor.ts'
 import { sessionSeconds } from './session-length.ts'
 
-/** `seenAt` is updated at most this often. */
+/** The minimum interval between updates of a session's `seenAt`. */
 const seenAtIntervalMs = 3_600_000
 
 /** A cache of recent valid session cookies, with their expiry in ms. Decrypting one takes 0.4 ms of CPU time. */
@@ -44,7 +44,7 @@ export async function sessionIdFromCookie(header: string | null): Promise<string
   }
 }
 
-/** The actor of a Cookie header, read from the database: a visitor if the session has ended. */
+/** Looks up the signed-in person for a Cookie header. Returns `visitor` if there is no valid session. */
 export async function actorOf(header: string | null): Promise<Actor> {
   const sessionId = await sessionIdFromCookie(header)
   if (!sessionId) return visitor

@@ -19,10 +19,10 @@ export type TokenPurpose =
   | 'notes-request'
   | 'calendar'
 
-/** What the signature covers besides the id and expiry in the token. A higher `generation` revokes earlier tokens. */
+/** The values that a token's signature covers, besides its id and expiry. Raising `generation` revokes old tokens. */
 export type TokenScope = { purpose: TokenPurpose; subject: string; generation: number }
 
-/** A parsed token. Pass it to `checkToken` before you rely on it. */
+/** A parsed token whose signature and expiry have not been verified yet. `checkToken` verifies them. */
 export type UncheckedToken = { id: string; expiresAt: Date; mac: Buffer }
 
 const seconds = (date: Date) => Math.floor(date.getTime() / 1000)
