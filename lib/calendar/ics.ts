@@ -32,7 +32,7 @@ export type CalendarMessage =
   | { method: 'PUBLISH' }
   | { method: 'REQUEST' | 'CANCEL'; attendee: CalendarPerson; replies?: boolean }
 
-/** The event's STATUS. Null when only one attendee is removed, as RFC 5546, 3.2.5 requires for CANCEL. */
+/** The event's STATUS. Null for a CANCEL that removes only one attendee, which must omit it (RFC 5546, 3.2.5). */
 function statusOf({ method }: CalendarMessage, { cancelled }: CalendarEvent): ICalEventStatus | null {
   if (cancelled) return ICalEventStatus.CANCELLED
   return method === 'CANCEL' ? null : ICalEventStatus.CONFIRMED
