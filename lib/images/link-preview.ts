@@ -38,14 +38,14 @@ async function readFonts(): Promise<Font[]> {
 
 type Draw = () => ReactElement | Promise<ReactElement>
 
-/** Rendered pictures. Each takes about 120 KB. */
+/** A cache of rendered pictures. Each takes about 120 KB. */
 const pictureCache = lruCache<Promise<ArrayBuffer> | null>(200)
 /** How many requests may wait for the renderer. */
 const maxQueued = 20
 let waiting = 0
 let queueTail: Promise<unknown> = Promise.resolve()
 
-/** Renders one picture at a time. Null if the queue is full. */
+/** Queues a render, so that only one runs at a time. Returns null if the queue is full. */
 function enqueueRender<T>(work: () => Promise<T>): Promise<T> | null {
   if (waiting >= maxQueued) return null
   waiting += 1
