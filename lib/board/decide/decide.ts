@@ -43,10 +43,10 @@ import { situationOf } from './situation.ts'
 import { requeueTopic } from './votes.ts'
 
 /**
- * The sender of a command: a participant, with their role as read under the lock, or the site itself. The optional
+ * The sender of a command: a participant or the site itself. The role is read while the board is locked. The optional
  * fields are read from the database only if the command needs them.
  * `office`: the ids of the participants who are organizers or moderators of the event.
- * `appointed`: the sender is one of those. `started`: the event's start time has passed.
+ * `appointed`: the sender is an organizer or a moderator of the event. `started`: the event's start time has passed.
  */
 export type BoardActor = ParticipantActor | { system: true }
 type ParticipantActor = {
@@ -60,8 +60,8 @@ type ParticipantActor = {
 }
 
 /**
- * Turns a command into events, or refuses it. `board` is read under the lock (rule 1); `now` is the database's time
- * (rule 7). Events are never earlier than the board's last one.
+ * Turns a command into events, or refuses it. The caller must read `board` while holding its row lock (rule 1), and
+ * take `now` from the database's clock (rule 7). New events never have an earlier time than the board's last event.
  */
 export function decide(
   board: Board,
@@ -84,13 +84,14 @@ export function decide(
     isDeputy(board, by.id) && !by.appointed && checkDeputyLimits(board, events.reduce(evolve, board), command, by.id)
   if (exceedsRole) return refuse(exceedsRole)
   if (isLogged(command)) return ok(withLogEntry(board, command, by.id, events, at))
-  // Authors may remove their own lines. If a moderator removes someone else's, that is logged.
+  // `remove-line` is logged only if a moderator removes someone else's note, not if authors remove their own.
   const removesOthers = command.type === 'remove-line' && events.some(({ type }) => type === 'line-taken')
   return ok(removesOthers ? withLogEntry(board, command, by.id, events, at) : events)
 }
 
 /**
- * Why a deputy may not make this change, or null. Compares the resulting state, so that undo can't bypass the check.
+ * Why an acting moderator may not make this change, or null. Compares the boards before and after the change, so that
+ * an undo can't bypass the check.
  */
 function checkDeputyLimits(before: Board, after: Board, command: BoardCommand, deputyId: Id): RefusalCode | null {
   if (isLessPrivate(before.settings, after.settings)) return 'stays-private'
@@ -174,7 +175,7 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
   }
 }
 
-/** The events of an allowed command. */
+/** Builds the events for a command that has passed all checks. */
 function eventsOf(board: Board, command: BoardCommand, by: ParticipantActor, at: Instant): BoardEvent[] {
   const { id: participantId } = by
   if ('timeboxId' in command) return decideTimebox(board, command, participantId, at)
@@ -323,12 +324,12 @@ function reopenEvent(board: Board, started: boolean, at: Instant): BoardEvent {
   return { type: 'phase-set', phase, ...flagsOfPhase(phase, 'before', board.settings), at }
 }
 
-/** Turns a timestamp into a tie-break seed that fits the int column. Any number works if no one can choose it. */
+/** Turns a timestamp into a seed for breaking ties that fits an SQL int. It only has to be unpredictable. */
 const tieBreakSeedAt = (at: Instant) => at % 2_147_483_647
 
 /**
- * Closing finishes every running topic. Setting the current phase again has no effect. When voting ends, topics are
- * sorted by votes and the moderator's order is discarded, unless no open topic has votes.
+ * The events that change the phase; none if the board is already in it. Closing the board finishes every running topic.
+ * When voting ends, topics are sorted by votes and the moderator's order is discarded, unless no open topic has votes.
  */
 function setPhase(board: Board, phase: Phase, at: Instant): BoardEvent[] {
   if (phase === board.phase) return []

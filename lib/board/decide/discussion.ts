@@ -8,7 +8,7 @@ import { ok, type Result } from '#lib/result'
 import { withUndoableEntry } from './moderator-log.ts'
 import type { SystemCommand } from './people.ts'
 
-/** The events of an allowed command about a table's timebox. */
+/** Builds the events for a timebox command that has passed all checks. None if that timebox is no longer running. */
 export function decideTimebox(board: Board, command: TimeboxCommand, participantId: Id, at: Instant): BoardEvent[] {
   const current = runningTopicsOf(board).find(({ timebox }) => timebox.id === command.timeboxId)
   return current ? withTableNumber(board, current, timeboxEvents(board, current, command, participantId, at)) : []
@@ -34,7 +34,7 @@ function timeboxEvents(
     case 'extend-timebox':
       return [{ type: 'timebox-extended', byMs: command.seconds * 1000, at }]
     case 'end-timebox': {
-      // Sets the time left to 0. The timer then opens the Roman vote, as at the end of any timebox.
+      // Sets the time left to 0. The timer then opens the thumb vote, as at the end of any timebox.
       const resumed: BoardEvent[] = timebox.endsAt === null ? [{ type: 'timebox-resumed', endsAt: at + left, at }] : []
       return [...resumed, { type: 'timebox-extended', byMs: -left, at }]
     }
@@ -54,12 +54,12 @@ function timeboxEvents(
 type TimerCommand = Extract<SystemCommand, { type: 'time-up' | 'round-up' | 'outcome-due' }>
 
 /**
- * Decides the commands that timers send: the Roman vote opens when a timebox ends, closes when its own time is up, and
+ * Decides the commands that timers send: the thumb vote opens when a timebox ends, closes when its own time is up, and
  * its outcome takes effect some seconds later. Several processes may send the same command, so each is idempotent. A
  * command is refused if it comes early or would override a moderator's decision.
  */
 export function decideTimerCommand(board: Board, command: TimerCommand, at: Instant): Result<BoardEvent[]> {
-  // A Roman vote has the id of its timebox.
+  // A thumb vote has the same id as the timebox that it follows.
   const timeboxId = command.type === 'time-up' ? command.timeboxId : command.roundId
   const current = runningTopicsOf(board).find(({ timebox }) => timebox.id === timeboxId)
   if (!current) return refuse('timebox-gone')
@@ -124,7 +124,7 @@ export function finishTopics(board: Board, running: readonly RunningTopic[], at:
   }))
 }
 
-/** A timebox that begins now. */
+/** Creates a running timebox that starts at `at`. `number` is 1 for a topic's first timebox. */
 export function newTimebox(id: Id, number: number, seconds: number, at: Instant): Timebox {
   return { id, number, lengthMs: seconds * 1000, endsAt: at + seconds * 1000, leftMs: null }
 }

@@ -50,8 +50,9 @@ export function dropOwnTopic(
 }
 
 /**
- * Copies a topic of an earlier board. The participant who carries it over becomes the author of the copy. The copy is
- * anonymous only if the original was, and its own author carries it over. An anonymous original author stays unknown.
+ * The event that copies a topic from an earlier board to this one. The sender becomes the author of the copy. The copy
+ * is anonymous only if the sender carries over their own anonymous topic. The author of an anonymous original is never
+ * revealed.
  */
 export function decideCarryIn(
   board: Board,

@@ -6,7 +6,7 @@ import { boardSizeOf, checkBoardCapacity } from '#lib/board/rules/limits'
 import { ok, type Result } from '#lib/result'
 import type { SystemCommand } from './people.ts'
 
-/** Adds a topic imported from another tool, without an author. Its old votes become its `interest`. */
+/** Adds a topic imported from another tool, without an author. `interest` is the number of votes that it had there. */
 export function importTopic(
   board: Board,
   { id, title, details, interest }: Extract<SystemCommand, { type: 'import-topic' }>,

@@ -14,7 +14,7 @@ export function withLogEntry(board: Board, command: Logged, by: Id, events: Boar
   if (events.length === 0) return events
   const kind = kindOf(command, board, events.reduce(evolve, board))
   const act = { kind, by: by || null, target: targetOf(command) }
-  // People choose their tables after a split, so a split has no undo. Setting the count again reverses it.
+  // Splitting the room has no undo, since people choose tables afterwards. To reverse it, set the table count again.
   if (command.type === 'set-tables') return [{ type: 'acted', actId: command.id, ...act, undo: null, at }, ...events]
   // Closing the board finishes the topics at all tables, but is logged for the whole board.
   const [first] = events
@@ -23,7 +23,7 @@ export function withLogEntry(board: Board, command: Logged, by: Id, events: Boar
 }
 
 /**
- * Prepends a log entry with the data for undo. Undo does not reopen a Roman vote, since everyone has seen the result.
+ * Prepends a log entry with the data for undo. Undo does not reopen a thumb vote, since everyone has seen the result.
  * After the undo, the vote's outcome no longer takes effect automatically: the moderator decides.
  */
 export function withUndoableEntry(board: Board, act: LogEntryFields, events: BoardEvent[], at: Instant): BoardEvent[] {
@@ -37,8 +37,8 @@ export function withUndoableEntry(board: Board, act: LogEntryFields, events: Boa
 type LogEntryFields = { id: Id; kind: ActKind; by: Id | null; target: Id | null; table?: number }
 
 /**
- * Ends a deputy's role because a moderator is back, also on a closed board. Refused if there is another deputy by now.
- * This log entry cannot be undone, and does not prevent undoing earlier entries.
+ * Ends the acting moderator's role because a moderator is back, even on a closed board. Refused if the acting moderator
+ * has changed since. The log entry cannot be undone, and does not prevent undoing earlier entries.
  */
 export function decideModeratorBack(
   board: Board,

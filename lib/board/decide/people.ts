@@ -47,7 +47,7 @@ export const SYSTEM_COMMANDS = {
   ...{ forget: true, 'let-go': true, 'import-topic': true, 'set-privacy': true, 'clear-attendance': true },
 } as const satisfies Record<SystemCommand['type'], true>
 
-/** `welcome` has the facts that decide whether the person may join a restricted board. */
+/** Adds a participant to the board. `welcome` has the facts that decide whether they may join a restricted board. */
 type JoinCommand = {
   type: 'join'
   id: Id
@@ -55,15 +55,15 @@ type JoinCommand = {
   personId: Id | null
   name: string
   hidden?: boolean
-  /** The participant is not shown as having opened the board (see `Participant.listed`). */
+  /** Joining does not count as having opened the board, so `Participant.listed` stays false. */
   unlisted?: boolean
   welcome?: AdmissionFacts
 }
 export type AdmissionFacts = { moderator?: boolean; going?: boolean; checkedIn?: boolean; code?: 'right' | 'wrong' }
 
 /**
- * Adds a participant. A member who has joined before stays the same participant. A guest's id works only once: everyone
- * on the board can see it, so it does not prove who they are.
+ * Adds a participant. A member who has joined before keeps their participant. A guest can't join again with the same
+ * id: everyone on the board can see that id, so it does not prove who they are.
  */
 export function joinParticipant(
   board: Board,
@@ -89,7 +89,9 @@ export function joinParticipant(
   return ok(command.hidden ? [joined, { type: 'hidden', what: 'person', targetId: participantId, at }] : [joined])
 }
 
-/** Records that a participant attends the meeting. The caller has checked that it is in progress. Idempotent. */
+/**
+ * Records that a participant attends the meeting. The caller must check that the meeting is in progress. Idempotent.
+ */
 export function markAttended(board: Board, participantId: Id, at: Instant): BoardEvent[] {
   const known = board.participants.get(participantId)
   const isNew = known?.removedAt === null && !known.attended && board.stage !== 'closed'
@@ -127,8 +129,8 @@ export function checkAdmission(
 }
 
 /**
- * The guest participant that a signed-in person can take over, or undefined if that has already happened. A removed
- * guest is returned only if the person has not joined as a member; the member is then removed, too.
+ * The guest participant to merge into a signed-in person's account, or undefined if there is none. A guest whom a
+ * moderator removed is returned only if the person has not joined as a member; the removal then applies to the member.
  */
 export function claimableGuest(board: Board, guestId: Id | null, personId: Id): Participant | undefined {
   const guest = guestId === null ? undefined : board.participants.get(guestId)
@@ -157,18 +159,21 @@ export function claimGuest(
   return ok([{ type: 'guest-claimed', participantId: guestId, personId, name, at }, ...hideEvents])
 }
 
-/** How long all moderators must be disconnected before a member with a confirmed RSVP may become deputy, in ms. */
+/** How long all moderators must be offline before a member with a confirmed RSVP may become acting moderator, in ms. */
 export const AWAY_MS = 60_000
-/** After this time in ms, any participant may become deputy, even a guest, so that no board is stuck. */
+/**
+ * How long all moderators must be offline before anyone, even a guest, may become acting moderator, in ms. This keeps a
+ * board from getting stuck.
+ */
 export const LONG_AWAY_MS = 180_000
 
 /**
- * The facts that decide who may become deputy: a confirmed RSVP, and the time in ms since a moderator was last
- * connected (null before the meeting starts).
+ * The facts that decide who may become acting moderator. `going`: the participant has a confirmed RSVP. `awayMs`: the
+ * time since a moderator was last connected, or null before the meeting starts.
  */
 export type TakeOverFacts = { going: boolean; awayMs: number | null }
 
-/** Why this participant may not become deputy, or null. */
+/** Why this participant may not become acting moderator, or null. */
 export function checkTakeOver(
   { going, awayMs }: TakeOverFacts,
   { deputy, participants }: Board,
