@@ -13,7 +13,7 @@ type DiscussionEvent = Extract<
   }
 >
 
-/** Starts the discussion of a topic, and lowers the table's hands. */
+/** Starts the discussion of a topic at a table, and lowers all raised hands at that table. */
 export function startTopic(board: Board, event: Extract<BoardEvent, { type: 'topic-started' }>): Board {
   const { topicId, timebox, table = 1, at } = event
   const started = withTopic(board, topicId, { status: 'discussing', rank: null, table: event.table ?? null })
@@ -27,7 +27,7 @@ export function parkTopic(board: Board, topicId: Id, at: Instant): Board {
   return withTopic(left, topicId, { status: 'parked', rank: null })
 }
 
-/** Applies an event about a table's topic, its timebox or its Roman vote. */
+/** Applies an event about a table's current topic, its timebox or its thumb vote. */
 export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Board {
   const { at, table = 1 } = event
   const { current } = tableOf(board, table)
@@ -87,10 +87,12 @@ export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Boar
 
 const OPEN_ROUND = { closedAt: null, outcome: null, actsAt: null } as const
 
-/** At most this much time after a timebox ends counts as discussion, in ms, because a board may be left open. */
+/**
+ * The most time after a timebox's end that still counts as discussion, in ms. Capped because a board may be left open.
+ */
 const OVERTIME_MS = 30 * 60 * 1000
 
-/** Adds the running timebox's time to the topic, and closes the Roman vote. */
+/** Adds the timebox's elapsed time to the topic's total, and closes its thumb vote if there is one. */
 function endTimebox(board: Board, current: Current, at: Instant): Board {
   const { topicId, timebox, clockStartedAt, roundId } = current
   const round = roundId === null ? undefined : board.rounds.get(roundId)

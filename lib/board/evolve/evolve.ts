@@ -19,7 +19,7 @@ import {
   withVotes,
 } from './votes.ts'
 
-/** Applies one event, without validating it. `applyEvents` sets `version` and `lastAt`. */
+/** Returns the board after one event, without validating the event. Leaves `version` and `lastAt` to `applyEvents`. */
 export function evolve(board: Board, event: BoardEvent): Board {
   switch (event.type) {
     case 'acted':
@@ -221,8 +221,8 @@ const NEW_TOPIC = {
 } as const
 
 /**
- * Gives an anonymous topic its own nameless author, with the topic's id. One shared author for all topics of a deleted
- * person would link the anonymous topics to the named ones. So would shared timestamps, so the topic's are used.
+ * Replaces an anonymous topic's author with a nameless placeholder that has the topic's id and timestamp. If all topics
+ * of a deleted person shared one author or timestamp, the anonymous ones could be linked to the named ones.
  */
 function withoutAuthor(board: Board, { id, proposedAt }: Topic): Board {
   const nobody: Participant = {
@@ -249,7 +249,7 @@ const NEW_PARTICIPANT = {
   table: null,
 } as const
 
-/** When voting opens, resets who is done voting, and discards the moderator's order. */
+/** When voting opens, clears every participant's "done voting" mark and the moderator's manual topic order. */
 function resetWhenVotingOpens(board: Board, before: Board['phase']): Board {
   if (board.phase !== 'voting' || before === 'voting') return board
   const participants = mapValues(board.participants, (row) => (row.done ? { ...row, done: false } : row))
@@ -271,9 +271,10 @@ function withHidden(board: Board, what: Hideable, id: Id, hidden: boolean): Boar
 }
 
 /**
- * Moves the guest's topics, lines and actions to the member, and removes the guest. Each person has one ballot: the
- * member gets the guest's ballot only if they have joined and have none, and likewise the rating. The member takes the
- * guest's table. The result of a closed board is final, so if both have a ballot there, both ballots stay.
+ * Merges a guest who has signed in into the member's participant: moves their topics, notes, actions and table, and
+ * removes the guest. Each person has one ballot, so the member gets the guest's only if they are on the board and have
+ * none. They get the guest's rating only if they have none. On a closed board the result is final, so if both have a
+ * ballot, both stay.
  */
 function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board {
   const memberIsHere = board.participants.get(memberId)?.removedAt === null

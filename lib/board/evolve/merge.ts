@@ -4,8 +4,8 @@ import { type Ballot, type Board, type Id, type MergedVotes, votesSpent } from '
 import { paperVotesAvailable } from '#lib/board/rules/votes'
 
 /**
- * Merges a topic into another. Its votes move to the other topic as far as the rules allow, and the rest are given
- * back. `merged` records both, so that the topics can be separated.
+ * Merges a topic into another. Its votes move to the target topic as far as the voting rules allow, and the rest go
+ * back to the voters. `board.merged` records both amounts, so that the topics can be separated again.
  */
 export function mergeTopics(
   board: Board,
@@ -27,8 +27,9 @@ export function mergeTopics(
 }
 
 /**
- * Separates a merged topic and moves its votes back, as far as they are still on the target topic. With `whole`,
- * participants who are still on the board also regain the votes that the merge released, within their limit.
+ * Separates a merged topic and moves its votes back, as far as they are still on the target topic.
+ * @param whole - also restores the votes that the merge gave back to voters who are still on the board, up to their
+ * limit
  */
 export function unmergeTopic(board: Board, topicId: Id, whole: boolean): Board {
   const intoId = board.topics.get(topicId)?.mergedInto ?? ''
@@ -79,7 +80,7 @@ export function withBallot(ballots: Board['ballots'], participantId: Id, ballot:
 /** How many more votes this participant may have on a topic. */
 function votesAllowedOn({ settings, topics, ballots }: Board, participantId: Id, topicId: Id): number {
   const topic = topics.get(topicId)
-  // Anonymous topics are exempt, since releasing a vote for one would reveal its author.
+  // Authors may keep votes on their own anonymous topics, since a drop in the count would reveal the author.
   if (!settings.selfVotes && topic?.authorId === participantId && !topic.anonymous) return 0
   if (settings.stacking) return Number.POSITIVE_INFINITY
   return ballots.get(participantId)?.has(topicId) ? 0 : 1

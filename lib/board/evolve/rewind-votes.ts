@@ -8,8 +8,8 @@ import { RESET_ON_LEAVING, withoutRolesAndVotes } from './votes.ts'
 // by the normal rules for merging and removing.
 
 /**
- * Reverses the merges and separations of an undone action, so that votes cast since then move with their topics.
- * Returns the new board and the changes that still have to be reverted.
+ * Reverses the topic merges and separations of an undone action, so that votes cast since then move with their topics.
+ * Returns the new board, and the field changes that the caller still has to revert.
  */
 export function revertMerges(board: Board, undo: UndoData, unchanged: UndoData): { board: Board; places: UndoData } {
   let next = board
@@ -25,7 +25,8 @@ export function revertMerges(board: Board, undo: UndoData, unchanged: UndoData):
     const { path, from } = change
     const movedVotes = path[0] === 'merged' && from !== null ? merged.get(path[1] ?? '') : undefined
     if (!movedVotes) return change
-    // Participants who have not voted since get their recorded votes back. For the others, the new merge counts.
+    // Participants who have not voted since the action get their recorded votes back. The others keep the amounts from
+    // the merge that was just redone.
     const since = [...movedVotes].filter(([id]) => !back.has(id))
     const was = (from as [Id, MergedVotes][]).filter(([id]) => (touched.has(id) ? back.has(id) : !movedVotes.has(id)))
     return { ...change, from: [...since, ...was] }
@@ -54,8 +55,8 @@ export function cleanUpAfterUndo(board: Board, undo: UndoData): Board {
 
 /**
  * Makes ballots valid after an undo. Votes on merged topics move to the target topic. A restored topic does not regain
- * votes that were given back at its removal and spent elsewhere since.
- * @param spentBy - counts a participant's votes; for older logs, including those on discussed topics
+ * votes that were given back at its removal and have been spent elsewhere since.
+ * @param spentBy - counts a participant's used votes; for older log entries, it includes votes on discussed topics
  */
 export function enforceVoteLimits(board: Board, returned: readonly Id[], spentBy: typeof votesSpent): Board {
   let { ballots } = board

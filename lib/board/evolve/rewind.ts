@@ -12,13 +12,13 @@ const MAX_UNDOABLE = 20
 /** How many entries the moderator log keeps. */
 const MAX_LOG_ENTRIES = 300
 
-/** The maps whose rows are compared field by field. Names and texts are never undone. */
+/** The board's maps in which undo compares each row field by field. Names and texts are never undone. */
 const COMPARED_BY_FIELD = ['topics', 'lines', 'participants', 'rounds', 'otherTables'] as const
 const TEXT_FIELDS: ReadonlySet<string> = new Set(['title', 'details', 'text', 'name'])
-/** The maps whose entries are compared as a whole: a participant's ballot, or the votes of a merged topic. */
+/** The board's maps in which undo compares whole entries: a participant's ballot, or the votes of a merged topic. */
 const COMPARED_BY_ENTRY = ['ballots', 'merged'] as const
 type NotUndone = 'version' | 'lastAt' | 'acts' | 'tableCount'
-/** All other fields, each compared as a whole. */
+/** The board's fields that undo compares as single values. */
 const SCALARS = Object.keys({
   ...{ stage: true, phase: true, proposing: true, voting: true, sealed: true, settings: true, locked: true },
   ...{ closedAt: true, clock: true, lot: true, codeNumber: true, paperVoters: true, speakerId: true, deputy: true },
@@ -30,7 +30,9 @@ const SCALARS = Object.keys({
 
 type AnyFields = Record<string, unknown>
 
-/** The fields that differ between two states, with their old and new values. Leaves out texts and the log. */
+/**
+ * The fields that differ between two board states, with their old and new values. Omits texts and the moderator log.
+ */
 export function undoDataOf(before: Board, after: Board): UndoData {
   const places: { path: string[]; from: unknown; to: unknown }[] = []
   const record = (path: string[], from: unknown, to: unknown) => {
@@ -110,7 +112,7 @@ function valueAt(board: Board, [key = '', id, field]: readonly string[]): unknow
   return toJsonValue(row) ?? null
 }
 
-/** Restores the values from before an action. */
+/** Sets each field in `undo` back to the value that it had before the action. */
 function rewind(board: Board, undo: UndoData): Board {
   const next = { ...board } as unknown as Record<string, ReadonlyMap<Id, unknown>>
   for (const { path, from } of undo) {
@@ -157,8 +159,9 @@ export function appendLogEntry(board: Board, event: Extract<BoardEvent, { type: 
 }
 
 /**
- * The board as if the action had not happened; the log marks it as undone. Participants who have voted since keep their
- * votes. With `whole`, these votes follow the rules for merged topics and removed participants.
+ * The board as if a moderator's action had not happened, with its log entry marked as undone. Participants who have
+ * voted since keep their votes.
+ * @param whole - also moves those votes with merged or separated topics, and deletes those of removed participants
  */
 export function withActUndone(board: Board, actId: Id, whole: boolean, by: Id | null = null): Board {
   const act = board.acts.get(actId)
@@ -183,8 +186,8 @@ export function markUndone(board: Board, actId: Id, undoneBy: Id | null): Board 
 const INFORMATIONAL_KINDS: ReadonlySet<string> = new Set(['moderator-back', 'show-votes'])
 
 /**
- * The log entry that can be undone now. Entries are undone in reverse order, separately for each table. A take-over
- * cannot be undone once that deputy's role has ended.
+ * The moderator log entry that can be undone now. Entries are undone in reverse order, separately for each table.
+ * Becoming acting moderator (`take-over`) cannot be undone once that role has ended.
  * @param table - returns this table's own last entry, instead of the last one of the whole board
  */
 export function lastAct({ acts, deputy }: Pick<Board, 'acts' | 'deputy'>, table?: number): Act | undefined {

@@ -13,8 +13,8 @@ export function setTables(board: Board, tableCount: number): Board {
 }
 
 /**
- * Moves a participant to a table. They lose their raised hand, speaker role and thumb in an open vote, even after an
- * undo.
+ * Moves a participant to a table. If it is another table, they lose their raised hand, their speaker role and their
+ * thumb in an open vote. A later undo does not restore these.
  */
 export function seatParticipant(board: Board, id: Id, table: number | null): Board {
   const moves = tableNumberOf(board.participants.get(id)) !== tableNumberOf({ table })
@@ -30,7 +30,7 @@ export function withoutFloor(board: Board, id: Id): Board {
   return tableOf(board, table).speakerId === id ? withTable(board, table, { speakerId: null }) : board
 }
 
-/** Removes a participant's thumb from an open Roman vote. A closed one keeps its result. */
+/** Removes a participant's thumb from their table's thumb vote, unless that vote has closed. */
 export function withoutThumb(board: Board, id: Id): Board {
   const round = roundAt(board, tableNumberOf(board.participants.get(id)))
   if (round?.closedAt !== null || !round.thumbs.has(id)) return board

@@ -10,12 +10,12 @@ export type Ballots = Pick<Board, 'ballots' | 'merged'>
 /** The fields that are reset when a participant leaves or is removed. */
 export const RESET_ON_LEAVING = { handAt: null, moderates: false } as const
 
-/** Takes the speaker and deputy roles from a participant who leaves. */
+/** Takes the roles of speaker and acting moderator from a participant who leaves. */
 export function withoutRoles(board: Board, participantId: Id): Board {
   return { ...withoutFloor(board, participantId), deputy: board.deputy?.id === participantId ? null : board.deputy }
 }
 
-/** Removes a leaving participant's roles, their votes, and their thumb in an open Roman vote. */
+/** Removes a leaving participant's roles, their votes, and their thumb in an open thumb vote. */
 export function withoutRolesAndVotes(board: Board, participantId: Id): Board {
   const ballots = withoutEntry(board.ballots, participantId)
   return withoutThumb({ ...withoutRoles(board, participantId), ballots }, participantId)
@@ -32,9 +32,9 @@ export function transferVotes(now: Ballots, before: Ballots, guestId: Id, member
 }
 
 /**
- * Removes a participant's votes for their own topics, if the board forbids those: a guest and a member who turn out to
- * be one person may have voted for each other. Votes for anonymous topics stay, and all votes under the Chatham
- * House Rule, since the count would reveal the author.
+ * Removes a participant's votes for their own topics, if the board forbids self-votes. Such votes arise when a guest is
+ * merged with a member. Votes for anonymous topics stay, as do all votes under the Chatham House Rule, since a drop in
+ * the count would reveal the author.
  */
 export function withoutSelfVotes(board: Board, participantId: Id): Board['ballots'] {
   const ballot = board.ballots.get(participantId)
@@ -58,7 +58,9 @@ export function withVotes(board: Board, participantId: Id, topicId: Id, by: numb
   return { ...board, ballots: withBallot(board.ballots, participantId, ballot) }
 }
 
-/** Resets all votes. Each topic's count is added to its `interest`, and stays hidden there if the votes were hidden. */
+/**
+ * Resets all votes. Each topic's count is added to `interest`, its total of earlier votes. Hidden counts stay hidden.
+ */
 export function resetVotes(board: Board): Board {
   const hidden = votesAreHidden(board)
   const counts = new Map<Id, number>()
