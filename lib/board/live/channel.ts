@@ -11,12 +11,13 @@ type Patch = { from: number; about: ReadonlySet<Id>; bytes: Uint8Array }
 const ringSize = 256
 
 /**
- * The stream for one kind of view, shared by all its readers. The view is computed once per change, and each patch is
- * serialized once. The buffered patches have no gaps, and contain nothing that the view no longer shows.
+ * The stream of patches for one kind of viewer, such as moderators, shared by all those clients. The view is computed
+ * once per change, and each patch is serialized once. The buffered patches have no gaps, and contain nothing that the
+ * view no longer shows.
  */
 export class Channel {
   readonly kind: ViewKind
-  /** Whether the event is canceled. Fixed for the channel's life. */
+  /** Whether the event is canceled. When that changes, the channel is replaced. */
   readonly #cancelled: boolean
   #view: BoardView
   #ring: Patch[] = []
@@ -32,7 +33,7 @@ export class Channel {
     return this.#view.version
   }
 
-  /** Moves to a later state. Returns the patch as a frame, or null if the state is not later. */
+  /** Updates the view to a newer board. Returns the patch as a Server-Sent Event, or null if the board is not newer. */
   advance(board: Board): Uint8Array | null {
     if (board.version <= this.version) return null
     const next = view(board, this.kind, this.#cancelled)
@@ -62,7 +63,7 @@ export class Channel {
     return first < 0 ? null : this.#ring.slice(first).map((patch) => patch.bytes)
   }
 
-  /** The whole view as a frame, serialized once per version. */
+  /** The whole view as a Server-Sent Event, serialized once per version. */
   snapshot(): Uint8Array {
     this.#snapshot ??= resumableFrame(
       'snapshot',
@@ -74,7 +75,7 @@ export class Channel {
   }
 }
 
-/** The ids of what a patch adds or changes. */
+/** The ids of the list items (topics, notes, people and so on) that a patch adds or changes. */
 function changedIdsOf(patch: ViewPatch): ReadonlySet<Id> {
   return new Set(
     LISTS.flatMap((list) => [...(patch[list]?.put ?? []), ...(patch[list]?.edit ?? [])].map(({ id }) => id)),
@@ -82,7 +83,7 @@ function changedIdsOf(patch: ViewPatch): ReadonlySet<Id> {
 }
 
 const textFields = ['title', 'details', 'text', 'name']
-/** Fields that are not confidential: earlier patches may keep them after they disappear from the view. */
+/** Fields that are not confidential, so buffered patches may still contain them after the view has dropped them. */
 const harmlessFields = ['hand', 'moderates', 'placed']
 
 /** The ids of items that the later view hides or shows with less detail, for example without votes. */

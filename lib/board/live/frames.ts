@@ -5,7 +5,8 @@ import { formatStreamPosition } from '#lib/board/view/stream-position'
 import type { BoardView, Me } from '#lib/board/view/view'
 
 /**
- * Why a stream ends. Clients reconnect after a random delay, except after `gone`: then there is nothing left to read.
+ * Why the server ends a stream. Clients reconnect after a random delay, except after `gone`, which means that the board
+ * no longer exists or is now a draft.
  */
 export type ByeReason = 'restart' | 'signed-out' | 'removed' | 'changed' | 'gone'
 
@@ -27,16 +28,16 @@ export type Frames = {
   bye: { reason: ByeReason }
 }
 
-/** The interval of the heartbeat that every reader gets, in ms. */
+/** The interval of the heartbeat that every connected client gets, in ms. */
 export const heartbeatMs = 15_000
 
 /** The interval of the faster heartbeat (`pulse`) during a meeting, in ms. */
 export const pulseMs = 2_000
 
 /**
- * How long to batch further changes after a patch with this many changes, in ms. The delay grows with the number of
- * readers, since sending each vote to every voter would take n² frames. With few readers it grows with the load, up to
- * 50 ms.
+ * How long to collect further changes before sending the next patch, in ms. The delay grows with the number of clients,
+ * since sending each vote to every voter would take n² messages. With few clients, it grows with the number of
+ * `changes` in the last patch, up to 50 ms.
  */
 export function patchDelayMs(readers: number, changes: number): number {
   const least = Math.min(200, Math.max(10, readers / 10))
@@ -50,7 +51,7 @@ export function frame<N extends keyof Frames>(name: N, data: Frames[N]): Uint8Ar
   return encode(name, JSON.stringify(data), null)
 }
 
-/** Formats a frame with an id, from which a client can resume. */
+/** Formats a Server-Sent Event with an id, from which a client can resume after reconnecting. */
 export function resumableFrame<N extends 'snapshot' | 'patch'>(
   name: N,
   data: Frames[N],

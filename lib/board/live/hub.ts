@@ -13,7 +13,7 @@ import { identify } from './viewers.ts'
 
 const presenceMs = 10_000
 const sessionsMs = 60_000
-/** How long a room without readers is kept, in ms, so that clients can resume. */
+/** How long a board's `Room` stays in memory after its last stream has ended, in ms, so that clients can resume. */
 const idleRoomMs = 60_000
 
 /** Holds a `Room` for each board that is streamed by this process, and listens for changes by other processes. */
@@ -50,9 +50,9 @@ export class Hub {
     ]
   }
 
-  /** The room of a board, created if needed. It gets every change from now on. */
+  /** The `Room` that streams this board, created if needed. It receives every change to the board from now on. */
   room(boardId: Id): Room {
-    // A reader is about to enter, so the room must not be closed as idle.
+    // A client is about to connect, so the room must not be closed as idle.
     this.#idleSince.delete(boardId)
     const known = this.#rooms.get(boardId)
     if (known) return known
@@ -62,8 +62,9 @@ export class Hub {
   }
 
   /**
-   * Runs the callback that opens a stream. Until it returns, changes of sessions and roles can't reach the new reader,
-   * so `changedPeople` collects the ids of the people affected. A null in it means that anyone may be affected.
+   * Runs `work`, which opens a stream, and meanwhile collects the ids of people whose session or role changes. The new
+   * stream would miss those changes, since it is not registered yet. A null in the set means that anyone may be
+   * affected.
    */
   async trackChangesDuring<T>(work: (changedPeople: ReadonlySet<Id | null>) => Promise<T>): Promise<T> {
     const changedPeople = new Set<Id | null>()
@@ -83,7 +84,7 @@ export class Hub {
     this.#rooms.delete(boardId)
   }
 
-  /** Stops listeners and timers. Streams are ended by the code that opened them. */
+  /** Stops the hub's listeners and timers. It does not end the streams: the code that opened them does. */
   close(): void {
     for (const end of this.#ends) end()
     for (const room of this.#rooms.values()) room.close()
@@ -135,8 +136,8 @@ export class Hub {
   }
 
   /**
-   * Records who is connected to any board in one statement, and reads who else is. Also notices missed notifications,
-   * published notes, and meetings that have started.
+   * Saves who is connected to this process, for all boards in one statement, and reads who is connected to others. Also
+   * detects missed notifications, newly published notes, and meetings that have started.
    */
   async #keepPresence(): Promise<void> {
     const boardIds = [...this.#rooms].filter(([, room]) => room.readers.size > 0).map(([boardId]) => boardId)
@@ -158,7 +159,7 @@ export class Hub {
     }
   }
 
-  /** Reads the sessions of one person's readers again, or of all readers. Signing out ends the stream. */
+  /** Checks the sessions behind one person's streams again, or behind all streams if null. Ends signed-out ones. */
   #recheck(personId: Id | null): void {
     for (const changedPeople of this.#arrivals) changedPeople.add(personId)
     for (const [boardId, room] of this.#rooms)
@@ -182,7 +183,7 @@ export class Hub {
 
 const shared = globalThis as { __quorumHub?: Hub }
 
-/** The hub of this process. */
+/** Returns this process's single `Hub`, and creates it on first use. */
 export function hub(): Hub {
   shared.__quorumHub ??= new Hub()
   return shared.__quorumHub

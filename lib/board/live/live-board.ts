@@ -38,7 +38,7 @@ export class LiveBoard {
     return this.#stale || this.board === null || this.board.version < this.#wanted
   }
 
-  /** Records that there is a later version. Null: notifications may have been missed. */
+  /** Records that the database has this version. Null marks the cached board as stale, after missed notifications. */
   noteVersion(version: number | null): void {
     if (version === null) this.#stale = true
     else this.#wanted = Math.max(this.#wanted, version)
@@ -52,8 +52,8 @@ export class LiveBoard {
   }
 
   /**
-   * Reads the board if the known state may be outdated. Null if there is no such board. Rejects if the database is
-   * unreachable.
+   * Returns the board, after reloading it if the cached state may be outdated. Null if there is no such board. Rejects
+   * if the database is unreachable.
    * @param seen - the version that a client got from another process, whose notification may not have arrived yet
    */
   async ready(seen = 0): Promise<Board | null> {

@@ -9,7 +9,7 @@ import { ownUnnamedIds } from '#lib/board/view/unnamed'
 import { privateViewWithCode } from '#lib/board/write/admission'
 import { type ByeReason, frame } from './frames.ts'
 
-/** Where a stream's bytes go. `backlog` is how many bytes the reader has not received yet; `drop` discards them. */
+/** The output of a stream. `backlog` is how many bytes the client has not received yet; `drop` discards them. */
 export type Sink = { write(bytes: Uint8Array): void; backlog(): number; end(): void; drop(): void }
 
 /** The viewer of a board: a member by session, or a guest by cookie. */
@@ -23,7 +23,7 @@ const maxBacklogBytes = 64 * 1024
 
 /**
  * What a viewer may see and do. A guest is identified by their cookie until they sign in, then by the session.
- * @param over - as in `meetingHasEnded`
+ * @param over - the meeting has ended, even if its board is still open
  */
 export function accessOf(board: Board, viewer: Viewer, over: boolean): ViewerAccess {
   const { who, guest } = viewer
@@ -39,12 +39,12 @@ export function accessOf(board: Board, viewer: Viewer, over: boolean): ViewerAcc
   return { participant, moderator, kind }
 }
 
-/** Whether a viewer moderates: for the event, on this board, or as a deputy. */
+/** Whether a viewer moderates: as a moderator of the event, of this board only, or as acting moderator. */
 function moderates(board: Board, { who }: Viewer, participant: Participant | undefined): boolean {
   return who?.moderator === true || moderatesHere(board, participant)
 }
 
-/** Whether a reader moderates, but not as a deputy. */
+/** Whether a connected client is a moderator of the event or of this board. Acting moderators don't count. */
 export function isModerator({ access, viewer }: Pick<Reader, 'access' | 'viewer'>): boolean {
   return viewer.who?.moderator === true || access.participant?.moderates === true
 }
@@ -60,7 +60,7 @@ function memberIdsOf({ participants }: Board): ReadonlyMap<Id, Id> {
   return ids
 }
 
-/** An open stream of a board. */
+/** One client's open stream of a board. */
 export class Reader {
   viewer: Viewer
   access: ViewerAccess
@@ -75,7 +75,7 @@ export class Reader {
     this.#sink = sink
   }
 
-  /** Sends one of the opening frames, which do not count against the backlog limit. */
+  /** Sends one of the stream's initial messages, which do not count against the limit on unsent bytes. */
   begin(bytes: Uint8Array): void {
     this.#allowance += bytes.byteLength
     this.#sink.write(bytes)
@@ -91,7 +91,7 @@ export class Reader {
     return false
   }
 
-  /** Sends the reason and ends the stream. */
+  /** Tells the client why the stream ends, then ends it. */
   bye(reason: ByeReason): void {
     this.#sink.write(frame('bye', { reason }))
     this.#sink.end()
@@ -116,8 +116,8 @@ export class Reader {
           takeawayBy(board, id),
         ]
       : []
-    // Compares only the reader's own topics and the number of removed ones, so that a new topic does not recompute
-    // every reader's private view.
+    // Depends only on the client's own topics and the number of removed topics, so that a new topic does not recompute
+    // the private view of every client.
     const removed = removedCount(board.topics)
     const sources = [
       this.access.participant,

@@ -13,16 +13,19 @@ import { type ByeReason, type Frames, frame, patchDelayMs, pulseMs } from './fra
 import { LiveBoard } from './live-board.ts'
 import { accessOf, isModerator, Reader, type Sink, type Viewer } from './reader.ts'
 
-/** How long to wait after a NOTIFY before reading, in ms. This process's own commits arrive sooner and need no read. */
+/**
+ * How long to wait after a Postgres NOTIFY before reloading the board, in ms. This process's own commits arrive in
+ * memory within that time, and need no reload.
+ */
 const readDelayMs = 5
 const retryMs = 1_000
 const presenceMs = 1_000
-/** If this process stalls, all its readers miss the pulse. Their reconnects are spread to this many per second. */
+/** If this process stalls, all its clients miss the heartbeat. Their reconnects are spread to this many per second. */
 const reconnectsPerSecond = 200
 
 type Timer = 'flush' | 'read' | 'count'
 
-/** One board and its readers in this process. */
+/** Streams one board to the clients (`Reader`) that are connected to this process. */
 export class Room {
   readonly live: LiveBoard
   readonly readers = new Map<Reader, { depart: () => void }>()
@@ -33,7 +36,9 @@ export class Room {
   #flushedVersion = 0
   #pulsing = false
   #wasOver = false
-  /** The state sent in the last flush. Null if a reader's access or private view may be based on another state. */
+  /**
+   * The board as last sent to clients. Null if the next flush must recompute every client's access and private view.
+   */
   #lastSent: Board | null = null
   #clearTimers: () => void = () => undefined
   #present = 0
@@ -51,19 +56,19 @@ export class Room {
   }
 
   /**
-   * Adds a reader. Sends the changes since `position` or the whole view, and then every further change. The board must
-   * have been read before.
+   * Adds a client. Sends it the changes since `position` or the whole view, and then every further change. The caller
+   * must first load the board with `live.ready()`.
    */
   enter(viewer: Viewer, sink: Sink, position: StreamPosition | null): Reader {
     const { board } = this.live
     if (!board) throw new Error('The board must be read before a reader can enter.')
     const reader = new Reader(viewer, accessOf(board, viewer, this.#hasEnded()), sink)
     const sentVersion = this.#channels.get(reader.access.kind)?.version ?? board.version
-    // A client must not get an older state than it saw at another process, so pending changes are sent now.
+    // A client must not get an older state than another process has sent it, so pending changes are sent now.
     if (position && position.version > sentVersion && this.#timers.has('flush')) this.#flush()
     const channel = this.#channel(reader.access.kind, board)
     reader.begin(frame('beat', { now: serverNow() }))
-    // A position does not include the event's status, so the whole view is sent while the event is canceled.
+    // A stream position doesn't say whether the event was canceled, so a canceled event always gets a full snapshot.
     const resumes = position?.kind === channel.kind && this.live.status !== 'cancelled'
     const missed = resumes ? channel.since(position.version) : null
     for (const bytes of missed ?? [channel.snapshot()]) reader.begin(bytes)
@@ -84,8 +89,8 @@ export class Room {
   }
 
   /**
-   * Whether a viewer may read this board: drafts are for organizers. The status is read again before refusing, since
-   * the notification of a publication may still be on its way.
+   * Whether a viewer may read this board: only organizers may read a draft's. Reloads the event's status before
+   * refusing, since the notification that it was published may not have arrived yet.
    */
   async mayRead(organizer: boolean): Promise<boolean> {
     if (organizer || this.live.status !== 'draft') return true
@@ -109,8 +114,8 @@ export class Room {
   }
 
   /**
-   * Records that there is a later version; null means that notifications may have been missed. Without readers, the
-   * board is read when the next one enters.
+   * Records that the database has this version, and schedules a reload; null means that notifications may have been
+   * missed. If no client is connected, the reload waits until one connects.
    */
   noteVersion(version: number | null): void {
     this.live.noteVersion(version)
@@ -130,8 +135,8 @@ export class Room {
   }
 
   /**
-   * Records how long no moderator has been connected to any process, in ms; null before the meeting. Moderators in this
-   * room count as connected.
+   * Updates the notice that no moderator is connected. `awayMs` is the time since one was connected to any process, or
+   * null before the meeting. A moderator with a stream in this room always counts as connected.
    */
   noteModeratorAway(awayMs: number | null): void {
     const away = awayMs !== null && awayMs >= AWAY_MS && !this.readers.keys().some(isModerator)
@@ -157,8 +162,8 @@ export class Room {
   }
 
   /**
-   * Sends a pulse during a meeting, so that clients soon notice a stalled stream. The last pulse says that none
-   * follows.
+   * Sends the fast heartbeat during a meeting, so that clients soon notice a stalled stream. After the meeting, one
+   * last heartbeat tells them not to expect more.
    */
   pulse(): void {
     const isMeeting = this.#isMeeting()
@@ -180,7 +185,7 @@ export class Room {
     this.#presence.forget(this.live.boardId)
   }
 
-  /** Whether the meeting has ended. True while the event is unknown, since that gives the stricter access. */
+  /** Whether the meeting has ended. True until the event is loaded, since that gives viewers less access. */
   #hasEnded(): boolean {
     return this.live.meeting === null || meetingHasEnded(this.live.meeting, serverNow())
   }
@@ -203,7 +208,7 @@ export class Room {
     return frame('pulse', { nextMs: continues ? pulseMs : null, spreadMs })
   }
 
-  /** If this reader is a moderator, ends the deputy's role and clears the notice that no moderator is connected. */
+  /** If this client is a moderator, ends the acting moderator's role and clears the "no moderator" notice. */
   #welcomeBack(reader: Reader, board: Board): void {
     if (!isModerator(reader)) return
     this.noteModeratorAway(0)
@@ -263,8 +268,8 @@ export class Room {
   }
 
   /**
-   * Schedules a flush. The first change goes out right after its sender's answer; later ones are batched
-   * (`patchDelayMs`).
+   * Schedules sending the board's changes to clients. The first change goes out right after the response to its sender;
+   * later ones are batched (`patchDelayMs`).
    */
   #flushSoon(): void {
     this.#after('flush', Math.max(0, this.#nextFlushAt - performance.now()), () => this.#flush())
@@ -292,7 +297,7 @@ export class Room {
     if (!voters) this.recount()
     const delayMs = patchDelayMs(this.readers.size, board.version - this.#flushedVersion)
     this.#flushedVersion = board.version
-    // However many readers there are, sending takes at most half of the time.
+    // Waits at least as long as this flush took, so that sending uses at most half of the process's time.
     this.#nextFlushAt = began + Math.max(delayMs, 2 * (performance.now() - began))
   }
 
@@ -313,7 +318,9 @@ export class Room {
     else this.#welcomeBack(reader, board)
   }
 
-  /** The channel for a kind of view. Brings it up to date, unless it has readers and the next flush will do so. */
+  /**
+   * The channel for a kind of view. Updates it to `board`, unless it has clients and a scheduled flush will do that.
+   */
   #channel(kind: ViewKind, board: Board): Channel {
     const channel = this.#channels.get(kind) ?? new Channel(kind, board, this.live.status === 'cancelled')
     this.#channels.set(kind, channel)

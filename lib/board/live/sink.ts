@@ -7,8 +7,9 @@ export const highWaterMark = 16 * 1024
 type Controller = ReadableStreamDefaultController<Uint8Array>
 
 /**
- * Writes frames, first through the stream, then directly to the connection once everything before has been sent. A
- * frame through the stream costs several promises per reader, which adds up with a thousand readers.
+ * Creates the output of a board's stream. It writes through the ReadableStream at first, and directly to the connection
+ * once all earlier bytes are sent. Each write through the stream costs several promises, which adds up with a thousand
+ * clients.
  */
 export function sinkOf(
   controller: Controller,

@@ -3,8 +3,8 @@ import { fail, ok, type Result } from '#lib/result'
 import type { Viewer } from './reader.ts'
 
 /**
- * The limits on open streams: per person, per IP address for unknown viewers, and for all guests of an address. A whole
- * café may share one address, and one person can join under many guest names.
+ * The most open streams per person, per IP address for unidentified viewers, and per IP address for all its guests.
+ * Address limits are high, since a whole café may share one. Guests need one, since a person can join under many names.
  */
 const maxStreams = { person: 20, address: 1_500, guests: 3_000 }
 

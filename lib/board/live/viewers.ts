@@ -69,9 +69,9 @@ export function batchIdentityLookups(read: Read): Identify {
   }
 }
 
-// One per process, because bundles do not share modules.
+// Stored on globalThis to get one per process, because each Next.js bundle has its own copy of this module.
 const shared = globalThis as { __quorumIdentify?: Identify }
 shared.__quorumIdentify ??= batchIdentityLookups((boardId, sessionIds) => readIdentities(db(), boardId, sessionIds))
 
-/** The member behind a session, with their role on this board, or null if the session has ended. */
+/** Looks up a session's member and their role on this board. Resolves to null if the session has ended. */
 export const identify: Identify = shared.__quorumIdentify
