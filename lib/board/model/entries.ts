@@ -1,6 +1,6 @@
 type Id = string
 
-/** Compares two maps by reference: the entries to write, and the keys to delete. */
+/** Compares two maps, with values compared by reference. Returns the new or changed entries, and the removed keys. */
 export function diffMaps<V>(before: ReadonlyMap<Id, V>, after: ReadonlyMap<Id, V>): { put: [Id, V][]; gone: Id[] } {
   const [put, gone]: [[Id, V][], Id[]] = [[], []]
   if (before === after) return { put, gone }
@@ -10,7 +10,7 @@ export function diffMaps<V>(before: ReadonlyMap<Id, V>, after: ReadonlyMap<Id, V
   return { put, gone }
 }
 
-/** Adds an entry, or replaces it in its place. */
+/** Returns a copy of the map with this entry added, or replaced at its current position. */
 export function withEntry<V>(map: ReadonlyMap<Id, V>, id: Id, value: V): ReadonlyMap<Id, V> {
   return new Map(map).set(id, value)
 }

@@ -38,7 +38,7 @@ type PlainEvent =
   | { type: 'topic-moved'; topicId: Id; beforeId: Id | null }
   /** `paperReleased`: the paper votes that exceed the limit of the target topic. */
   | { type: 'topics-merged'; topicId: Id; intoId: Id; paperReleased?: number }
-  /** `whole`: released votes are given back, too. Missing in older logs. */
+  /** `whole`: also restores the votes that the merge gave back to the voters. Missing in older logs. */
   | { type: 'topic-unmerged'; topicId: Id; whole?: true }
   | { type: 'voted'; topicId: Id; participantId: Id }
   | { type: 'unvoted'; topicId: Id; participantId: Id }
@@ -63,7 +63,7 @@ type PlainEvent =
   | { type: 'hidden'; what: Hideable; targetId: Id }
   | { type: 'restored'; what: Hideable; targetId: Id }
 
-/** The events of one table. A missing `table` means table 1. */
+/** The board events that concern one table of a split room. A missing `table` means table 1. */
 type TableEvent = { table?: number } & (
   | { type: 'topic-started'; topicId: Id; timebox: Timebox }
   | { type: 'timebox-paused'; leftMs: number }
@@ -102,7 +102,7 @@ type ModeratorLogEvent =
   | { type: 'acted'; actId: Id; kind: string; by: Id | null; target: Id | null; table?: number; undo: UndoData | null }
   | { type: 'undone'; actId: Id; by?: Id | null; endsAt?: Instant; whole?: true }
 
-/** What happened on a board, including the names and texts. `at` never decreases. */
+/** One change to a board, including names and texts. Its time `at` is never before the previous event's. */
 export type BoardEvent = (PlainEvent | ModeratorLogEvent) & { at: Instant }
 
 type TextField = 'name' | 'title' | 'details' | 'text'

@@ -7,14 +7,14 @@ import { findTopic } from './state.ts'
  */
 export type Votes = { all: number; guests: number; voters: Id[] }
 
-/** Counts the votes on each topic. Call it only where votes may be seen. */
+/** Counts the votes on each topic, even if they are hidden. The caller must check that the viewer may see them. */
 export function countVotes(board: Pick<Board, 'ballots' | 'participants' | 'topics'>): ReadonlyMap<Id, Votes> {
   const counts = new Map<Id, Votes>()
   for (const { id, paperVotes } of board.topics.values())
     if (paperVotes > 0) counts.set(id, { all: paperVotes, guests: 0, voters: [] })
   for (const { id: voter, personId, removedAt } of board.participants.values()) {
-    // Deleted members have no `personId` either, but they are marked as removed. So are guests who signed in after the
-    // board closed.
+    // Deleted members have no `personId` either, so `removedAt` tells them from guests. It also excludes guests who
+    // signed in after the board closed.
     const isGuest = personId === null && removedAt === null
     for (const [topicId, votes] of board.ballots.get(voter) ?? []) {
       const count = counts.get(topicId) ?? { all: 0, guests: 0, voters: [] }
@@ -30,7 +30,8 @@ export function countVotes(board: Pick<Board, 'ballots' | 'participants' | 'topi
 /**
  * Sorts topics as they are shown: open ones, parked ones, then discussed ones in the order of discussion.
  * Open topics follow the moderator's order, then votes, if the discussion has begun and votes may be seen. Ties go to
- * authors who have not had a topic discussed, then by a random draw. Without votes, the order of proposal counts.
+ * authors who have not had a topic discussed, then by a random draw. Without votes, topics stay in the order in which
+ * they were proposed.
  */
 export function sortTopics(
   topics: readonly Topic[],
@@ -112,7 +113,7 @@ export function introducerOf(
   return offers.find((id) => id !== null && participants.get(id)?.removedAt === null) ?? null
 }
 
-/** The position for a new last row. */
+/** The `position` for a row that is appended: the highest one plus 1. */
 export function nextPosition(rows: ReadonlyMap<Id, { position: number }>): number {
   let last = 0
   for (const { position } of rows.values()) if (position > last) last = position

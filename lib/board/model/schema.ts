@@ -17,7 +17,7 @@ const oneLine = (name: string) =>
 const lineText = oneLine('The note')
 const lineKind = z.enum(['note', 'takeaway', 'decision', 'action', 'link'], 'Choose a kind of note.')
 
-/** Whether a line of kind `link` has a web address. */
+/** False if a note of kind `link` contains no URL. */
 function linkIsAddress(line: { kind: string; text: string }): boolean {
   return line.kind !== 'link' || findUrls(line.text).length > 0
 }
@@ -28,7 +28,7 @@ function onlyActionsAreAssigned(line: { kind: string; ownerId?: string | null; d
 const NOT_AN_ACTION = { path: ['kind'], error: 'Only actions can have an owner and a due date.' }
 const NOT_AN_ADDRESS = { path: ['text'], error: missingUrlMessage }
 
-/** When an action is due. */
+/** An action's due date, as YYYY-MM-DD. */
 export const dueDate = z.iso.date('Write the date like 2026-11-30.')
 
 /** The name of a participant. */
@@ -89,7 +89,10 @@ const oneToTwelve = (error: string) => z.int(error).min(1, error).max(MAX_TABLES
 const table = oneToTwelve(`Choose a table from 1 to ${MAX_TABLES}.`)
 const hideable = { id, targetId: id, what: z.enum(['topic', 'line', 'person'], 'Choose what to hide.') }
 
-/** Every command that a participant can send. `id` is made by the client (rule 2). Unknown keys are refused. */
+/**
+ * Every command that a participant can send. Unknown keys are refused. The client generates `id`, so that the server
+ * can recognize a retry (rule 2).
+ */
 export const boardCommand = z.discriminatedUnion(
   'type',
   [

@@ -9,20 +9,20 @@ export type Stage = 'before' | 'running' | 'closed'
 export type Phase = 'collecting' | 'voting' | 'discussing' | 'closed'
 export type TopicStatus = 'open' | 'discussing' | 'discussed' | 'parked' | 'merged' | 'removed'
 export type ThumbValue = 'up' | 'sideways' | 'down'
-/** The result of a Roman vote. `undecided` leaves the decision to the moderator. */
+/** The result of a thumb vote. `undecided` leaves the decision to the moderator. */
 export type Outcome = 'continue' | 'move-on' | 'undecided'
 export type LineKind = 'note' | 'takeaway' | 'decision' | 'action' | 'link'
 
-/** A new board copies the site's defaults. */
+/** A board's settings. A new board starts with a copy of the site's defaults. */
 export type Settings = BoardDefaults
 
 /** The time for the current topic: `endsAt` is set while it runs, `leftMs` while it is paused. */
 export type Timebox = { id: Id; number: number; lengthMs: number; endsAt: Instant | null; leftMs: number | null }
 
-/** The topic that is being discussed. `clockStartedAt` is null while paused; `roundId` is set once time is up. */
+/** The topic under discussion. `clockStartedAt` is null while paused; `roundId` is its thumb vote, once time is up. */
 export type Current = { topicId: Id; timebox: Timebox; clockStartedAt: Instant | null; roundId: Id | null }
 
-/** What happens at one table: its topic, and who has the floor. */
+/** The state of one table of people: its current topic and its current speaker. */
 export type TableState = { current: Current | null; speakerId: Id | null }
 
 /** The most tables that a board can be split into. */
@@ -52,45 +52,45 @@ export type Topic = {
   title: string
   details: string
   proposedAt: Instant
-  /** Time spent on it so far, without pauses. The running timebox is added when it ends. */
+  /** The time spent discussing the topic, without pauses. The running timebox is added when it ends. */
   spentMs: number
-  /** How often it got another timebox. */
+  /** How often the topic got another timebox. */
   continued: number
   discussedOrder: number | null
   discussedAt: Instant | null
-  /** A moderator has hidden its title and details. */
+  /** A moderator has hidden the topic's title and details. */
   hidden: boolean
-  /** Its author left and deleted their texts. The title is a placeholder. */
+  /** The author left the community and deleted their texts. The title is a placeholder. */
   takenBack: boolean
-  /** The topic that it is merged into. */
+  /** The topic that this one is merged into. */
   mergedInto: Id | null
-  /** Its place in the moderator's order; null if votes decide. */
+  /** The topic's place in the moderator's manual order; null if votes decide. */
   rank: number | null
   /** The votes that the topic had before the votes were reset. */
   interest: number
   /** The part of `interest` that comes from hidden votes; secret until voting has ended. */
   sealedInterest?: number
-  /** Votes that a moderator entered. On a merged topic: those that now count for the target topic. */
+  /** Votes that a moderator entered for people without a device. On a merged topic: those moved to the target topic. */
   paperVotes: number
   /** On a merged topic: the paper votes that exceeded the limit of the target topic. */
   paperReleased: number
-  /** Not carried over to the next meeting. */
+  /** The topic is not carried over to the next meeting. */
   dropped: boolean
-  /** The participant who offered to introduce it. */
+  /** The participant who offered to introduce the topic. */
   introducerId: Id | null
   carried: Carried | null
-  /** The table at which it was last started. Null if the board wasn't split then. */
+  /** The table at which the topic's discussion last started. Null if the room wasn't split into tables then. */
   table: number | null
 }
 
-/** A Roman vote. Its id is that of the timebox. */
+/** A thumb vote on more time for a topic. It has the same id as the timebox that it follows. */
 export type Round = {
   id: Id
   topicId: Id
   openedAt: Instant
-  /** Null if it stays open until the moderator decides. */
+  /** When the vote closes. Null if it stays open until the moderator decides. */
   endsAt: Instant | null
-  /** How many participants were present when it opened; the quorum depends on it. */
+  /** How many participants were present when the vote opened; the quorum depends on this number. */
   headCount: number
   closedAt: Instant | null
   outcome: Outcome | null
@@ -110,7 +110,7 @@ export type Line = {
   hidden: boolean
   /** Removed by a moderator, who can restore it. Lines removed by their author are deleted. */
   removed: boolean
-  /** For actions: the participant who does it, and the due date as YYYY-MM-DD. */
+  /** Only for actions: `ownerId` is the assignee, and `due` is the due date as YYYY-MM-DD. */
   ownerId: Id | null
   due: string | null
 }
@@ -127,16 +127,16 @@ export type Participant = {
   removedAt: Instant | null
   /** A moderator has hidden the name. */
   hidden: boolean
-  /** Made a moderator on this board. */
+  /** The participant was made a moderator of this board only. */
   moderates: boolean
-  /** Joined or acted during the meeting. See `tookPart`. */
+  /** The participant joined or used the board during the meeting. See `tookPart`. */
   attended: boolean
   /**
-   * Has opened the board. The Chatham House Rule hides all others, since being listed would reveal that they proposed a
-   * topic.
+   * The participant has opened the board. Under the Chatham House Rule the list of people omits those who have not,
+   * since they can only have joined by proposing a topic, and listing them would reveal that.
    */
   listed: boolean
-  /** Has said that they are done voting. */
+  /** The participant has said that they are done voting. */
   done: boolean
   /** When they raised their hand; null if it is down. */
   handAt: Instant | null
@@ -144,29 +144,29 @@ export type Participant = {
   spoke: number
   /** Their rating of the meeting, from 1 to 5. */
   rating: number | null
-  /** The table that they chose. Without one, they count at table 1. */
+  /** The table that the participant chose. Null counts as table 1. */
   table: number | null
 }
 
 /** One participant's votes by topic. Entries are never 0. */
 export type Ballot = ReadonlyMap<Id, number>
-/** One participant's votes on a merged topic: `moved` count for the target topic, `released` were given back. */
+/** One participant's votes on a merged topic: `moved` went to the target topic, `released` back to the participant. */
 export type MergedVotes = { moved: number; released: number }
 
-/** A participant who moderates because no moderator is connected, and since when. */
+/** The acting moderator, who stands in while no moderator is connected: their participant id, and since when. */
 export type Deputy = { id: Id; at: Instant }
 
 /** The status of the board's event. */
 export type EventStatus = 'draft' | 'published' | 'cancelled'
 
-/** The board's event, as pages show it. Instants are ISO strings. */
+/** The board's event, as pages show it. `startsAt` and `endsAt` are ISO strings. */
 export type Meeting = {
   title: string
   startsAt: string
   endsAt: string
   hasTime: boolean
   timeZone: string
-  /** Its notes are published. */
+  /** The meeting's notes are published. */
   hasNotes?: boolean
 }
 
@@ -184,16 +184,16 @@ export type Hideable = 'topic' | 'line' | 'person'
  */
 export type Act = {
   id: Id
-  /** Counts from 1. */
+  /** The entry's place in the log, starting at 1. */
   position: number
   kind: string
   by: Id | null
   at: Instant
   target: Id | null
-  /** The table that it affected; null if it affected the whole board. */
+  /** The table of people that the action affected; null if it affected the whole board. */
   table: number | null
   undone: boolean
-  /** The participant who undid it; null if unknown. */
+  /** The participant who undid the action; null if unknown. */
   undoneBy: Id | null
   undo: UndoData | null
 }
@@ -214,24 +214,24 @@ export type Board = {
   /** Vote counts stay hidden until voting ends. Set by a hidden vote, or by the meeting's start during early voting. */
   sealed: boolean
   settings: Settings
-  /** Closed to new participants. */
+  /** The board is closed to new participants. */
   locked: boolean
   lastAt: Instant
   closedAt: Instant | null
   clock: PhaseClock | null
   /** The random seed that breaks ties between topics. */
   lot: number
-  /** The admission code is derived from this number. */
+  /** The secret code for joining is derived from this number, so raising it gives a new code. */
   codeNumber: number
   /** How many people without a device the moderator enters votes for. */
   paperVoters: number
   deputy: Deputy | null
-  /** 1 unless the room is split. */
+  /** How many tables the room is split into; 1 if it is not split. */
   tableCount: number
-  /** `current` and `speakerId` are those of table 1. `tableOf` reads any table. */
+  /** `current` and `speakerId` belong to table 1. Use `tableOf` to read them for any table. */
   current: Current | null
   speakerId: Id | null
-  /** The tables from 2 on, by their number. */
+  /** The state of table 2 and higher, by table number. */
   otherTables: ReadonlyMap<Id, TableState>
   topics: ReadonlyMap<Id, Topic>
   /** The ballots by participant id. Votes on removed topics remain, but do not count. */
@@ -276,7 +276,7 @@ export function newBoard(settings: Settings, createdAt: Instant): Board {
 }
 
 /**
- * The stage of a phase, and whether it allows proposing and voting. Collecting keeps the current stage, and allows
+ * The `stage`, `proposing` and `voting` fields for a phase. The collecting phase keeps the current stage, and allows
  * voting only before the meeting.
  */
 export function flagsOfPhase(
@@ -327,8 +327,8 @@ export function authorsAreHidden({ phase, settings }: Pick<Board, 'phase' | 'set
 }
 
 /**
- * The votes that count against a participant's limit. Those on a discussed topic remain as its result, but are free
- * again for the next vote.
+ * How many of a participant's votes count against their limit. Votes on a discussed topic stay in its count, but no
+ * longer count against the limit.
  */
 export function votesSpent(board: Pick<Board, 'ballots' | 'topics'>, participantId: Id): number {
   let spent = 0
@@ -339,7 +339,7 @@ export function votesSpent(board: Pick<Board, 'ballots' | 'topics'>, participant
   return spent
 }
 
-/** The length in seconds of a topic's timebox with this number, from 1. The last length in `ladder` repeats. */
+/** The length in seconds of a topic's nth timebox, counted from 1. `ladder` lists the lengths; its last one repeats. */
 export function timeboxSeconds(ladder: readonly number[], number: number): number {
   return ladder[Math.min(number, ladder.length) - 1] ?? 300
 }
@@ -356,10 +356,10 @@ export function findLine(board: Pick<Board, 'topics' | 'lines'>, lineId: Id): Li
   return line && !line.removed && (line.topicId === null || findTopic(board, line.topicId)) ? line : undefined
 }
 
-// Cached per board state, since it is looked up for every connected client.
+// Each author's takeaway, cached per board state, since it is looked up for every connected client.
 const takeawayCache = new WeakMap<Board['lines'], ReadonlyMap<Id, Line>>()
 
-/** A participant's takeaway of the closing round. The later one, if they also added one as a guest. */
+/** A participant's takeaway in the closing round. If they also added one as a guest, returns the later of the two. */
 export function takeawayBy({ lines }: Pick<Board, 'lines'>, participantId: Id): Line | undefined {
   let byAuthor = takeawayCache.get(lines)
   if (!byAuthor) {

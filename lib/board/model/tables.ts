@@ -11,7 +11,7 @@ export function tableOf(board: Tables, table: number): TableState {
   return board.otherTables.get(String(table)) ?? board
 }
 
-/** Changes one table. */
+/** Returns the board with a new current topic or speaker at one table. */
 export function withTable(board: Board, table: number, change: Partial<TableState>): Board {
   if (table === 1) return { ...board, ...change }
   return { ...board, otherTables: withFields(board.otherTables, String(table), change) }
@@ -38,12 +38,12 @@ export function runningTopicsOf(board: Tables): RunningTopic[] {
   })
 }
 
-/** The Roman vote on the current timebox of a table. */
+/** The thumb vote on a table's current timebox, or undefined if none has opened. */
 export function roundAt(board: Tables & Pick<Board, 'rounds'>, table: number): Round | undefined {
   return board.rounds.get(tableOf(board, table).current?.roundId ?? '')
 }
 
-/** The `table` field for an event. Empty unless the room is split, so that those events keep their old format. */
+/** The `table` field for a board event. Omitted if the room is not split, which keeps the format of older logs. */
 export function tableFieldOf({ tableCount }: Pick<Board, 'tableCount'>, table: number): { table?: number } {
   return tableCount > 1 ? { table } : {}
 }
