@@ -14,7 +14,7 @@ export function isLeftover({ status }: { status: TopicStatus }): boolean {
   return status === 'open' || status === 'parked'
 }
 
-/** How many topics remained when the board closed, by whether they are carried over or dropped. */
+/** Counts the undiscussed topics: those that are carried over to the next meeting, and those that are dropped. */
 export function countLeftovers(topics: readonly { status: TopicStatus; dropped?: boolean }[]): Situation['leftovers'] {
   const stayed = { carried: 0, dropped: 0 }
   for (const topic of topics) if (isLeftover(topic)) stayed[topic.dropped ? 'dropped' : 'carried'] += 1

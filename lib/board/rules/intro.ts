@@ -9,7 +9,7 @@ export function checkOfferIntro(situation: Situation, topicId: Id): RefusalCode 
   const closed = checkTopicOpen(situation, topicId)
   if (closed) return closed
   const topic = situation.topic(topicId)
-  // Only its author can read a secret topic, so an offer to introduce it would reveal the author.
+  // Until voting starts, no participant but the author can read this topic, so an offer would reveal the author.
   if (topic?.secret) return 'not-readable-yet'
   return topic?.introducerId ? 'introduced-already' : checkNotHidden(topic)
 }

@@ -9,13 +9,15 @@ export type BoardSize = Amount & { text: number }
 /** The limits for a whole board, so that it stays readable and fast. */
 export const BOARD_LIMITS: Amount = { topics: 1_000, lines: 5_000 }
 
-/** The limit is needed because every board page lists all participants. */
+/** The most guests on one board. Limited because every board page lists all participants. */
 const MAX_GUESTS = 2_000
 
-/** Guests cannot add to a board of this size, so a flood of fake guests still leaves room for members. */
+/**
+ * Guests cannot add topics or notes to a board of this size, so a flood of fake guests still leaves room for members.
+ */
 const BOARD_LIMITS_FOR_GUESTS: BoardSize = { topics: 500, lines: 2_500, text: 200_000 }
 
-/** The limits for one member. Withdrawn topics count, removed lines do not. */
+/** The most topics and notes that one member may add. Withdrawn topics count, removed notes do not. */
 const MEMBER_LIMITS: Amount = { topics: 30, lines: 300 }
 const GUEST_LIMITS: Amount = { topics: 10, lines: 100 }
 const MODERATOR_LIMITS: Amount = { topics: 300, lines: 1_200 }
@@ -97,7 +99,7 @@ export function removedCount(topics: Board['topics']): number {
 
 type Rows = ReadonlyMap<Id, { authorId: Id }>
 
-// Cached per board state, since it is looked up for every connected client.
+// The number of rows per author, cached per board state, since it is looked up for every connected client.
 const counted = new WeakMap<Rows, ReadonlyMap<Id, number>>()
 
 function countOf(rows: Rows, authorId: Id): number {

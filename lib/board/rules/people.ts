@@ -46,8 +46,8 @@ export function checkEndModerator(situation: Situation, id: Id): RefusalCode | n
 }
 
 /**
- * Why a hand may not be raised or lowered, or null. Participants control their own hand. Those who control the table
- * may also do it for others, such as people without a device.
+ * Why a hand may not be raised or lowered, or null. Participants control their own hand. Moderators, and in a split
+ * room the people at the table, may also raise or lower the hands of others, such as people without a device.
  */
 export function checkHand(
   situation: Situation,

@@ -3,7 +3,7 @@ import type { Privacy, Settings, Stage } from '#lib/board/model/state'
 /** The views of a board. An onlooker has joined but has not taken part, and gets the participants' view without notes. */
 export type ViewKind = 'public' | 'onlooker' | 'participant' | 'moderator'
 
-/** What is known of someone at a meeting: their check-in, and their participant on its board. */
+/** A person's attendance at a meeting: whether they were checked in, and their participant on its board, if any. */
 export type Attendee = { checkedIn: boolean; participant: { removedAt: number | null; attended: boolean } | null }
 
 /**
@@ -21,7 +21,7 @@ export function isPrivate({ notesHidden, chathamHouse }: Privacy): boolean {
 /** Whether new settings let more people read a private meeting's notes or names. */
 export function isLessPrivate(before: Settings, after: Settings): boolean {
   if ((before.chathamHouse && !after.chathamHouse) || (before.notesHidden && !after.notesHidden)) return true
-  // These are the only changes of `admission` that can't let more people join.
+  // True if `admission` is unchanged, was the most open setting (`guests`), or becomes the strictest (`rsvps`).
   const admitsNoMore =
     before.admission === after.admission || before.admission === 'guests' || after.admission === 'rsvps'
   return isPrivate(before) && !admitsNoMore
@@ -44,7 +44,7 @@ export function viewKind(
   return settings.notesHidden ? 'onlooker' : 'participant'
 }
 
-/** The kinds of view that the API names. */
+/** The kinds of view in API responses, which report an onlooker as a participant. */
 export type ApiKind = Exclude<ViewKind, 'onlooker'>
 
 /** The kind of view that the API reports. An onlooker appears as a participant whose view has `notesWithheld`. */
@@ -62,7 +62,7 @@ export function seesNames({ settings }: { settings: { chathamHouse: boolean } },
   return kind !== 'public' && !settings.chathamHouse
 }
 
-/** Whether a participant moderates on this board only: made a moderator here, or standing in for one. */
+/** Whether a participant moderates this board only: they were made a moderator on it, or are its acting moderator. */
 export function moderatesHere(
   board: { deputy: { id: string } | null },
   participant: { id: string; moderates: boolean; removedAt: number | null } | undefined,
@@ -71,7 +71,7 @@ export function moderatesHere(
   return participant.moderates || board.deputy?.id === participant.id
 }
 
-/** Whether a participant is the deputy, and not also a moderator of this board. */
+/** Whether a participant is the acting moderator, and was not also made a moderator of this board. */
 export function isDeputy(
   board: { deputy: { id: string } | null; participants: ReadonlyMap<string, { moderates: boolean }> },
   id: string,

@@ -1,12 +1,12 @@
 import type { Board, Id, Outcome, Round, ThumbValue } from '#lib/board/model/state'
 import { runningTopicsOf, tableNumberOf } from '#lib/board/model/tables'
 
-/** How long a moderator can overrule the outcome of a Roman vote, in ms. */
+/** How long a moderator can overrule the outcome of a thumb vote, in ms. */
 export const OVERRULE_MS = 5_000
 
 export type Tally = Record<ThumbValue, number>
 
-/** How many of the participants in `room` are at the table that has this timebox. */
+/** How many of the given participants sit at the table where this timebox is running. */
 export function headCountAt(board: Board, timeboxId: Id, room: readonly Id[]): number {
   const table = runningTopicsOf(board).find(({ timebox }) => timebox.id === timeboxId)?.table
   const people = room.map((id) => board.participants.get(id))
@@ -21,9 +21,9 @@ export function tallyOf(round: Pick<Round, 'thumbs'>): Tally {
 }
 
 /**
- * The outcome of a Roman vote. It needs a quorum of more than half of those present; otherwise the moderator decides.
- * Sideways and missing thumbs are neutral, and a tie moves on. From the last configured timebox on, one thumb down is
- * enough to move on.
+ * The outcome of a thumb vote. It needs a quorum of more than half of those present; otherwise the moderator decides.
+ * Sideways and missing thumbs are neutral, and a tie ends the topic. From the last configured timebox on, one thumb
+ * down is enough to end the topic.
  */
 export function outcomeOf(round: Pick<Round, 'thumbs' | 'headCount'>, isLastTimebox: boolean): Outcome {
   const { up, down } = tallyOf(round)

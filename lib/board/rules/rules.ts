@@ -15,19 +15,19 @@ type CommandType = BoardCommand['type']
 
 /** Who may send a command, and when. */
 type Access = {
-  /** `table`: moderators, and in a split room also the people at the table. */
+  /** Who may send the command. `table` means moderators and, in a split room, also the people at that table. */
   by: 'participants' | 'table' | 'moderators'
   /** The command is recorded in the moderator log, and can be undone. */
   logged?: true
   /** The command also works on a closed board. */
   closed?: true
-  /** Moderators may send it at any time, also without joining the board. */
+  /** Moderators may send the command at any time, even without joining the board. */
   anytime?: true
 }
 
 /**
- * The access rule of each command. `call-on` is not logged: it happens often, and would always be the first entry to
- * undo. `undo` works on a closed board, since closing can be undone.
+ * The access rule of each command. `call-on` is not logged: it is so frequent that undo would always revert it first.
+ * `undo` works on a closed board, since closing can be undone.
  */
 const ACCESS = {
   propose: { by: 'participants' },
@@ -129,7 +129,7 @@ function checkAccess(situation: Situation, type: CommandType): RefusalCode | nul
   if (situation.stage === 'closed' && !closed) return 'board-closed'
   if (!situation.me) return 'not-admitted'
   const { moderator, removed } = situation.me
-  // Moderators who are removed as participants still moderate.
+  // A moderator who was removed from the board can still send moderator commands.
   if (moderator && by !== 'participants') return null
   if (removed) return 'removed-from-board'
   if (by === 'table') return checkControlsTable(situation, situation.me.table ?? 1)

@@ -16,7 +16,7 @@ export type Situation = {
   locked: boolean
   clock: { id: Id } | null
   closedAt: Instant | null
-  /** How many topics remained when the board closed, by whether they are carried over or dropped. */
+  /** The number of undiscussed topics that are carried over to the next meeting, and the number that are dropped. */
   leftovers: { carried: number; dropped: number }
   /** The tables in order. There is only one, unless the room is split. */
   tables: readonly TableFacts[]
@@ -49,8 +49,8 @@ export type Situation = {
 }
 
 /**
- * The facts about one table. `round` is the Roman vote on its current timebox. `undoable` is its last log entry, if
- * that can be undone.
+ * The facts about one table of people. `round` is the thumb vote on its current timebox. `undoable` is the id of its
+ * last moderator log entry, if that can be undone.
  */
 export type TableFacts = {
   current: Pick<Current, 'topicId' | 'timebox' | 'roundId'> | null
@@ -61,15 +61,15 @@ export type TableFacts = {
 /** The facts about the sender that the rules need. */
 export type SenderFacts = {
   moderator: boolean
-  /** The sender moderates only as a deputy. */
+  /** The sender is only the acting moderator, who stands in while no moderator is connected. */
   deputy: boolean
   guest: boolean
   removed: boolean
-  /** The table that they chose. */
+  /** The table that the sender chose. */
   table: number | null
   votesLeft: number
   topicsLeft: number
   linesLeft: number
-  /** Their takeaway of the closing round. */
+  /** The sender's takeaway in the closing round. */
   takeaway?: { id: Id } | undefined
 }

@@ -23,7 +23,7 @@ export function checkSetTables({ tables }: Situation, count: number): RefusalCod
   return tables.slice(count).some(({ current }) => current) ? 'table-in-use' : null
 }
 
-/** Why no one may sit at this table, or null. */
+/** Refuses choosing a table if the room is not split or has no table with this number. Null otherwise. */
 export function checkSit({ tables }: Situation, table: number): RefusalCode | null {
   return tables.length > 1 && table <= tables.length ? null : 'no-such-table'
 }

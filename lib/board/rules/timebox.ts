@@ -7,7 +7,7 @@ import { checkControlsTable, staleCommandRefusal } from './tables.ts'
 /** The most time that a timebox may have left. */
 export const LONGEST_TIMEBOX_MS = 60 * 60 * 1000
 
-/** A command about the current timebox or its Roman vote. */
+/** A command about the current timebox or its thumb vote. */
 export type TimeboxCommand = Extract<BoardCommand, { timeboxId: Id }>
 
 /** Why a command about a table's timebox is refused, or null. */

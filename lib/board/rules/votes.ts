@@ -31,8 +31,8 @@ function checkSettingsChange(board: Board, change: Partial<Settings>): RefusalCo
 }
 
 /**
- * The paper votes that count against the limit, by topic. Those of a merged topic count for the target topic, and those
- * of discussed topics no longer count.
+ * The paper votes (entered by a moderator) that count against the vote limit, by topic id. A merged topic's are
+ * included in its target topic's, and discussed topics are left out.
  */
 export function paperVotesOf({ topics }: Pick<Board, 'topics'>): Map<Id, number> {
   const over = ['removed', 'merged', 'discussed']
@@ -40,7 +40,7 @@ export function paperVotesOf({ topics }: Pick<Board, 'topics'>): Map<Id, number>
   return new Map(counted.map(({ id, paperVotes }) => [id, paperVotes]))
 }
 
-/** Whether this many people can have cast these votes within the rules. */
+/** Whether this many voters could have cast these votes without exceeding the limits per person and per topic. */
 function paperVotesFit(
   settings: Pick<Settings, 'votesEach' | 'stacking'>,
   voters: number,
@@ -58,7 +58,7 @@ export function votesCast(board: Pick<Board, 'ballots' | 'topics'>, participantI
   return cast
 }
 
-/** How many paper votes fit on a topic that has none yet. */
+/** The most paper votes that a moderator can still enter for a topic that has none yet. */
 export function paperVotesAvailable(board: Pick<Board, 'topics' | 'settings' | 'paperVoters'>): number {
   const { settings, paperVoters } = board
   const given = [...paperVotesOf(board).values()].reduce((sum, votes) => sum + votes, 0)
@@ -123,8 +123,8 @@ export function checkUnpark({ topic }: Situation, topicId: Id): RefusalCode | nu
 }
 
 /**
- * Whether existing votes conflict with these settings. The voting rules are fixed while there are votes on topics that
- * were not removed, or that would return if merged topics were separated.
+ * Whether existing votes forbid changing to these settings. `stacking`, `selfVotes` and `votesNamed` can't change while
+ * a topic on the board has votes, or while separating a merged topic would restore votes.
  */
 export function votesConflictWith(
   board: Pick<Board, 'ballots' | 'merged' | 'topics' | 'settings' | 'paperVoters'>,
