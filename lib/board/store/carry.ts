@@ -46,15 +46,15 @@ type SourceRow = TopicRef & {
 }
 
 /**
- * Reads topics of earlier boards for the board that carries them over, and locks them until commit. A concurrent
- * request to carry one over to another board waits, and then finds it taken.
+ * Locks and reads the topics of earlier boards that are about to be carried over to this board. A concurrent request to
+ * carry one of them to another board waits for the commit, and then finds it already carried over.
  */
 export async function lockSources(tx: Tx, boardId: Id, refs: readonly TopicRef[]): Promise<Sources> {
   if (refs.length === 0) return new Map()
   await tx.$queryRaw`
     SELECT 1 FROM "Topic" t JOIN ${unnestRefs(refs)} AS r(board, topic) ON t."boardId" = r.board AND t."id" = r.topic
     ORDER BY t."boardId", t."id" FOR NO KEY UPDATE OF t`
-  // A separate statement, because only one that begins after the lock sees what the lock's last holder committed.
+  // Reads in a second statement: only one that starts after the lock is acquired sees the previous holder's commit.
   const rows = await tx.$queryRaw<SourceRow[]>`
     SELECT t."boardId", t."id" AS "topicId", t."title", t."details", ${anonymous}, p."personId",
       ${canCarryOver} AS "stays", EXISTS (SELECT 1 ${copies} AND c."boardId" <> ${boardId}::uuid) AS "taken"

@@ -19,7 +19,9 @@ import { type FlattenedColumns, flattenedColumnsOf, type OwnFields } from './row
 
 /** SQL types by column. */
 type SqlTypes = Readonly<Record<string, string>>
-/** The SQL type for each field of `V`. Fields named in `Elsewhere` are stored in other columns or SQL tables. */
+/**
+ * The SQL type for each field of `V`. Fields named in `Elsewhere` are left out, since they have no column of that name.
+ */
 type Columns<V, Column extends string, Elsewhere extends keyof V = never> = {
   readonly [Field in Exclude<keyof V, Elsewhere>]: Field extends Column
     ? string
@@ -27,8 +29,8 @@ type Columns<V, Column extends string, Elsewhere extends keyof V = never> = {
 }
 
 /**
- * Describes an SQL table. Instants are `timestamptz` columns. `row` converts a value whose fields differ from the
- * columns.
+ * Describes how values of type `V` are stored in an SQL table. Times are `timestamptz` columns. `row` maps a value to
+ * its columns, if their names differ from its fields.
  */
 export type SqlTable<V> = {
   name: string
@@ -63,7 +65,7 @@ export const participantTable: SqlTable<Participant> = {
   key: ['boardId', 'id'],
 }
 
-/** The columns of a topic, except the three of `carried`. */
+/** The Topic table's columns and their SQL types, except the three columns that store `Topic.carried`. */
 export const topicColumns = {
   id: 'uuid',
   title: 'text',
@@ -172,7 +174,7 @@ export const thumbTable: SqlTable<{ roundId: Id; participantId: Id; value: Thumb
   key: ['boardId', 'roundId', 'participantId'],
 }
 
-/** The columns of a board's row. */
+/** The Board table's columns and their SQL types: plain fields, settings, and nested objects that are flattened. */
 export const boardColumns = {
   own: {
     version: 'int',
@@ -225,13 +227,13 @@ export const boardColumns = {
 
 const quoted = (name: string) => `"${name}"`
 
-/** A row as JSON, for `recordOf`. */
+/** Picks the fields of a value that are columns, with times as ISO strings, as input for `jsonb_to_record`. */
 function jsonRow(columns: SqlTypes, value: object): object {
   const entries = Object.entries(value).filter(([name]) => name in columns)
   return Object.fromEntries(entries.map(([name, at]) => [name, columns[name] === 'timestamptz' ? sqlTime(at) : at]))
 }
 
-/** SQL: the column definitions with which `jsonb_to_record` reads a `jsonRow`. */
+/** SQL: the list of column names and types for the `AS` clause of `jsonb_to_record`. */
 const recordOf = (columns: SqlTypes) =>
   Prisma.raw(
     Object.entries(columns)
@@ -253,7 +255,7 @@ export function jsonOf(columns: SqlTypes, others: Record<string, string> = {}, f
   return Prisma.raw(`json_build_object(${fields.map(([name, sql]) => `'${name}', ${sql}`).join(', ')})`)
 }
 
-/** SQL: an instant in milliseconds since 1970. */
+/** SQL: converts a timestamp column to milliseconds since 1970. */
 export const epochMsSql = (column: string): string => `(extract(epoch FROM ${column}) * 1000)::bigint`
 
 /** Inserts or updates rows of one SQL table in one statement. */
@@ -266,7 +268,7 @@ export async function upsertRows<V extends object>(
   if (put.length > 0) await tx.$executeRaw(upsertSql(table, boardId, put))
 }
 
-/** The SQL of `upsertRows`. */
+/** Builds the INSERT … ON CONFLICT statement that `upsertRows` runs, with the rows sorted by `writeOrder`, then id. */
 export function upsertSql<V extends object>(table: SqlTable<V>, boardId: Id, put: readonly [Id, V][]): Prisma.Sql {
   const writeOrderOf = (value: V) => table.writeOrder?.(value) ?? 0
   const sorted = put.toSorted(([a, one], [b, other]) => writeOrderOf(one) - writeOrderOf(other) || (a < b ? -1 : 1))
@@ -281,7 +283,7 @@ export function upsertSql<V extends object>(table: SqlTable<V>, boardId: Id, put
     DO UPDATE SET ${Prisma.raw(updates.join(', '))}`
 }
 
-/** SQL: updates a board's own row. */
+/** Builds the UPDATE statement for the board's row in the Board table. */
 export function boardUpdate(boardId: Id, board: Board): Prisma.Sql {
   const columns = { ...boardColumns.own, ...boardColumns.settings, ...boardColumns.parts }
   const row = jsonRow(columns, { ...board, ...board.settings, ...flattenedColumnsOf(board) })

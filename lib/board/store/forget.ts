@@ -1,7 +1,7 @@
 import type { Id } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 
-/** The boards that this person has joined, in id order for locking (rule 1). */
+/** The ids of the boards that this person has joined, sorted so that locking them in order can't deadlock (rule 1). */
 export async function boardsOfPerson(tx: Tx, personId: Id): Promise<Id[]> {
   const where = { personId }
   const rows = await tx.participant.findMany({ where, select: { boardId: true }, orderBy: { boardId: 'asc' } })
@@ -20,8 +20,8 @@ export async function mergedGuests(tx: Tx, boardId: Id, participantIds: readonly
 }
 
 /**
- * Replaces these participants by the topic's id in log entries about their anonymous topics (see evolve.ts). Their
- * other commands still name them, so a shared id would reveal the author.
+ * In the logged commands about these participants' anonymous topics, replaces the sender's id with the topic's id, as
+ * evolve.ts does for the author. Otherwise that id would link the topic to their other commands and reveal the author.
  */
 export async function unlinkAnonymous(tx: Tx, boardId: Id, participantIds: readonly Id[]): Promise<void> {
   const ids = [...participantIds]
@@ -37,8 +37,8 @@ export async function unlinkAnonymous(tx: Tx, boardId: Id, participantIds: reado
 }
 
 /**
- * Removes a person's id from the command log, since it links what they did on several boards. Also replaces the hashes
- * of the commands of `textsDeletedFor`, from which their deleted texts could be guessed.
+ * Removes a person's id from the command log, since it links what they did on several boards. Also randomizes the
+ * command hashes of the participants in `textsDeletedFor`, since their deleted texts could be guessed from the hashes.
  */
 export async function forgetInLog(tx: Tx, boardId: Id, personId: Id, textsDeletedFor: readonly Id[]): Promise<void> {
   await tx.$executeRaw`

@@ -41,11 +41,11 @@ export type Identity = {
   name: string
   organizer: boolean
   moderator: boolean
-  /** Has a confirmed RSVP for the event. */
+  /** The person has a confirmed RSVP for the event. */
   going: boolean
-  /** Was checked in at the event. */
+  /** The person was checked in at the event. */
   checkedIn?: boolean
-  /** Asked for a seat, and no organizer has approved that. */
+  /** The person's RSVP still awaits an organizer's approval. */
   unapproved?: boolean
   nameHidden: boolean
 }
@@ -66,8 +66,8 @@ export async function lockBoard(tx: Tx, boardId: Id): Promise<boolean> {
 }
 
 /**
- * Locks a board's event, which must be locked before the board (rule 1). For commands that may change the event's
- * privacy or end time.
+ * Locks the Event row of a board, for commands that may change the event's privacy or end time. Call it before locking
+ * the Board row, to avoid deadlocks (rule 1).
  */
 export async function lockEvent(tx: Tx, boardId: Id): Promise<void> {
   await tx.$queryRaw`SELECT 1 FROM "Event" WHERE "id" = ${boardId}::uuid FOR NO KEY UPDATE`
@@ -107,7 +107,7 @@ export async function lockIfFree(tx: Tx, boardId: Id, commandIds: readonly Id[])
   return row ? { ...row, now: Math.floor(row.now) } : null
 }
 
-/** SQL: the notes of the event (e) are published. */
+/** SQL: whether the event aliased `e` has published notes. */
 const hasNotes = Prisma.sql`EXISTS (SELECT 1 FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published')`
 
 const PRIVACY = { notesHidden: 'e."notesHidden"', chathamHouse: 'e."chathamHouse"' }
@@ -115,12 +115,12 @@ const CARRIED = {
   carried: `CASE WHEN "carriedTopicId" IS NOT NULL THEN
     json_build_object('boardId', "carriedBoardId", 'topicId', "carriedTopicId", 'own', "carriedOwn") END`,
 }
-/** Members are shown by their current name. */
+/** SQL for a participant's name: a member's current name from the Person table, or else the stored one. */
 const NAME = { name: `coalesce((SELECT q."name" FROM "Person" q WHERE q."id" = "Participant"."personId"), "name")` }
 
 /**
- * Reads a whole board in one statement, so that it is consistent without the lock. Null if there is none. Topics and
- * lines are in order of position, participants in the order in which they joined.
+ * Reads a whole board in one statement, so that it is consistent without locking. Null if there is no such board.
+ * Topics and lines are in order of position, participants in the order in which they joined.
  */
 export async function readBoard(tx: Tx, boardId: Id): Promise<StoredBoard | null> {
   const rows = await tx.$queryRaw<{ found: StoredBoardRow }[]>`
@@ -201,7 +201,10 @@ export async function readCommands(
   return new Map(rows.map(({ commandId, ...accepted }) => [commandId, accepted]))
 }
 
-/** The boards on which this person's name is hidden, or is not, in id order for locking (rule 1). */
+/**
+ * The boards on which this person's participant has the given `hidden` value, sorted by id so that locking them in
+ * order can't deadlock (rule 1).
+ */
 export async function boardsByNameHidden(
   tx: Tx,
   personId: Id,
@@ -215,7 +218,10 @@ export async function boardsByNameHidden(
   return rows.map(({ boardId, id: participantId }) => ({ boardId, participantId }))
 }
 
-/** The boards on which this person still has an earlier name, in id order for locking (rule 1). */
+/**
+ * The boards on which this person still has an earlier name, sorted by id so that locking them in order can't deadlock
+ * (rule 1).
+ */
 export async function boardsWithOldName(tx: Tx, personId: Id): Promise<{ boardId: Id; participantId: Id }[]> {
   return tx.$queryRaw<{ boardId: Id; participantId: Id }[]>`
     SELECT p."boardId", p."id" AS "participantId" FROM "Participant" p JOIN "Person" q ON q."id" = p."personId"
@@ -223,8 +229,8 @@ export async function boardsWithOldName(tx: Tx, personId: Id): Promise<{ boardId
 }
 
 /**
- * The participants who are connected: seen by any process in the last 20 seconds, or in `here`. Sorted by id, because
- * the physical row order would reveal who acted last.
+ * The ids of the connected participants: those seen by any process in the last 20 seconds, and those in `here`
+ * (connected to this process). Sorted by id, because the physical row order would reveal who acted last.
  */
 export async function readConnected(tx: Tx, boardId: Id, here: readonly Id[]): Promise<Id[]> {
   const rows = await tx.$queryRaw<{ id: Id }[]>`
@@ -234,9 +240,9 @@ export async function readConnected(tx: Tx, boardId: Id, here: readonly Id[]): P
 }
 
 /**
- * The participants who count for the quorum of a Roman vote. Most phones in a room are locked, so this is everyone who
- * had the board open since half an hour before the meeting, or is in `here`. People who only voted days ago don't
- * count.
+ * The participants who count for the quorum of a thumb vote. Most phones in a room are asleep, so this is everyone who
+ * has had the board open since half an hour before the meeting, or is connected to this process (`here`). People who
+ * only voted days ago don't count.
  */
 export async function readQuorumParticipants(tx: Tx, boardId: Id, here: readonly Id[]): Promise<Id[]> {
   const rows = await tx.$queryRaw<{ id: Id }[]>`
@@ -246,7 +252,7 @@ export async function readQuorumParticipants(tx: Tx, boardId: Id, here: readonly
   return rows.map(({ id }) => id)
 }
 
-/** SQL: whether the person is an organizer (q) or a moderator of the event (m). */
+/** SQL: whether a person is an organizer or a moderator of the event. `q` is Person, `m` is EventModerator. */
 const isAppointed = Prisma.sql`(m."personId" IS NOT NULL OR q."role" = 'organizer')`
 
 /** SQL: how long no moderator has been connected, in ms, counted from the start of the meeting at the earliest. */

@@ -22,14 +22,14 @@ type InOtherSqlTables = 'topics' | 'ballots' | 'merged' | 'rounds' | 'lines' | '
 /** The fields of a board that are columns of its row. */
 export type OwnFields = Omit<Board, InOtherSqlTables | 'settings' | 'deputy' | 'clock' | 'current' | 'otherTables'>
 
-/** The deputy, clock and tables, as columns of the board's row. */
+/** The Board columns that store nested objects: the acting moderator, the phase's timer and each table's topic. */
 export type FlattenedColumns = CurrentColumns & {
   deputyId: Id | null
   deputyAt: Instant | null
   clockId: Id | null
   clockLengthMs: number | null
   clockEndsAt: Instant | null
-  /** The tables from 2 on that have a topic or a speaker, by number. */
+  /** The state of table 2 and higher, by table number. Only tables with a topic or a speaker are stored. */
   otherTables: Record<Id, CurrentColumns & { speakerId: Id | null }> | null
 }
 
@@ -74,7 +74,7 @@ export function boardFrom({ own, settings, parts, ...rows }: StoredBoardRow): Bo
     { moved: count, released },
   ])
   const mergedVotes = nested(moved)
-  // A merged topic without votes has no rows, but must be in the map until it is separated.
+  // A merged topic without votes has no MergedVote rows, but still needs an entry in `board.merged`.
   for (const { id, mergedInto } of topics ?? [])
     if (mergedInto !== null && !mergedVotes.has(id)) mergedVotes.set(id, new Map())
   return {
@@ -94,7 +94,7 @@ export function boardFrom({ own, settings, parts, ...rows }: StoredBoardRow): Bo
   }
 }
 
-/** The deputy, clock and tables of a board, as columns. */
+/** Flattens a board's acting moderator, phase timer and tables into columns of the Board row. */
 export function flattenedColumnsOf({ deputy, clock, current, otherTables }: Board): FlattenedColumns {
   const busy = [...otherTables].flatMap(([number, table]) =>
     table.current || table.speakerId

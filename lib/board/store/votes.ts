@@ -6,7 +6,7 @@ import { mergedTable, upsertRows, upsertSql, voteTable } from './columns.ts'
 
 type Nested<V> = ReadonlyMap<Id, ReadonlyMap<Id, V>>
 
-/** Compares two maps of maps: the cells to write, and those to delete. */
+/** Compares two maps of maps. Returns the inner entries to write and those to delete, each with both of its keys. */
 function changedCells<V>(before: Nested<V>, after: Nested<V>): { put: [Id, Id, V][]; gone: [Id, Id][] } {
   const rows = diffMaps(before, after)
   const put: [Id, Id, V][] = []
@@ -31,7 +31,7 @@ export async function saveVotes(tx: Tx, boardId: Id, before: Board, after: Board
   return given.length > 0 ? upsertSql(voteTable, boardId, keyed(given)) : null
 }
 
-/** Writes what differs in `merged` between two states of a board. */
+/** Saves the changes to the votes of merged topics (`board.merged`) between two states of a board. */
 export async function saveMerged(tx: Tx, boardId: Id, before: Board, after: Board): Promise<void> {
   const { put, gone } = changedCells(before.merged, after.merged)
   const back = gone.map(([topicId, participantId]) => ({ participantId, topicId }))

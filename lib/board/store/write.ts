@@ -36,7 +36,7 @@ export type CommandLogEntry = {
 
 /**
  * Creates the event's board with the site's defaults, unless it exists. Does nothing if there is no such event, or if
- * it is a draft and `byOrganizer` is false. The columns' defaults match `newBoard`.
+ * it is a draft and `byOrganizer` is false. The database's column defaults must match `newBoard`.
  */
 export async function ensureBoard(tx: Tx, eventId: Id, byOrganizer: boolean): Promise<void> {
   // Tries another join code if this one is taken, which is rare.
