@@ -24,9 +24,10 @@ export type TopicHistoryStep = {
 }
 
 /**
- * A topic's origin, for one kind of viewer of this board. The author is named only to viewers who see names both on
- * this board and on the original one, and never if the topic is anonymous or the author has left. Anything hidden on
- * the original board stays hidden, since this board's moderators may not moderate that one.
+ * Who first proposed a carried-over topic and at which meetings it waited, for one kind of viewer. The author is named
+ * only to viewers who see names both on this board and on the original one, and never if the topic is anonymous or the
+ * author has left. Anything hidden on the original board stays hidden, since this board's moderators may not moderate
+ * that one.
  */
 export function originOf(steps: readonly TopicHistoryStep[], kind: ViewKind): Origin | null {
   const [first] = steps

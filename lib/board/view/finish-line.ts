@@ -7,7 +7,7 @@ import type { TopicView } from './view.ts'
  */
 export type FinishLine = { fits: Id[]; waiting: number; perTopicMs: number }
 
-/** The parts of a board's view that the estimate needs. */
+/** The parts of a board's view that are needed to estimate which topics still fit into the meeting. */
 export type Queue = {
   topics: readonly Pick<TopicView, 'id' | 'status' | 'hidden' | 'elsewhere' | 'spentMs'>[]
   current: Current | null
@@ -28,8 +28,8 @@ export function expectedMsPerTopic({ topics, settings: { ladder } }: Pick<Queue,
 }
 
 /**
- * Which open topics can still be discussed before the meeting ends. The current topic takes at least the time left on
- * its clock. Null far from the meeting, or if its end is unknown.
+ * Estimates which open topics can still be discussed before the meeting ends at `until`. The current topic takes at
+ * least the time left on its timer. Null if the end is unknown or more than 12 hours from now.
  */
 export function estimateFinishLine(queue: Queue, now: Instant, until: Instant | null): FinishLine | null {
   if (until === null || Math.abs(until - now) > MAX_DISTANCE_MS) return null

@@ -40,7 +40,7 @@ export function hiddenTextsKey(board: Pick<Board, 'topics' | 'lines'>, participa
 
 type Authored = { id: Id; authorId: Id; hidden: boolean }
 
-// Cached per board state, since it is looked up for every connected client.
+// Each author's hidden rows, cached per board state, since they are looked up for every connected client.
 const cache = new WeakMap<ReadonlyMap<Id, Authored>, ReadonlyMap<Id, Authored[]>>()
 
 function hiddenByAuthor({ topics, lines }: Pick<Board, 'topics' | 'lines'>): {

@@ -1,9 +1,9 @@
 type Named = { name: string; guest?: boolean | undefined; hidden?: true }
 
-// Cached per list of people, since every topic card looks it up.
+// The members' normalized names, cached per list of people, since every topic card looks them up.
 const memberNamesCache = new WeakMap<readonly Named[], ReadonlySet<string>>()
 
-/** Normalizes a name for comparison: without case, spaces, and a number as in "Ana (2)". */
+/** Normalizes a name for comparison: lowercases it, and removes spaces and a suffix like the "(2)" in "Ana (2)". */
 function normalizeName(name: string): string {
   return name
     .normalize('NFKC')

@@ -2,8 +2,8 @@ import type { Board, Current, Id, Instant } from '#lib/board/model/state'
 import { runningTopicsOf, type Tables } from '#lib/board/model/tables'
 
 /**
- * A table's next timer and when it fires: the end of the timebox, the end of the Roman vote, or its outcome taking
- * effect.
+ * A table's next timer and when it fires: the end of the timebox, the end of the thumb vote, or the moment when the
+ * vote's outcome takes effect.
  */
 export type NextTimer =
   | { type: 'time-up'; at: Instant; timeboxId: Id }

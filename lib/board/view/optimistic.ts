@@ -27,8 +27,8 @@ export function check(view: BoardView, me: Me | null, command: BoardCommand, now
 }
 
 /**
- * Applies pending commands to the server's view, in order. Skips those that would be refused and those that the view
- * already contains. Timers and phases wait for the server.
+ * Applies unconfirmed commands to the server's view, in order. Skips those that would be refused and those that the
+ * view already contains. Changes of timers and phases are not applied until the server confirms them.
  */
 export function applyPending(
   view: BoardView,
@@ -146,7 +146,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
         ...(!me.moderator && isSecret(view) && { secrets: [...(me.secrets ?? []), { id, title, details }] }),
       }
       if (!view.topics.some((topic) => topic.id === id)) return { me: next, view: withTopic(view, me, command) }
-      // A new secret topic may arrive in the shared view before `me`, which has its text.
+      // A new topic whose text is still secret may arrive in the shared view before `me` brings its text.
       return next.secrets && !me.topics.includes(id) ? { me: next, view } : state
     }
     case 'edit-topic': {
@@ -201,11 +201,11 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
   }
 }
 
-/** The commands without an optimistic update. Those of participants otherwise show at once, also offline. */
+/** The commands that show only once the server confirms them. All others show at once, even offline. */
 type NotOptimistic = LoggedCommand['type'] | 'carry-in' | 'undo' | 'call-on' | 'change-name'
 const unchanged = (state: ClientState, _command: { type: NotOptimistic }): ClientState => state
 
-/** Changes the participant's takeaway in its place, or adds it last. */
+/** Replaces the participant's takeaway at its position in the list, or appends it if they have none. */
 function withTakeaway(view: BoardView, me: Me, command: { id: Id; text: string }): ClientState {
   const takeaway = { id: me.takeaway?.id ?? command.id, text: command.text }
   const next = { ...me, takeaway, linesLeft: me.linesLeft - (me.takeaway ? 0 : 1) }
@@ -283,7 +283,7 @@ function withTopicMoved(view: BoardView, topicId: Id, beforeId: Id | null): Boar
   return { ...view, topics: [...placed, ...view.topics.filter((topic) => !isOpen(topic))] }
 }
 
-/** Removes the topic with its lines and its Roman vote, and gives back the participant's own votes. */
+/** Removes the topic with its notes and its thumb vote, and gives back the participant's own votes. */
 function withTopicWithdrawn(view: BoardView, me: Me, topicId: Id): ClientState {
   const votes = me.votes.filter((id) => id !== topicId)
   const votesLeft = me.votesLeft + me.votes.length - votes.length
@@ -326,7 +326,8 @@ function withoutHidden({ hidden, ...me }: Me, ids: readonly Id[]): Me {
 }
 
 /**
- * Updates the count if counts are shown. The order waits for the server, so that topics do not move while people click.
+ * Updates a topic's vote count, if counts are shown. Does not reorder the topics, so they don't move while people
+ * click.
  */
 function withVotes(view: BoardView, topicId: Id, by: 1 | -1): BoardView {
   const votes = view.topics.find((topic) => topic.id === topicId)?.votes
@@ -347,7 +348,7 @@ function withoutIntro(view: BoardView, topicId: Id): BoardView {
   return { ...view, topics }
 }
 
-/** Changes the Roman vote of each table. */
+/** Applies `change` to the thumb vote of each table. */
 function withRounds(view: BoardView, change: (round: RoundView) => RoundView | null): BoardView {
   const changed = <T extends { round: RoundView | null }>(at: T): T => ({ ...at, round: at.round && change(at.round) })
   return { ...changed(view), ...(view.tables && { tables: view.tables.map(changed) }) }
@@ -368,7 +369,7 @@ function withThumb(view: BoardView, me: Me, value: ThumbValue | null): ClientSta
 }
 
 /**
- * Moves the viewer to a table, which lowers their hand and removes their thumb. The tables' counts wait for the server.
+ * Moves the viewer to a table, which lowers their hand and removes their thumb. The server updates the tables' counts.
  */
 function withSeat(view: BoardView, me: Me, table: number): ClientState {
   const moves = (tableChosen({ view, me }) ?? 1) !== table

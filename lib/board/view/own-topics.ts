@@ -1,8 +1,8 @@
 import type { BoardView, Me } from './view.ts'
 
 /**
- * Adds the texts of the viewer's own secret topics, which the shared view leaves out. Other topics keep their object
- * reference.
+ * Adds the texts of the viewer's own topics that are hidden from others until voting starts, since the shared view has
+ * only placeholders. Other topics keep their object reference.
  */
 export function withOwnTopics<V extends Pick<BoardView, 'topics'>>(view: V, me: Pick<Me, 'secrets'> | null): V {
   if (!me?.secrets) return view

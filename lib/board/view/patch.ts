@@ -32,7 +32,9 @@ export type ViewPatch = {
   set?: Partial<Omit<BoardView, keyof Lists | 'version'>>
 } & { [L in keyof Lists]?: ListPatch<Lists[L]> }
 
-/** Compares two views of one kind: `applyPatch(before, diff(before, after))` equals `after`. */
+/**
+ * Computes the patch between two views of the same kind: `applyPatch(before, diffViews(before, after))` equals `after`.
+ */
 export function diffViews(before: BoardView, after: BoardView): ViewPatch {
   const patch: ViewPatch = { from: before.version, to: after.version }
   const set = changedFields(withoutLists(before), withoutLists(after))
@@ -135,7 +137,7 @@ function applyList<T extends { id: Id }>(list: readonly T[], patch: ListPatch<T>
   return patch.order.flatMap((id) => items.get(id) ?? [])
 }
 
-/** The fields of `after` that differ, by value. */
+/** The fields of `after` whose values differ from those of `before`, or null if none do. */
 function changedFields<T extends object>(before: T, after: T): Partial<T> | null {
   const changes: Partial<T> = {}
   for (const key of Object.keys(after) as (keyof T)[]) if (!same(before[key], after[key])) changes[key] = after[key]

@@ -14,7 +14,7 @@ type People = {
 // Cached per board state, since most commands change no participant. Patches skip a list with the same reference.
 const cache = new WeakMap<Board['participants'], Partial<Record<`${ViewKind} ${boolean} ${boolean}`, People>>>()
 
-/** The participants as one kind of viewer sees them. With `seated`, each has their table. */
+/** The participants as one kind of viewer sees them. If `seated` is true, includes the table that each one chose. */
 export function viewPeople({ participants, settings }: Board, kind: ViewKind, seated: boolean): People {
   const views = cache.get(participants) ?? {}
   cache.set(participants, views)
@@ -70,7 +70,7 @@ function numberDuplicateNames(participants: readonly Participant[]): ReadonlyMap
   const names = new Map<Id, string>()
   const counts = new Map<string, number>()
   for (const { id, name, personId, hidden } of participants) {
-    // A number would reveal a hidden name.
+    // Skips hidden names, since a suffix like "(2)" would reveal what the hidden name is.
     if (hidden || !name) continue
     const alike = `${personId === null} ${name.toLocaleLowerCase('en')}`
     const count = (counts.get(alike) ?? 0) + 1

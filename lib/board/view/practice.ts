@@ -26,7 +26,7 @@ const names = ['Ada', 'Ben', 'Chidi', 'Dora', 'Emre', 'Fatima', 'Goran', 'Hanna'
 /** The simulated participants, in the order in which they joined. */
 export const simulatedIds: readonly Id[] = names.map((_, at) => idOf(at + 1))
 
-/** How many times shorter the timeboxes are than on a real board. */
+/** Timeboxes on the practice board are shorter than on a real board by this factor. */
 const speedUp = 5
 const shortestSeconds = 20
 /** The most topics on the board, and the most lines under a topic. */
@@ -144,7 +144,10 @@ function emptiestTable(board: Board): number {
   return tableNumbers(board).toSorted((a, b) => peopleAt(board, a).length - peopleAt(board, b).length)[0] ?? 1
 }
 
-/** The next command that controls a table of simulated people. Null for the moderator's table. */
+/**
+ * The command that starts or finishes a topic at a table of simulated people, if one is due. Null for the moderator's
+ * table.
+ */
 function runTable(board: Board, table: number): SimulatedCommand | null {
   if (table === tableNumberOf(board.participants.get(practiceModeratorId))) return null
   const { current } = tableOf(board, table)

@@ -4,7 +4,7 @@ import type { ViewKind } from '#lib/board/rules/policy'
 import { tallyOf } from '#lib/board/rules/roman-vote'
 import type { RoundView } from './shape.ts'
 
-/** A table's Roman vote as one kind of viewer sees it. */
+/** A table's current or latest thumb vote, as one kind of viewer sees it. Null if there is none. */
 export function viewRound(board: Board, kind: ViewKind, table: number): RoundView | null {
   const last = lastRound(board, table)
   if (!last || !findTopic(board, last.topicId)) return null
@@ -25,8 +25,8 @@ export function viewRound(board: Board, kind: ViewKind, table: number): RoundVie
 }
 
 /**
- * The Roman vote of the current timebox, or the latest one. Those that were opened in the same millisecond are ordered
- * by id.
+ * The thumb vote on a table's current timebox, or else its latest one. If two opened at the same time, the higher id
+ * wins.
  */
 function lastRound(board: Board, table: number): Round | undefined {
   let last = roundAt(board, table)

@@ -1,7 +1,7 @@
 import { type Board, type Id, isSecret, type Topic } from '#lib/board/model/state'
 import type { OwnSecret } from './shape.ts'
 
-/** The placeholder for texts that so far only their author and moderators may read. */
+/** The placeholder for texts that only their author and moderators may read until voting starts. */
 export const SECRET_TEXT = 'Hidden until voting starts'
 
 /** A participant's own topics that others may not read yet, or null if there are none. */
@@ -15,7 +15,7 @@ export function secretTopicsKey(board: Pick<Board, 'stage' | 'settings' | 'topic
   return JSON.stringify(ownSecrets(board, authorId))
 }
 
-// Cached per board state, since it is looked up for every connected client.
+// Each author's topics, cached per board state, since they are looked up for every connected client.
 const cache = new WeakMap<Board['topics'], ReadonlyMap<Id, Topic[]>>()
 
 function byAuthor(topics: Board['topics']): ReadonlyMap<Id, Topic[]> {

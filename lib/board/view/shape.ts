@@ -231,7 +231,7 @@ const me = z.strictObject({
     .exactOptional()
     .describe('Under the Chatham House Rule: their own notes, and the topics that they offered to introduce.'),
 })
-/** What only one participant sees. No other view depends on it. */
+/** A participant's private view: what only they see, such as their own votes. No other view depends on it. */
 export type Me = z.infer<typeof me>
 
 export const boardPage = boardView.extend({

@@ -1,13 +1,15 @@
-/** A reader's position in a stream: the version and the kind of view. Each frame has it as its id. */
+/**
+ * A client's position in a board's stream: the board's version and the kind of view. Sent as the Server-Sent Event id.
+ */
 export type StreamPosition = { version: number; kind: string }
 
-/** Formats a position as a frame's id. */
+/** Formats a position as the id of a Server-Sent Event, such as `42.public`. */
 export function formatStreamPosition({ version, kind }: StreamPosition): string {
   return `${version}.${kind}`
 }
 
 /**
- * Parses a frame's id, from `?since=` or Last-Event-ID. Null if it is invalid; the reader then starts from the whole
+ * Parses a Server-Sent Event id, from `?since=` or Last-Event-ID. Null if it is invalid; the client then gets the whole
  * view.
  */
 export function parseStreamPosition(text: string | null): StreamPosition | null {

@@ -13,7 +13,7 @@ export function ownUnnamedIds({ settings, lines, topics }: Board, participantId:
   return [...idsOf(lines, 'authorId', participantId), ...idsOf(topics, 'introducerId', participantId)]
 }
 
-// Cached per board state, since it is looked up for every connected client.
+// The rows grouped by participant, cached per board state, since they are looked up for every connected client.
 const cache = new WeakMap<object, ReadonlyMap<unknown, { id: Id }[]>>()
 
 function idsOf<T extends { id: Id }>(rows: ReadonlyMap<Id, T>, field: keyof T, participantId: Id): Id[] {

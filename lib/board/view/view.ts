@@ -60,7 +60,7 @@ export function view(board: Board, kind: ViewKind, cancelled = false): BoardView
   }
 }
 
-/** What only this participant sees, or null before they have joined. The caller finds out whether they moderate. */
+/** What only this participant sees, such as their own votes. Null if they have not joined. */
 export function privateView(board: Board, participantId: Id, moderator: boolean): Me | null {
   const participant = board.participants.get(participantId)
   if (!participant) return null
