@@ -11,7 +11,10 @@ export function normalizeBoardCode(typed: string): string {
   return typed.toUpperCase().replaceAll(/[\s-]/g, '')
 }
 
-/** Derives the admission code from its number: 10 characters from an alphabet of 30, or 49 bits. It is not stored. */
+/**
+ * Derives a board's secret admission code from `codeNumber`: 10 characters from an alphabet of 30, or 49 bits. The code
+ * is not stored.
+ */
 export function admissionCode(boardId: Id, codeNumber: number): string {
   const mac = sign('board-admission', boardId, String(codeNumber))
   let rest = mac.readBigUInt64BE()

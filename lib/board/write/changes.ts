@@ -3,12 +3,12 @@ import type { Board, Id } from '#lib/board/model/state'
 /** Called with each new state of every board. */
 type Listener = (boardId: Id, board: Board) => void
 
-// On globalThis, because bundles do not share modules.
+// Stored on globalThis, because each Next.js bundle has its own copy of this module.
 const shared = globalThis as { __quorumBoardChanges?: Set<Listener> }
 shared.__quorumBoardChanges ??= new Set()
 const listeners = shared.__quorumBoardChanges
 
-/** Subscribes to the states that this process commits. Returns a function that unsubscribes. */
+/** Calls `listener` with each board state that this process commits. Returns a function that unsubscribes. */
 export function onBoardChange(listener: Listener): () => void {
   listeners.add(listener)
   return () => listeners.delete(listener)

@@ -39,7 +39,7 @@ import {
  */
 type ExtraFacts = { awayMs?: number | null; office?: ReadonlySet<Id>; room?: readonly Id[] }
 
-/** A board as it was read under the lock. */
+/** A board as it was read while its row was locked. */
 export type LockedBoard = Pick<StoredBoard, 'board' | 'status' | 'now'> & Partial<Pick<StoredBoard, 'started' | 'over'>>
 
 /**
@@ -91,7 +91,7 @@ export class CommandBatch {
     this.#sources = sources
   }
 
-  /** Decides one request. `who` is the member of the request's session. */
+  /** Decides one request. `who` is the signed-in sender, or null if the request has no valid session. */
   decideRequest(request: BoardRequest, who: Identity | null): Result<Answer> {
     switch (request.type) {
       case 'command':
@@ -107,8 +107,8 @@ export class CommandBatch {
   }
 
   /**
-   * Decides a participant's command. Members who have not joined do so with their first command. A guest who has signed
-   * in is merged with the member first.
+   * Decides a participant's command. A member who has not joined the board is added with their first command. A guest
+   * who has signed in is first merged with the member.
    */
   command(command: BoardCommand, who: Identity | null, claim: Claim): Result<Answer> {
     const hash = commandHashOf(command)
@@ -130,8 +130,8 @@ export class CommandBatch {
     const roles = { moderator, appointed: who?.moderator === true, office: this.#request.office ?? new Set<Id>() }
     const actorFacts = { ...roles, standIn, started: this.#started, sources: this.#sources }
     const isAnonymous = addsAnonymousTopic(command, who, this.#sources)
-    // `set-done` doesn't count as taking part, because an early voter's page sends it automatically when it opens. Nor
-    // does a topic that comes with an RSVP, which has neither session nor cookie.
+    // Two commands don't count as attending the meeting: `set-done`, which an early voter's page sends automatically
+    // when it opens, and a topic submitted with an RSVP, which has neither session nor guest cookie.
     const isOwnAct = command.type !== 'set-done' && (claim.sessionId ?? claim.guest) !== null
     const by = (id: Id | null) =>
       isAnonymous && !this.before.participants.has(id ?? '')
@@ -145,8 +145,8 @@ export class CommandBatch {
   }
 
   /**
-   * Whether only people who took part may send this command. That includes `take-over` after a private meeting, since a
-   * deputy could read the notes of a board that no one closed.
+   * Whether only people who took part in the meeting may send this command. That includes `take-over` after a private
+   * meeting, since an acting moderator could read the notes of a board that no one closed.
    */
   #needsTakingPart({ type }: BoardCommand): boolean {
     const { stage, settings } = this.#board
@@ -154,7 +154,7 @@ export class CommandBatch {
     return type === 'set-takeaway' && stage === 'closed' && settings.notesHidden
   }
 
-  /** Decides a command of the site itself. */
+  /** Decides a command that the site sends itself, such as a timer's, rather than a participant. */
   system(command: SystemCommand, hash: string, participantId: Id | null): Result<Answer> {
     return this.#decide(command, { system: true }, hash, participantId)
   }
@@ -165,8 +165,9 @@ export class CommandBatch {
     const earlierAnswer = this.#earlierAnswer(id, hash, this.#mine(who, claim))
     if (earlierAnswer?.ok) return earlierAnswer
     const known = this.#known.get(id)
-    // A guest who never got the answer to joining has no cookie for this board. The participant's id proves nothing,
-    // since everyone on the board can see it. The browser's own cookie does; it is part of the hash.
+    // A guest whose join response was lost has no cookie for this board. The participant's id can't identify their
+    // retry, since everyone on the board can see it. The cookie that identifies the browser can: it is part of the
+    // hash.
     const lost = !who && browser !== null && known?.bodyHash === hash
     if (lost && this.#guest(id)) return ok(known.answer)
     if (earlierAnswer) return earlierAnswer
@@ -176,8 +177,8 @@ export class CommandBatch {
     if (who) this.#claimGuest(who, claim)
     const here = who ? this.#participant(who) : this.#guest(claim.guest)
     const { name, code, watching = false } = request
-    // Before the meeting, a member's page joins only when they start to write a topic, so listing them would reveal
-    // that.
+    // Before the meeting, a member's page joins only when they start to write a topic. Showing them in the list of
+    // people would reveal that they are an author.
     const listed = !watching || this.#isOn() || who?.moderator === true
     if (here) return this.#joinAgain(here, { listed, attends: !watching && this.#isOn() })
     const command = joinCommandOf(this.#boardId, this.#board, who, { id, participantId: id, name, code, listed })
@@ -267,8 +268,8 @@ export class CommandBatch {
   }
 
   /**
-   * The first answer if this command was accepted before, a refusal if the id was used for another one, or null if it
-   * is new.
+   * Detects a retry. Returns the first answer if this command was accepted before, a refusal if its id was used for
+   * another command, or null if the id is new.
    */
   #earlierAnswer(id: Id, hash: string, mine: readonly (Id | null)[]): Result<Answer> | null {
     const known = this.#known.get(id)
@@ -292,10 +293,11 @@ export class CommandBatch {
     if (!decided.ok) return decided
     const at = decided.value[0]?.at ?? Math.max(this.#now, this.#board.lastAt)
     const next = applyEvents(this.#board, decided.value, at)
-    // Early votes are hidden in the same change, so that no vote from after the start is ever shown.
+    // Votes cast before the meeting are hidden in the same change, so that no vote cast after the start is ever shown.
     const seal = this.#started && !('system' in by) ? sealEarlyVotes(next, at) : []
     const attended = isOwnAct && participantId && this.#isOn() ? markAttended(next, participantId, at) : []
-    // A vote lists the participant, since it shows that they are present without revealing what they wrote.
+    // Voting adds the participant to the list of people, since it shows only that they are present, not what they
+    // wrote.
     const listed = command.type === 'vote' && participantId && this.#isOn() ? markListed(next, participantId, at) : []
     const events = [...decided.value, ...seal, ...attended, ...listed]
     this.#board = events.length > decided.value.length ? applyEvents(this.#board, events, at) : next
@@ -313,7 +315,8 @@ export class CommandBatch {
   }
 
   /**
-   * The time for a command. Each join gets a distinct time, so that the order of joining can be read from the database.
+   * The timestamp for a command. Each join gets a distinct one, so that sorting by `joinedAt` gives the order of
+   * joining.
    */
   #momentOf(command: BoardCommand | SystemCommand): Instant {
     return command.type === 'join' ? Math.max(this.#now, this.#board.lastAt + 1) : this.#now

@@ -2,7 +2,7 @@ import type { Id } from '#lib/board/model/state'
 import { type PresenceRow, recordPresence } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
 
-/** How long a participant counts as connected after they were last seen, in ms. The same as in store/read.ts. */
+/** How long a participant counts as connected after they were last seen, in ms. Must match the SQL in store/read.ts. */
 const presentMs = 20_000
 
 /**
@@ -41,7 +41,7 @@ export class Presence {
     return [...(this.#rooms.get(boardId)?.here.keys() ?? [])]
   }
 
-  /** How many participants are connected to any process, out of those that `counts` accepts. */
+  /** How many participants are connected to any process. Includes only those for whom `counts` returns true. */
   count(boardId: Id, counts: (participantId: Id) => boolean): number {
     const room = this.#rooms.get(boardId)
     if (!room) return 0
@@ -65,7 +65,7 @@ export class Presence {
     return rows
   }
 
-  /** Removes a board that no one in this process reads. */
+  /** Drops the cached presence of a board, unless a participant still has a stream to it in this process. */
   forget(boardId: Id): void {
     if ((this.#rooms.get(boardId)?.here.size ?? 0) === 0) this.#rooms.delete(boardId)
   }
@@ -73,13 +73,13 @@ export class Presence {
 
 const shared = globalThis as { __quorumPresence?: Presence }
 
-/** The presence of this process. */
+/** Returns this process's single `Presence` tracker, and creates it on first use. */
 export function presence(): Presence {
   shared.__quorumPresence ??= new Presence()
   return shared.__quorumPresence
 }
 
-/** Participants with an open stream in this process, for the head count. */
+/** The participants who have an open stream to this board in this process. */
 export function locallyConnected(boardId: Id): Id[] {
   return presence().here(boardId)
 }

@@ -9,7 +9,7 @@ import { CommandRateLimiter } from './rate-limit.ts'
 import { type BoardRequest, requestIdOf } from './request.ts'
 import { type BatchResult, runBatch } from './run-batch.ts'
 
-/** The most commands in one transaction, and the most that may wait for one board. */
+/** `batchSize`: the most commands in one transaction. `maxWaiting`: the most that may be queued for one board. */
 const batchSize = 64
 const maxWaiting = 2_000
 /** How many ids of accepted commands each queue caches, to recognize retries without a query. */
@@ -80,7 +80,7 @@ class BoardQueue {
   }
 }
 
-/** All queues of this process. */
+/** Holds the request queue of each board in this process, and applies the rate limits. */
 export class BoardQueues {
   readonly #queues = new Map<Id, BoardQueue>()
   readonly #pace = new CommandRateLimiter()
@@ -98,7 +98,7 @@ export class BoardQueues {
   async push(boardId: Id, request: BoardRequest): Promise<Result<Answer>> {
     const admitted = await this.#pace.admit(boardId, request, this.#queues.get(boardId)?.hasAccepted(request) ?? false)
     if (!admitted.ok) return admitted
-    // Clients can invent ids, so a board that does not exist gets no queue and no database connection.
+    // Clients can send any board id, so this checks that the event exists before using a queue and a connection for it.
     const exists = this.#queues.has(boardId) || (await readEventStatus(db(), boardId)) !== null
     return exists ? this.#queue(boardId).push(request) : noSuchBoard()
   }
@@ -114,7 +114,7 @@ export class BoardQueues {
 
 const shared = globalThis as { __quorumBoardQueues?: BoardQueues }
 
-/** The queues of this process. */
+/** Returns this process's single `BoardQueues`, and creates it on first use. */
 export function boardQueues(): BoardQueues {
   shared.__quorumBoardQueues ??= new BoardQueues(publishBoardChange)
   return shared.__quorumBoardQueues

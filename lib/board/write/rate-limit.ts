@@ -4,7 +4,7 @@ import { rateLimitKeyOf } from '#lib/http/server/address'
 import { fail, ok, type Result } from '#lib/result'
 import type { BoardRequest } from './request.ts'
 
-/** The short-term limit for one participant. No one clicks that fast. */
+/** The most commands from one participant in 5 seconds, far more than a person can click. */
 const burst = { points: 500, duration: 5 }
 /** The hourly limit for one participant, since each accepted command is stored permanently. */
 const hour = { points: 2_000, duration: 3_600 }

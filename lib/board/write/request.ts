@@ -118,7 +118,10 @@ export function hiddenName(who: Identity | null): { hidden?: true } {
   return who?.nameHidden ? { hidden: true } : {}
 }
 
-/** Adds the head count, if the command needs it. `room`: the participants who are at the meeting. */
+/**
+ * Adds the number of people at the table to a `time-up` command, for the thumb vote's quorum. Other commands are
+ * returned unchanged.
+ */
 export function withHeadCount(command: DueCommand, board: Board, room: readonly Id[]): SystemCommand {
   return command.type === 'time-up' ? { ...command, headCount: headCountAt(board, command.timeboxId, room) } : command
 }

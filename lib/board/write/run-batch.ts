@@ -43,8 +43,8 @@ export async function runBatch(
   const hasCommand = (type: string) =>
     requests.some((request) => request.type === 'command' && request.command.type === type)
   if (requests.some(mayChangeEvent)) await lockEvent(tx, boardId)
-  // Senders are normally read under the lock. But a missing board must be created first, which for a draft needs an
-  // organizer.
+  // Senders' roles are normally read after the board is locked. But a missing board must be created before it can be
+  // locked, and only an organizer may create a draft's board.
   const isSentByOrganizer = async () =>
     [...(await readIdentities(tx, boardId, [...new Set(sessions)])).values()].some(({ organizer }) => organizer)
   const found = await lockAndRead(tx, boardId, cached, ids, isSentByOrganizer)
@@ -67,8 +67,8 @@ export async function runBatch(
 }
 
 /**
- * Runs commands in the caller's transaction, which has already locked person and event (rule 1). Locks and reads the
- * board, passes a command batch to `work`, and saves the result. Null if there is no board.
+ * Runs commands on a board in the caller's transaction: locks and reads the board, passes a command batch to `work`,
+ * and saves the result. Null if there is no board. The caller must lock the Person and Event rows first (rule 1).
  * @param ids - ids of the commands that `work` may send, so that a repeated one gets its first answer
  */
 export async function runOnBoard<T>(
@@ -100,8 +100,8 @@ async function lockAndRead(
     await ensureBoard(tx, boardId, await isSentByOrganizer())
     if (!(await lockBoard(tx, boardId))) return null
   }
-  // A separate statement, because only one that begins after the lock sees what the lock's last holder committed, and
-  // gets a later time.
+  // Reads in a second statement: only one that starts after the lock is acquired sees the previous holder's commit, and
+  // gets a later timestamp.
   const found = await readBoard(tx, boardId)
   return found && { ...found, known: await readCommands(tx, boardId, ids) }
 }
@@ -119,7 +119,10 @@ async function saveBatch(tx: Tx, boardId: Id, { before, board, entries, auditEnt
   if (task) await enqueueJob(tx, task, { boardId }, { key: `${task}:${boardId}` })
 }
 
-/** The job that updates the draft of the notes, or null. An open board has no draft, and ratings don't affect it. */
+/**
+ * The name of the job that updates the meeting's draft notes after this change, or null if none is needed. An open
+ * board has no draft notes, and ratings don't affect them.
+ */
 function draftTask(before: Board, after: Board): 'board-closed' | 'board-changed' | null {
   if (before.stage !== 'closed') return after.stage === 'closed' ? 'board-closed' : null
   const parts = ['stage', 'settings', 'topics', 'lines', 'ballots'] as const

@@ -17,8 +17,8 @@ const longestWaitMs = 2 ** 31 - 1
 export type ScheduledCommand = { at: Instant; command: DueCommand }
 
 /**
- * The board's next timer command. Its id is a hash, so that it runs once even if several processes send it. The hash
- * includes the site key, so that no client can use the id first.
+ * The board's next timer command. Its id is a hash of the timer, so that it runs once even if several processes send
+ * it. The hash is keyed with the site's secret, so that no client can predict the id and use it first.
  */
 export function nextScheduledCommand(boardId: Id, board: TimerState): ScheduledCommand | null {
   const due = nextTimer(board)
@@ -40,7 +40,7 @@ function asCommand(boardId: Id, due: NextTimer): ScheduledCommand {
 
 function deterministicId(type: string, boardId: Id, about: Id, at: Instant): Id {
   const hash = sign(type, boardId, about, String(at)).toString('hex')
-  // RFC 9562, version 8: a format for custom ids.
+  // Formats the hash as a version 8 UUID, the version for custom ids (RFC 9562).
   return `${hash.slice(0, 8)}-${hash.slice(8, 12)}-8${hash.slice(13, 16)}-a${hash.slice(17, 20)}-${hash.slice(20, 32)}`
 }
 
@@ -58,8 +58,8 @@ export async function runDueTimers(boardId: Id, board: Board, now: Instant): Pro
 }
 
 /**
- * Hides the counts of early votes during the meeting, without waiting for a participant's command. They stay public if
- * no one opens the board during its meeting. Returns whether it sent the command.
+ * Hides the counts of votes cast before the meeting once it has started, without waiting for a participant's command.
+ * They stay public if no one opens the board during the meeting. Returns whether it sent the command that hides them.
  */
 export async function hideEarlyVotesIfDue(boardId: Id, board: Board, { startsAt, endsAt }: Meeting): Promise<boolean> {
   const now = serverNow()
@@ -82,7 +82,8 @@ export function scheduleNextTimer(boardId: Id, board: Board): () => void {
     timer = setTimeout(() => void fire(), Math.min(Math.max(0, ms), longestWaitMs))
   }
   const fire = async () => {
-    // Only the first command's result decides about a retry. If it succeeds, the new state schedules the others again.
+    // Retries only if the first command fails. If it succeeds, the new board state reschedules the other tables'
+    // timers.
     const [result] = await sendDue(boardId, board, Math.max(due.at, serverNow())).catch((error: unknown) => {
       log().warn({ err: error, boardId }, 'could not run what is due on a board, trying again')
       return []
@@ -98,7 +99,10 @@ export function scheduleNextTimer(boardId: Id, board: Board): () => void {
   }
 }
 
-/** Ends a deputy's role because a moderator is connected. If this fails, the next moderator's stream tries again. */
+/**
+ * Ends the acting moderator's role because a moderator is connected. If this fails, the next moderator's stream
+ * retries.
+ */
 export function endDeputy(boardId: Id, { id: deputyId, at }: Deputy): void {
   const id = deterministicId('moderator-back', boardId, deputyId, at)
   boardQueues()
