@@ -19,8 +19,8 @@ const emptyClaim: Claim = { sessionId: null, guest: null }
 type Author = { id: Id; name: string; nameHidden: boolean }
 
 /**
- * Carries a person's own topic over from an earlier board, in the caller's transaction. The caller has already locked
- * person and event, in that order (rule 1). Idempotent by `id`.
+ * Carries a person's own topic over from an earlier board, in the caller's transaction. The caller must hold the locks
+ * on the Person and Event rows, taken in that order (rule 1). A retry with the same `id` changes nothing.
  */
 export async function carryOverForMember(
   tx: Tx,

@@ -6,10 +6,10 @@ import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 
 /**
- * Anonymizes a person on a board, in the caller's transaction. The caller has already locked person and event, in that
- * order (rule 1). Topics, lines and votes stay without the person's name. Idempotent.
- * @param deleteTexts - also deletes the texts of their topics and lines
- * @param copies - their topics from earlier boards that were carried over to this one
+ * Anonymizes a person on a board, in the caller's transaction. Their topics, notes and votes stay, without their name.
+ * Idempotent. The caller must hold the locks on the Person and Event rows, taken in that order (rule 1).
+ * @param deleteTexts - also deletes the texts of their topics and notes
+ * @param copies - ids of the topics on this board that are carried-over copies of the person's earlier topics
  */
 export async function forgetOnBoard(
   tx: Tx,
@@ -22,7 +22,7 @@ export async function forgetOnBoard(
     const members = [...batch.board.participants.values()].filter((one) => one.personId === personId)
     if (members.length === 0 && copies.length === 0) return
     const mine = members.map(({ id }) => id)
-    // They may have joined as a guest before signing in.
+    // Includes the guest participants that the person used before signing in.
     const participantIds = [...mine, ...(await mergedGuests(tx, boardId, mine))]
     await unlinkAnonymous(tx, boardId, participantIds)
     const id = newId()

@@ -27,7 +27,7 @@ export async function hideName(actor: Actor, change: { personId: string; hidden:
   const type = hidden ? 'hide-name' : 'restore-name'
   for (const { boardId, participantId } of await boardsByNameHidden(db(), personId, !hidden))
     await transaction(async (tx) => {
-      // Another organizer may have changed this in the meantime, so check the current value again.
+      // Reads `nameHidden` again, since another organizer may have changed it after the first transaction.
       if ((await lockPerson(tx, personId))?.nameHidden !== hidden) return
       await runOnBoard(tx, boardId, [], (batch) =>
         batch.system({ type, id: newId(), participantId }, commandHashOf({ type, participantId }), null),

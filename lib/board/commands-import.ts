@@ -7,7 +7,7 @@ import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
 
-/** Puts topics from another tool on an event's board. After a refusal, the caller must roll back. */
+/** Adds imported topics to an event's board. If one is refused, the caller must roll back the transaction. */
 export async function importTopics(
   tx: Tx,
   eventId: Id,

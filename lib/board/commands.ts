@@ -34,7 +34,7 @@ async function refuseUnidentified(claim: Claim, boardId: Id): Promise<Result<nev
 
 /**
  * Joins a board, as a member or, if the board allows it, as a guest. Idempotent.
- * @param browser - hash of the browser's own cookie; lets a guest repeat the request if the answer was lost
+ * @param browser - hash of the cookie that identifies the browser; lets a guest retry if the response was lost
  */
 export function joinBoard(
   claim: Claim,
@@ -46,8 +46,9 @@ export function joinBoard(
 }
 
 /**
- * Proposes a topic for a member, in the caller's transaction. The caller has already locked person and event, in that
- * order (rule 1). Joins the board if needed. Idempotent by `commandId`. A refusal changes nothing.
+ * Proposes a topic for a member, in the caller's transaction, and adds them to the board if needed. The caller must
+ * hold the locks on the Person and Event rows, taken in that order (rule 1). A refusal changes nothing, and neither
+ * does a retry with the same `commandId`.
  */
 export async function proposeForMember(
   tx: Tx,
@@ -74,7 +75,7 @@ export async function proposeForMember(
   return done ?? noSuchBoard()
 }
 
-/** Merges a guest who has signed in with the member. Returns whether the board may have changed. */
+/** Merges a signed-in guest's participant into their member account. Returns whether the board may have changed. */
 export async function mergeSignedInGuest(
   claim: Claim,
   who: Identity | null,

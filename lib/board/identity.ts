@@ -5,8 +5,8 @@ import { readCookie, setCookie } from '#lib/http/cookies'
 import { isId } from '#lib/ids'
 
 /**
- * Who a request claims to be, by its signed cookies: a session, a guest of this board, or both. Both are checked again
- * under the board's lock, since either may have ended.
+ * Who a request claims to be, by its signed cookies: a session, a guest of this board, or both. Commands check both
+ * again while the board is locked, since the session may have ended or the guest may have been removed.
  */
 export type Claim = { sessionId: Id | null; guest: Id | null }
 

@@ -2,7 +2,7 @@ import { readWaitingTopics } from '#lib/board/store/carry'
 import { db } from '#lib/db/client'
 import { isolateBidi, type MailBlock } from '#lib/mail/layout'
 
-/** How many topics an email names. */
+/** The most topic titles that the "Still interested?" part of an email lists. */
 const maxNamedTopics = 3
 
 /**

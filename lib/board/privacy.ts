@@ -13,7 +13,7 @@ export async function readPrivacy(tx: Tx, id: Id): Promise<Privacy> {
   return (await tx.event.findUnique({ where: { id }, select: strictest })) ?? strictest
 }
 
-/** Whether the Chatham House Rule applies to an event, and who reads the notes of its board. Both are public. */
+/** An event's privacy settings: the Chatham House Rule, and who may read its board's notes. Anyone may read them. */
 export function getPrivacy(_actor: Actor, eventId: Id): Promise<Privacy> {
   return readPrivacy(db(), eventId)
 }

@@ -32,8 +32,8 @@ export async function getEarlierTopics(claim: Claim, boardId: string): Promise<R
 }
 
 /**
- * Like `getEarlierTopics`, for a caller that has already read the board. This is not part of the live view, since names
- * and votes are read from the earlier boards.
+ * Like `getEarlierTopics`, for a caller that has already read the board. The result is not part of the board's stream,
+ * since its names and votes come from the earlier boards.
  */
 export async function getEarlierTopicsFor(
   claim: Claim,
@@ -72,9 +72,9 @@ const stepKey = ({ fromBoardId, fromTopicId }: TopicHistoryRow) =>
 
 /** What the page of a guest's RSVP link shows: their topics that can be carried over, and those that already were. */
 export type CarryQuestions = {
-  /** How many topics there are. None are named if the link does not prove who the person is. */
+  /** How many topics can be carried over. The lists stay empty if the link does not prove who the person is. */
   count: number
-  /** `revealsAuthor`: carrying the topic over now would reveal them as the author of an anonymous topic. */
+  /** `revealsAuthor`: the topic is anonymous, and carrying it over now would reveal this person as its author. */
   waiting: {
     boardId: string
     topicId: string

@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import { getNewUrls } from '#lib/resources/queries-library'
 import { ok, type Result } from '#lib/result'
 
-/** A web address from a line of notes, with its context. */
+/** A URL found in a board's note, with the note's text, topic and event. */
 export type PastedAddress = { url: string; text: string; topic: string; event: { slug: string; title: string } }
 
 const maxLinesRead = 200

@@ -9,7 +9,7 @@ export type TopicsAndGuests = {
   /** Null until someone has opened the board. */
   board: OpenTopics | null
   privacy: Privacy
-  /** The guests who chose to be named. None once the event is over. */
+  /** The names of the attendees who agreed to be listed. Empty once the event is over. */
   names: string[]
   /** Whether names are shown with avatars. False under the Chatham House Rule. */
   showsAvatars: boolean

@@ -57,7 +57,9 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   })
 }
 
-/** The slug of the event with this join code, or null if there is none that this viewer may know of. */
+/**
+ * The slug of the event with this join code. Null if there is none, or if it is a draft and the actor is no organizer.
+ */
 export async function getSlugOfCode(actor: Actor, typed: string): Promise<string | null> {
   const event = await findByJoinCode(db(), normalizeBoardCode(typed).slice(0, 12))
   return event && (event.status !== 'draft' || isOrganizer(actor)) ? event.slug : null
@@ -74,8 +76,8 @@ export type OpenTopics = {
 }
 
 /**
- * The topics of an event's board in the public view, without those that are hidden or were taken back; most votes first, if
- * votes may be seen. Null if there is no board yet.
+ * The topics in the public view of an event's board, without those that are hidden or that their author deleted on
+ * leaving. Most votes first, if votes may be seen. Null if there is no board yet.
  */
 export async function getTopicsOf(actor: Actor, eventId: Id): Promise<OpenTopics | null> {
   const found = await readBoard(db(), eventId)

@@ -57,7 +57,7 @@ async function tryToOpen(
   const board = existing ?? (await makeBoard(room, organizer))
   if (!board) boardHub.forget(boardId)
   if (!board || !(await room.mayRead(organizer))) return noSuchBoard()
-  // The room handles an ended timebox after this reader has entered, so that they count as present for the Roman vote.
+  // An expired timebox is handled only after this client has connected, so that they count for the thumb vote's quorum.
   if (await mergeSignedInGuest(claim, who, boardId, board)) await room.live.ready()
   if (signal.aborted) return ok(new ReadableStream({ start: (controller) => controller.close() }))
   if (who && (changedPeople.has(null) || changedPeople.has(who.personId))) return null
@@ -66,7 +66,7 @@ async function tryToOpen(
   return counted.ok ? ok(streamOf(room, viewer, opening, counted.value)) : counted
 }
 
-/** Creates the event's board. */
+/** Creates the event's board if it has none, and loads it into the room. */
 async function makeBoard(room: Room, byOrganizer: boolean): Promise<Board | null> {
   await ensureBoard(db(), room.live.boardId, byOrganizer)
   return room.live.ready()
@@ -94,7 +94,7 @@ function streamOf(
         }
         signal.addEventListener('abort', finish)
       },
-      // Next signals the end only by aborting the request; other consumers cancel the stream.
+      // Next.js signals a disconnect only by aborting the request; other consumers cancel the stream.
       cancel: () => finish(),
     },
     { highWaterMark, size: (bytes) => bytes.byteLength },
