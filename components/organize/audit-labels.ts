@@ -1,4 +1,4 @@
-import type { AuditRow, AuditSubject } from '#lib/events/audit/view'
+import type { AuditRow, AuditSubject } from '#lib/events/schema-audit'
 import { isOfferState, offerStateNames } from '#lib/people/offers/view'
 
 type Act = AuditRow['act']

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getAuditLog } from '#lib/events/audit/queries'
+import { getAuditLog } from '#lib/events/audit'
 import { setRole } from '#lib/people/commands'
 import { importsOf, readSources } from '#tests/support/architecture-files'
 import { aMember, codeOf, valued } from '#tests/support/factories'

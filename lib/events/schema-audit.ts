@@ -1,3 +1,4 @@
+import { z } from 'zod'
 import type { AuditAction, AuditActions } from '#lib/auth/audit'
 
 /** The filters of the audit log. */
@@ -39,3 +40,9 @@ export type AuditRow = {
 }
 
 export type AuditPage = { rows: AuditRow[]; page: number; pages: number; total: number }
+
+/** The filter and page in the URL of the audit log. Invalid values are ignored. */
+export const auditQuery = z.object({
+  of: z.enum(auditSubjects).nullable().catch(null),
+  page: z.coerce.number().int().min(1).max(100_000).catch(1),
+})

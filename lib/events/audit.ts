@@ -1,11 +1,27 @@
+import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import type { AuditRow, AuditSubject } from './view.ts'
+import { ok, organizersOnly, type Result } from '#lib/result'
+import { type AuditPage, type AuditRow, type AuditSubject, auditPageSize } from './schema-audit.ts'
+
+/** A page of the audit log, newest first; the last page if `page` is too high. For organizers. */
+export async function getAuditLog(
+  actor: Actor,
+  filter: { subject: AuditSubject | null; page: number },
+): Promise<Result<AuditPage>> {
+  if (!isOrganizer(actor)) return organizersOnly('see this')
+  const range = (page: number) => ({ limit: auditPageSize, offset: (page - 1) * auditPageSize })
+  const asked = await listAuditEntries(filter.subject, range(filter.page))
+  const pages = Math.max(1, Math.ceil(asked.total / auditPageSize))
+  const page = Math.min(filter.page, pages)
+  const { rows, total } = page === filter.page ? asked : await listAuditEntries(filter.subject, range(page))
+  return ok({ rows, page, pages, total })
+}
 
 type Row = Omit<AuditRow, 'by'> & { actorId: string | null; actorName: string | null }
 
 /** Entries of the audit log, newest first, with current names and titles; and their total number. */
-export async function listAuditEntries(
+async function listAuditEntries(
   subject: AuditSubject | null,
   range: { limit: number; offset: number },
 ): Promise<{ rows: AuditRow[]; total: number }> {
