@@ -1,5 +1,4 @@
 import { z } from 'zod'
-import { feedbackBody } from '#lib/events/feedback/schema'
 import { repeats, weekdays } from '#lib/events/series/rules'
 import { ownSettingNames } from '#lib/events/series/rules-settings'
 import {
@@ -14,6 +13,7 @@ import { operation } from '#lib/http/handler/operation'
 import { slugParams } from '#lib/slugs'
 import { linkToken } from '#lib/text'
 import { eventListQuery, eventModes, resendLinkBody, rsvpActionBody, rsvpBody } from './schema.ts'
+import { feedbackBody } from './schema-feedback.ts'
 import { eachSetting, settingGroups } from './schema-settings.ts'
 import { eventView } from './schema-view.ts'
 

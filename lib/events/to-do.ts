@@ -1,8 +1,8 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared'
-import { notesAreQueued, waitingForNotes } from '#lib/events/feedback/store'
 import { awaitsApprovalSql } from '#lib/events/guests/store-state'
+import { notesAreQueued, waitingForNotes } from './store-feedback.ts'
 
 /** An item on the organizers' to-do list. The first five kinds are about an event. */
 export type ToDo = {

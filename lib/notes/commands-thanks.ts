@@ -1,5 +1,5 @@
 import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
-import { claimUnthankedGuests, notesAreQueued } from '#lib/events/feedback/store'
+import { claimUnthankedGuests, notesAreQueued } from '#lib/events/store-feedback'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { sendRequestedNotes } from '#lib/notes/requests/commands'

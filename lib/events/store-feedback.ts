@@ -1,7 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
 import { guestAttended } from '#lib/events/check-in/store-attendance'
-import { type PendingThanks, thanksWindowMs } from './rules.ts'
+import { type PendingThanks, thanksWindowMs } from './schema-feedback.ts'
 
 const thanksWindow = Prisma.sql`make_interval(secs => ${thanksWindowMs / 1000})`
 
