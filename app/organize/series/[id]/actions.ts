@@ -8,7 +8,7 @@ import { type SeriesState, seriesFieldLabels, seriesValues } from '#components/e
 import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { choicesBody } from '#lib/events/changes/schema'
-import { getCoverAndVenue } from '#lib/events/form/queries'
+import { getCoverAndVenue } from '#lib/events/form/cover-venue'
 import { readEventForm } from '#lib/events/form/submit'
 import { editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
