@@ -9,9 +9,8 @@ import {
   invitationIcsOf,
   manageRsvpUrl,
 } from '#lib/events/calendar/queries'
-import { joinUrlOf } from '#lib/events/join/queries-link'
-import { markJoinLinkSent } from '#lib/events/join/store'
 import { mailCover } from '#lib/events/pictures/mail'
+import { markJoinLinkSent } from '#lib/events/rsvp/store'
 import { arrivalBlocks } from '#lib/events/venue/mail'
 import { receivesCalendarReplies } from '#lib/mail/inbound/queries'
 import type { RenderedMail } from '#lib/mail/kinds'
@@ -19,6 +18,7 @@ import { type EventCard, isolateBidi, type MailBlock, type MailLink, renderMail 
 import { paths } from '#lib/paths'
 import { becauseImported } from '#lib/people/subscriptions/rules'
 import { getSite, type SiteView } from '#lib/site/queries'
+import { joinUrlOf } from './join.ts'
 import * as store from './store.ts'
 import { storeEventUids } from './uids.ts'
 

@@ -6,7 +6,7 @@ import { env } from '#lib/env'
 import { seatButton } from '#lib/events/announcements/mail'
 import { isRecipient, type Recipient } from '#lib/events/announcements/store'
 import { manageRsvpUrl } from '#lib/events/calendar/queries'
-import { joinUrlOf } from '#lib/events/join/queries-link'
+import { joinUrlOf } from '#lib/events/join'
 import {
   eventCard,
   guestTimeZoneOf,

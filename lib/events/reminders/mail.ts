@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { approvedTeaser } from '#lib/events/announcements/previewed-topics'
 import { manageRsvpUrl } from '#lib/events/calendar/queries'
-import { joinUrlOf } from '#lib/events/join/queries-link'
+import { joinUrlOf } from '#lib/events/join'
 import {
   eventCard,
   guestTimeZoneOf,

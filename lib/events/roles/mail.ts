@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
-import { findJoinPath } from '#lib/events/join/queries'
+import { findJoinPath } from '#lib/events/join'
 import { eventCard, isOver, subjectOf } from '#lib/events/mail-parts'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates } from '#lib/mail/kinds'

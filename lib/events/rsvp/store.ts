@@ -156,3 +156,8 @@ export async function findRsvpLink(tx: Tx, id: string): Promise<RsvpLink | null>
     endsAt,
   }
 }
+
+/** Records that the guest was sent their personal link, so that a change of the meeting's URL needs no email. */
+export async function markJoinLinkSent(rsvpId: string): Promise<void> {
+  await db().rsvp.updateMany({ where: { id: rsvpId, hasJoinLink: false }, data: { hasJoinLink: true } })
+}

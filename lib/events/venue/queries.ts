@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { findJoinPath } from '#lib/events/join/queries'
+import { findJoinPath } from '#lib/events/join'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import type { RsvpLinkView } from '#lib/events/queries'

@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared'
-import { staysOpenMs } from '#lib/events/join/rules'
+import { staysOpenMs } from '#lib/events/rules-join'
 import type { EventAccess, Venue } from './view.ts'
 
 /** A place's directions and door code; null if none were saved. */

@@ -6,7 +6,7 @@ import { WhenRow } from '#components/events/when.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current-request'
-import { getJoinLink } from '#lib/events/join/queries'
+import { getJoinLink } from '#lib/events/join'
 import { markTokenPage } from '#lib/http/context'
 import { paths } from '#lib/paths'
 

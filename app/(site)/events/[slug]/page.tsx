@@ -31,7 +31,7 @@ import { currentActor, currentCookies, currentDraft } from '#lib/auth/current-re
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { env } from '#lib/env'
 import { getRememberedSeat } from '#lib/events/announcements/invitation'
-import { getMyJoinPath } from '#lib/events/join/queries'
+import { getMyJoinPath } from '#lib/events/join'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEvent, getManagedEvent, getMyRsvpLink } from '#lib/events/queries'
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'

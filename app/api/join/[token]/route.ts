@@ -1,5 +1,5 @@
-import { joinMeeting } from '#lib/events/join/api'
-import { joinByLink } from '#lib/events/join/commands'
+import { joinByLink } from '#lib/events/join'
+import { joinMeeting } from '#lib/events/rules-join'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'

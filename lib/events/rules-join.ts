@@ -1,6 +1,9 @@
+import { z } from 'zod'
 import type { TokenScope } from '#lib/auth/token'
 import { guestState, isActiveRsvp, type StateColumns } from '#lib/events/guests/rules'
-import { asAttendedBy, joinLink } from '#lib/events/rules'
+import { operation } from '#lib/http/handler/operation'
+import { linkToken } from '#lib/text'
+import { asAttendedBy, joinLink } from './rules.ts'
 
 /** In ms: how long before the start of an event its meeting opens. */
 const opensEarlyMs = 15 * 60_000
@@ -53,3 +56,32 @@ export function joinTargetOf(rsvp: Seat, fullEvent: Meeting, now: Date): { to: s
   const to = joinLink(event)
   return to === null ? { barrier: 'no-address' } : { to }
 }
+
+/** Why someone cannot join the meeting, in a sentence. */
+export const joinBarrierMessages: Readonly<Record<JoinBarrier, string>> = {
+  'event-canceled': 'This event is canceled.',
+  over: 'This event is over.',
+  canceled: 'Your RSVP is canceled, so you can’t join this event.',
+  unapproved: 'An organizer still has to approve your RSVP. We’ll email you.',
+  waitlisted: 'You’re on the waitlist. If a seat opens up for you, we’ll email you.',
+  'in-person': 'Your seat is in person, so there’s nothing to join online.',
+  early: 'The meeting isn’t open yet.',
+  'no-address': 'An organizer still has to add the meeting. Try again in a few minutes.',
+}
+
+export const joinMeeting = operation({
+  method: 'POST',
+  path: '/api/join/{token}',
+  tag: 'events',
+  summary:
+    'Marks a guest as here and returns the address of the online meeting, with the token from their personal link. Works from 15 minutes before the start until an hour after the end.',
+  form: true,
+  params: z.object({ token: linkToken }),
+  body: z.object({}),
+  examples: [{}],
+  answers: { 200: z.strictObject({ to: z.string() }) },
+  refusals: {
+    404: ['bad-link'],
+    409: ['event-cancelled', 'event-over', 'no-seat', 'seat-in-person', 'too-early', 'no-meeting-yet'],
+  },
+})

@@ -1,0 +1,140 @@
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { checkToken, makeToken, readToken } from '#lib/auth/token'
+import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { env } from '#lib/env'
+import { setCheckIn } from '#lib/events/check-in/store'
+import { paths } from '#lib/paths'
+import { fail, ok, type Result } from '#lib/result'
+import { asAttendedBy, joinDetailsOf, linkExpiry } from './rules.ts'
+import { type JoinBarrier, joinBarrierMessages, joinScope, joinTargetOf, meetingOpensAt } from './rules-join.ts'
+import type { EventPageView } from './view.ts'
+
+const refusalCodes: Readonly<Record<JoinBarrier, string>> = {
+  'event-canceled': 'event-cancelled',
+  over: 'event-over',
+  canceled: 'no-seat',
+  unapproved: 'no-seat',
+  waitlisted: 'no-seat',
+  'in-person': 'seat-in-person',
+  early: 'too-early',
+  'no-address': 'no-meeting-yet',
+}
+
+/**
+ * Checks in the guest of a personal link, and returns the meeting's URL. A repeat keeps the first check-in time. Once
+ * the event is over, no one is checked in, since the meeting may be empty by then.
+ */
+export async function joinByLink(text: string): Promise<Result<{ to: string }>> {
+  return transaction(async (tx) => {
+    const rsvp = await resolveJoinLink(tx, text)
+    if (!rsvp) return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
+    const now = await clockTimestamp(tx)
+    const access = joinTargetOf(rsvp, rsvp.event, now)
+    if ('barrier' in access) return fail('conflict', refusalCodes[access.barrier], joinBarrierMessages[access.barrier])
+    if (now < rsvp.event.overAt) await setCheckIn(tx, rsvp.eventId, rsvp.personId, now, true)
+    return ok(access)
+  })
+}
+
+type JoinRsvp = NonNullable<Awaited<ReturnType<typeof findRsvpForJoin>>>
+
+/**
+ * The RSVP of a personal link; null if the link is not valid. It does not expire before the event is over, even if the event
+ * is moved.
+ */
+async function resolveJoinLink(tx: Tx, text: string): Promise<JoinRsvp | null> {
+  const token = readToken(text)
+  const rsvp = token && (await findRsvpForJoin(tx, token.id))
+  if (!rsvp || rsvp.person.removedAt || rsvp.event.status === 'draft') return null
+  return checkToken(token, joinScope(rsvp), new Date()) === 'bad' ? null : rsvp
+}
+
+/** The data for a personal link's page. It reveals only the guest's name, since people share such links. */
+export type JoinView = {
+  name: string
+  /** Null if the meeting can be joined now. */
+  barrier: JoinBarrier | null
+  title: string
+  slug: string
+  /** ISO strings. */
+  opensAt: string
+  startsAt: string
+  endsAt: string
+  overAt: string
+  timeZone: string
+  /** The guest's time zone, if known. */
+  readerZone: string | null
+  hasAddress: boolean
+  /** Instructions besides the link, such as a passcode. Empty until the meeting opens. */
+  details: string
+  hasNotes: boolean
+}
+
+/** What the page of a personal link shows; null if the link is not valid. Changes nothing. */
+export async function getJoinLink(_actor: Actor, text: string): Promise<JoinView | null> {
+  const rsvp = await resolveJoinLink(db(), text)
+  if (!rsvp) return null
+  const { event, person } = rsvp
+  const access = joinTargetOf(rsvp, event, new Date())
+  const barrier = 'barrier' in access ? access.barrier : null
+  return {
+    name: person.name,
+    barrier,
+    title: event.title,
+    slug: event.slug,
+    opensAt: meetingOpensAt(event).toISOString(),
+    startsAt: event.startsAt.toISOString(),
+    endsAt: event.endsAt.toISOString(),
+    overAt: event.overAt.toISOString(),
+    timeZone: event.timeZone,
+    readerZone: person.timeZone ?? rsvp.timeZone,
+    hasAddress: event.joinUrl !== null,
+    details: barrier === null || barrier === 'no-address' ? joinDetailsOf(event) : '',
+    hasNotes: event.notes?.status === 'published',
+  }
+}
+
+/** The personal link of someone with a seat online; null for everyone else. */
+export async function findJoinPath(eventId: string, personId: string): Promise<string | null> {
+  const seat = await findSeatOf(eventId, personId)
+  return seat && joinPath({ ...seat, event: asAttendedBy(seat.event, seat.mode) })
+}
+
+/**
+ * The actor's personal link, if they have a seat online. Null for organizers and moderators, who use the meeting's own
+ * URL.
+ */
+export async function getMyJoinPath(
+  actor: Actor,
+  event: Pick<EventPageView, 'id' | 'mine' | 'moderates'>,
+): Promise<string | null> {
+  if (actor.kind !== 'member' || isOrganizer(actor) || event.moderates || event.mine?.state !== 'going') return null
+  return findJoinPath(event.id, actor.id)
+}
+
+/** The fields that a personal link to the meeting is built from. `event.mode` is how this guest attends. */
+export type JoinLinkFields = { id: string; generation: number; event: { id: string; endsAt: Date; mode: string } }
+
+/** The path of a guest's personal link to the meeting; null if they attend in person. */
+function joinPath({ id, generation, event }: JoinLinkFields): string | null {
+  if (event.mode === 'in-person') return null
+  return paths.join(makeToken(id, linkExpiry(event.endsAt), joinScope({ eventId: event.id, generation })))
+}
+
+/** The absolute URL of a guest's personal link, for emails and calendars; null if they attend in person. */
+export function joinUrlOf(rsvp: JoinLinkFields): string | null {
+  const path = joinPath(rsvp)
+  return path && env().siteUrl + path
+}
+
+/** An RSVP with its person and event, for a personal link; null if there is none. */
+async function findRsvpForJoin(tx: Tx, id: string) {
+  const event = { include: { notes: { select: { status: true } } } } as const
+  return tx.rsvp.findUnique({ where: { id }, include: { person: true, event } })
+}
+
+/** A person's seat at a published event that is not over; null if they have none. */
+async function findSeatOf(eventId: string, personId: string) {
+  const event = { status: 'published' as const, overAt: { gt: new Date() } }
+  return db().rsvp.findFirst({ where: { eventId, personId, status: 'going', event }, include: { event: true } })
+}
