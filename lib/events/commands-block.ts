@@ -1,7 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
-import { takeInvitations } from '#lib/events/moderators/store'
 import { releaseRoles } from '#lib/events/roles/commands-give-back'
 import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
 import { listActiveRsvpEventIds } from '#lib/events/seats/store-rsvps'
@@ -11,6 +10,7 @@ import { deleteSessions, lockOrganizers, lockPerson, setRemoved } from '#lib/peo
 import { deleteSubscriptionsOf } from '#lib/people/subscriptions/store'
 import { notify } from '#lib/realtime/port'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { takeInvitations } from './moderators.ts'
 import * as store from './store.ts'
 
 /**

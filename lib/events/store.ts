@@ -225,3 +225,11 @@ export async function sharedPrivacy(
   const all = (setting: 'chathamHouse' | 'notesHidden') => events.length > 0 && events.every((event) => event[setting])
   return { chathamHouse: all('chathamHouse'), notesHidden: all('notesHidden') }
 }
+
+/** The email addresses of an event’s moderators, including invited ones who have not signed in yet. */
+export async function moderatorAddresses(tx: Tx, eventId: string): Promise<string[]> {
+  const where = { removedAt: null, moderates: { some: { eventId } } }
+  const people = await tx.person.findMany({ where, select: { email: true }, orderBy: { id: 'asc' } })
+  const invited = await tx.moderatorInvitation.findMany({ where: { eventId }, select: { email: true } })
+  return [...people, ...invited].map(({ email }) => email)
+}

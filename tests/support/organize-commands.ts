@@ -14,7 +14,7 @@ import {
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { stopMessage, writeMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
-import { assignModerator, unassignModerator, withdrawModeratorInvitation } from '#lib/events/moderators/commands'
+import { assignModerator, unassignModerator, withdrawModeratorInvitation } from '#lib/events/moderators'
 import { switchReminder } from '#lib/events/reminders/commands'
 import { changeOffer, planOffer } from '#lib/events/roles/planned-offers'
 import { type EventInput, eventBody } from '#lib/events/schema'

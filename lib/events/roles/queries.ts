@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { checkIsHost } from '#lib/events/guests/queries'
-import { getInvitedModerators } from '#lib/events/moderators/queries'
+import { getInvitedModerators } from '#lib/events/moderators'
 import { maySeeAddresses, maySeeEvent } from '#lib/events/policy'
 import type { EventView } from '#lib/events/view'
 import { ok, type Result } from '#lib/result'

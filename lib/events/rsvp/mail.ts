@@ -15,7 +15,7 @@ import {
   upcomingLink,
   withCalendarCancellation,
 } from '#lib/events/mail-parts'
-import { roleMails } from '#lib/events/moderators/mail-roles'
+import { roleMails } from '#lib/events/moderators'
 import { eventRoles } from '#lib/events/roles/rules'
 import { rolesPhrase } from '#lib/events/roles/view'
 import type { SeatMode } from '#lib/events/schema'

@@ -5,10 +5,11 @@ import { db } from '#lib/db/client'
 import {
   acceptModeratorInvitations,
   assignModerator,
+  getInvitedModerators,
+  getModeratedEvents,
   unassignModerator,
   withdrawModeratorInvitation,
-} from '#lib/events/moderators/commands'
-import { getInvitedModerators, getModeratedEvents } from '#lib/events/moderators/queries'
+} from '#lib/events/moderators'
 import { getEvent } from '#lib/events/queries'
 import { withContext } from '#lib/http/context'
 import { answerAddressChange, requestAddressChange } from '#lib/people/address/commands'

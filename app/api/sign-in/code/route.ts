@@ -1,6 +1,6 @@
 import { knownBrowserCookie } from '#lib/auth/known-browser'
 import { sessionCookie } from '#lib/auth/session'
-import { acceptModeratorInvitations } from '#lib/events/moderators/commands'
+import { acceptModeratorInvitations } from '#lib/events/moderators'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
 import { signInWithCode } from '#lib/people/api'

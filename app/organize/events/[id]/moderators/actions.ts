@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
-import { withdrawModeratorInvitation } from '#lib/events/moderators/commands'
+import { withdrawModeratorInvitation } from '#lib/events/moderators'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { roleAssignment, roleRemoval } from '#lib/events/roles/schema'
 import { moderatorBody } from '#lib/events/schema'

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { withdrawModeratorInvitation } from '#lib/events/moderators/commands'
+import { withdrawModeratorInvitation } from '#lib/events/moderators'
 import { changeEventRoles, listEventRoles } from '#lib/events/roles/api'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getManagedRoles } from '#lib/events/roles/queries'

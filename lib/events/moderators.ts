@@ -1,0 +1,217 @@
+import { type Actor, isOrganizer, isOwnEmail, visitor } from '#lib/auth/actor'
+import { recordAuditEntry } from '#lib/auth/audit'
+import { db, type Tx, transaction } from '#lib/db/client'
+import type { Event } from '#lib/db/generated/client'
+import { env } from '#lib/env'
+import { claimNoLongerOpen } from '#lib/events/roles/rules'
+import { deleteModeratorClaim, holdsRole } from '#lib/events/roles/store'
+import type { MailTemplates } from '#lib/mail/kinds'
+import { type MailBlock, renderMail } from '#lib/mail/layout'
+import { enqueueMail } from '#lib/mail/outbox'
+import { paths } from '#lib/paths'
+import { lockExistingPerson, lockPerson } from '#lib/people/store'
+import { notify } from '#lib/realtime/port'
+import { ok, organizersOnly, type Result } from '#lib/result'
+import { getSite } from '#lib/site/queries'
+import { eventCard, isOver, subjectOf } from './mail-parts.ts'
+import { mayEditEvents } from './policy.ts'
+import { joinLink, noSuchEvent } from './rules.ts'
+import { wrongField } from './rules-row.ts'
+import { addModerator, findEvent, lockSeats, removeModerator } from './store.ts'
+
+/** Deletes the invitation of a moderator who has not signed in yet. Idempotent. */
+export async function withdrawModeratorInvitation(actor: Actor, eventId: string, email: string): Promise<Result<null>> {
+  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  return transaction(async (tx) => {
+    const detail = { personId: null }
+    if (await removeInvitation(tx, eventId, email))
+      await recordAuditEntry(tx, actor, { act: 'moderator-released', subject: 'event', subjectId: eventId, detail })
+    return ok(null)
+  })
+}
+
+/**
+ * Makes someone a moderator of the events that they were invited to moderate. Called when they sign in by email; an
+ * RSVP link does not prove enough, since emails get forwarded.
+ */
+export async function acceptModeratorInvitations(email: string): Promise<void> {
+  await transaction(async (tx) => {
+    const person = await lockExistingPerson(tx, email)
+    if (!person || person.removedAt) return
+    const events = await takeInvitations(tx, email)
+    for (const eventId of events) {
+      await addModerator(tx, eventId, person.id)
+      await deleteModeratorClaim(tx, eventId, person.id)
+    }
+    if (events.length > 0) await notify(tx, 'quorum_person', person.id)
+  })
+}
+
+/**
+ * Makes someone a moderator by email address, with immediate effect on open boards. Someone without an account is
+ * invited, and becomes a moderator on their first sign-in.
+ * @param claimed - true when accepting a volunteer; refuses if they have withdrawn meanwhile
+ */
+export async function assignModerator(
+  actor: Actor,
+  eventId: string,
+  email: string,
+  claimed = false,
+): Promise<Result<null>> {
+  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  return transaction(async (tx) => {
+    const person = await lockExistingPerson(tx, email)
+    if (person?.removedAt) return wrongField('email', 'That person is blocked. Unblock them first.')
+    if (!(await lockSeats(tx, eventId))) return noSuchEvent()
+    if (claimed && !(person && (await holdsRole(tx, { eventId, personId: person.id, role: 'moderator' }))))
+      return claimNoLongerOpen()
+    if (!person) {
+      if (!(await addInvitation(tx, eventId, email))) return ok(null)
+      await enqueueMail(tx, { kind: 'moderator-chosen', to: email, payload: { eventId } })
+      const detail = { personId: null }
+      await recordAuditEntry(tx, actor, { act: 'moderator-chosen', subject: 'event', subjectId: eventId, detail })
+      return ok(null)
+    }
+    // Deletes an invitation from before they had an account. It would make them a moderator again after their removal.
+    await removeInvitation(tx, eventId, email)
+    const isNew = await addModerator(tx, eventId, person.id)
+    await deleteModeratorClaim(tx, eventId, person.id)
+    if (!isNew) return ok(null)
+    if (!isOwnEmail(actor, email)) await enqueueMail(tx, { kind: 'moderator-chosen', to: email, payload: { eventId } })
+    await notify(tx, 'quorum_person', person.id)
+    const detail = { personId: person.id }
+    await recordAuditEntry(tx, actor, { act: 'moderator-chosen', subject: 'event', subjectId: eventId, detail })
+    return ok(null)
+  })
+}
+
+/** Removes a moderator. Idempotent. */
+export async function unassignModerator(actor: Actor, eventId: string, personId: string): Promise<Result<null>> {
+  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  return transaction(async (tx) => {
+    const person = await lockPerson(tx, personId)
+    const seats = await lockSeats(tx, eventId)
+    if (!seats) return noSuchEvent()
+    if (!(await removeModerator(tx, eventId, personId))) return ok(null)
+    if (person && !isOwnEmail(actor, person.email) && seats.now < seats.event.overAt)
+      await enqueueMail(tx, { kind: 'moderator-released', to: person.email, payload: { eventId } })
+    await notify(tx, 'quorum_person', personId)
+    const detail = { personId }
+    await recordAuditEntry(tx, actor, { act: 'moderator-released', subject: 'event', subjectId: eventId, detail })
+    return ok(null)
+  })
+}
+
+/** The upcoming events that the actor moderates. */
+export async function getModeratedEvents(actor: Actor): Promise<ModeratedEvent[]> {
+  return actor.kind === 'member' ? listModeratedEvents(actor.id) : []
+}
+
+/** The addresses of invited moderators who have not signed in yet. For organizers. */
+export async function getInvitedModerators(actor: Actor, eventId: string): Promise<string[]> {
+  return isOrganizer(actor) ? listInvitedModerators(eventId) : []
+}
+
+const becauseModerator = 'You got this email because an organizer asked you to moderate.'
+
+/** The next steps in a moderator's email. A draft gets no links, because moderators can't see drafts. */
+function nextSteps(event: Event & { invited: boolean }): MailBlock[] {
+  const url = env().siteUrl
+  if (event.status === 'draft') return [{ text: 'It isn’t published yet. We’ll email you once it is.' }]
+  if (isOver(event))
+    return [
+      { text: 'This event is over. You can still edit its notes, and an organizer publishes them.' },
+      { link: { label: 'Edit notes', url: url + paths.organizeNotes(event.id) } },
+    ]
+  if (event.invited)
+    return [
+      { text: 'Sign in with this email address to accept. You then run its board: phases, topics, and the timer.' },
+      { link: { label: 'Sign in to moderate', url: url + paths.signIn(paths.board(event.slug)) } },
+    ]
+  return [
+    { text: 'You run its board: phases, topics, and the timer. Afterward you can edit the notes.' },
+    { link: { label: 'Open the board', url: url + paths.board(event.slug) } },
+    {
+      text: 'Wondering who’ll be there?',
+      links: [{ label: 'See who’s going', url: url + paths.organizeEvent(event.id) }],
+    },
+  ]
+}
+
+/** The emails to moderators about their role. */
+export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-released'> = {
+  'moderator-chosen': async ({ eventId, published }, to) => {
+    const event = await findModeratedEvent(eventId, to)
+    if (!event || event.status === 'cancelled') return null
+    const site = await getSite(visitor)
+    return renderMail(
+      subjectOf(published ? 'Published' : 'You’re moderating', event),
+      site,
+      [
+        { text: published ? 'This event is published now.' : 'An organizer made you a moderator of this event.' },
+        await eventCard(event, site, joinLink(event)),
+        ...nextSteps(event),
+        { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
+      ],
+      becauseModerator,
+    )
+  },
+  'moderator-released': async ({ eventId }, to) => {
+    const event = await findEvent(eventId)
+    if (!event || (await findModeratedEvent(eventId, to))) return null
+    const site = await getSite(visitor)
+    return renderMail(
+      subjectOf('You’re no longer moderating', event),
+      site,
+      [
+        { text: 'You’re no longer a moderator of this event. If you have a seat, you keep it.' },
+        await eventCard(event, site, false),
+        { link: { label: 'See upcoming events', url: env().siteUrl + paths.events() } },
+      ],
+      'You got this email because you were a moderator of this event.',
+    )
+  },
+}
+
+/** Invites someone without an account to moderate. Returns false if they already were invited. */
+async function addInvitation(tx: Tx, eventId: string, email: string): Promise<boolean> {
+  return (await tx.moderatorInvitation.createMany({ data: [{ eventId, email }], skipDuplicates: true })).count === 1
+}
+
+/** Deletes an invitation. Returns false if there was none. */
+async function removeInvitation(tx: Tx, eventId: string, email: string): Promise<boolean> {
+  return (await tx.moderatorInvitation.deleteMany({ where: { eventId, email } })).count === 1
+}
+
+/** Deletes all invitations of an address, and returns their events in id order. */
+export async function takeInvitations(tx: Tx, email: string): Promise<string[]> {
+  const rows = await tx.moderatorInvitation.findMany({ where: { email }, orderBy: { eventId: 'asc' } })
+  await tx.moderatorInvitation.deleteMany({ where: { email } })
+  return rows.map(({ eventId }) => eventId)
+}
+
+/** The addresses of invited moderators who have not signed in yet. */
+async function listInvitedModerators(eventId: string): Promise<string[]> {
+  const rows = await db().moderatorInvitation.findMany({ where: { eventId }, orderBy: { email: 'asc' } })
+  return rows.map(({ email }) => email)
+}
+
+type ModeratedEvent = { id: string; slug: string; title: string; startsAt: Date; timeZone: string }
+
+/** The published events that a person moderates and that are not over, soonest first. */
+async function listModeratedEvents(personId: string): Promise<ModeratedEvent[]> {
+  return db().event.findMany({
+    where: { moderators: { some: { personId } }, status: 'published', overAt: { gt: new Date() } },
+    select: { id: true, slug: true, title: true, startsAt: true, timeZone: true },
+    orderBy: [{ startsAt: 'asc' }, { id: 'asc' }],
+    take: 100,
+  })
+}
+
+/** An event, if the person with this email address moderates it or is invited to. */
+async function findModeratedEvent(id: string, email: string): Promise<(Event & { invited: boolean }) | null> {
+  const moderates = { moderators: { some: { person: { email, removedAt: null } } } }
+  const where = { id, OR: [moderates, { invited: { some: { email } } }] }
+  const event = await db().event.findFirst({ where, include: { invited: { where: { email } } } })
+  return event && { ...event, invited: event.invited.length > 0 }
+}
