@@ -2,7 +2,7 @@ import { MapPin, Video } from 'lucide'
 import type { ReactNode } from 'react'
 import { IconTile } from '#components/ui/tile.tsx'
 import type { EventMode } from '#lib/events/schema'
-import { type EventAccess, mapUrl, splitPlaceLabel } from '#lib/events/venue/view'
+import { type EventAccess, mapUrl, splitPlaceLabel } from '#lib/events/schema-venue'
 import type { PictureView } from '#lib/site/pictures/view'
 import { UploadedPicture } from './uploaded-picture.tsx'
 

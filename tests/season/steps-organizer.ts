@@ -13,7 +13,7 @@ import { editSeries, restoreSeriesDate, skipSeriesDate } from '#lib/events/serie
 import { endSeries } from '#lib/events/series/commands-end'
 import { getEditableSeries } from '#lib/events/series/queries'
 import { seriesBody } from '#lib/events/series/schema'
-import { saveVenue } from '#lib/events/venue/commands'
+import { saveVenue } from '#lib/events/venue'
 import { toEditableEvent } from '#lib/events/view-api'
 import { parse } from '#lib/http/handler/parse'
 import { newId } from '#lib/ids'

@@ -12,7 +12,7 @@ import { assignModes, cancelAllModeSwitches } from '#lib/events/seats/store-pool
 import { offerSeats, setSequences } from '#lib/events/seats/store-rsvps'
 import { enqueueSeatRegulars } from '#lib/events/series/commands-regulars'
 import { changeSlug } from '#lib/events/store-slugs'
-import { copyVenue } from '#lib/events/venue/store'
+import { copyVenue } from '#lib/events/store-venue'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { MailPart } from '#lib/mail/kinds'

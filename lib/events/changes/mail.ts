@@ -14,12 +14,12 @@ import {
   upcomingLink,
   withCalendarCancellation,
 } from '#lib/events/mail-parts'
+import { directionsBlocks } from '#lib/events/mail-venue'
 import { findRoleHolder } from '#lib/events/reminders/store-role-holders'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { joinLink } from '#lib/events/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
 import { findEvent } from '#lib/events/store'
-import { directionsBlocks } from '#lib/events/venue/mail'
 import type { EventBefore, MailPart, MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
 import { readUnsentMails } from '#lib/mail/store-unsent'

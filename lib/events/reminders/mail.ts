@@ -11,9 +11,9 @@ import {
   subjectOf,
   type TopicTeaser,
 } from '#lib/events/mail-parts'
+import { arrivalBlocks } from '#lib/events/mail-venue'
 import { rolesOf } from '#lib/events/roles/store'
 import { rolesPhrase } from '#lib/events/roles/view'
-import { arrivalBlocks } from '#lib/events/venue/mail'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'

@@ -13,8 +13,7 @@ import { getCopyTitle } from '#lib/events/queries-lists'
 import { claimRole } from '#lib/events/roles/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
-import { saveVenue } from '#lib/events/venue/commands'
-import { getDirections, getEventAccess } from '#lib/events/venue/queries'
+import { getDirections, getEventAccess, saveVenue } from '#lib/events/venue'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 
 const typed = {

@@ -8,7 +8,7 @@ import { PastEvents } from '#components/events/past-events.tsx'
 import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.tsx'
 import { WhenRow } from '#components/events/when.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
-import { placeName, splitPlaceLabel } from '#lib/events/venue/view'
+import { placeName, splitPlaceLabel } from '#lib/events/schema-venue'
 import { type EventView, missingNotesText } from '#lib/events/view'
 import type { SiteView } from '#lib/site/view'
 

@@ -1,6 +1,5 @@
-import { changePlace, readPlace } from '#lib/events/venue/api'
-import { saveVenueFromApi } from '#lib/events/venue/commands'
-import { getEditablePlace } from '#lib/events/venue/queries'
+import { changePlace, readPlace } from '#lib/events/schema-venue'
+import { getEditablePlace, saveVenueFromApi } from '#lib/events/venue'
 import { handle } from '#lib/http/handler/handle'
 import { runForActor } from '#lib/http/run-action'
 

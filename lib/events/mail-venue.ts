@@ -1,10 +1,10 @@
 import { env } from '#lib/env'
-import { joinDetailsOf } from '#lib/events/rules'
 import { qrPng } from '#lib/images/qr-png'
 import type { MailBlock } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
-import { readVenue } from './store.ts'
-import { mapUrl } from './view.ts'
+import { joinDetailsOf } from './rules.ts'
+import { mapUrl } from './schema-venue.ts'
+import { readVenue } from './store-venue.ts'
 
 /** An event as the email's recipient attends it. */
 type Attended = { id: string; mode: string; place: string | null; joinDetails: string }

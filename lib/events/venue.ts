@@ -1,0 +1,160 @@
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { recordAuditEntry } from '#lib/auth/audit'
+import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { prepared } from '#lib/db/prepared'
+import { prepareUpload } from '#lib/events/pictures/commands'
+import { getVenuePhoto } from '#lib/events/pictures/queries'
+import { readVenuePhoto } from '#lib/events/pictures/store'
+import { isId } from '#lib/ids'
+import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
+import type { Bytes } from '#lib/site/pictures/queries'
+import { createPicture, type NewPicture } from '#lib/site/pictures/store'
+import type { PictureView } from '#lib/site/pictures/view'
+import { findJoinPath } from './join.ts'
+import { mayEditEvents } from './policy.ts'
+import type { RsvpLinkView } from './queries.ts'
+import { noSuchEvent } from './rules.ts'
+import { staysOpenMs } from './rules-join.ts'
+import { wrongField } from './rules-row.ts'
+import type { EventAccess, PlaceInput, Venue, VenueInput } from './schema-venue.ts'
+import { findEvent } from './store.ts'
+import { readVenue, saveVenueRow } from './store-venue.ts'
+
+/**
+ * Saves the directions, door code and photo of an event's place. They apply to all events at that place.
+ * @param upload - a new photo; empty to keep the current one
+ */
+export async function saveVenue(
+  actor: Actor,
+  input: VenueInput,
+  upload: Bytes = new Uint8Array(),
+): Promise<Result<null>> {
+  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  const { id, directions = '', doorCode = null } = input
+  const event = await findEvent(id)
+  if (!event) return noSuchEvent()
+  const { place, mode } = event
+  if (!place || mode === 'online') return fail('conflict', 'no-place', 'This event has no place. Add one first.')
+  if (input.revision !== undefined && input.place && input.place !== place)
+    return editedMeanwhile(`moved this event to ${place}`, 'Save again only if this is right for that place.')
+  const photo = await preparePhotoChange(place, input, upload)
+  if (!photo.ok) return photo
+  return transaction(async (tx) => {
+    if (!(await saveVenueRow(tx, place, { directions, doorCode }, await clockTimestamp(tx), input.revision)))
+      return editedMeanwhile('saved this place')
+    if (photo.value) await changePhoto(tx, place, photo.value)
+    await recordAuditEntry(tx, actor, {
+      act: 'event-edited',
+      subject: 'event',
+      subjectId: id,
+      detail: { moved: false },
+    })
+    return ok(null)
+  })
+}
+
+/**
+ * Saves the details of an event's place, for the API. An unchanged photo keeps its alt text unless a new one is sent.
+ */
+export async function saveVenueFromApi(
+  actor: Actor,
+  id: string,
+  { picture, ...place }: PlaceInput,
+): Promise<Result<null>> {
+  const upload = Uint8Array.from(Buffer.from(picture ?? '', 'base64'))
+  const event = upload.length === 0 && place.alt === undefined ? await findEvent(id) : null
+  const photo = event?.place ? await readVenuePhoto(event.place) : null
+  return saveVenue(actor, { ...place, id, alt: place.alt ?? photo?.alt }, upload)
+}
+
+/** A change to a place's photo: a new picture, its removal, or only new alt text. */
+type PhotoChange = { picture: NewPicture | 'none' | 'same'; alt: string }
+
+async function preparePhotoChange(
+  place: string,
+  { alt = '', removePhoto }: VenueInput,
+  upload: Bytes,
+): Promise<Result<PhotoChange | null>> {
+  if (removePhoto) return ok({ picture: 'none', alt: '' })
+  const picture = await prepareUpload(upload)
+  if (!picture.ok) return picture
+  if (!picture.value && !(await readVenuePhoto(place))) return ok(null)
+  return alt
+    ? ok({ picture: picture.value ?? 'same', alt })
+    : wrongField('alt', 'Say what the photo shows, for people who can’t see it.')
+}
+
+async function changePhoto(tx: Tx, place: string, { picture, alt }: PhotoChange): Promise<void> {
+  const photoAlt = alt
+  if (picture === 'same') return savePhotoColumns(tx, place, { photoAlt })
+  const photoId = picture === 'none' ? null : await createPicture(tx, picture)
+  return savePhotoColumns(tx, place, { photoId, photoAlt })
+}
+
+/** How to find the place of an event, for everyone; empty if nothing is known. */
+export async function getDirections(_actor: Actor, event: { place: string | null }): Promise<string> {
+  return (event.place === null ? null : await readVenue(event.place))?.directions ?? ''
+}
+
+/** Directions and door code of a place, for organizers. */
+export async function getVenue(actor: Actor, place: string): Promise<Venue | null> {
+  return mayEditEvents(actor) ? readVenue(place) : null
+}
+
+/** An event's place as the API returns it. Unknown details are blank. */
+export type EditablePlace = Venue & { place: string | null; photo: PictureView | null }
+
+/** The place of an event with directions, door code and photo, for the API. */
+export async function getEditablePlace(actor: Actor, eventId: string): Promise<Result<EditablePlace>> {
+  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  const event = isId(eventId) ? await findEvent(eventId) : null
+  if (!event) return noSuchEvent()
+  const venue = event.place === null ? null : await readVenue(event.place)
+  const photo = await getVenuePhoto(actor, event)
+  return ok({ place: event.place, directions: '', doorCode: null, revision: 0, ...venue, photo })
+}
+
+/** How to join online, and the door code, for guests with a seat, the event's moderators, and organizers. */
+export async function getEventAccess(actor: Actor, eventId: string): Promise<EventAccess | null> {
+  return actor.kind === 'member' ? readEventAccess(eventId, isOrganizer(actor) ? null : actor.id) : null
+}
+
+/**
+ * How to join online, and the door code, for a seated guest identified by an RSVP link. `joinUrl` is their personal
+ * link.
+ */
+export async function getLinkAccess(_actor: Actor, link: RsvpLinkView): Promise<EventAccess | null> {
+  if (link.state !== 'going' || link.personId === null) return null
+  const access = await readEventAccess(link.event.id, link.personId)
+  return access && { ...access, joinUrl: await findJoinPath(link.event.id, link.personId) }
+}
+
+/**
+ * How to join online, and the door code, of a published event. Like a personal link, it works until an hour after the
+ * end, since meetings run over.
+ * @param personId - only if this person has a seat or moderates; null for organizers
+ */
+async function readEventAccess(eventId: string, personId: string | null): Promise<EventAccess | null> {
+  // With separate seats, online guests get only the link, and guests in person only the door code.
+  const [row = null] = await db().$queryRaw<EventAccess[]>`
+    ${prepared} SELECT CASE WHEN online THEN e."joinUrl" END AS "joinUrl",
+           CASE WHEN online THEN nullif(e."joinDetails", '') END AS "joinDetails",
+           CASE WHEN host OR NOT e."separateSeats" OR r."mode" IS DISTINCT FROM 'online' THEN v."doorCode" END AS "doorCode"
+      FROM "Event" e LEFT JOIN "Venue" v ON v."place" = e."place" AND e."mode" <> 'online'
+      LEFT JOIN "Rsvp" r ON r."eventId" = e."id" AND r."personId" = ${personId}::uuid AND r."status" = 'going',
+      LATERAL (SELECT ${personId}::uuid IS NULL OR EXISTS (
+        SELECT 1 FROM "EventModerator" m WHERE m."eventId" = e."id" AND m."personId" = ${personId}::uuid) AS host) who,
+      LATERAL (SELECT e."mode" <> 'in-person' AND (host OR NOT e."separateSeats" OR r."mode" = 'online') AS online) how
+     WHERE e."id" = ${eventId}::uuid AND e."status" = 'published' AND e."overAt" + make_interval(secs => ${staysOpenMs / 1_000}) > clock_timestamp()
+       AND (host OR r."id" IS NOT NULL)`
+  return row
+}
+
+/** Saves a place's photo, or only its alt text. The place's row must exist. */
+async function savePhotoColumns(
+  tx: Tx,
+  place: string,
+  photo: { photoId?: string | null; photoAlt: string },
+): Promise<void> {
+  await tx.venue.update({ where: { place }, data: photo, select: { place: true } })
+}
