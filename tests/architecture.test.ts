@@ -130,6 +130,19 @@ describe('the checks', () => {
     expect(importing('lib/events/commands.ts', line, 'export async function lockPerson(id: string)')).toHaveLength(1)
   })
 
+  it.each([
+    ['lib/events/commands.ts', 'reports', 'getReport', 'actor: Actor', 0],
+    ['lib/events/commands.ts', 'reports', 'countReaders', '_actor: Actor', 0],
+    ['lib/events/commands.ts', 'reports', 'answerReport', 'actor: Actor', 1],
+    ['lib/events/commands.ts', 'reports', 'getReport', 'id: string', 1],
+    ['lib/events/commands.ts', 'commands', 'getReport', 'actor: Actor', 1],
+    ['app/x/page.tsx', 'reports', 'getReport', 'actor: Actor', 0],
+    ['app/x/page.tsx', 'reports', 'lockReport', 'tx: Tx', 1],
+  ])('tell the functions of a subject file apart: %s imports from %s %s(%s)', (path, file, name, first, breaches) => {
+    const line = `import { ${name} } from '#lib/people/${file}'`
+    expect(importing(path, line, `export async function ${name}(${first})`)).toHaveLength(breaches)
+  })
+
   it('recognize multi-line imports and type imports', () => {
     const text =
       "import {\n  a,\n  type B,\n} from './x.ts'\nimport { type C, type D } from './y.ts'\nexport type { E } from './z.ts'\n"

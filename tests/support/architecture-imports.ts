@@ -60,7 +60,7 @@ function violationOf(from: Source, to: Import, read: (path: string) => string): 
   if (target.startsWith('prisma/') && !/^(?:lib\/(?:sample|cli)|prisma)\//.test(path))
     return 'only sample and cli may import seeds'
   if (path.startsWith('prisma/')) return target.startsWith('prisma/') ? null : 'seeds may import only seeds'
-  if (path.startsWith('app/')) return fromApp(from, to)
+  if (path.startsWith('app/')) return fromApp(from, to, read)
   if (path.startsWith('components/')) return fromComponent(path, to)
   if (!target.startsWith('lib/')) return target.startsWith('prisma/') ? null : 'lib must not import app or components'
   return fromLib(path, to, read)
@@ -68,7 +68,7 @@ function violationOf(from: Source, to: Import, read: (path: string) => string): 
 
 const isClient = ({ text }: Source) => /^['"]use client['"]/m.test(text)
 
-function fromApp(from: Source, { target, typeOnly }: Import): string | null {
+function fromApp(from: Source, { target, typeOnly, names }: Import, read: (path: string) => string): string | null {
   // A route may import only from its own folder and from those above it.
   if (target.startsWith('app/')) return from.path.startsWith(`${dirname(target)}/`) ? null : 'belongs to another route'
   if (!target.startsWith('lib/')) return null
@@ -76,7 +76,8 @@ function fromApp(from: Source, { target, typeOnly }: Import): string | null {
   if (isClient(from) && !typeOnly && !isPure(target)) return 'does not run in a browser'
   if (notForApp.test(target) || target === 'lib/wire.ts') return 'app must use queries and commands'
   if (room === 'store' || room === 'mail' || room === 'inner') return `app must not import a ${room} file`
-  return null
+  const sql = room === 'subject' ? names.filter((name) => firstParameter(name, read(target)) === 'tx') : []
+  return sql.length > 0 ? `app must not import functions that take tx: ${sql.join(', ')}` : null
 }
 
 function fromComponent(path: string, { target, typeOnly }: Import): string | null {
@@ -112,7 +113,8 @@ function fromLib(path: string, to: Import, read: (path: string) => string): stri
   if (to.typeOnly || other.room === 'pure') return null
   if (from.room === 'store') return 'a store must not import from other domains'
   if (other.room === 'queries') return null
-  const alone = to.names.filter((name) => !takesTx(name, read(target)))
+  const text = read(target)
+  const alone = to.names.filter((name) => !takesTx(name, text) && !(other.room === 'subject' && isQuery(name, text)))
   if (to.names.length === 0) return 'use named imports from another domain'
   return alone.length > 0 ? `functions of another domain must take tx: ${alone.join(', ')}` : null
 }
@@ -128,8 +130,17 @@ const mayStoreImport = (room: FileKind | null) => room === 'pure' || room === 's
 
 /** Whether a function takes the caller's transaction. Constants and types of other domains are allowed too. */
 function takesTx(name: string, text: string): boolean {
-  const declared = new RegExp(`export (?:async )?function ${name}(?:<[^(]*>)?\\(\\s*(\\w+)`).exec(text)
-  return declared === null ? !new RegExp(`export (?:async )?function ${name}\\b`).test(text) : declared[1] === 'tx'
+  const first = firstParameter(name, text)
+  return first === undefined ? !new RegExp(`export (?:async )?function ${name}\\b`).test(text) : first === 'tx'
+}
+
+/** Whether a function of a subject file is a query: its name starts with `get` or `count`, and it takes the actor first. */
+function isQuery(name: string, text: string): boolean {
+  return /^(?:get|count)[A-Z]/.test(name) && /^_?actor$/.test(firstParameter(name, text) ?? '')
+}
+
+function firstParameter(name: string, text: string): string | undefined {
+  return new RegExp(`export (?:async )?function ${name}(?:<[^(]*>)?\\(\\s*(\\w+)`).exec(text)?.[1]
 }
 
 /** Files that import each other in a circle, also if only for types. One line for each import that closes a circle. */
