@@ -2,13 +2,6 @@ import { visitor } from '#lib/auth/actor'
 import { dateTileOf, formatEventTime, timeForReader } from '#lib/date-format'
 import { db, type Tx } from '#lib/db/client'
 import { env } from '#lib/env'
-import {
-  addToCalendarLinksOf,
-  calendarHost,
-  cancellationIcsOf,
-  invitationIcsOf,
-  manageRsvpUrl,
-} from '#lib/events/calendar/queries'
 import { mailCover } from '#lib/events/pictures/mail'
 import { markJoinLinkSent } from '#lib/events/rsvp/store'
 import { receivesCalendarReplies } from '#lib/mail/inbound/queries'
@@ -19,6 +12,13 @@ import { becauseImported } from '#lib/people/subscriptions/rules'
 import { getSite, type SiteView } from '#lib/site/queries'
 import { joinUrlOf } from './join.ts'
 import { arrivalBlocks } from './mail-venue.ts'
+import {
+  addToCalendarLinksOf,
+  calendarHost,
+  cancellationIcsOf,
+  invitationIcsOf,
+  manageRsvpUrl,
+} from './queries-calendar.ts'
 import * as store from './store.ts'
 import { storeEventUids } from './uids.ts'
 

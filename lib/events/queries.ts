@@ -2,13 +2,6 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import type { Person, Rsvp } from '#lib/db/generated/client'
-import {
-  type AddToCalendarLinks,
-  addToCalendarLinksOf,
-  invitationIcsOf,
-  publicIcsOf,
-  rsvpToken,
-} from '#lib/events/calendar/queries'
 import { checkMayCheckIn } from '#lib/events/check-in/queries'
 import { countAttendance } from '#lib/events/check-in/store-attendance'
 import { checkIsHost } from '#lib/events/guests/queries'
@@ -28,6 +21,13 @@ import { findPersonByEmail } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { maySeeEvent } from './policy.ts'
+import {
+  type AddToCalendarLinks,
+  addToCalendarLinksOf,
+  invitationIcsOf,
+  publicIcsOf,
+  rsvpToken,
+} from './queries-calendar.ts'
 import {
   asAttendedBy,
   isLinkValid,

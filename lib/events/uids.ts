@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { db } from '#lib/db/client'
-import { calendarHost } from '#lib/events/calendar/queries'
+import { calendarHost } from './queries-calendar.ts'
 
 /**
  * Stores the calendar UID of every event, so that it stays the same if the site moves to another domain. Runs at each

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { env } from '#lib/env'
-import { getEventNews, getEventPages } from '#lib/events/calendar/queries-feeds'
+import { getEventNews, getEventPages } from '#lib/events/feeds'
 import { paths } from '#lib/paths'
 import { getResourceSlugs, listEntries } from '#lib/resources/queries'
 import { externalSiteName, getSite } from '#lib/site/queries'

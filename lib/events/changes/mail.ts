@@ -1,6 +1,5 @@
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { eventUrl, manageRsvpUrl } from '#lib/events/calendar/queries'
 import { guestState } from '#lib/events/guests/rules'
 import {
   eventCard,
@@ -15,6 +14,7 @@ import {
   withCalendarCancellation,
 } from '#lib/events/mail-parts'
 import { directionsBlocks } from '#lib/events/mail-venue'
+import { eventUrl, manageRsvpUrl } from '#lib/events/queries-calendar'
 import { findRoleHolder } from '#lib/events/reminders/store-role-holders'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { joinLink } from '#lib/events/rules'

@@ -5,7 +5,6 @@ import type { Event, GuestMessage } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { seatButton } from '#lib/events/announcements/mail'
 import { isRecipient, type Recipient } from '#lib/events/announcements/store'
-import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { joinUrlOf } from '#lib/events/join'
 import {
   eventCard,
@@ -15,6 +14,7 @@ import {
   rsvpForMail,
   subscriberFooter,
 } from '#lib/events/mail-parts'
+import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { checkRsvpDeadline, checkTakesRsvps } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'

@@ -1,7 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { approvedTeaser } from '#lib/events/announcements/previewed-topics'
-import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { joinUrlOf } from '#lib/events/join'
 import {
   eventCard,
@@ -12,6 +11,7 @@ import {
   type TopicTeaser,
 } from '#lib/events/mail-parts'
 import { arrivalBlocks } from '#lib/events/mail-venue'
+import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { rolesOf } from '#lib/events/roles/store'
 import { rolesPhrase } from '#lib/events/roles/view'
 import type { MailTemplates } from '#lib/mail/kinds'

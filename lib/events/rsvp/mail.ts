@@ -1,5 +1,4 @@
 import { visitor } from '#lib/auth/actor'
-import { cancellationIcsOf, manageRsvpUrl } from '#lib/events/calendar/queries'
 import { roleNewsMail } from '#lib/events/changes/mail'
 import { summarizeChanges } from '#lib/events/changes/rules-notices'
 import { guestState } from '#lib/events/guests/rules'
@@ -16,6 +15,7 @@ import {
   withCalendarCancellation,
 } from '#lib/events/mail-parts'
 import { roleMails } from '#lib/events/moderators'
+import { cancellationIcsOf, manageRsvpUrl } from '#lib/events/queries-calendar'
 import { eventRoles } from '#lib/events/roles/rules'
 import { rolesPhrase } from '#lib/events/roles/view'
 import type { SeatMode } from '#lib/events/schema'

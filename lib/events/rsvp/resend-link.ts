@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { clockTimestamp, db, transaction } from '#lib/db/client'
-import { manageRsvpUrl } from '#lib/events/calendar/queries'
 import { eventCard, guestTimeZoneOf, rsvpFooterReason, rsvpForMail, subjectOf } from '#lib/events/mail-parts'
+import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { checkTakesRsvps, noSuchEvent } from '#lib/events/rules'
 import { findEventBySlug } from '#lib/events/store'
 import type { RenderedMail } from '#lib/mail/kinds'

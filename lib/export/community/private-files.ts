@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
-import { calendarHost } from '#lib/events/calendar/queries'
 import { attendanceCount, attendanceNeedingBoard } from '#lib/events/check-in/store-attendance'
+import { calendarHost } from '#lib/events/queries-calendar'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { readLogo } from '#lib/site/store'
 import { type ListName, listNames, manifest, manifestFile, pictureFile } from './schema.ts'

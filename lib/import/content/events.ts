@@ -1,7 +1,7 @@
 import { dayOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
-import { uidOf } from '#lib/events/calendar/queries'
 import { createSlugGenerator } from '#lib/events/commands-slugs'
+import { uidOf } from '#lib/events/queries-calendar'
 import { mergeSettings, toEventRow } from '#lib/events/rules-row'
 import { recurrenceRuleOf } from '#lib/events/series/rules'
 import { createSeries, setSkipped } from '#lib/events/series/store'

@@ -1,5 +1,5 @@
 import { visitor } from '#lib/auth/actor'
-import { getOwnCalendar } from '#lib/events/calendar/queries-feeds'
+import { getOwnCalendar } from '#lib/events/feeds'
 import { feedResponse } from '#lib/http/feed'
 
 type Context = { params: Promise<{ token: string }> }

@@ -6,13 +6,13 @@ import { type OutlookLinks, outlookEventLinks } from '#lib/calendar/outlook'
 import { dayOf } from '#lib/dates'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
-import { joinUrlOf } from '#lib/events/join'
-import { joinDetailsOf, linkExpiry, rsvpScope } from '#lib/events/rules'
 import { receivesCalendarReplies } from '#lib/mail/inbound/queries'
 import { isolateBidi, mailSafeUrl } from '#lib/mail/layout'
 import { senderOf } from '#lib/mail/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
+import { joinUrlOf } from './join.ts'
+import { joinDetailsOf, linkExpiry, rsvpScope } from './rules.ts'
 
 type CalendarFields = Pick<
   Event,
