@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { OrganizeTime } from '#components/organize/organize-time.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import type { InboundStatus as Status } from '#lib/mail/inbound/view'
+import type { InboundStatus as Status } from '#lib/mail/rules-inbound'
 
 /** Shows whether calendar replies and bounces reach the site, and when the mail provider last posted each kind. */
 export function InboundStatus({ status, zone }: { status: Status; zone: string }): ReactNode {

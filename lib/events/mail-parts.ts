@@ -4,7 +4,7 @@ import { db, type Tx } from '#lib/db/client'
 import { env } from '#lib/env'
 import { mailCover } from '#lib/events/pictures/mail'
 import { markJoinLinkSent } from '#lib/events/rsvp/store'
-import { receivesCalendarReplies } from '#lib/mail/inbound/queries'
+import { receivesCalendarReplies } from '#lib/mail/inbound'
 import type { RenderedMail } from '#lib/mail/kinds'
 import { type EventCard, isolateBidi, type MailBlock, type MailLink, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
@@ -174,7 +174,7 @@ export async function invitationMail(
         ],
       },
       {
-        text: (await receivesCalendarReplies())
+        text: (await receivesCalendarReplies(db()))
           ? 'Can’t make it? Answer “No” in your calendar, or cancel on our site.'
           : 'Can’t make it? We don’t see replies from your calendar.',
         links: [{ label: 'Change or cancel your RSVP', url: link }],

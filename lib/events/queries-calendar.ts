@@ -4,9 +4,10 @@ import { googleCalendarUrl } from '#lib/calendar/google'
 import { type CalendarEvent, type CalendarPerson, toICalendar } from '#lib/calendar/ics'
 import { type OutlookLinks, outlookEventLinks } from '#lib/calendar/outlook'
 import { dayOf } from '#lib/dates'
+import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
-import { receivesCalendarReplies } from '#lib/mail/inbound/queries'
+import { receivesCalendarReplies } from '#lib/mail/inbound'
 import { isolateBidi, mailSafeUrl } from '#lib/mail/layout'
 import { senderOf } from '#lib/mail/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
@@ -116,7 +117,7 @@ export async function invitationIcsOf(
   const { event, person, sequence } = rsvp
   const joinUrl = joinUrlOf(rsvp)
   const details = joinDetailsOf(event)
-  const replies = await receivesCalendarReplies()
+  const replies = await receivesCalendarReplies(db())
   const description = [
     ...(joinUrl ? [`Join online: ${mailSafeUrl(joinUrl)}`] : []),
     ...(details ? [details] : []),

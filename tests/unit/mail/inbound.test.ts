@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { parseCalendarReply } from '#lib/calendar/reply'
-import { parseInboundPost } from '#lib/mail/inbound/rules-providers'
 import { isDeadAddress } from '#lib/mail/rules-bounce'
+import { parseInboundPost } from '#lib/mail/rules-inbound'
 import { damaged, fuzz } from '#tests/support/fuzz'
 import {
   aBounce,

@@ -1,7 +1,82 @@
+import PostalMime from 'postal-mime'
 import { z } from 'zod'
-import { bouncedMailIds } from '#lib/mail/rules-bounce'
-import { type BouncedMail, type InboundEmail, isEmail, type Part, readEmail } from './rules.ts'
-import type { InboundRefusal } from './view.ts'
+import { type Bounce, bouncedMailIds, readBounce } from './rules-bounce.ts'
+
+/** Why the inbound hook refused a request, and what the operator should do. */
+export const refusalAdvice = {
+  unreadable: 'It wasn’t an email in a format we know. Have your mail provider send the raw message.',
+  incomplete: 'It announced an email, but didn’t include it. Have your mail provider send the raw message.',
+  unconfirmed: 'Amazon SNS asks you to confirm its subscription. Open the link in the site’s log.',
+} as const
+
+type InboundRefusal = keyof typeof refusalAdvice
+
+/** What the inbound hook last received. */
+export type InboundStatus = {
+  /** Whether MAIL_INBOUND_SECRET is set. */
+  on: boolean
+  emailAt: Date | null
+  reportAt: Date | null
+  /** The last rejected request. `latest` is true if nothing readable has come in since. */
+  refused: { at: Date; advice: string; latest: boolean } | null
+}
+
+/** A bounce, with the candidate ids of the email that it is about. */
+export type BouncedMail = Bounce & { ids: string[] }
+
+/** The parts of an incoming email that we use. */
+type InboundEmail = {
+  /** Null if there is no sender, or if the provider found it forged (RFC 8601). */
+  from: string | null
+  calendars: string[]
+  bounces: BouncedMail[]
+}
+
+/** A part of an email, with its media type. */
+type Part = { type: string; text: string }
+
+/** How many characters of an email are parsed. What we need is at its start, before the attachments. */
+const maxEmailLength = 2 * 1024 * 1024
+
+/** How many lines of an email are parsed. Each line takes time, however short it is. */
+const maxLines = 30_000
+
+const limits = {
+  forceRfc822Attachments: true,
+  maxNestingDepth: 20,
+  maxPartCount: 1_000,
+  maxHeadersSize: 256 * 1024,
+  attachmentEncoding: 'utf8' as const,
+}
+
+/** Whether a text starts with the header of an email. */
+function isEmail(text: string): boolean {
+  const [header = ''] = text.slice(0, limits.maxHeadersSize).split(/\n\r?\n/, 1)
+  return /^(?:from|received|return-path|content-type):/im.test(header)
+}
+
+/**
+ * Parses a raw message (RFC 5322). Anyone can send one, so a message that exceeds the parser's limits counts as empty.
+ * @param detached - parts that the mail provider sent separately
+ */
+async function readEmail(raw: string, detached: readonly Part[] = []): Promise<InboundEmail> {
+  const start = raw.slice(0, maxEmailLength).split('\n', maxLines).join('\n')
+  const email = await PostalMime.parse(start, limits).catch(() => null)
+  const attached = (email?.attachments ?? []).map(({ mimeType, content }) => ({
+    type: mimeType,
+    text: typeof content === 'string' ? content : new TextDecoder().decode(content),
+  }))
+  const parts = [...detached, ...attached]
+  const textsOf = (wanted: RegExp) => parts.filter(({ type }) => wanted.test(type)).map(({ text }) => text)
+  const bounce = readBounce(textsOf(/^message\/(?:global-)?delivery-status/i)[0] ?? '')
+  const authResults = email?.headers.find(({ key }) => key === 'authentication-results')?.value ?? ''
+  return {
+    from: /\bdmarc=fail\b/i.test(authResults) ? null : (email?.from?.address?.toLowerCase() ?? null),
+    // Google Calendar sends its reply twice.
+    calendars: textsOf(/^(?:text\/calendar|application\/ics)/i).slice(0, 3),
+    bounces: bounce ? [{ ...bounce, ids: bouncedMailIds([...textsOf(/rfc822|global/i), start].join('\n')) }] : [],
+  }
+}
 
 /**
  * What a mail provider posted: an incoming email, a delivery report on emails that we sent, or something that we can't

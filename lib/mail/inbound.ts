@@ -1,0 +1,55 @@
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { clockTimestamp, db, type Tx } from '#lib/db/client'
+import type { InboundHook } from '#lib/db/generated/client'
+import { env } from '#lib/env'
+import { cleanResponse, isDeadAddress, isProbablyDead, keepsBouncing } from './rules-bounce.ts'
+import { type BouncedMail, type InboundPost, type InboundStatus, refusalAdvice } from './rules-inbound.ts'
+import { findBounced, listFailedInARow, markBounced, suppressRecipient } from './store-suppressed.ts'
+
+/** Records when the mail provider last posted to the inbound hook, which Organize shows. */
+export async function recordInboundPost(tx: Tx, posted: InboundPost): Promise<void> {
+  const now = await clockTimestamp(tx)
+  if (posted.kind === 'refused') await saveInboundHook(tx, { refusedAt: now, refusal: posted.refusal })
+  else await saveInboundHook(tx, posted.kind === 'email' ? { emailAt: now } : { reportAt: now })
+}
+
+/**
+ * Marks a bounced email as failed, and suppresses its recipient if the address is dead. Anyone can send us a bounce, so
+ * it only counts if it has the id of one of our emails. Returns whether it does.
+ */
+export async function processBounce(tx: Tx, bounce: BouncedMail): Promise<boolean> {
+  const mailId = await findBounced(tx, bounce.ids)
+  if (!mailId) return false
+  const response = cleanResponse(bounce.reason || bounce.status)
+  const reason = response ? `It came back. The recipient’s server said: ${response}` : 'It came back without a reason.'
+  await markBounced(tx, mailId, { lastError: reason, errorResponse: response || null })
+  const isDead =
+    isDeadAddress(bounce) || (isProbablyDead(response) && keepsBouncing(await listFailedInARow(tx, mailId)))
+  if (isDead) await suppressRecipient(tx, mailId, reason)
+  return true
+}
+
+/** Whether calendar replies reach the site. Setting the secret isn't enough: at least one email must have come in. */
+export async function receivesCalendarReplies(tx: Tx): Promise<boolean> {
+  return env().mailInboundSecret !== null && Boolean((await findInboundHook(tx))?.emailAt)
+}
+
+/** What the inbound hook last received. Null unless the actor is an organizer. */
+export async function getInboundStatus(actor: Actor): Promise<InboundStatus | null> {
+  if (!isOrganizer(actor)) return null
+  const { emailAt = null, reportAt = null, refusedAt, refusal } = (await findInboundHook(db())) ?? {}
+  const status = { on: env().mailInboundSecret !== null, emailAt, reportAt }
+  if (!refusedAt || !refusal) return { ...status, refused: null }
+  const latest = [emailAt, reportAt].every((at) => !at || at <= refusedAt)
+  return { ...status, refused: { at: refusedAt, advice: refusalAdvice[refusal], latest } }
+}
+
+/** What the inbound hook last received; null if nothing yet. */
+async function findInboundHook(tx: Tx): Promise<InboundHook | null> {
+  return tx.inboundHook.findUnique({ where: { id: 1 } })
+}
+
+/** Records what the inbound hook has just received. */
+async function saveInboundHook(tx: Tx, data: Partial<Omit<InboundHook, 'id'>>): Promise<void> {
+  await tx.inboundHook.upsert({ where: { id: 1 }, create: { id: 1, ...data }, update: data })
+}
