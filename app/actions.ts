@@ -3,8 +3,8 @@
 import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
-import { setActionDone } from '#lib/notes/actions/commands'
-import { actionChange } from '#lib/notes/actions/schema'
+import { setActionDone } from '#lib/notes/actions'
+import { actionChange } from '#lib/notes/rules-actions'
 
 /** Checks off an action item, or opens it again. The list is not refreshed, so that a mistake can be undone. */
 export async function checkOff(before: FormState, form: FormData): Promise<FormState> {

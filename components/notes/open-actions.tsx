@@ -7,7 +7,7 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatShortDay } from '#lib/date-format'
-import type { OpenAction } from '#lib/notes/actions/schema'
+import type { OpenAction } from '#lib/notes/rules-actions'
 import { paths } from '#lib/paths'
 
 /** A list with more actions than this starts collapsed. */

@@ -1,7 +1,7 @@
 import type { Root, RootContent } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
-import { actionsHeading } from '#lib/notes/actions/rules'
 import { notReachedHeading } from '#lib/notes/rules'
+import { actionsHeading } from '#lib/notes/rules-actions'
 
 /** A topic's section in the notes. `firstBlock` (its heading) and `lastBlock` are indexes into the tree's children. */
 export type Section = { title: string; text: string; firstBlock: number; lastBlock: number }

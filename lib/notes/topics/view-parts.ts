@@ -1,8 +1,8 @@
 import type { Element, ElementContent, RootContent } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
 import { isHeading } from '#lib/markdown/headings'
-import { actionsHeading } from '#lib/notes/actions/rules'
 import { notReachedHeading } from '#lib/notes/rules'
+import { actionsHeading } from '#lib/notes/rules-actions'
 
 /**
  * A run of blocks of one kind in the notes. If `isTitled` is set, the first block is its title, such as "Decisions".

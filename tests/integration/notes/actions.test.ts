@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { setActionDone } from '#lib/notes/actions/commands'
-import { getActionsForBoard, getOpenActions } from '#lib/notes/actions/queries'
+import { getActionsForBoard, getOpenActions, setActionDone } from '#lib/notes/actions'
 import { publishNotes, saveNotes, startNotes } from '#lib/notes/commands'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { actionsIn, withActionDone } from '#lib/notes/actions/rules'
 import { draftMarkdown } from '#lib/notes/rules'
+import { actionsIn, withActionDone } from '#lib/notes/rules-actions'
 
 const states = (markdown: string) => actionsIn(markdown).map(({ text, done }) => [text, done])
 

@@ -2,9 +2,9 @@ import fc from 'fast-check'
 import type { Element, Nodes } from 'hast'
 import { describe, expect, it } from 'vitest'
 import { mustRender, renderMarkdown } from '#lib/markdown/render'
-import { actionsIn } from '#lib/notes/actions/rules'
 import { renderDraft } from '#lib/notes/commands'
 import { type DraftTopic, draftMarkdown } from '#lib/notes/rules'
+import { actionsIn } from '#lib/notes/rules-actions'
 import { topicTitlesOf } from '#lib/notes/view'
 
 function aTopic(topic: Partial<DraftTopic> = {}): DraftTopic {

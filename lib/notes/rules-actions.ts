@@ -1,5 +1,7 @@
 import type { ListItem, Nodes } from 'mdast'
+import { z } from 'zod'
 import { parseStoredMarkdown } from '#lib/markdown/render'
+import { checkbox, id } from '#lib/text'
 
 // Action items have no SQL table. They are list items in the notes' Markdown, so the notes always show what is done.
 
@@ -58,3 +60,11 @@ export function withActionDone(markdown: string, text: string, done: boolean): s
       markdown,
     )
 }
+
+/** An open action, with the event at which it was agreed. */
+export type OpenAction = { text: string; event: { id: string; slug: string; title: string; date: string } }
+
+/** A request to mark an action as done or open. Its text identifies it, because the notes may have been edited. */
+export const actionChange = z.object({ eventId: id, text: z.string().max(40_000), done: checkbox })
+
+export type ActionChange = z.output<typeof actionChange>
