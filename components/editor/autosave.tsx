@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { formValues } from '#components/organize/form-state.ts'
 import { autosavedEvent } from '#components/ui/drafts.ts'
-import type { TextRef } from '#lib/notes/editor/schema'
+import type { TextRef } from '#lib/notes/rules-editor'
 import { ok } from '#lib/result'
 import { type AutosaveState, createAutosaver } from './autosaver.ts'
 import { useEditorAction } from './editor-actions.tsx'

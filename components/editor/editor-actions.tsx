@@ -2,7 +2,7 @@
 
 import type { Root } from 'hast'
 import { createContext, type ReactNode, use } from 'react'
-import type { TextRef } from '#lib/notes/editor/schema'
+import type { TextRef } from '#lib/notes/rules-editor'
 import { fail, type Result } from '#lib/result'
 
 type Action<T> = (form: FormData) => Promise<Result<T>>

@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useState } from 'react'
 import { showToast } from '#components/ui/toasts.ts'
-import type { TextRef } from '#lib/notes/editor/schema'
+import type { TextRef } from '#lib/notes/rules-editor'
 import { maxPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
 import { useEditorAction } from './editor-actions.tsx'
 

@@ -7,7 +7,7 @@ import { Button } from '#components/ui/button.tsx'
 import { DropZone } from '#components/ui/drop-zone.tsx'
 import { type FieldProps, TextArea } from '#components/ui/field.tsx'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
-import type { TextRef } from '#lib/notes/editor/schema'
+import type { TextRef } from '#lib/notes/rules-editor'
 
 type Photo = { url: string; alt: string }
 

@@ -11,7 +11,7 @@ import { VersionList } from '#components/editor/versions.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
-import { textRefOfEntry } from '#lib/notes/editor/view'
+import { textRefOfEntry } from '#lib/notes/view-editor'
 import { type EntryStatus, entryKinds } from '#lib/resources/view-entry'
 import type { TextHistory } from '#lib/site/versions/view'
 

@@ -7,10 +7,17 @@ import { mustRenderArticle } from '#lib/markdown/article'
 import { mustRender } from '#lib/markdown/render'
 import { setActionDone } from '#lib/notes/actions'
 import { draftFromBoard, publishNotes, saveDraft, saveNotes, startNotes, upsertManyNotes } from '#lib/notes/commands'
-import { autosaveText, clearAutosaves, restoreVersion } from '#lib/notes/editor/commands'
-import { getTextHistory, getVersion, mergeWithSaved, previewText } from '#lib/notes/editor/queries'
-import type { TextRef } from '#lib/notes/editor/schema'
-import { textRefOfEntry } from '#lib/notes/editor/view'
+import {
+  autosaveText,
+  clearAutosaves,
+  getTextHistory,
+  getVersion,
+  mergeWithSaved,
+  previewText,
+  restoreVersion,
+} from '#lib/notes/editor'
+import type { TextRef } from '#lib/notes/rules-editor'
+import { textRefOfEntry } from '#lib/notes/view-editor'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { createEntry, saveEntry, upsertEntry } from '#lib/resources/commands-entries'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'

@@ -8,7 +8,7 @@ import { entryValues, libraryConflict } from '#components/resources/library-valu
 import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
-import { textRefOfEntry } from '#lib/notes/editor/view'
+import { textRefOfEntry } from '#lib/notes/view-editor'
 import { paths } from '#lib/paths'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
 import { getEntryForEditor } from '#lib/resources/queries'

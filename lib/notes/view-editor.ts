@@ -1,4 +1,4 @@
-import type { TextRef } from './schema.ts'
+import type { TextRef } from './rules-editor.ts'
 
 /** The `TextRef` of a library page, from the id in its URL. That id is `new` before the first save. */
 export function textRefOfEntry(entryId: string): TextRef {

@@ -1,38 +1,113 @@
 import type { Root } from 'hast'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { db, type Tx } from '#lib/db/client'
+import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { renderArticle } from '#lib/markdown/article'
 import { renderMarkdown } from '#lib/markdown/render'
-import { loadNotesForEditor } from '#lib/notes/commands'
-import { readBoardNotes, readHiddenTexts } from '#lib/notes/store'
+import { paths } from '#lib/paths'
 import { completeLink, resolveLinks } from '#lib/resources/mentions/queries'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { readEntry } from '#lib/resources/store-entries'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { type Bytes, preparePicture } from '#lib/site/pictures/queries'
+import { createPicture } from '#lib/site/pictures/store'
 import { getSite } from '#lib/site/queries'
 import { compareTexts, mergeTexts } from '#lib/site/versions/rules'
 import {
+  createAutosave,
+  deleteAutosaves,
+  hasVersion,
   listVersions,
+  type OwnAutosaves,
   readBoardDrafts,
   readRevision,
   readUnsaved,
   readVersion,
+  setAutosavesAside,
   type VersionOwner,
 } from '#lib/site/versions/store'
 import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/versions/view'
-import { type WithdrawnLineFilters, withdrawnLineFilters } from './rules.ts'
-import type { TextRef } from './schema.ts'
+import { loadNotesForEditor } from './commands.ts'
+import { type AutosaveInput, type TextRef, type WithdrawnLineFilters, withdrawnLineFilters } from './rules-editor.ts'
+import { readBoardNotes, readHiddenTexts } from './store.ts'
+
+/** Stores the text that the actor is typing, visible only to them. Never changes the saved text. */
+export async function autosaveText(actor: Actor, ref: TextRef, input: AutosaveInput): Promise<Result<null>> {
+  return storeAutosave(actor, ref, input, false)
+}
+
+async function storeAutosave(
+  actor: Actor,
+  ref: TextRef,
+  input: AutosaveInput,
+  setAside: boolean,
+): Promise<Result<null>> {
+  return transaction(async (tx) => {
+    const text = await loadEditableText(tx, actor, ref)
+    if (!text.ok) return text
+    const { owner, editorId: authorId, saved } = text.value
+    if (!owner) return fail('invalid', 'no-autosave', 'Only notes and library pages are saved as you type.')
+    const { formId, markdown, revision } = input
+    await deleteAutosaves(tx, authorId, input)
+    if (markdown !== saved.trim())
+      await createAutosave(tx, owner, {
+        authorId,
+        formId,
+        markdown,
+        revision,
+        setAside,
+        savedAt: await clockTimestamp(tx),
+      })
+    return ok(null)
+  })
+}
+
+/**
+ * Clears the actor's autosaves after a form was saved or discarded. That form's autosaves are deleted, and those from
+ * other tabs move to the version history. Idempotent.
+ */
+export async function clearAutosaves(actor: Actor, ref: TextRef, own: OwnAutosaves): Promise<Result<null>> {
+  return transaction(async (tx) => {
+    const text = await loadEditableText(tx, actor, ref)
+    if (!text.ok) return text
+    const { owner, editorId } = text.value
+    await deleteAutosaves(tx, editorId, own)
+    if (owner) await setAutosavesAside(tx, owner, editorId)
+    return ok(null)
+  })
+}
+
+/** Returns a version's text for the editor, and adds the editor's current text to the history. Publishes nothing. */
+export async function restoreVersion(
+  actor: Actor,
+  ref: TextRef,
+  id: string,
+  typed: AutosaveInput,
+): Promise<Result<string>> {
+  const found = await getVersion(actor, ref, id)
+  if (!found.ok) return found
+  const text = await loadEditableText(db(), actor, ref)
+  const isInHistory = text.ok && text.value.owner && (await hasVersion(db(), text.value.owner, typed.markdown))
+  // Use a new form id, because the form's next autosave would otherwise replace this one.
+  const stored = isInHistory ? ok(null) : await storeAutosave(actor, ref, { ...typed, formId: newId() }, true)
+  return stored.ok ? ok(found.value.markdown) : stored
+}
+
+/** Stores a picture for a text and returns its URL. The picture becomes public when the text does. */
+export async function uploadPicture(actor: Actor, ref: TextRef, bytes: Bytes): Promise<Result<string>> {
+  const text = await loadEditableText(db(), actor, ref)
+  if (!text.ok) return text
+  const picture = await preparePicture(bytes)
+  if (!picture.ok) return picture
+  const id = await transaction((tx) => createPicture(tx, { ...picture.value, fromEditor: true }))
+  return ok(paths.storedPicture(id))
+}
 
 /** `owner` is null for a text without versions. `saved` is empty before the first save. */
 type EditableText = { editorId: string; owner: VersionOwner | null; saved: string }
 
 /** Loads the saved text that an editor works on. Fails unless the actor may edit it. */
-export async function loadEditableText(
-  tx: Tx,
-  actor: Actor,
-  { textKind, textId }: TextRef,
-): Promise<Result<EditableText>> {
+async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: TextRef): Promise<Result<EditableText>> {
   if (actor.kind !== 'member')
     return fail('unauthenticated', 'sign-in-first', 'You’re signed out. Sign in again in a new tab.')
   const editorId = actor.id
