@@ -2,7 +2,7 @@ import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
 import { claimUnthankedGuests, notesAreQueued } from '#lib/events/store-feedback'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
-import { sendRequestedNotes } from '#lib/notes/requests/commands'
+import { sendRequestedNotes } from './requests.ts'
 
 /**
  * The job `thank-guests`: emails the published notes once to the event's guests and to everyone who requested them.

@@ -12,13 +12,12 @@ import { findGuest, findNextPublishedEvent, resetThanked } from '#lib/events/sto
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
 import { textOf } from '#lib/markdown/excerpt'
-import { wereNotesSentBefore } from '#lib/notes/requests/store'
 import { paths } from '#lib/paths'
 import { becauseImported } from '#lib/people/subscriptions/rules'
 import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 import { getSite } from '#lib/site/queries'
-import { readMeeting } from './store.ts'
+import { readMeeting, wereNotesSentBefore } from './store.ts'
 import type { NotesExtras } from './view.ts'
 
 /** The maximum length of the notes in an email, in characters. Gmail truncates emails over 102 KB. */

@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
 import type { Tx } from '#lib/db/client'
-import type { Prisma } from '#lib/db/generated/client'
+import type { NotesRequest, Prisma } from '#lib/db/generated/client'
 import { json } from '#lib/db/json'
 import type { EventMode } from '#lib/events/schema'
 import type { Rendered } from '#lib/markdown/render'
@@ -297,4 +297,13 @@ export async function updateNotes(tx: Tx, eventId: string, revision: number, cha
 export async function withdrawNotes(tx: Tx, eventId: string, now: Date): Promise<boolean> {
   const data = { status: 'draft', publishedAt: null, revision: { increment: 1 }, updatedAt: now } as const
   return (await tx.notes.updateMany({ where: { eventId, status: 'published' }, data })).count === 1
+}
+
+/** Whether this email address requested an event's notes and received them before this time. */
+export async function wereNotesSentBefore(
+  tx: Tx,
+  to: Pick<NotesRequest, 'eventId' | 'email'>,
+  time: Date,
+): Promise<boolean> {
+  return (await tx.notesRequest.count({ where: { ...to, sentAt: { lt: time } } })) > 0
 }

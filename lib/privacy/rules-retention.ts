@@ -1,4 +1,4 @@
-import { notesRequestWaitDays } from '#lib/notes/requests/rules'
+import { notesRequestWaitDays } from '#lib/notes/api-requests'
 import { importRequestDays } from '#lib/people/subscriptions/rules'
 
 /**

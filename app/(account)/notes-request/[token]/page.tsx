@@ -10,7 +10,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current-request'
 import { markTokenPage } from '#lib/http/context'
-import { getNotesLink } from '#lib/notes/requests/queries'
+import { getNotesLink } from '#lib/notes/requests'
 import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Get the notes by email' }

@@ -1,6 +1,6 @@
 import { handleForm } from '#lib/http/handler/handle-form'
-import { confirmNotesLink } from '#lib/notes/requests/api'
-import { confirmNotesRequest } from '#lib/notes/requests/commands'
+import { confirmNotesLink } from '#lib/notes/api-requests'
+import { confirmNotesRequest } from '#lib/notes/requests'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 

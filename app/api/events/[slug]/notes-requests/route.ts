@@ -1,7 +1,7 @@
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitMail } from '#lib/http/limits'
-import { askForNotes } from '#lib/notes/requests/api'
-import { requestNotes } from '#lib/notes/requests/commands'
+import { askForNotes } from '#lib/notes/api-requests'
+import { requestNotes } from '#lib/notes/requests'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import type { TokenScope } from '#lib/auth/token'
 import { operation } from '#lib/http/handler/operation'
 import { slugParams } from '#lib/slugs'
 import { emailAddress, linkToken, optionalBoolean } from '#lib/text'
@@ -29,3 +30,11 @@ export const confirmNotesLink = operation({
   answers: { 200: z.strictObject({ confirmed: z.literal(true) }) },
   refusals: { 403: ['removed'], 404: ['bad-link'] },
 })
+
+/** How long a confirmed request waits for the notes, in days. */
+export const notesRequestWaitDays = 90
+
+/** The scope of the token in a confirmation link. */
+export function notesRequestScope({ email }: { email: string }): TokenScope {
+  return { purpose: 'notes-request', subject: email, generation: 0 }
+}

@@ -1,0 +1,198 @@
+import { type Actor, visitor } from '#lib/auth/actor'
+import { checkToken, makeToken, readToken } from '#lib/auth/token'
+import { formatEventTime } from '#lib/date-format'
+import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import type { Event, NotesRequest } from '#lib/db/generated/client'
+import { env } from '#lib/env'
+import { noSuchEvent } from '#lib/events/rules'
+import { findNextPublishedEvent } from '#lib/events/store-feedback'
+import { newId } from '#lib/ids'
+import { enqueueJob } from '#lib/jobs/queue'
+import type { MailTemplates } from '#lib/mail/kinds'
+import { isolateBidi, renderMail } from '#lib/mail/layout'
+import { enqueueMail, enqueueMails } from '#lib/mail/outbox'
+import { paths } from '#lib/paths'
+import { removedPerson } from '#lib/people/rules'
+import { lockExistingPerson } from '#lib/people/store'
+import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
+import { badSubscriptionLink, confirmationDays, requestExpiry } from '#lib/people/subscriptions/rules'
+import { fail, ok, type Result } from '#lib/result'
+import { getSite } from '#lib/site/queries'
+import { notesRequestScope } from './api-requests.ts'
+import { notesMailBlocks } from './mail-thanks.ts'
+import { readMeeting } from './store.ts'
+
+/**
+ * Sends an email that asks to confirm a request for an event's notes (rule 4). The rows, email and response are the
+ * same for every email address, even over the hourly limit.
+ */
+export async function requestNotes(
+  slug: string,
+  { email, subscribe = false }: { email: string; subscribe?: boolean | undefined },
+): Promise<Result<null>> {
+  return transaction(async (tx) => {
+    const event = (await readMeeting(tx, { slug }))?.event
+    if (!event || event.status === 'draft') return noSuchEvent()
+    if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event is canceled.')
+    const requestId = await createRequest(tx, { eventId: event.id, email, subscribe })
+    await enqueueMail(tx, { kind: 'notes-request', to: email, payload: { requestId }, limit: 'request' })
+    return ok(null)
+  })
+}
+
+/** Confirms a request by its link. Signs no one in and creates no account. Idempotent. */
+export async function confirmNotesRequest(token: string): Promise<Result<null>> {
+  return transaction(async (tx) => {
+    const now = await clockTimestamp(tx)
+    const request = await findNotesRequestByToken(tx, token, now)
+    if (!request) return badSubscriptionLink()
+    const { id, eventId, email, subscribe, createdAt: askedAt } = request
+    if ((await lockExistingPerson(tx, email))?.removedAt) return removedPerson()
+    // Subscribe only on the first confirmation, so that reopening an old link does not undo an unsubscribe.
+    if (!(await confirmRequest(tx, id, now))) return ok(null)
+    if (subscribe) await subscribeConfirmed(tx, { email, source: 'event', askedAt })
+    // Send the notes now if they are already published.
+    await enqueueJob(tx, 'send-requested-notes', { eventId })
+    return ok(null)
+  })
+}
+
+/** Emails published notes once to everyone who requested them. Idempotent, even with two workers. */
+export async function sendRequestedNotes(eventId: string): Promise<void> {
+  await transaction(async (tx) => {
+    const due = await claimDueRequests(tx, eventId)
+    const mails = due.map(({ requestId, email: to }) => ({ kind: 'notes-sent' as const, to, payload: { requestId } }))
+    await enqueueMails(tx, mails, { bulk: true })
+  })
+}
+
+/** The request behind a confirmation link. Null if the link no longer works, or its event was canceled or unpublished. */
+async function findNotesRequestByToken(tx: Tx, text: string, now: Date): Promise<FoundRequest | null> {
+  const token = readToken(text)
+  const request = token && (await findRequest(tx, token.id))
+  if (request?.event.status !== 'published') return null
+  return token && checkToken(token, notesRequestScope(request), now) === 'good' ? request : null
+}
+
+/** What the page of a confirmation link shows. */
+export type NotesLink = {
+  email: string
+  subscribe: boolean
+  confirmed: boolean
+  event: { slug: string; title: string }
+  published: boolean
+}
+
+/** The data for the page that confirms a request for notes. Null if the link no longer works. */
+export async function getNotesLink(_actor: Actor, text: string): Promise<NotesLink | null> {
+  const request = await findNotesRequestByToken(db(), text, new Date())
+  if (!request) return null
+  const { email, subscribe, confirmedAt, event } = request
+  const notes = (await readMeeting(db(), { id: event.id }))?.notes
+  return {
+    email,
+    subscribe,
+    confirmed: confirmedAt !== null,
+    event: { slug: event.slug, title: event.title },
+    published: notes?.status === 'published',
+  }
+}
+
+/** The next event after this one, with its formatted time: the next in its series, or else the site's next. */
+export async function getNextDate(actor: Actor, eventId: string): Promise<{ slug: string; when: string } | null> {
+  const next = await findNextPublishedEvent(db(), await findSeriesId(db(), eventId), eventId)
+  if (!next) return null
+  const { hourCycle } = await getSite(actor)
+  return { slug: next.slug, when: formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle) }
+}
+
+/** The emails to someone who asks for an event's notes: the link to confirm, then the notes. */
+export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sent'> = {
+  'notes-request': async ({ requestId }) => {
+    const request = await findRequest(db(), requestId)
+    if (request?.event.status !== 'published') return null
+    const site = await getSite(visitor)
+    const title = isolateBidi(request.event.title)
+    const token = makeToken(request.id, requestExpiry(request.createdAt), notesRequestScope(request))
+    const also = request.subscribe ? ', and invitations to future events' : ''
+    return renderMail(
+      `Confirm to get the notes: ${title}`,
+      site,
+      [
+        { text: `Would you like an email with the notes from ${title}${also}?` },
+        { link: { label: 'Review and confirm', url: env().siteUrl + paths.notesRequest(token) } },
+        { small: `This link works for ${confirmationDays} days. Not you? Ignore this email, and nothing happens.` },
+      ],
+      'You got this email because someone entered your email address on our site.',
+    )
+  },
+  'notes-sent': async ({ requestId }) => {
+    const request = await findRequest(db(), requestId)
+    if (!request) return null
+    const { event } = request
+    const notes = (await readMeeting(db(), { id: event.id }))?.notes
+    if (notes?.status !== 'published' || event.status !== 'published') {
+      await markRequestsUnsent(db(), request)
+      return null
+    }
+    const site = await getSite(visitor)
+    return renderMail(
+      `Notes: ${isolateBidi(event.title)}`,
+      site,
+      [{ text: 'Here are the notes you asked for.' }, ...(await notesMailBlocks(event, notes, site.hourCycle))],
+      'You got this email because you asked for these notes.',
+    )
+  },
+}
+
+/** Creates an unconfirmed request and returns its id. */
+async function createRequest(tx: Tx, request: Pick<NotesRequest, 'eventId' | 'email' | 'subscribe'>): Promise<string> {
+  const id = newId()
+  await tx.notesRequest.create({ data: { id, ...request } })
+  return id
+}
+
+/** A request with its event. */
+type FoundRequest = NotesRequest & { event: Event }
+
+/** A request for notes, with its event. Null if it was deleted. */
+async function findRequest(tx: Tx, id: string): Promise<FoundRequest | null> {
+  return tx.notesRequest.findUnique({ where: { id }, include: { event: true } })
+}
+
+/** Confirms a request. False if it was confirmed before, or has been deleted. */
+async function confirmRequest(tx: Tx, id: string, now: Date): Promise<boolean> {
+  const { count } = await tx.notesRequest.updateMany({ where: { id, confirmedAt: null }, data: { confirmedAt: now } })
+  return count > 0
+}
+
+/**
+ * Marks the confirmed requests for published notes as sent, and returns one per email address to send to. Each address
+ * gets the notes once, so this skips guests who got the thank-you email and requests that were already served.
+ */
+async function claimDueRequests(tx: Tx, eventId: string): Promise<{ requestId: string; email: string }[]> {
+  return tx.$queryRaw`
+    WITH due AS (
+      UPDATE "NotesRequest" q SET "sentAt" = clock_timestamp()
+        FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id"
+       WHERE q."eventId" = ${eventId}::uuid AND e."id" = q."eventId" AND e."status" = 'published'
+         AND n."status" = 'published' AND q."confirmedAt" IS NOT NULL AND q."sentAt" IS NULL
+      RETURNING q."id", q."email")
+    SELECT DISTINCT ON (due."email") due."id" AS "requestId", due."email"
+      FROM due LEFT JOIN "Person" p ON p."email" = due."email"
+      LEFT JOIN "Rsvp" r ON r."personId" = p."id" AND r."eventId" = ${eventId}::uuid
+     WHERE p."removedAt" IS NULL AND r."thankedAt" IS NULL
+       AND NOT EXISTS (SELECT FROM "NotesRequest" sent
+         WHERE sent."eventId" = ${eventId}::uuid AND sent."email" = due."email" AND sent."sentAt" IS NOT NULL)
+     ORDER BY due."email"`
+}
+
+/** Marks requests as unsent again, because the notes were unpublished. They are sent at the next publication. */
+async function markRequestsUnsent(tx: Tx, { eventId, email }: Pick<NotesRequest, 'eventId' | 'email'>): Promise<void> {
+  await tx.notesRequest.updateMany({ where: { eventId, email }, data: { sentAt: null } })
+}
+
+/** The id of an event's series; null if it has none. */
+async function findSeriesId(tx: Tx, eventId: string): Promise<string | null> {
+  return (await tx.event.findUnique({ where: { id: eventId }, select: { seriesId: true } }))?.seriesId ?? null
+}
