@@ -1,6 +1,32 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Root } from 'hast'
-import { db, type Tx } from '#lib/db/client'
+import { db, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { renderArticle } from '#lib/markdown/article'
+import { withoutHiddenComments } from '#lib/markdown/comments'
+import { renderMarkdown } from '#lib/markdown/render'
+import { syncNotesTopics } from '#lib/notes/topics/store'
+import { siteTextKind } from '#lib/site/view'
+
+/**
+ * The job `render-texts`, which a migration enqueues when rendering changes. Renders all stored Markdown again, and
+ * extracts the topics of notes. A text that exceeds the current limits keeps its old tree. Idempotent.
+ */
+export async function renderStoredTexts(): Promise<void> {
+  for (const table of textTables)
+    for (const key of await listTextKeys(table)) await transaction((tx) => renderAgain(tx, table, key))
+}
+
+async function renderAgain(tx: Tx, of: TextTable, key: string): Promise<void> {
+  const stored = await lockText(tx, of, key)
+  if (!stored) return
+  const markdown = withoutHiddenComments(stored)
+  const kind = of.table === 'SiteText' ? siteTextKind(key) : 'text'
+  const text = of.table === 'Entry' ? renderArticle(markdown) : renderMarkdown(markdown, kind)
+  const { tree } = text.ok ? text.value : stored
+  if (!isDeepStrictEqual(tree, stored.tree)) await saveTree(tx, of, key, tree)
+  if (of.table === 'Notes') await syncNotesTopics(tx, key, { tree })
+}
 
 /**
  * The SQL tables and columns that store Markdown with its tree. Messages come first, since some are about to be sent.
@@ -13,7 +39,7 @@ export const textTables = [
   { table: 'Entry', key: 'id', markdown: 'markdown', tree: 'tree' },
 ] as const
 
-export type TextTable = (typeof textTables)[number]
+type TextTable = (typeof textTables)[number]
 export type StoredText = { markdown: string; tree: Root }
 
 const quoted = (name: string) => Prisma.raw(`"${name}"`)
@@ -22,7 +48,7 @@ const quoted = (name: string) => Prisma.raw(`"${name}"`)
  * The keys of the rows that have a text. Notes are sorted by date, so that a link to a topic binds to its earliest
  * discussion.
  */
-export async function listTextKeys({ table, key, markdown }: TextTable): Promise<string[]> {
+async function listTextKeys({ table, key, markdown }: TextTable): Promise<string[]> {
   const rows = await db().$queryRaw<{ key: string }[]>`
     SELECT ${quoted(key)} AS "key" FROM ${quoted(table)} WHERE ${quoted(markdown)} <> ''
     ${table === 'Notes' ? Prisma.sql`ORDER BY notes_day("eventId")` : Prisma.empty}`
@@ -30,7 +56,7 @@ export async function listTextKeys({ table, key, markdown }: TextTable): Promise
 }
 
 /** Reads a text and locks its row until commit. Null if the row was deleted. */
-export async function lockText(tx: Tx, of: TextTable, key: string): Promise<StoredText | null> {
+async function lockText(tx: Tx, of: TextTable, key: string): Promise<StoredText | null> {
   const rows = await tx.$queryRaw<StoredText[]>`
     SELECT ${quoted(of.markdown)} AS "markdown", ${quoted(of.tree)} AS "tree" FROM ${quoted(of.table)}
      WHERE ${quoted(of.key)} = ${key} FOR NO KEY UPDATE`
@@ -38,7 +64,7 @@ export async function lockText(tx: Tx, of: TextTable, key: string): Promise<Stor
 }
 
 /** Replaces a text's tree without changing its revision, so that open forms can still be saved. */
-export async function saveTree(tx: Tx, of: TextTable, key: string, tree: Root): Promise<void> {
+async function saveTree(tx: Tx, of: TextTable, key: string, tree: Root): Promise<void> {
   await tx.$executeRaw`
     UPDATE ${quoted(of.table)} SET ${quoted(of.tree)} = ${JSON.stringify(tree)}::jsonb WHERE ${quoted(of.key)} = ${key}`
 }
