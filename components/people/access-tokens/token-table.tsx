@@ -5,7 +5,7 @@ import { OrganizeTime } from '#components/organize/organize-time.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
-import type { TokenView } from '#lib/people/access-tokens/view'
+import type { TokenView } from '#lib/people/schema-access-tokens'
 
 /** The access tokens of all organizers, with their last use. */
 export function TokenTable({

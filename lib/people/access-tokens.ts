@@ -1,25 +1,25 @@
 import { newAccessToken } from '#lib/auth/access-token'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { transaction } from '#lib/db/client'
-import { lockPerson } from '#lib/people/store'
+import { db, transaction } from '#lib/db/client'
+import { newId } from '#lib/ids'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import * as store from './store.ts'
-import { maxTokensPerPerson } from './view.ts'
+import { maxTokensPerPerson, type TokenView } from './schema-access-tokens.ts'
+import { lockPerson } from './store.ts'
 
 /** Creates an access token for the actor. This is the only time that the token is available in plain text. */
 export async function makeAccessToken(actor: Actor, name: string): Promise<Result<{ token: string }>> {
   if (!isOrganizer(actor)) return organizersOnly('manage access tokens')
   return transaction(async (tx) => {
     if ((await lockPerson(tx, actor.id))?.role !== 'organizer') return organizersOnly('manage access tokens')
-    if ((await store.countTokens(tx, actor.id)) >= maxTokensPerPerson)
+    if ((await tx.accessToken.count({ where: { personId: actor.id } })) >= maxTokensPerPerson)
       return fail(
         'conflict',
         'too-many-tokens',
         `You already have ${maxTokensPerPerson} access tokens. Revoke one first.`,
       )
     const { token, hash } = newAccessToken()
-    await store.createToken(tx, { personId: actor.id, name, hash })
+    await tx.accessToken.create({ data: { id: newId(), personId: actor.id, name, hash } })
     await recordAuditEntry(tx, actor, { act: 'token-made', subject: 'site' })
     return ok({ token })
   })
@@ -29,7 +29,24 @@ export async function makeAccessToken(actor: Actor, name: string): Promise<Resul
 export async function revokeAccessToken(actor: Actor, id: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('manage access tokens')
   return transaction(async (tx) => {
-    if (await store.deleteToken(tx, id)) await recordAuditEntry(tx, actor, { act: 'token-revoked', subject: 'site' })
+    const { count } = await tx.accessToken.deleteMany({ where: { id } })
+    if (count === 1) await recordAuditEntry(tx, actor, { act: 'token-revoked', subject: 'site' })
     return ok(null)
   })
+}
+
+/** The access tokens of all organizers. Only organizers may list them. */
+export async function getAccessTokens(actor: Actor): Promise<Result<TokenView[]>> {
+  if (!isOrganizer(actor)) return organizersOnly('see this')
+  return ok(await listTokens())
+}
+
+/** All access tokens, the latest first. */
+async function listTokens(): Promise<TokenView[]> {
+  const rows = await db().accessToken.findMany({
+    select: { id: true, name: true, createdAt: true, usedAt: true, person: { select: { name: true, email: true } } },
+    orderBy: [{ createdAt: 'desc' }, { id: 'asc' }],
+    take: 1_000,
+  })
+  return rows.map(({ person, ...row }) => ({ ...row, owner: person.name || person.email }))
 }
