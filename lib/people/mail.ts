@@ -7,11 +7,11 @@ import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
-import { type AddressSide, addressChangeScope, isConfirmedByBoth, isOpenChange } from '#lib/people/address/rules'
-import { findAddressChange } from '#lib/people/address/store'
 import { countOpenReports, findReport } from '#lib/people/reports/store'
 import { getSite } from '#lib/site/queries'
+import { findAddressChange } from './address.ts'
 import { isSignInRequestOpen, signInScope } from './rules.ts'
+import { type AddressSide, addressChangeScope, isConfirmedByBoth, isOpenChange } from './rules-address.ts'
 import { findPersonByEmail, findSignInRequest } from './store.ts'
 
 type Kinds =

@@ -1,8 +1,8 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { findAddressChangeByToken } from '#lib/people/address/commands'
-import { type AddressSide, isConfirmedByBoth, isOpenChange } from '#lib/people/address/rules'
-import { findOpenAddressChange, isEmailTaken } from '#lib/people/address/store'
+import type { AddressChange } from '#lib/db/generated/client'
+import { findAddressChangeByToken, isEmailTaken } from './address.ts'
+import { type AddressSide, isConfirmedByBoth, isOpenChange } from './rules-address.ts'
 import { isFindable, listSessions } from './store.ts'
 import { deviceOf, type PendingAddressChange, type SessionView } from './view.ts'
 
@@ -49,4 +49,12 @@ export async function getAddressChange(_actor: Actor, token: string): Promise<Ad
   if (side === 'old' ? change.oldConfirmedAt : change.newConfirmedAt) return { ...shown, state: 'waiting' }
   const taken = side === 'new' && (await isEmailTaken(db(), change.newEmail))
   return { ...shown, state: taken ? 'taken' : 'open' }
+}
+
+/** A person's latest email change that has neither ended nor expired, or null. */
+async function findOpenAddressChange(personId: string): Promise<AddressChange | null> {
+  return db().addressChange.findFirst({
+    where: { personId, endedAt: null, expiresAt: { gt: new Date() } },
+    orderBy: { createdAt: 'desc' },
+  })
 }

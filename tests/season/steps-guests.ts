@@ -7,7 +7,7 @@ import { cancelAsMember, requestRsvp, rsvpAsMember, undoCancelAsMember } from '#
 import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link'
 import { rsvpActionBody, type SeatMode } from '#lib/events/schema'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
-import { answerAddressChange, requestAddressChange } from '#lib/people/address/commands'
+import { answerAddressChange, requestAddressChange } from '#lib/people/address'
 import { switchSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
 import { invitationTokens, type Mail } from '#tests/season/inbox'

@@ -1,8 +1,8 @@
 import type { Member } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
-import { answerAddressChange, requestAddressChange } from '#lib/people/address/commands'
-import { addressChangeScope } from '#lib/people/address/rules'
+import { answerAddressChange, requestAddressChange } from '#lib/people/address'
+import { addressChangeScope } from '#lib/people/rules-address'
 import { valued } from '#tests/support/factories'
 
 /** Changes a member's email address, confirmed from both sides. Sends no email and runs no job. */

@@ -1,6 +1,6 @@
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
-import { answerAddressChange } from '#lib/people/address/commands'
+import { answerAddressChange } from '#lib/people/address'
 import { answerAddressChange as operation } from '#lib/people/api'
 import { ok } from '#lib/result'
 

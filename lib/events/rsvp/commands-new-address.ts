@@ -5,7 +5,7 @@ import { nextSequence } from '#lib/events/rules'
 import { listActiveRsvpEventIds, setSequences } from '#lib/events/seats/store-rsvps'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { enqueueMail } from '#lib/mail/outbox'
-import { wasInvited } from '#lib/people/address/store'
+import { wasInvited } from '#lib/people/address'
 import { lockPerson } from '#lib/people/store'
 
 /**

@@ -12,7 +12,7 @@ import {
 } from '#lib/events/moderators'
 import { getEvent } from '#lib/events/queries'
 import { withContext } from '#lib/http/context'
-import { answerAddressChange, requestAddressChange } from '#lib/people/address/commands'
+import { answerAddressChange, requestAddressChange } from '#lib/people/address'
 import { requestSignIn } from '#lib/people/commands'
 import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
 import { deliver, mailbox, tokenIn } from '#tests/support/mails'

@@ -8,7 +8,7 @@ import { requestRsvp } from '#lib/events/rsvp/commands'
 import { rsvpBody } from '#lib/events/schema'
 import { getSubscribersFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
-import { answerAddressChange, requestAddressChange } from '#lib/people/address/commands'
+import { answerAddressChange, requestAddressChange } from '#lib/people/address'
 import {
   actBySubscriptionLink,
   removeSubscriber,
