@@ -1,7 +1,17 @@
 import type { Actor } from '#lib/auth/actor'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
-import { db, type Tx } from '#lib/db/client'
-import { readCalendarGeneration } from './store.ts'
+import { db, type Tx, transaction } from '#lib/db/client'
+import { ok, type Result, signInFirst } from '#lib/result'
+
+/** Gives the actor's personal calendar feed a new secret URL. The old one stops working. */
+export async function resetCalendarUrl(actor: Actor): Promise<Result<null>> {
+  if (actor.kind !== 'member') return signInFirst()
+  return transaction(async (tx) => {
+    // The URL's token is signed with the generation, so incrementing it revokes the URL.
+    await tx.person.updateMany({ where: { id: actor.id }, data: { calendarGeneration: { increment: 1 } } })
+    return ok(null)
+  })
+}
 
 /** The token in the secret URL of the actor's personal calendar feed. Null for visitors. */
 export async function getCalendarToken(actor: Actor): Promise<string | null> {
@@ -26,4 +36,10 @@ const calendarExpiry = new Date('2200-01-01T00:00:00Z')
 /** The scope of the token in a personal calendar URL. */
 function calendarScope(personId: string, generation: number): TokenScope {
   return { purpose: 'calendar', subject: personId, generation }
+}
+
+/** How many times a person has replaced their calendar URL. Null if they don't exist or are blocked. */
+async function readCalendarGeneration(tx: Tx, personId: string): Promise<number | null> {
+  const where = { id: personId, removedAt: null }
+  return (await tx.person.findFirst({ where, select: { calendarGeneration: true } }))?.calendarGeneration ?? null
 }
