@@ -35,6 +35,7 @@ import { notesRequestMails, sendRequestedNotes } from '#lib/notes/requests'
 import { renderStoredTexts } from '#lib/notes/stored-texts'
 import { peopleMails } from '#lib/people/mail'
 import { offerMails } from '#lib/people/offers/mail'
+import { reportMails } from '#lib/people/reports'
 import { subscriptionMails } from '#lib/people/subscriptions/mail'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { checkLinks } from '#lib/resources/link-check/commands'
@@ -43,6 +44,7 @@ import { sendWebhook } from '#lib/site/webhooks/commands'
 /** The templates of all kinds of email. */
 export const mailTemplates: MailTemplates = {
   ...peopleMails,
+  ...reportMails,
   ...offerMails,
   ...subscriptionMails,
   ...guestMails,

@@ -1,7 +1,6 @@
 import { z } from 'zod'
 import { operation } from '#lib/http/handler/operation'
 import { offerBody, offerParams } from '#lib/people/offers/schema'
-import { reportBody } from '#lib/people/reports/schema'
 import { subscribeBody, subscriptionActionBody, subscriptionParams } from '#lib/people/subscriptions/schema'
 import {
   addressActionBody,
@@ -12,6 +11,7 @@ import {
   signInCodeBody,
   signInLinkBody,
 } from './schema.ts'
+import { reportBody } from './schema-reports.ts'
 
 const emptyObject = z.strictObject({})
 const signInRefusals = { 403: ['removed'], 422: ['name-needed'] } as const

@@ -7,21 +7,13 @@ import { env } from '#lib/env'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
-import { countOpenReports, findReport } from '#lib/people/reports/store'
 import { getSite } from '#lib/site/queries'
 import { findAddressChange } from './address.ts'
 import { isSignInRequestOpen, signInScope } from './rules.ts'
 import { type AddressSide, addressChangeScope, isConfirmedByBoth, isOpenChange } from './rules-address.ts'
 import { findPersonByEmail, findSignInRequest } from './store.ts'
 
-type Kinds =
-  | 'sign-in'
-  | 'farewell'
-  | 'role-changed'
-  | 'report-filed'
-  | 'address-from'
-  | 'address-to'
-  | 'address-changed'
+type Kinds = 'sign-in' | 'farewell' | 'role-changed' | 'address-from' | 'address-to' | 'address-changed'
 
 const addressLink = (change: AddressChange, side: AddressSide) =>
   env().siteUrl + paths.addressChange(makeToken(change.id, change.expiresAt, addressChangeScope(change, side)))
@@ -54,32 +46,6 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
         },
       ],
       becauseEmailEntered,
-    )
-  },
-  'report-filed': async ({ reportId }) => {
-    const report = await findReport(reportId)
-    // Count later reports too, because the rate limit may have dropped their notification emails (see `fileReport`).
-    const open = report ? await countOpenReports(report.createdAt) : 0
-    if (open === 0) return null
-    return renderMail(
-      open === 1 ? 'New report' : `${open} new reports`,
-      await getSite(visitor),
-      [
-        {
-          text:
-            open === 1
-              ? 'Someone sent a report under the code of conduct. You can only read it on the site.'
-              : `${open} new reports came in under the code of conduct. You can only read them on the site.`,
-        },
-        {
-          link: {
-            label: open === 1 ? 'Read the report' : 'Read the reports',
-            url: env().siteUrl + paths.organizeReports(),
-          },
-        },
-        { small: 'Every organizer gets this email. Agree on who answers.' },
-      ],
-      organizerFooter,
     )
   },
   'address-from': async ({ changeId }) => {

@@ -74,3 +74,10 @@ export async function readManagedPerson(id: string): Promise<ManagedPerson | nul
 export async function saveTags(tx: Tx, personId: string, tags: string[]): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { tags } })
 }
+
+/** The email addresses of all organizers. */
+export async function organizerAddresses(tx: Tx): Promise<string[]> {
+  const where = { role: 'organizer', removedAt: null } as const
+  const rows = await tx.person.findMany({ where, select: { email: true }, orderBy: { id: 'asc' } })
+  return rows.map(({ email }) => email)
+}

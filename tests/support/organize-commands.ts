@@ -32,7 +32,7 @@ import {
   matchOffers,
   publishTopic,
 } from '#lib/people/offers/commands-organizers'
-import { answerReport } from '#lib/people/reports/commands'
+import { answerReport } from '#lib/people/reports'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { forgetPerson } from '#lib/privacy/commands'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'

@@ -7,7 +7,7 @@ import { Card } from '#components/ui/card.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
-import { countReportReaders } from '#lib/people/reports/queries'
+import { countReportReaders } from '#lib/people/reports'
 import { getLinkedSiteTexts } from '#lib/resources/mentions/queries'
 
 export const metadata: Metadata = {

@@ -4,9 +4,8 @@ import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { paths } from '#lib/paths'
-import { answerReport } from '#lib/people/reports/commands'
-import { getReport } from '#lib/people/reports/queries'
-import { reportAnswer } from '#lib/people/reports/schema'
+import { answerReport, getReport } from '#lib/people/reports'
+import { reportAnswer } from '#lib/people/schema-reports'
 
 /** Saves the note on a report, and closes or reopens it. */
 export async function saveReport(_before: FormState, form: FormData): Promise<FormState> {

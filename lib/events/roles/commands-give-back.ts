@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { Event, Rsvp } from '#lib/db/generated/client'
 import { enqueueMail } from '#lib/mail/outbox'
-import { organizerAddresses } from '#lib/people/reports/store'
+import { organizerAddresses } from '#lib/people/store-organizers'
 import type { EventRole } from './rules.ts'
 import { acceptRoleHolder, addRoleHolder, type HeldRole, removeRolesOf, rolesToRestore } from './store.ts'
 

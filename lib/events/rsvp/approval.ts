@@ -8,7 +8,7 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { enqueueMails } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
-import { organizerAddresses } from '#lib/people/reports/store'
+import { organizerAddresses } from '#lib/people/store-organizers'
 import { getSite } from '#lib/site/queries'
 
 /** RSVPs that arrive within this many ms are reported in one email. */

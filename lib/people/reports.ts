@@ -1,0 +1,145 @@
+import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
+import { recordAuditEntry } from '#lib/auth/audit'
+import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import type { Report } from '#lib/db/generated/client'
+import { env } from '#lib/env'
+import { newId } from '#lib/ids'
+import type { MailTemplates } from '#lib/mail/kinds'
+import { organizerFooter, renderMail } from '#lib/mail/layout'
+import { enqueueMail } from '#lib/mail/outbox'
+import { paths } from '#lib/paths'
+import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
+import { getSite } from '#lib/site/queries'
+import type { ReportAnswer, ReportBody } from './schema-reports.ts'
+import { organizerAddresses } from './store-organizers.ts'
+
+/**
+ * Files a report under the code of conduct. It is anonymous: the actor is not saved. Organizers get an email without
+ * its text. Over the hourly limit, one delayed email covers all further reports.
+ */
+export async function fileReport(_actor: Actor, report: ReportBody): Promise<Result<null>> {
+  const { what, place = null, contact = null } = report
+  return transaction(async (tx) => {
+    const reportId = newId()
+    await tx.report.create({ data: { id: reportId, what, place, contact } })
+    for (const to of await organizerAddresses(tx))
+      await enqueueMail(tx, { kind: 'report-filed', to, payload: { reportId }, limit: 'report', late: true })
+    return ok(null)
+  })
+}
+
+/** Saves an organizer's note on a report, and whether it is closed. */
+export async function answerReport(actor: Actor, answer: ReportAnswer): Promise<Result<null>> {
+  if (!isOrganizer(actor)) return organizersOnly('read reports')
+  return transaction(async (tx) => {
+    const report = await lockReport(tx, answer.id)
+    if (!report)
+      return fail(
+        'not-found',
+        'no-such-report',
+        'We can’t find that report. We delete reports a year after they’re closed.',
+      )
+    if (report.revision !== answer.revision)
+      return editedMeanwhile('saved this report', 'Saving again replaces their note with yours.')
+    const { note, state } = answer
+    const closedAt = state === 'closed' ? (report.closedAt ?? (await clockTimestamp(tx))) : null
+    await tx.report.update({ where: { id: report.id }, data: { note, closedAt, revision: { increment: 1 } } })
+    await recordAuditEntry(tx, actor, {
+      act: 'report-saved',
+      subject: 'report',
+      subjectId: report.id,
+      detail: { state },
+    })
+    return ok(null)
+  })
+}
+
+export type ReportView = {
+  id: string
+  what: string
+  place: string | null
+  contact: string | null
+  note: string
+  createdAt: Date
+  closedAt: Date | null
+  revision: number
+}
+
+/** A page of reports, for organizers. */
+export async function getReports(
+  actor: Actor,
+  page = 1,
+): Promise<Result<{ reports: ReportView[]; page: number; pages: number }>> {
+  if (!isOrganizer(actor)) return organizersOnly('read reports')
+  return ok(await listReports(page))
+}
+
+/** One report, for organizers. Null for anyone else. */
+export async function getReport(actor: Actor, id: string): Promise<ReportView | null> {
+  return isOrganizer(actor) ? findReport(id) : null
+}
+
+/** The number of organizers who can read a report. The report form shows it. */
+export async function countReportReaders(_actor: Actor): Promise<number> {
+  return (await organizerAddresses(db())).length
+}
+
+/** The email that tells organizers about new reports. It contains none of their text. */
+export const reportMails: Pick<MailTemplates, 'report-filed'> = {
+  'report-filed': async ({ reportId }) => {
+    const report = await findReport(reportId)
+    // Also count later reports, whose own emails the rate limit may have dropped: see fileReport.
+    const open = report ? await countOpenReports(report.createdAt) : 0
+    if (open === 0) return null
+    return renderMail(
+      open === 1 ? 'New report' : `${open} new reports`,
+      await getSite(visitor),
+      [
+        {
+          text:
+            open === 1
+              ? 'Someone sent a report under the code of conduct. You can only read it on the site.'
+              : `${open} new reports came in under the code of conduct. You can only read them on the site.`,
+        },
+        {
+          link: {
+            label: open === 1 ? 'Read the report' : 'Read the reports',
+            url: env().siteUrl + paths.organizeReports(),
+          },
+        },
+        { small: 'Every organizer gets this email. Agree on who answers.' },
+      ],
+      organizerFooter,
+    )
+  },
+}
+
+/** The report, locked until commit. */
+async function lockReport(tx: Tx, id: string): Promise<Report | null> {
+  await tx.$queryRaw`SELECT "id" FROM "Report" WHERE "id" = ${id}::uuid FOR NO KEY UPDATE`
+  return tx.report.findUnique({ where: { id } })
+}
+
+/** Reads a report without locking it. */
+async function findReport(id: string): Promise<Report | null> {
+  return db().report.findUnique({ where: { id } })
+}
+
+const pageSize = 50
+
+/** A page of reports: open ones first, then newest first. A page number beyond the end returns the last page. */
+async function listReports(wanted: number): Promise<{ reports: Report[]; page: number; pages: number }> {
+  const pages = Math.max(1, Math.ceil((await db().report.count()) / pageSize))
+  const page = Math.min(wanted, pages)
+  const reports = await db().report.findMany({
+    orderBy: [{ closedAt: { sort: 'desc', nulls: 'first' } }, { createdAt: 'desc' }, { id: 'asc' }],
+    take: pageSize,
+    skip: (page - 1) * pageSize,
+  })
+  return { reports, page, pages }
+}
+
+/** The number of open reports that were filed at or after `since`. */
+async function countOpenReports(since: Date): Promise<number> {
+  return db().report.count({ where: { closedAt: null, createdAt: { gte: since } } })
+}
