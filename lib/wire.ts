@@ -38,7 +38,7 @@ import { offerMails } from '#lib/people/offers/mail'
 import { reportMails } from '#lib/people/reports'
 import { subscriptionMails } from '#lib/people/subscriptions/mail'
 import { cleanUp } from '#lib/privacy/clean-up'
-import { checkLinks } from '#lib/resources/link-check/commands'
+import { checkLinks } from '#lib/resources/link-check'
 import { sendWebhook } from '#lib/site/webhooks/commands'
 
 /** The templates of all kinds of email. */

@@ -3,8 +3,8 @@ import { Badge } from '#components/ui/badge.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import { type DeadLink, linkProblems } from '#lib/resources/link-check/view'
 import { itemKindName, type LibraryItem } from '#lib/resources/view-library'
+import { type DeadLink, linkProblems } from '#lib/resources/view-link-check'
 
 /** The organizers' table of resources and pages, including drafts. Each title links to the editor. */
 export function ItemTable({ items }: { items: readonly LibraryItem[] }): ReactNode {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { paths } from '#lib/paths'
-import { deadProblems, problemOf } from '#lib/resources/link-check/view'
 import { guessKind } from '#lib/resources/rules-kind'
 import { resourceBody } from '#lib/resources/schema'
 import { parseLibraryQuery } from '#lib/resources/schema-library'
 import { parsePageMetadata } from '#lib/resources/suggestions/rules-metadata'
 import { isResourceKind } from '#lib/resources/view'
+import { deadProblems, problemOf } from '#lib/resources/view-link-check'
 import { resources } from '#prisma/seed/resources'
 
 describe('the kinds', () => {

@@ -5,7 +5,7 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
-import { startLinkCheck, stopLinkCheck } from '#lib/resources/link-check/commands'
+import { startLinkCheck, stopLinkCheck } from '#lib/resources/link-check'
 
 /** Starts or stops the check for dead links. */
 export async function switchCheck(_before: FormState, form: FormData): Promise<FormState> {
