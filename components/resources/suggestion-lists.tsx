@@ -7,7 +7,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
-import type { Suggestion } from '#lib/resources/suggestions/view'
+import type { Suggestion } from '#lib/resources/rules-suggestions'
 import { resourceKinds } from '#lib/resources/view'
 
 const listClass = 'border-line border-t'

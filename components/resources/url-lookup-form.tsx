@@ -4,7 +4,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import type { UrlLookup } from '#lib/resources/suggestions/view'
+import type { UrlLookup } from '#lib/resources/rules-suggestions'
 
 /** Asks for a resource's URL, and submits it to the page at `action`, which looks up its title and author. */
 export function UrlLookupForm({

@@ -97,3 +97,8 @@ export async function listResourceSlugs(tx: Tx): Promise<string[]> {
   })
   return rows.map(({ slug }) => slug)
 }
+
+/** Deletes the suggestions with this URL or a variant of it. Returns false if there are none. */
+export async function deleteSuggestionsByUrl(tx: Tx, url: string): Promise<boolean> {
+  return (await tx.$executeRaw`DELETE FROM "Suggestion" WHERE url_key("url") = url_key(${url})`) > 0
+}

@@ -8,7 +8,7 @@ import { OwnSuggestions } from '#components/resources/suggestion-lists.tsx'
 import { LookUpNotice, UrlLookupForm } from '#components/resources/url-lookup-form.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import { getOwnSuggestions, lookUpUrl } from '#lib/resources/suggestions/queries'
+import { getOwnSuggestions, lookUpUrl } from '#lib/resources/suggestions'
 import { suggest } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Suggest a link', robots: { index: false } }

@@ -14,7 +14,7 @@ import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getLibrary, getLibraryChoices } from '#lib/resources/queries-library'
 import { parseLibraryQuery } from '#lib/resources/schema-library'
-import { countWaitingSuggestions } from '#lib/resources/suggestions/queries'
+import { countWaitingSuggestions } from '#lib/resources/suggestions'
 import { isFiltered } from '#lib/resources/view-library'
 import { filterList } from '#lib/search/queries'
 

@@ -3,7 +3,7 @@ import type { PlannedResource, Verdict } from '#lib/import/model'
 import { guessKind } from '#lib/resources/rules-kind'
 import { urlBody } from '#lib/resources/schema'
 import { addManyResources, type NewResource } from '#lib/resources/store-batch'
-import { addManySuggestions, deleteSettledSuggestions } from '#lib/resources/suggestions/store'
+import { addManySuggestions, deleteSettledSuggestions } from '#lib/resources/suggestions'
 
 /** Converts an imported link to the input for adding a resource to the library. */
 export function resourceRow({ title, url, type, author, year, description, tags }: PlannedResource): NewResource {

@@ -7,8 +7,14 @@ import { getOwnData } from '#lib/privacy/queries'
 import { addResource, declineUrl } from '#lib/resources/commands-resources'
 import { getLibrary, getNewUrls } from '#lib/resources/queries-library'
 import { suggestionBody } from '#lib/resources/schema'
-import { approveSuggestion, maxPendingSuggestions, suggestResource } from '#lib/resources/suggestions/commands'
-import { getOwnSuggestions, getSuggestions, lookUpUrl } from '#lib/resources/suggestions/queries'
+import {
+  approveSuggestion,
+  getOwnSuggestions,
+  getSuggestions,
+  lookUpUrl,
+  maxPendingSuggestions,
+  suggestResource,
+} from '#lib/resources/suggestions'
 import { findEverywhere } from '#lib/search/queries'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { aPaper, notesOn } from '#tests/support/mentions'

@@ -7,7 +7,7 @@ import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { declineUrl } from '#lib/resources/commands-resources'
 import { urlBody } from '#lib/resources/schema'
-import { approveSuggestion } from '#lib/resources/suggestions/commands'
+import { approveSuggestion } from '#lib/resources/suggestions'
 
 /** Adds a member's suggestion to the library. */
 export async function approve(_before: FormState, form: FormData): Promise<FormState> {

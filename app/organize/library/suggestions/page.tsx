@@ -9,7 +9,7 @@ import { NotesLinks, SuggestionList } from '#components/resources/suggestion-lis
 import { EmptyState } from '#components/ui/empty.tsx'
 import { getPastedAddresses } from '#lib/board/queries-links'
 import { paths } from '#lib/paths'
-import { getSuggestions } from '#lib/resources/suggestions/queries'
+import { getSuggestions } from '#lib/resources/suggestions'
 import { approve, setAside } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: suggestions', robots: { index: false } }

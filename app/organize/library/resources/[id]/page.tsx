@@ -17,7 +17,7 @@ import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getManagedResource } from '#lib/resources/queries'
 import { getPossibleDuplicates } from '#lib/resources/queries-library'
-import { lookUpUrl } from '#lib/resources/suggestions/queries'
+import { lookUpUrl } from '#lib/resources/suggestions'
 import { searchText } from '#lib/text'
 import { mergeInto, takeAway, writeResource } from './actions.ts'
 

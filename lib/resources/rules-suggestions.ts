@@ -1,5 +1,26 @@
 import { Parser } from 'htmlparser2'
 import { label, prose } from '#lib/text'
+import type { ManagedResource, ResourceKind } from './view.ts'
+
+/** A suggestion that waits for an organizer. `by` is the member's name, or null for an import. */
+export type Suggestion = Omit<ManagedResource, 'slug' | 'url'> & { url: string; by: string | null }
+
+/** The initial values of the form that adds or suggests a URL. */
+export type PrefilledResource = {
+  url: string
+  kind: ResourceKind
+  title: string
+  author: string
+  year: string
+  line?: string
+  tags?: string
+}
+
+/** The result of looking up a URL. `read` is true if a title was found for it. */
+export type UrlLookup =
+  | { is: 'in-library'; slug: string; title: string }
+  | { is: 'suggested' }
+  | { is: 'new'; values: PrefilledResource; read: boolean }
 
 /** A web page's metadata. Missing values are empty strings. */
 export type PageMetadata = { title: string; author: string; year: string }

@@ -1,0 +1,172 @@
+import type { Actor } from '#lib/auth/actor'
+import { db, type Tx, transaction } from '#lib/db/client'
+import type { Prisma } from '#lib/db/generated/client'
+import { type FetchLimits, fetchExternalPage } from '#lib/http/fetch-external'
+import { limitFetches } from '#lib/http/limits'
+import { isId, newId } from '#lib/ids'
+import { lockPerson } from '#lib/people/store'
+import { findResourceByUrl, listLinksNotInLibrary } from '#lib/resources/mentions/store'
+import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
+import { fail, ok, type Result, signInFirst } from '#lib/result'
+import { withoutTracking } from '#lib/tracking'
+import { libraryEditRefusal } from './commands-entries.ts'
+import { addResource, claimResourceUrl, resourceRow } from './commands-resources.ts'
+import { mayEditLibrary } from './policy.ts'
+import { guessKind } from './rules-kind.ts'
+import { type PageMetadata, parsePageMetadata, type Suggestion, type UrlLookup } from './rules-suggestions.ts'
+import { type SuggestionInput, urlBody } from './schema.ts'
+import { deleteSuggestionsByUrl } from './store.ts'
+import type { NewResource } from './store-batch.ts'
+import { resourceKindOf } from './view.ts'
+
+/** The most pending suggestions that one member can have. */
+export const maxPendingSuggestions = 20
+
+/** Suggests a resource. Only organizers and the member see it until it is approved. Repeating it changes nothing. */
+export async function suggestResource(actor: Actor, input: SuggestionInput): Promise<Result<null>> {
+  if (actor.kind !== 'member') return signInFirst()
+  return transaction(async (tx) => {
+    if (!(await lockPerson(tx, actor.id))) return signInFirst()
+    const claimed = await claimResourceUrl(tx, input.url)
+    if (!claimed.ok || (await findSuggestionByUrl(tx, input.url))) return claimed
+    if ((await countSuggestions(tx, { personId: actor.id })) >= maxPendingSuggestions) {
+      const message = `You have ${maxPendingSuggestions} suggestions waiting. Try again once an organizer has looked at them.`
+      return fail('conflict', 'too-many-suggestions', message)
+    }
+    await addSuggestion(tx, actor.id, { ...resourceRow(input), url: input.url })
+    return ok(null)
+  })
+}
+
+/** Adds a suggestion to the library unchanged. The resource doesn't record who suggested it. */
+export async function approveSuggestion(actor: Actor, id: string): Promise<Result<null>> {
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
+  const [suggestion] = isId(id) ? await listSuggestions(db(), { id }, 1) : []
+  if (!suggestion) return fail('not-found', 'no-such-suggestion', 'Someone already decided on that suggestion.')
+  const { title, url, kind, author, year, line, tags } = suggestion
+  const fields = { title, url, kind, line, tags, author: author ?? undefined, year: year ?? undefined }
+  const added = await addResource(actor, fields)
+  // An import or edit has added the same URL in the meantime, so the suggestion is no longer needed.
+  if (!added.ok) await deleteSuggestionsByUrl(db(), url)
+  return ok(null)
+}
+
+const shown = 30
+const byMembers = { personId: { not: null } }
+const byImports = { personId: null }
+
+/**
+ * Looks up a URL in the library and in suggestions, or else fetches its page to prefill the form. If the fetch fails,
+ * the form starts empty.
+ */
+export async function lookUpUrl(actor: Actor, typed: string, reach?: Partial<FetchLimits>): Promise<Result<UrlLookup>> {
+  if (actor.kind !== 'member') return signInFirst()
+  const parsed = urlBody.safeParse({ url: typed })
+  if (!parsed.success) return fail('invalid', 'bad-address', parsed.error.issues[0]?.message ?? '')
+  const { url } = parsed.data
+  const known = await findResourceByUrl(db(), url)
+  if (known) return ok({ is: 'in-library', slug: known.slug, title: known.title })
+  const waiting = await findSuggestionByUrl(db(), url)
+  if (waiting && !mayEditLibrary(actor)) return ok({ is: 'suggested' })
+  if (waiting) {
+    const { title, kind, author, year, line, tags } = waiting
+    const values = { url, title, kind, line, author: author ?? '', year: String(year ?? ''), tags: tags.join(', ') }
+    return ok({ is: 'new', values, read: true })
+  }
+  const facts = (await limitFetches(actor.id)).ok ? await fetchPageMetadata(url, reach) : emptyMetadata
+  return ok({ is: 'new', values: { url, kind: guessKind(url, facts.title), ...facts }, read: facts.title !== '' })
+}
+
+const emptyMetadata: PageMetadata = { title: '', author: '', year: '' }
+
+/** Fetches a page's metadata. All failures give the same result, so that no one can probe the server's own network. */
+async function fetchPageMetadata(url: string, reach?: Partial<FetchLimits>): Promise<PageMetadata> {
+  const page = await fetchExternalPage(url, reach).catch(() => null)
+  return page?.status === 200 ? parsePageMetadata(page.body, page.contentType) : emptyMetadata
+}
+
+/** The actor's own pending suggestions, oldest first. */
+export async function getOwnSuggestions(actor: Actor): Promise<Suggestion[]> {
+  return actor.kind === 'member' ? listSuggestions(db(), { personId: actor.id }, maxPendingSuggestions) : []
+}
+
+/** The number of pending suggestions. Zero unless the actor is an organizer. */
+export async function countWaitingSuggestions(actor: Actor): Promise<number> {
+  return mayEditLibrary(actor) ? countSuggestions(db()) : 0
+}
+
+/**
+ * The oldest suggestions from members and from imports, and the latest new links in published notes. Only for
+ * organizers.
+ */
+export async function getSuggestions(actor: Actor): Promise<
+  Result<{
+    waiting: number
+    imported: number
+    ofMembers: Suggestion[]
+    ofImports: Suggestion[]
+    ofNotes: LinkNotInLibrary[]
+  }>
+> {
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
+  const [waiting, imported, ofMembers, ofImports, links] = await Promise.all([
+    countSuggestions(db(), byMembers),
+    countSuggestions(db(), byImports),
+    listSuggestions(db(), byMembers, shown),
+    listSuggestions(db(), byImports, shown),
+    listLinksNotInLibrary(db(), shown),
+  ])
+  return ok({
+    waiting,
+    imported,
+    ofMembers,
+    ofImports,
+    ofNotes: links.filter((link) => urlBody.safeParse(link).success),
+  })
+}
+
+/** Waiting suggestions, oldest first. */
+async function listSuggestions(tx: Tx, where: Prisma.SuggestionWhereInput, limit: number): Promise<Suggestion[]> {
+  const rows = await tx.suggestion.findMany({
+    where,
+    omit: { personId: true, createdAt: true },
+    include: { person: { select: { name: true } } },
+    orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
+    take: limit,
+  })
+  return rows.map(({ person, kind, ...row }) => ({ ...row, kind: resourceKindOf(kind), by: person?.name ?? null }))
+}
+
+/** The number of waiting suggestions. */
+async function countSuggestions(tx: Tx, where: Prisma.SuggestionWhereInput = {}): Promise<number> {
+  return tx.suggestion.count({ where })
+}
+
+/** The suggestion with this URL or a variant of it. Null if there is none. */
+async function findSuggestionByUrl(tx: Tx, url: string): Promise<Suggestion | null> {
+  const [found] = await tx.$queryRaw<{ id: string }[]>`
+    SELECT "id" FROM "Suggestion" WHERE url_key("url") = url_key(${url}) LIMIT 1`
+  return (found && (await listSuggestions(tx, found, 1))[0]) ?? null
+}
+
+/** Adds a member's suggestion. The caller checks for duplicates. */
+async function addSuggestion(tx: Tx, personId: string, fields: Omit<Suggestion, 'id' | 'by'>): Promise<void> {
+  await tx.suggestion.create({ data: { ...fields, id: newId(), personId } })
+}
+
+/** Adds the suggestions of an import, except URLs that are already suggested or were dismissed. */
+export async function addManySuggestions(tx: Tx, items: readonly NewResource[]): Promise<void> {
+  const rows = items.map((item) => ({ ...item, id: newId(), url: item.url && withoutTracking(item.url) }))
+  await tx.$executeRaw`
+    INSERT INTO "Suggestion" ("id", "title", "url", "kind", "author", "year", "line", "tags")
+    SELECT DISTINCT ON (url_key("url")) * FROM json_to_recordset(${JSON.stringify(rows)}::json)
+      AS item("id" uuid, "title" text, "url" text, "kind" text, "author" text, "year" int, "line" text, "tags" text[])
+     WHERE url_key("url") NOT IN (
+       SELECT coalesce(url_key("url"), '') FROM (SELECT "url" FROM "DeclinedAddress" UNION SELECT "url" FROM "Suggestion") known)`
+}
+
+/** Deletes imported suggestions whose URL is now in the library. */
+export async function deleteSettledSuggestions(tx: Tx): Promise<void> {
+  await tx.$executeRaw`
+    DELETE FROM "Suggestion" s WHERE "personId" IS NULL AND EXISTS (SELECT FROM "Resource" WHERE "urlKey" = url_key(s."url"))`
+}
