@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { EntryRow } from '#components/search/entry-row.tsx'
 import { formatMonth } from '#lib/date-format'
 import { paths } from '#lib/paths'
-import type { Discussion, TagView } from '#lib/resources/tags/view'
+import type { Discussion, TagView } from '#lib/resources/view-tags'
 import { displayHostOf } from './item-list.tsx'
 
 /** A tag's definition, which is plain text, and its source. */

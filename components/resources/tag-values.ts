@@ -1,6 +1,6 @@
 import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
-import { curveStages, stageOf, type TagView } from '#lib/resources/tags/view'
+import { curveStages, stageOf, type TagView } from '#lib/resources/view-tags'
 
 export function tagValues({ key, definition, source, stage, revision }: TagView): FormValues {
   return { tag: key, definition, source: source ?? '', stage: stage ?? '', revision: String(revision) }

@@ -1,8 +1,8 @@
 import type { EventMode } from '#lib/events/schema'
 import type { Pattern } from '#lib/events/series/rules'
-import type { CurveStage } from '#lib/resources/tags/view'
 import type { ResourceKind } from '#lib/resources/view'
 import type { EntryKind } from '#lib/resources/view-entry'
+import type { CurveStage } from '#lib/resources/view-tags'
 import type { SiteTextKey } from '#lib/site/view'
 
 // The types that format readers produce and the import writes. They depend on no file format and no database.

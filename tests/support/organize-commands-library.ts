@@ -7,7 +7,7 @@ import { addResource, declineUrl, editResource, mergeResource, removeResource } 
 import { startLinkCheck, stopLinkCheck } from '#lib/resources/link-check'
 import { entryBody, resourceBody } from '#lib/resources/schema'
 import { approveSuggestion, suggestResource } from '#lib/resources/suggestions'
-import { saveTag } from '#lib/resources/tags/commands'
+import { saveTag } from '#lib/resources/tags'
 import { aMember, aPerson, valued } from './factories.ts'
 import type { Case } from './organize-commands.ts'
 

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { NoSearchResults } from '#components/search/no-search-results.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { getNextBoard } from '#lib/resources/mentions/queries'
-import { getCommonTags } from '#lib/resources/tags/queries'
+import { getCommonTags } from '#lib/resources/tags'
 import { findWiderSearch } from '#lib/search/queries'
 
 /** Suggests what to try after a search without results. */

@@ -10,7 +10,7 @@ import { EmptyState } from '#components/ui/empty.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
-import { getTags } from '#lib/resources/tags/queries'
+import { getTags } from '#lib/resources/tags'
 import { pageNumber } from '#lib/text'
 
 export const metadata: Metadata = {

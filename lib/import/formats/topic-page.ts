@@ -4,8 +4,8 @@ import { type Line, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markd
 import type { Item, PlannedResource } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
 import { escapeMarkdown } from '#lib/markdown/escape'
-import { type CurveStage, stageOrder } from '#lib/resources/tags/view'
 import type { ResourceKind } from '#lib/resources/view'
+import { type CurveStage, stageOrder } from '#lib/resources/view-tags'
 import { entryOf, withoutLead } from './page.ts'
 import { resourceKindOfHeading } from './resource.ts'
 

@@ -14,7 +14,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { decodePathParam, paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
-import { getTag, getTagPage } from '#lib/resources/tags/queries'
+import { getTag, getTagPage } from '#lib/resources/tags'
 
 type Props = PageProps<'/tags/[tag]'>
 

@@ -5,9 +5,8 @@ import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { tagConflict, tagValues } from '#components/resources/tag-values.ts'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
-import { saveTag } from '#lib/resources/tags/commands'
-import { getTag } from '#lib/resources/tags/queries'
-import { tagBody } from '#lib/resources/tags/schema'
+import { tagBody } from '#lib/resources/schema-tags'
+import { getTag, saveTag } from '#lib/resources/tags'
 
 /** Saves a tag's definition and its place on the adoption curve, then shows its page. */
 export async function writeTag(_before: FormState, form: FormData): Promise<FormState> {

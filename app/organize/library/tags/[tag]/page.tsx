@@ -7,7 +7,7 @@ import { TagForm } from '#components/resources/tag-form.tsx'
 import { tagValues } from '#components/resources/tag-values.ts'
 import { decodePathParam, paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
-import { getTag } from '#lib/resources/tags/queries'
+import { getTag } from '#lib/resources/tags'
 import { writeTag } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: tag', robots: { index: false } }

@@ -1,4 +1,4 @@
-import type { LibraryItem, LibraryKind } from '#lib/resources/view-library'
+import type { LibraryItem, LibraryKind } from './view-library.ts'
 
 /** The stages of the adoption curve, in order: the adopter categories of Everett Rogers. */
 export const curveStages = {

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { optional, prose, revisionNumber, webAddress } from '#lib/text'
-import { type CurveStage, stageOrder } from './view.ts'
+import { type CurveStage, stageOrder } from './view-tags.ts'
 
 /** The form that edits a tag's definition and its stage on the adoption curve. */
 export const tagBody = z.object({

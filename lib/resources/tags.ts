@@ -1,13 +1,81 @@
-import type { Tx } from '#lib/db/client'
+import type { Actor } from '#lib/auth/actor'
+import { recordAuditEntry } from '#lib/auth/audit'
+import { db, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { type CurveStage, type Discussion, stageOf, type TagItem, type TagView } from './view.ts'
+import { editedMeanwhile, fail, ok, type Result } from '#lib/result'
+import { searchText } from '#lib/text'
+import { libraryEditRefusal } from './commands-entries.ts'
+import { mayEditLibrary } from './policy.ts'
+import type { TagInput } from './schema-tags.ts'
+import { listLibraryItems } from './store-library.ts'
+import { type LibraryKind, libraryKindOrder, libraryKinds } from './view-library.ts'
+import { type CurveStage, type Discussion, stageOf, type TagItem, type TagPage, type TagView } from './view-tags.ts'
+
+/** Saves a tag's definition and its stage on the adoption curve. Fails if the tag has changed since `revision`. */
+export async function saveTag(actor: Actor, name: string, input: TagInput): Promise<Result<null>> {
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
+  const { definition, source = null, stage = null, revision } = input
+  return transaction(async (tx) => {
+    const tag = await readTag(tx, searchText.parse(name))
+    if (!tag) return fail('not-found', 'no-such-tag', 'Nothing in the library has that tag anymore.')
+    if (!(await updateTag(tx, tag.key, revision, { definition, source, stage })))
+      return editedMeanwhile('saved this tag', 'Check the marked fields: saving again replaces theirs with yours.')
+    await recordAuditEntry(tx, actor, { act: 'tag-saved', subject: 'library' })
+    return ok(null)
+  })
+}
+
+const tagsPerPage = 120
+const discussionsShown = 8
+const itemsShown = 6
+
+/** The kinds that have a section of their own on a tag's page. The others share the last one. */
+const featured: readonly LibraryKind[] = ['page', 'talk', 'interview']
+const sections = [
+  ...featured.map((kind) => ({ title: libraryKinds[kind].many, kind, kinds: [kind] })),
+  { title: 'From the library', kind: undefined, kinds: libraryKindOrder.filter((kind) => !featured.includes(kind)) },
+]
+
+/** A tag by any of its spellings; null if there is none. */
+export async function getTag(_actor: Actor, name: string): Promise<TagView | null> {
+  return readTag(db(), searchText.parse(name))
+}
+
+/** The most used tags, sorted by name. */
+export async function getCommonTags(_actor: Actor, limit: number): Promise<{ name: string }[]> {
+  return listCommonTags(db(), limit)
+}
+
+/** The content of a tag's page: related discussions, and library items grouped by kind. */
+export async function getTagPage(_actor: Actor, tag: TagView): Promise<TagPage> {
+  const shelfOf = async ({ kinds, ...section }: (typeof sections)[number]) => {
+    const items = await listLibraryItems(db(), { tag: tag.key, kinds }, 'recent', { offset: 0, limit: itemsShown + 1 })
+    return { ...section, items: items.slice(0, itemsShown), hasMore: items.length > itemsShown }
+  }
+  const [discussions, ...shelves] = await Promise.all([
+    listTagDiscussions(db(), tag, discussionsShown),
+    ...sections.map(shelfOf),
+  ])
+  return { tag, discussions, shelves: shelves.filter(({ items }) => items.length > 0) }
+}
+
+/** All tags that have a stage on the adoption curve, and one page of all tags. */
+export async function getTags(
+  _actor: Actor,
+  requestedPage = 1,
+): Promise<{ placed: TagItem[]; tags: TagItem[]; page: number; pages: number }> {
+  const [placed, count] = await Promise.all([listPlacedTags(db()), db().tag.count()])
+  const pages = Math.max(1, Math.ceil(count / tagsPerPage))
+  const page = Math.min(requestedPage, pages)
+  return { placed, page, pages, tags: await listTags(db(), (page - 1) * tagsPerPage, tagsPerPage) }
+}
 
 const itemColumns = { key: true, name: true, stage: true, uses: true } as const
 
 const withStage = <Row extends { stage: string | null }>({ stage, ...row }: Row) => ({ ...row, stage: stageOf(stage) })
 
 /** A tag by any of its spellings; null if there is none. */
-export async function readTag(tx: Tx, name: string): Promise<TagView | null> {
+async function readTag(tx: Tx, name: string): Promise<TagView | null> {
   const [row] = await tx.$queryRaw<TagView[]>`
     SELECT "key", "name", "stage", "uses", "definition", "source", "revision" FROM "Tag" WHERE "key" = tag_key(${name})`
   return row ? withStage(row) : null
@@ -21,17 +89,12 @@ export async function listCommonTags(tx: Tx, limit: number): Promise<Omit<TagIte
 }
 
 /** One page of all tags, sorted by name. */
-export async function listTags(tx: Tx, skip: number, take: number): Promise<TagItem[]> {
+async function listTags(tx: Tx, skip: number, take: number): Promise<TagItem[]> {
   return (await tx.tag.findMany({ select: itemColumns, orderBy: { key: 'asc' }, skip, take })).map(withStage)
 }
 
-/** The number of tags. */
-export async function countTags(tx: Tx): Promise<number> {
-  return tx.tag.count()
-}
-
 /** The tags that have a stage on the adoption curve, sorted by name. */
-export async function listPlacedTags(tx: Tx): Promise<TagItem[]> {
+async function listPlacedTags(tx: Tx): Promise<TagItem[]> {
   const where = { stage: { not: null } }
   return (await tx.tag.findMany({ where, select: itemColumns, orderBy: { key: 'asc' } })).map(withStage)
 }
@@ -39,7 +102,7 @@ export async function listPlacedTags(tx: Tx): Promise<TagItem[]> {
 type TagFields = { definition: string; source: string | null; stage: CurveStage | null }
 
 /** Updates a tag. Returns false if it was deleted, or was saved with different values since `revision`. */
-export async function updateTag(tx: Tx, key: string, revision: number, fields: TagFields): Promise<boolean> {
+async function updateTag(tx: Tx, key: string, revision: number, fields: TagFields): Promise<boolean> {
   const where = { key, OR: [{ revision }, fields] }
   return (await tx.tag.updateMany({ where, data: { ...fields, revision: { increment: 1 } } })).count === 1
 }
@@ -65,7 +128,7 @@ export async function fillInTagDefinitions(
  * The latest topics of published notes that have the tag in their title, or link to an item with the tag. Titles are
  * not searched for a tag as short as "Go", which is more often an ordinary word.
  */
-export async function listTagDiscussions(tx: Tx, { key, name }: TagItem, limit: number): Promise<Discussion[]> {
+async function listTagDiscussions(tx: Tx, { key, name }: TagItem, limit: number): Promise<Discussion[]> {
   // Look only at the most recently mentioned items, so that a common tag costs no more than a rare one.
   const mentionsOf = (table: string, column: string) => Prisma.sql`
     SELECT m."eventId", m."topicId", m."day"
