@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import { serializeOpenedValues } from '#components/organize/edit-conflict.ts'
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import type { Merge } from '#lib/notes/editor'
-import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/versions/view'
+import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/rules-versions'
 
 /** The state that the server returns to the editor form for notes or a page, after any submit but a successful save. */
 export type TextFormState = Omit<FormState, 'confirmation'> & {

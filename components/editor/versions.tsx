@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { OrganizeTime } from '#components/organize/organize-time.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
-import type { TextHistory, VersionItem } from '#lib/site/versions/view'
+import type { TextHistory, VersionItem } from '#lib/site/rules-versions'
 
 /** When a version was saved, and by whom. */
 export function VersionLabel({ version, zone }: { version: VersionItem; zone: string }): ReactNode {

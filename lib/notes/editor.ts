@@ -12,7 +12,7 @@ import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { type Bytes, preparePicture } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
 import { getSite } from '#lib/site/queries'
-import { compareTexts, mergeTexts } from '#lib/site/versions/rules'
+import { compareTexts, type DiffBlock, mergeTexts, type TextHistory, type VersionItem } from '#lib/site/rules-versions'
 import {
   createAutosave,
   deleteAutosaves,
@@ -25,8 +25,7 @@ import {
   readVersion,
   setAutosavesAside,
   type VersionOwner,
-} from '#lib/site/versions/store'
-import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/versions/view'
+} from '#lib/site/store-versions'
 import { loadNotesForEditor } from './commands.ts'
 import { type AutosaveInput, type TextRef, type WithdrawnLineFilters, withdrawnLineFilters } from './rules-editor.ts'
 import { readBoardNotes, readHiddenTexts } from './store.ts'
