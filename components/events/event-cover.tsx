@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { coverSpecOf, type EventWithCover, generatedCoverSize, generatedCoverUrl } from '#lib/events/pictures/view'
 import { coverColors } from '#lib/events/pictures/view-colors'
-import { type PictureView, srcsetOf } from '#lib/site/pictures/view'
+import { type PictureView, srcsetOf } from '#lib/site/pictures/rules'
 
 // Every event has a picture: its uploaded cover, or else a generated one. `EventView` satisfies `EventWithCover`.
 // Emails get the same picture, as the absolute URL of a JPEG or PNG, from `mailCover` in lib/events/pictures/mail.ts.

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { IconTile } from '#components/ui/tile.tsx'
 import type { EventMode } from '#lib/events/schema'
 import { type EventAccess, mapUrl, splitPlaceLabel } from '#lib/events/schema-venue'
-import type { PictureView } from '#lib/site/pictures/view'
+import type { PictureView } from '#lib/site/pictures/rules'
 import { UploadedPicture } from './uploaded-picture.tsx'
 
 /** An event's location beside an icon. `words` is the label, which begins with `place`. `map` adds a map link. */

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
-import { type PictureView, srcsetOf } from '#lib/site/pictures/view'
+import { type PictureView, srcsetOf } from '#lib/site/pictures/rules'
 
 /** An uploaded picture, uncropped. Its space is reserved while it loads. */
 export function UploadedPicture({

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { cx } from '#components/ui/cx.ts'
 import type { EventWithCover } from '#lib/events/pictures/view'
-import { type PictureView, srcsetOf } from '#lib/site/pictures/view'
+import { type PictureView, srcsetOf } from '#lib/site/pictures/rules'
 
 /** The photos of an event, the first one large, each a link to its full size. Without photos, its cover. */
 export function NotesPhotos({ photos, event }: { photos: readonly PictureView[]; event: EventWithCover }): ReactNode {

@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import { escapeHtml } from '#lib/html'
 import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain-text'
-import type { PictureView } from '#lib/site/pictures/view'
+import type { PictureView } from '#lib/site/pictures/rules'
 import { accentShades, type Shades } from '#lib/site/rules-accent'
 import type { MailPicture, RenderedMail } from './kinds.ts'
 

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'
 import { takeawaysOf } from '#lib/notes/topics/view'
-import type { PictureView } from '#lib/site/pictures/view'
+import type { PictureView } from '#lib/site/pictures/rules'
 
 // Excerpts of published notes for event pages. Drafts are never included, not even for organizers.
 

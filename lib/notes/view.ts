@@ -3,7 +3,7 @@ import type { EventWithCover } from '#lib/events/pictures/view'
 import type { EventView } from '#lib/events/view'
 import { textOf } from '#lib/markdown/excerpt'
 import { topicSectionsOf } from '#lib/notes/topics/rules'
-import type { PictureView } from '#lib/site/pictures/view'
+import type { PictureView } from '#lib/site/pictures/rules'
 import type { MissingItem } from './rules-missing-items.ts'
 import { quotedIn } from './rules-quotes.ts'
 

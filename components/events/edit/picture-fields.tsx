@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { PictureField } from '#components/organize/picture-field.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { paths } from '#lib/paths'
-import type { PictureView } from '#lib/site/pictures/view'
+import type { PictureView } from '#lib/site/pictures/rules'
 import type { Fields } from './form-fields.ts'
 
 /** Fields to upload or remove a cover or a place's photo. The alt text field appears once there is a picture. */

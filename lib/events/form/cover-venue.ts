@@ -10,8 +10,8 @@ import { saveVenueRow } from '#lib/events/store-venue'
 import { getVenue } from '#lib/events/venue'
 import { paths } from '#lib/paths'
 import { editedMeanwhile, ok, type Result } from '#lib/result'
+import { coverVersion, type PictureView } from '#lib/site/pictures/rules'
 import { hasPicture } from '#lib/site/pictures/store'
-import { coverVersion, type PictureView } from '#lib/site/pictures/view'
 import type { CoverAndVenue } from './schema.ts'
 
 /** The saved cover and venue photo for an event's form, and the initial values of their fields. */

@@ -1,6 +1,6 @@
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
-import type { PictureView } from '#lib/site/pictures/view'
+import type { PictureView } from '#lib/site/pictures/rules'
 import { readCover } from './store.ts'
 import { generatedCoverSize } from './view.ts'
 

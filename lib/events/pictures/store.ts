@@ -1,7 +1,7 @@
 import { clockTimestamp, db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { paths } from '#lib/paths'
-import type { PictureView } from '#lib/site/pictures/view'
+import type { PictureView } from '#lib/site/pictures/rules'
 import type { CoverOwner } from './schema.ts'
 import type { EventWithCover } from './view.ts'
 

@@ -1,6 +1,6 @@
 import { editionNumberOf } from '#lib/events/rules-title-numbers'
 import { paths } from '#lib/paths'
-import type { PictureView } from '#lib/site/pictures/view'
+import type { PictureView } from '#lib/site/pictures/rules'
 import { defaultAccent } from '#lib/site/rules-accent'
 
 /** The inputs of a generated cover, besides the title: the site's accent color, and a seed that Shuffle changes. */

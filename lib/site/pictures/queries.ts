@@ -10,9 +10,9 @@ import {
   maxPictureBytes,
   maxPicturePixels,
   type PictureUse,
+  pictureSides,
 } from './rules.ts'
 import type { NewPicture } from './store.ts'
-import { pictureSides } from './view.ts'
 
 export type Bytes = Uint8Array<ArrayBuffer>
 

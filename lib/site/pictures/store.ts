@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
-import type { PictureSize } from './view.ts'
+import type { PictureSize } from './rules.ts'
 
 /** A converted picture: two sizes in WebP, with the width and height of the large one. */
 export type NewPicture = {

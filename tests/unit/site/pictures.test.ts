@@ -1,9 +1,8 @@
 import sharp, { type Sharp } from 'sharp'
 import { expect, it } from 'vitest'
 import { copyPicture, preparePicture } from '#lib/site/pictures/queries'
-import { pictureTypeOf } from '#lib/site/pictures/rules'
+import { pictureTypeOf, srcsetOf } from '#lib/site/pictures/rules'
 import type { NewPicture } from '#lib/site/pictures/store'
-import { srcsetOf } from '#lib/site/pictures/view'
 import { promptly } from '#tests/support/fuzz'
 
 const canvas = (width: number, height: number, background = '#a06050') =>
