@@ -1,7 +1,14 @@
 import { paperVotesMoved } from '#lib/board/evolve/merge'
 import { withActUndone } from '#lib/board/evolve/rewind'
 import type { BoardEvent } from '#lib/board/model/events'
-import { hasVotesOnOpenTopics, nextPosition } from '#lib/board/model/order'
+import {
+  countVotes,
+  hasVotesOnOpenTopics,
+  introducerOf,
+  nextPosition,
+  queueOf,
+  topicsMergedInto,
+} from '#lib/board/model/order'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {
@@ -16,6 +23,7 @@ import {
 } from '#lib/board/model/state'
 import { runningTopicsOf, tableFieldOf, tableNumberOf } from '#lib/board/model/tables'
 import { checkCarryIn, checkRestoredCopies, type Sources } from '#lib/board/rules/carry'
+import { boardSizeOf, checkBoardCapacity } from '#lib/board/rules/limits'
 import { isDeputy, isLessPrivate, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusalOfCommand } from '#lib/board/rules/rules'
 import { checkAgainstVotes } from '#lib/board/rules/votes'
@@ -23,8 +31,6 @@ import { ok, type Result } from '#lib/result'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
 import { decideCarryIn, dropOrCarry, dropOwnTopic, removeTakeaway, setTakeaway } from './end.ts'
 import { forgetParticipants, removeParticipant, removeTopic } from './forget.ts'
-import { importTopic } from './import.ts'
-import { withdrawIntro } from './intro.ts'
 import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './moderator-log.ts'
 import {
   checkTakeOver,
@@ -40,7 +46,6 @@ import {
 } from './people.ts'
 import { evolveSealed as evolve, sealEarlyVotes } from './seal.ts'
 import { situationOf } from './situation.ts'
-import { requeueTopic } from './votes.ts'
 
 /**
  * The sender of a command: a participant or the site itself. The role is read while the board is locked. The optional
@@ -341,4 +346,43 @@ function setPhase(board: Board, phase: Phase, at: Instant): BoardEvent[] {
   const voteIsOver = phase !== 'voting' && wasOpen && !votesAreHidden(after)
   const byVotes = voteIsOver && hasVotesOnOpenTopics(board) ? { byVotes: true as const } : {}
   return [...finished, { type: 'phase-set', phase, ...switches, ...lot, ...byVotes, at }]
+}
+
+/** Adds a topic imported from another tool, without an author. Its old votes become its `interest`. */
+function importTopic(
+  board: Board,
+  { id, title, details, interest }: Extract<SystemCommand, { type: 'import-topic' }>,
+  at: Instant,
+): Result<BoardEvent[]> {
+  const refused = board.stage === 'closed' ? 'board-closed' : checkBoardCapacity('topics', boardSizeOf(board), false)
+  if (refused) return refuse(refused)
+  const position = nextPosition(board.topics)
+  return ok([
+    { type: 'topic-proposed', topicId: id, authorId: id, anonymous: true, position, title, details, interest, at },
+  ])
+}
+
+/** Withdraws the offer to introduce a topic, whether it was made for this topic or for one merged into it. */
+function withdrawIntro(board: Board, topicId: Id, at: Instant): BoardEvent[] {
+  const topics = [topicId, ...topicsMergedInto(board, topicId)].flatMap((id) => board.topics.get(id) ?? [])
+  const [topic, ...merged] = topics
+  const participantId = topic && introducerOf(board, topic, merged)
+  return topics
+    .filter(({ introducerId }) => introducerId === participantId)
+    .map(({ id }) => ({ type: 'intro-withdrawn', topicId: id, at }))
+}
+
+/**
+ * Returns a topic to the queue. If the moderator has ordered the queue during the discussion, the topic goes before the
+ * first one with fewer votes.
+ */
+function requeueTopic(board: Board, event: BoardEvent & { topicId: Id }): BoardEvent[] {
+  const after = evolve(board, event)
+  const { topicId, at } = event
+  const others = queueOf(after).filter((id) => id !== topicId)
+  if (after.phase !== 'discussing' || others.every((id) => after.topics.get(id)?.rank === null)) return [event]
+  const votes = countVotes(after)
+  const votesOf = (id: Id) => votes.get(id)?.all ?? 0
+  const beforeId = others.find((id) => votesOf(id) < votesOf(topicId))
+  return beforeId === undefined ? [event] : [event, { type: 'topic-moved', topicId, beforeId, at }]
 }

@@ -3,7 +3,6 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
 import { checkDropOrCarry, checkOwnTakeaway, checkRate, checkSetTakeaway, isLeftover } from './end.ts'
-import { checkOfferIntro, checkWithdrawIntro } from './intro.ts'
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
 import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
@@ -313,4 +312,23 @@ function checkChangeLine(situation: Situation, command: LineCommand<'edit-line' 
   if (command.type === 'remove-line') return null
   const refused = checkNotHidden(line) ?? checkOwner(situation, command.ownerId)
   return refused ?? checkTextCapacity(situation.shown, situation.me?.guest === true)
+}
+
+/** Why this participant may not offer to introduce a topic, or null. */
+function checkOfferIntro(situation: Situation, topicId: Id): RefusalCode | null {
+  const closed = checkTopicOpen(situation, topicId)
+  if (closed) return closed
+  const topic = situation.topic(topicId)
+  // Only its author can read a secret topic, so an offer to introduce it would reveal the author.
+  if (topic?.secret) return 'not-readable-yet'
+  return topic?.introducerId ? 'introduced-already' : checkNotHidden(topic)
+}
+
+/** Why an offer to introduce a topic may not be withdrawn, or null. Moderators may withdraw anyone's. */
+function checkWithdrawIntro(situation: Situation, topicId: Id): RefusalCode | null {
+  const closed = checkTopicOpen(situation, topicId)
+  if (closed) return closed
+  const introducerId = situation.topic(topicId)?.introducerId
+  if (!introducerId) return 'not-introduced'
+  return situation.person(introducerId)?.mine || situation.me?.moderator ? null : 'not-yours'
 }
