@@ -55,7 +55,7 @@ it('keeps them as a draft if the rule is the site’s default', async () => {
 it('keeps them as a draft if the event’s board has private notes', async () => {
   await aClosedMeeting()
   await db().event.updateMany({ data: { notesHidden: true } })
-  expect(await imported()).toEqual(held('only for people who took part'))
+  expect(await imported()).toEqual(held('board has private notes'))
 })
 
 it('publishes them if the event’s board is not under the rule and has no notes, whatever the site’s default', async () => {

@@ -12,7 +12,9 @@ import { aLife } from '#tests/support/life'
 it('downloads every column of an RSVP, and why an organizer canceled it', async () => {
   const { olga, ana, event } = await aLife()
   valued(await removeGuest(olga, event.id, ana.id, 'Members only'))
-  const rsvps = await db().rsvp.findMany({ where: { personId: ana.id }, omit: { personId: true, eventId: true } })
+  // After a forwarded invitation, `participantId` would identify someone else on the board.
+  const omit = { personId: true, eventId: true, participantId: true } as const
+  const rsvps = await db().rsvp.findMany({ where: { personId: ana.id }, omit })
   const data = valued(await getOwnData(ana))
   expect(data.eventsYouAnswered).toMatchObject(rsvps)
   expect(data.mailsToYou).toContainEqual(expect.objectContaining({ reason: 'Members only' }))
