@@ -12,7 +12,7 @@ import { type DeadLink, deadProblems, type LinkProblem, type LinkReport, problem
 const batchSize = 8
 
 /** The retry of failed links, in ms: the pause before it starts, and the timeout for each request. */
-const retrySettings = { pauseMs: 30_000, patienceMs: 15_000 }
+const retrySettings = { pauseMs: 30_000, timeoutMs: 15_000 }
 
 const enqueueCheck = (tx: Tx, runAt?: Date) =>
   enqueueJob(tx, 'check-links', {}, { key: 'check-links', ...(runAt && { runAt }) })
@@ -47,8 +47,8 @@ export async function checkLinks(reach?: Partial<FetchLimits>): Promise<void> {
 }
 
 async function checkLink(link: UncheckedLink, reach?: Partial<FetchLimits>): Promise<void> {
-  const patience = link.again ? { patienceMs: retrySettings.patienceMs } : {}
-  const problem = await fetchExternalPage(link.url, { ...patience, ...reach, maxBytes: 0 }).then(
+  const timeout = link.again ? { timeoutMs: retrySettings.timeoutMs } : {}
+  const problem = await fetchExternalPage(link.url, { ...timeout, ...reach, maxBytes: 0 }).then(
     ({ status }) => problemOf(status),
     (error: { code?: unknown }) => problemOf(String(error.code)),
   )

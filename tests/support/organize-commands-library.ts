@@ -71,7 +71,7 @@ export const libraryCommands: Record<string, () => Promise<Case>> = {
     await db().resource.create({ data: { id: newId(), slug: 'raft', title: 'Raft', kind: 'paper', line: '', check } })
     return { run: stopLinkCheck, act: 'link-check-stopped', subjectId: null, again: 'ok' }
   },
-  declineAddress: async () => {
+  declineUrl: async () => {
     const run = (actor: Actor) => declineUrl(actor, 'https://example.org/aside')
     return { run, act: 'address-declined', subjectId: null, again: 'ok' }
   },

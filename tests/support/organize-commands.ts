@@ -169,7 +169,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const { id } = await anEvent({ status: 'cancelled', cancelReason: 'The room is gone.' })
     return { run: (actor) => restoreEvent(actor, id), act: 'event-restored', subjectId: id, again: 'ok' }
   },
-  withdrawEvent: async () => {
+  unpublishEvent: async () => {
     const { id } = await anEvent()
     return { run: (actor) => unpublishEvent(actor, id), act: 'event-withdrawn', subjectId: id, again: 'ok' }
   },
@@ -222,7 +222,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const run = (actor: Actor) => unassignModerator(actor, eventId, personId)
     return { run, act: 'moderator-released', subjectId: eventId, again: 'ok' }
   },
-  withdrawInvitation: async () => {
+  withdrawModeratorInvitation: async () => {
     const [{ id }, email] = [await anEvent(), 'new@example.org']
     await db().moderatorInvitation.create({ data: { eventId: id, email } })
     const run = (actor: Actor) => withdrawModeratorInvitation(actor, id, email)
@@ -269,7 +269,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const run = (actor: Actor) => publishTopic(actor, { id, topic: 'Clocks' })
     return { run, act: 'topic-published', subjectId: id, again: 'ok' }
   },
-  noteOffer: async () => {
+  addOfferNote: async () => {
     const id = await anOffer()
     const run = (actor: Actor) => addOfferNote(actor, { id, text: 'She has a key.' })
     return { run, act: 'offer-noted', subjectId: id, again: 'ok' }
@@ -290,13 +290,13 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const run = (actor: Actor) => answerReport(actor, { id, revision, note: 'Spoke with both.', state: 'closed' })
     return { run, act: 'report-saved', subjectId: id, again: 'edited-meanwhile' }
   },
-  sendAgain: async () => {
+  resendMail: async () => {
     const id = newId()
     const mail = { kind: 'rsvp-request', recipient: 'ana@example.org', payload: { requestId: newId() } }
     await db().outgoingMail.create({ data: { id, ...mail, failedAt: new Date(), lastError: 'Refused.' } })
     return { run: (actor) => resendMail(actor, id), act: 'mail-sent-again', subjectId: id, again: 'ok' }
   },
-  sendAllAgain: async () => {
+  resendFailedMails: async () => {
     const mail = { kind: 'rsvp-request', recipient: 'ana@example.org', payload: { requestId: newId() } }
     await db().outgoingMail.create({ data: { id: newId(), ...mail, failedAt: new Date(), lastError: 'Refused.' } })
     return { run: resendFailedMails, act: 'mails-sent-again', subjectId: null, again: 'ok' }
@@ -313,7 +313,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const { id } = await aPerson('Mo')
     return { run: (actor) => blockPerson(actor, id), act: 'person-removed', subjectId: id, again: 'ok' }
   },
-  reinstatePerson: async () => {
+  unblockPerson: async () => {
     const { id } = await aPerson('Mo', { removedAt: new Date() })
     return { run: (actor) => unblockPerson(actor, id), act: 'person-reinstated', subjectId: id, again: 'ok' }
   },

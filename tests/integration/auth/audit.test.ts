@@ -4,6 +4,7 @@ import { db } from '#lib/db/client'
 import { getAuditLog } from '#lib/events/audit'
 import { setRole } from '#lib/people/commands'
 import { importsOf, readSources } from '#tests/support/architecture-files'
+import { placeOf } from '#tests/support/architecture-imports'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { type Case, organizeCommands } from '#tests/support/organize-commands'
 import { allowLog } from '#tests/support/strict-log'
@@ -35,7 +36,12 @@ describe.each(Object.entries(organizeCommands))('%s', (_name, make: () => Promis
 it('covers every command that the Organize pages call', () => {
   const actions = readSources().filter(({ path }) => /^app\/organize\/.*\/?actions\.ts$/.test(path))
   const called = actions.flatMap((source) =>
-    importsOf(source).flatMap(({ target, names }) => (/\/commands[a-z-]*\.ts$/.test(target) ? names : [])),
+    importsOf(source).flatMap(({ target, names }) => {
+      const kind = placeOf(target)?.room
+      // A small subject has its queries in the same file.
+      if (kind === 'subject') return names.filter((name) => !/^(?:get|count)[A-Z]/.test(name))
+      return kind === 'commands' ? names : []
+    }),
   )
   expect(called.length).toBeGreaterThan(10)
   // These change nothing that readers see. The save that follows them is logged.
