@@ -115,8 +115,8 @@ async function runOnSite(
   options: ImportOptions,
   event?: string,
 ): Promise<Result<Report>> {
-  const { checkEnvironment, requireExistingSite: insistOnSite, openDatabase } = await import('#lib/cli/serve/site')
-  insistOnSite(await checkEnvironment())
+  const { checkEnvironment, requireExistingSite, openDatabase } = await import('#lib/cli/serve/site')
+  requireExistingSite(await checkEnvironment())
   await lifecycle.open((await import('#lib/cli/serve/build')).ensurePrismaClient)
   await openDatabase(lifecycle)
   const { findEventBySlug } = await import('#lib/events/store')

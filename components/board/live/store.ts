@@ -247,8 +247,9 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     setConnectionState(link: ConnectionState): void {
       if (link !== state.connectionState) set({ connectionState: link })
     },
-    setPresence({ present, away, longAway = false, meeting: listener }: Frames['presence']): void {
-      const meeting = listener && JSON.stringify(listener) !== JSON.stringify(state.meeting) ? listener : state.meeting
+    setPresence({ present, away, longAway = false, meeting: nextMeeting }: Frames['presence']): void {
+      const meeting =
+        nextMeeting && JSON.stringify(nextMeeting) !== JSON.stringify(state.meeting) ? nextMeeting : state.meeting
       const known = present === state.present && away === state.away && longAway === state.longAway
       if (known && meeting === state.meeting) return
       const alone = away && !state.away && state.view.stage === 'running'

@@ -1,4 +1,4 @@
-import { evolve as happened } from '#lib/board/evolve/evolve'
+import { evolve } from '#lib/board/evolve/evolve'
 import { withFields } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type Board, type Instant, votesAreHidden, votingHasEnded } from '#lib/board/model/state'
@@ -8,7 +8,7 @@ import { type Board, type Instant, votesAreHidden, votingHasEnded } from '#lib/b
 
 /** Applies an event like `evolve`, and also updates `sealed`, the flag that hides vote counts until voting ends. */
 export function evolveSealed(board: Board, event: BoardEvent): Board {
-  const next = happened(board, event)
+  const next = evolve(board, event)
   switch (event.type) {
     case 'voted':
     case 'settings-changed':

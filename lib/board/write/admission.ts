@@ -1,7 +1,7 @@
 import { sameBytes, sign } from '#lib/auth/key'
 import type { Board, Id } from '#lib/board/model/state'
 import { type Me, privateView } from '#lib/board/view/view'
-import { codeAlphabet as signs } from '#lib/ids'
+import { codeAlphabet } from '#lib/ids'
 
 // A board has two codes. The join code in its short address is public and leads to the board. The admission code is
 // secret and lets people take part, if the board requires it.
@@ -20,8 +20,8 @@ export function admissionCode(boardId: Id, codeNumber: number): string {
   let rest = mac.readBigUInt64BE()
   let code = ''
   for (let place = 0; place < 10; place++) {
-    code += signs[Number(rest % BigInt(signs.length))]
-    rest /= BigInt(signs.length)
+    code += codeAlphabet[Number(rest % BigInt(codeAlphabet.length))]
+    rest /= BigInt(codeAlphabet.length)
   }
   return code
 }

@@ -16,8 +16,8 @@ export async function ensureInitialData(env: Env): Promise<void> {
     setBackupService({ folder, save: (before) => saveBackup(folder, env.directUrl, before) })
     // Imported here, because on a fresh clone the Prisma client was generated only a moment ago.
     const { ensureNextMeeting } = await import('#lib/sample/next-meeting')
-    const { hasNoCommunity: isEmpty } = await import('#lib/sample/queries')
-    if (await isEmpty()) {
+    const { hasNoCommunity } = await import('#lib/sample/queries')
+    if (await hasNoCommunity()) {
       // Loaded lazily, because it imports all languages of the code highlighter.
       const { seedSample } = await import('#lib/sample/seed')
       await seedSample()
@@ -25,8 +25,8 @@ export async function ensureInitialData(env: Env): Promise<void> {
     }
     await ensureNextMeeting()
   }
-  const { storeAllEventUids: keepUids } = await import('#lib/events/uids')
-  await keepUids()
+  const { storeAllEventUids } = await import('#lib/events/uids')
+  await storeAllEventUids()
   if (env.organizerEmail) {
     const { ensureFirstOrganizer } = await import('#lib/people/commands-make-organizer')
     await ensureFirstOrganizer(env.organizerEmail)

@@ -8,7 +8,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import next from 'next'
 import { env } from '#lib/env'
 import { closeRateLimiters } from '#lib/http/limits'
-import { caughtUp, listen as hear, stopListening } from '#lib/realtime/port'
+import { caughtUp, listen, stopListening } from '#lib/realtime/port'
 import { closeStreams } from '#lib/realtime/streams'
 import { withDirectRoutes } from './direct-routes.ts'
 import { type IdleConnections, trackIdleConnections } from './idle-connections.ts'
@@ -71,7 +71,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     await waitForIdleEventLoop()
     options.takesOver()
   }
-  await listen(server, options, options.takesOver ? portTimeoutMs : 0)
+  await listenOnPort(server, options, options.takesOver ? portTimeoutMs : 0)
   return {
     url: env().siteUrl,
     close: async () => {
@@ -85,7 +85,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
 function openCache(origin: string): PageCache {
   const cache = new PageCache({ render: (key) => renderPageForCache(origin, key), caughtUp })
   const drop = () => cache.invalidate()
-  hear('quorum_pages', drop, drop)
+  listen('quorum_pages', drop, drop)
   return cache
 }
 
@@ -113,7 +113,7 @@ async function waitForIdleEventLoop(): Promise<void> {
   }
 }
 
-async function listen(server: Server, { port, host }: ServerOptions, timeoutMs: number): Promise<void> {
+async function listenOnPort(server: Server, { port, host }: ServerOptions, timeoutMs: number): Promise<void> {
   const end = Date.now() + timeoutMs
   for (;;) {
     try {

@@ -41,10 +41,10 @@ export async function resolveLinks(
   tree: Root,
   { source, markBroken = false }: { source?: LinkSource | undefined; markBroken?: boolean } = {},
 ): Promise<Root> {
-  const listLimits = await store.resolveTree(db(), tree, source, markBroken)
+  const resolved = await store.resolveTree(db(), tree, source, markBroken)
   // Notes contain bare URLs that people pasted on the board. Show the resource's title for those in the library.
-  const urls = source?.startsWith('notes:') ? linksIn(listLimits).flatMap((link) => bareUrlOf(link) ?? []) : []
-  return urls.length === 0 ? listLimits : withTitles(listLimits, await store.findTitles(db(), [...new Set(urls)]))
+  const urls = source?.startsWith('notes:') ? linksIn(resolved).flatMap((link) => bareUrlOf(link) ?? []) : []
+  return urls.length === 0 ? resolved : withTitles(resolved, await store.findTitles(db(), [...new Set(urls)]))
 }
 
 /** The resources and published pages that a resolved tree links to, by the `href` of each link. */
