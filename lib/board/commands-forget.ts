@@ -11,7 +11,7 @@ import { newId } from '#lib/ids'
  * @param deleteTexts - also deletes the texts of their topics and notes
  * @param copies - ids of the topics on this board that are carried-over copies of the person's earlier topics
  */
-export async function forgetOnBoard(
+export async function anonymizePersonOnBoard(
   tx: Tx,
   boardId: Id,
   personId: Id,

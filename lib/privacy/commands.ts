@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { forgetOnBoard } from '#lib/board/commands-forget'
+import { anonymizePersonOnBoard } from '#lib/board/commands-forget'
 import { copiesOf } from '#lib/board/store/carry'
 import { boardsOfPerson } from '#lib/board/store/forget'
 import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
@@ -121,7 +121,7 @@ async function deletePerson(
 
 /** Removes a person's data from a board, and from the draft of the notes that was generated from it. */
 async function leaveBoard(tx: Tx, boardId: string, personId: string, words: boolean, copies?: string[]): Promise<void> {
-  await forgetOnBoard(tx, boardId, personId, words, copies)
+  await anonymizePersonOnBoard(tx, boardId, personId, words, copies)
   // Regenerate the draft in a job: saving notes must lock them before the board, and the board is already locked.
   if (await isUntouchedDraft(tx, boardId)) await enqueueJob(tx, 'redraft-notes', { boardId })
 }

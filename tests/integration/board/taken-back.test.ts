@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { forgetOnBoard } from '#lib/board/commands-forget'
+import { anonymizePersonOnBoard } from '#lib/board/commands-forget'
 import { takenBackTitle as title } from '#lib/board/decide/forget'
 import { getTopicsOf } from '#lib/board/queries'
 import { getEarlierTopics } from '#lib/board/queries-carry'
@@ -18,7 +18,8 @@ import { replay, withoutWords } from '#tests/support/replay'
 import { rowsOf } from '#tests/support/rows'
 
 const found = async () => accepted(await findEverywhere(visitor, 'taken author')).results.map(({ id }) => id)
-const takeBack = (boardId: string, personId: string) => transaction((tx) => forgetOnBoard(tx, boardId, personId, true))
+const takeBack = (boardId: string, personId: string) =>
+  transaction((tx) => anonymizePersonOnBoard(tx, boardId, personId, true))
 
 it('finds and carries over a topic with the placeholder as its title, until it is really taken back', async () => {
   const [old, next, ana, mo] = [await aBoard(), await aBoard(), await aMember('Ana'), await aMember('Mo', 'organizer')]
