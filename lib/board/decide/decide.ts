@@ -29,7 +29,7 @@ import { isLogged, refusalOfCommand } from '#lib/board/rules/rules'
 import { checkAgainstVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
-import { decideCarryIn, dropOrCarry, dropOwnTopic, removeTakeaway, setTakeaway } from './end.ts'
+import { decideCarryIn, dropOrCarryTopics, dropOwnTopic, removeTakeaway, setTakeaway } from './end.ts'
 import { forgetParticipants, removeParticipant, removeTopic } from './forget.ts'
 import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './moderator-log.ts'
 import {
@@ -219,7 +219,7 @@ function eventsOf(board: Board, command: BoardCommand, by: ParticipantActor, at:
       return requeueTopic(board, { type: 'topic-unmerged', topicId: command.topicId, whole: true, at })
     case 'drop-topic':
     case 'carry-topic':
-      return dropOrCarry(board, command.topicId, command.type === 'drop-topic', at)
+      return dropOrCarryTopics(board, command.topicId, command.type === 'drop-topic', at)
     case 'rate':
       return [{ type: 'rated', participantId, value: command.value, at }]
     case 'set-takeaway':
