@@ -30,7 +30,7 @@ import { checkAgainstVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
 import { decideCarryIn, dropOrCarryTopics, dropOwnTopic, removeTakeaway, setTakeaway } from './end.ts'
-import { forgetParticipants, removeParticipant, removeTopic } from './forget.ts'
+import { anonymizeParticipants, removeParticipant, removeTopic } from './forget.ts'
 import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './moderator-log.ts'
 import {
   checkTakeOver,
@@ -163,7 +163,7 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
     case 'claim-guest':
       return claimGuest(board, command, at)
     case 'forget':
-      return ok(forgetParticipants(board, command.participantIds, command.words, command.copies ?? [], at))
+      return ok(anonymizeParticipants(board, command.participantIds, command.words, command.copies ?? [], at))
     case 'import-topic':
       return importTopic(board, command, at)
     case 'let-go':

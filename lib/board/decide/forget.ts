@@ -10,7 +10,7 @@ export const takenBackTitle = 'Taken back by its author'
  * topics, including the `copies` that others carried over to this board. Anonymous topics keep their texts, since
  * deleting them would reveal the author.
  */
-export function forgetParticipants(
+export function anonymizeParticipants(
   board: Board,
   participantIds: readonly Id[],
   deleteTexts: boolean,
