@@ -1,4 +1,4 @@
-import { takenBackTitle } from '#lib/board/decide/forget'
+import { deletedTopicTitle } from '#lib/board/decide/forget'
 import { clockTimestamp, type Tx } from '#lib/db/client'
 import { listUnannounced } from '#lib/events/announcements/store'
 import { isReminderDue, reminders } from '#lib/events/reminders/rules'
@@ -154,7 +154,7 @@ async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lis
     'Topic',
     // Exports of version 0.3.0 lack `takenBack`, so recognize a withdrawn topic by its placeholder title.
     topics.map(({ votes: _votes, takenBack, ...topic }) =>
-      onBoard({ ...topic, takenBack: takenBack ?? (topic.title === takenBackTitle && topic.details === '') }),
+      onBoard({ ...topic, takenBack: takenBack ?? (topic.title === deletedTopicTitle && topic.details === '') }),
     ),
   )
   const voted = topics.filter(({ votes }) => votes > 0)

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { takenBackTitle } from '#lib/board/decide/forget'
+import { deletedTopicTitle } from '#lib/board/decide/forget'
 import { Channel } from '#lib/board/live/channel'
 import { type Board, isSecret } from '#lib/board/model/state'
 import { check } from '#lib/board/view/optimistic'
@@ -22,7 +22,7 @@ function hiddenWords({ topics, lines, participants }: Board): { word: string; au
     ...[...participants.values()].flatMap((it) => (it.hidden ? [{ word: quoted(it.name), authorId: it.id }] : [])),
   ]
   // People who left have no name, and what replaces their texts is no secret.
-  return all.filter(({ word }) => word !== '""' && word !== quoted(takenBackTitle))
+  return all.filter(({ word }) => word !== '""' && word !== quoted(deletedTopicTitle))
 }
 
 /** What a client gets when it reconnects with this version. */
