@@ -160,7 +160,7 @@ export function claimGuest(
 }
 
 /** How long all moderators must be offline before a member with a confirmed RSVP may become acting moderator, in ms. */
-export const AWAY_MS = 60_000
+export const MODERATOR_AWAY_MS = 60_000
 /**
  * How long all moderators must be offline before anyone, even a guest, may become acting moderator, in ms. This keeps a
  * board from getting stuck.
@@ -185,7 +185,7 @@ export function checkTakeOver(
     if (!going) return 'rsvps-only'
   }
   if (awayMs === null) return 'not-running'
-  return awayMs < AWAY_MS || (deputy && at - deputy.at < AWAY_MS) ? 'moderator-is-here' : null
+  return awayMs < MODERATOR_AWAY_MS || (deputy && at - deputy.at < MODERATOR_AWAY_MS) ? 'moderator-is-here' : null
 }
 
 /** Hides a text or a name, or shows it again. Idempotent. */

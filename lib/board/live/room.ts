@@ -1,4 +1,4 @@
-import { AWAY_MS, LONG_AWAY_MS } from '#lib/board/decide/people'
+import { LONG_AWAY_MS, MODERATOR_AWAY_MS } from '#lib/board/decide/people'
 import { diffMaps } from '#lib/board/model/entries'
 import { type Board, type EventStatus, type Id, meetingHasEnded } from '#lib/board/model/state'
 import type { ViewKind } from '#lib/board/rules/policy'
@@ -139,7 +139,7 @@ export class Room {
    * null before the meeting. A moderator with a stream in this room always counts as connected.
    */
   noteModeratorAway(awayMs: number | null): void {
-    const away = awayMs !== null && awayMs >= AWAY_MS && !this.readers.keys().some(isModerator)
+    const away = awayMs !== null && awayMs >= MODERATOR_AWAY_MS && !this.readers.keys().some(isModerator)
     const longAway = away && awayMs >= LONG_AWAY_MS
     if (away === this.#away && longAway === this.#longAway) return
     this.#away = away
