@@ -165,7 +165,7 @@ export const MODERATOR_AWAY_MS = 60_000
  * How long all moderators must be offline before anyone, even a guest, may become acting moderator, in ms. This keeps a
  * board from getting stuck.
  */
-export const LONG_AWAY_MS = 180_000
+export const MODERATOR_LONG_AWAY_MS = 180_000
 
 /**
  * The facts that decide who may become acting moderator. `going`: the participant has a confirmed RSVP. `awayMs`: the
@@ -180,7 +180,7 @@ export function checkTakeOver(
   id: Id,
   at: Instant,
 ): RefusalCode | null {
-  if (awayMs === null || awayMs < LONG_AWAY_MS) {
+  if (awayMs === null || awayMs < MODERATOR_LONG_AWAY_MS) {
     if (participants.get(id)?.personId === null) return 'guests-do-not-moderate'
     if (!going) return 'rsvps-only'
   }

@@ -1,4 +1,4 @@
-import { LONG_AWAY_MS, MODERATOR_AWAY_MS } from '#lib/board/decide/people'
+import { MODERATOR_AWAY_MS, MODERATOR_LONG_AWAY_MS } from '#lib/board/decide/people'
 import { diffMaps } from '#lib/board/model/entries'
 import { type Board, type EventStatus, type Id, meetingHasEnded } from '#lib/board/model/state'
 import type { ViewKind } from '#lib/board/rules/policy'
@@ -140,7 +140,7 @@ export class Room {
    */
   noteModeratorAway(awayMs: number | null): void {
     const away = awayMs !== null && awayMs >= MODERATOR_AWAY_MS && !this.readers.keys().some(isModerator)
-    const longAway = away && awayMs >= LONG_AWAY_MS
+    const longAway = away && awayMs >= MODERATOR_LONG_AWAY_MS
     if (away === this.#away && longAway === this.#longAway) return
     this.#away = away
     this.#longAway = longAway
