@@ -37,7 +37,7 @@ import {
   claimGuest,
   joinParticipant,
   markAttended,
-  markListed,
+  markBoardOpened,
   renameParticipant,
   SYSTEM_COMMANDS,
   type SystemCommand,
@@ -153,7 +153,7 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
     case 'attend':
       return ok(markAttended(board, command.participantId, at))
     case 'list':
-      return ok(markListed(board, command.participantId, at))
+      return ok(markBoardOpened(board, command.participantId, at))
     case 'moderator-back':
       return decideModeratorBack(board, command, at)
     case 'meeting-started':

@@ -99,7 +99,7 @@ export function markAttended(board: Board, participantId: Id, at: Instant): Boar
 }
 
 /** Records that a participant has opened the board. Idempotent. */
-export function markListed(board: Board, participantId: Id, at: Instant): BoardEvent[] {
+export function markBoardOpened(board: Board, participantId: Id, at: Instant): BoardEvent[] {
   return board.participants.get(participantId)?.listed === false ? [{ type: 'listed', participantId, at }] : []
 }
 

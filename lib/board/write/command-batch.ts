@@ -1,5 +1,5 @@
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
-import { claimableGuest, markAttended, markListed, type SystemCommand } from '#lib/board/decide/people'
+import { claimableGuest, markAttended, markBoardOpened, type SystemCommand } from '#lib/board/decide/people'
 import { sealEarlyVotes } from '#lib/board/decide/seal'
 import type { Claim } from '#lib/board/identity'
 import { stripTexts } from '#lib/board/model/events'
@@ -298,7 +298,8 @@ export class CommandBatch {
     const attended = isOwnAct && participantId && this.#isOn() ? markAttended(next, participantId, at) : []
     // Voting adds the participant to the list of people, since it shows only that they are present, not what they
     // wrote.
-    const listed = command.type === 'vote' && participantId && this.#isOn() ? markListed(next, participantId, at) : []
+    const listed =
+      command.type === 'vote' && participantId && this.#isOn() ? markBoardOpened(next, participantId, at) : []
     const events = [...decided.value, ...seal, ...attended, ...listed]
     this.#board = events.length > decided.value.length ? applyEvents(this.#board, events, at) : next
     const { version } = this.#board
