@@ -44,7 +44,7 @@ import {
   setHidden,
   type TakeOverFacts,
 } from './people.ts'
-import { evolveSealed as evolve, sealEarlyVotes } from './seal.ts'
+import { evolveSealed as evolve, hideEarlyVoteCounts } from './seal.ts'
 import { situationOf } from './situation.ts'
 
 /**
@@ -157,7 +157,7 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
     case 'moderator-back':
       return decideModeratorBack(board, command, at)
     case 'meeting-started':
-      return ok(sealEarlyVotes(board, at))
+      return ok(hideEarlyVoteCounts(board, at))
     case 'clear-attendance':
       return ok([{ type: 'attendance-cleared', at }])
     case 'claim-guest':

@@ -34,7 +34,7 @@ export function hasPublicEarlyVotes({ stage, voting, sealed, settings }: Board):
  * The event that hides the counts of votes cast before the meeting. Call it once the start time has passed, in any
  * phase.
  */
-export function sealEarlyVotes(board: Board, at: Instant): BoardEvent[] {
+export function hideEarlyVoteCounts(board: Board, at: Instant): BoardEvent[] {
   return hasPublicEarlyVotes(board) ? [{ type: 'votes-sealed', at }] : []
 }
 

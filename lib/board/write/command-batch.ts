@@ -1,6 +1,6 @@
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import { claimableGuest, markAttended, markBoardOpened, type SystemCommand } from '#lib/board/decide/people'
-import { sealEarlyVotes } from '#lib/board/decide/seal'
+import { hideEarlyVoteCounts } from '#lib/board/decide/seal'
 import type { Claim } from '#lib/board/identity'
 import { stripTexts } from '#lib/board/model/events'
 import { refuse } from '#lib/board/model/refusals'
@@ -294,7 +294,7 @@ export class CommandBatch {
     const at = decided.value[0]?.at ?? Math.max(this.#now, this.#board.lastAt)
     const next = applyEvents(this.#board, decided.value, at)
     // Votes cast before the meeting are hidden in the same change, so that no vote cast after the start is ever shown.
-    const seal = this.#started && !('system' in by) ? sealEarlyVotes(next, at) : []
+    const seal = this.#started && !('system' in by) ? hideEarlyVoteCounts(next, at) : []
     const attended = isOwnAct && participantId && this.#isOn() ? markAttended(next, participantId, at) : []
     // Voting adds the participant to the list of people, since it shows only that they are present, not what they
     // wrote.
