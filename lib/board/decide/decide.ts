@@ -44,7 +44,7 @@ import {
   setHidden,
   type TakeOverFacts,
 } from './people.ts'
-import { evolveSealed as evolve, hideEarlyVoteCounts } from './seal.ts'
+import { evolveWithHiddenVotes as evolve, hideEarlyVoteCounts } from './seal.ts'
 import { situationOf } from './situation.ts'
 
 /**

@@ -7,7 +7,7 @@ import { type Board, type Instant, votesAreHidden, votingHasEnded } from '#lib/b
 // hidden. Only the end of voting clears it: other phase changes, resetting the votes and undo do not.
 
 /** Applies an event like `evolve`, and also updates `sealed`, the flag that hides vote counts until voting ends. */
-export function evolveSealed(board: Board, event: BoardEvent): Board {
+export function evolveWithHiddenVotes(board: Board, event: BoardEvent): Board {
   const next = evolve(board, event)
   switch (event.type) {
     case 'voted':

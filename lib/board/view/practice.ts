@@ -1,4 +1,4 @@
-import { evolveSealed as evolve } from '#lib/board/decide/seal'
+import { evolveWithHiddenVotes as evolve } from '#lib/board/decide/seal'
 import { queueOf } from '#lib/board/model/order'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {
