@@ -5,7 +5,7 @@ import { tableNumberOf, withTable } from '#lib/board/model/tables'
 import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
 import { mergeTopics, unmergeTopic } from './merge.ts'
 import { appendLogEntry, markUndone, withActUndone } from './rewind.ts'
-import { dropDepartedFromUndo, reassignGuestInUndo } from './rewind-people.ts'
+import { reassignGuestInUndo, removeRolesFromUndo } from './rewind-people.ts'
 import { seatParticipant, setTables } from './tables.ts'
 import {
   type Ballots,
@@ -178,7 +178,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
       )
       const apart = theirs.reduce(withoutAuthor, board)
       const left = withParticipant(withoutRoles(apart, event.participantId), event.participantId, nameless)
-      return { ...left, acts: dropDepartedFromUndo(left.acts, event.participantId) }
+      return { ...left, acts: removeRolesFromUndo(left.acts, event.participantId) }
     }
     case 'moderator-made':
     case 'moderator-ended':
@@ -299,7 +299,7 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
     ...voting,
     topics: replaceParticipantId(left.topics, ['authorId', 'introducerId'], guestId, memberId),
     lines: replaceParticipantId(left.lines, ['authorId', 'ownerId'], guestId, memberId),
-    acts: reassignGuestInUndo(dropDepartedFromUndo(left.acts, guestId), guestId, takesBallot ? memberId : null),
+    acts: reassignGuestInUndo(removeRolesFromUndo(left.acts, guestId), guestId, takesBallot ? memberId : null),
   }
   return isFinal ? one : { ...one, ballots: withoutSelfVotes(one, memberId) }
 }

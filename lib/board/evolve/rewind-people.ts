@@ -17,7 +17,7 @@ export function reassignGuestInUndo(
 }
 
 /** Removes a departed person's roles and raised hand from the undo data, so that undo does not restore them. */
-export function dropDepartedFromUndo(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<Id, Act> {
+export function removeRolesFromUndo(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<Id, Act> {
   return dropFromUndo(dropHandAndFloorFromUndo(acts, id), ({ path: [key, of, field = ''], from }) => {
     if (key === 'deputy') return (from as Deputy | null)?.id === id
     return key === 'participants' && of === id && ['removedAt', 'moderates'].includes(field)
