@@ -18,14 +18,14 @@ export function reassignGuestInUndo(
 
 /** Removes a departed person's roles and raised hand from the undo data, so that undo does not restore them. */
 export function removeRolesFromUndo(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<Id, Act> {
-  return dropFromUndo(dropHandAndFloorFromUndo(acts, id), ({ path: [key, of, field = ''], from }) => {
+  return dropFromUndo(removeHandAndSpeakerFromUndo(acts, id), ({ path: [key, of, field = ''], from }) => {
     if (key === 'deputy') return (from as Deputy | null)?.id === id
     return key === 'participants' && of === id && ['removedAt', 'moderates'].includes(field)
   })
 }
 
 /** Removes a participant's raised hand and speaker role from the undo data, after they have left their table. */
-export function dropHandAndFloorFromUndo(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<Id, Act> {
+export function removeHandAndSpeakerFromUndo(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<Id, Act> {
   return dropFromUndo(acts, ({ path, from }) =>
     path.at(-1) === 'speakerId' ? from === id : path[1] === id && path[2] === 'handAt',
   )

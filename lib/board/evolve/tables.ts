@@ -1,7 +1,7 @@
 import { withFields, withoutEntry } from '#lib/board/model/entries'
 import type { Board, Id } from '#lib/board/model/state'
 import { roundAt, tableNumberOf, tableOf, withTable } from '#lib/board/model/tables'
-import { dropHandAndFloorFromUndo } from './rewind-people.ts'
+import { removeHandAndSpeakerFromUndo } from './rewind-people.ts'
 
 /** Sets the number of tables. A running topic continues at table 1. People at a removed table must choose again. */
 export function setTables(board: Board, tableCount: number): Board {
@@ -19,7 +19,7 @@ export function setTables(board: Board, tableCount: number): Board {
 export function seatParticipant(board: Board, id: Id, table: number | null): Board {
   const moves = tableNumberOf(board.participants.get(id)) !== tableNumberOf({ table })
   const left = moves
-    ? { ...withoutThumb(withoutFloor(board, id), id), acts: dropHandAndFloorFromUndo(board.acts, id) }
+    ? { ...withoutThumb(withoutFloor(board, id), id), acts: removeHandAndSpeakerFromUndo(board.acts, id) }
     : board
   return { ...left, participants: withFields(left.participants, id, moves ? { table, handAt: null } : { table }) }
 }
