@@ -1,5 +1,5 @@
 import { paperVotesMoved } from '#lib/board/evolve/merge'
-import { withActUndone } from '#lib/board/evolve/rewind'
+import { withActionUndone } from '#lib/board/evolve/rewind'
 import type { BoardEvent } from '#lib/board/model/events'
 import {
   countVotes,
@@ -126,7 +126,7 @@ function checkWithStoredData(
     case 'carry-in':
       return checkCarryIn(board, { boardId: command.fromBoardId, topicId: command.fromTopicId }, sources)
     case 'undo':
-      return checkRestoredCopies(board, withActUndone(board, command.actId, true), sources)
+      return checkRestoredCopies(board, withActionUndone(board, command.actId, true), sources)
     default:
       return null
   }

@@ -4,7 +4,7 @@ import { type Board, flagsOfPhase, type Hideable, type Id, type Participant, typ
 import { tableNumberOf, withTable } from '#lib/board/model/tables'
 import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
 import { mergeTopics, unmergeTopic } from './merge.ts'
-import { appendLogEntry, markUndone, withActUndone } from './rewind.ts'
+import { appendLogEntry, markUndone, withActionUndone } from './rewind.ts'
 import { reassignGuestInUndo, removeRolesFromUndo } from './rewind-people.ts'
 import { seatParticipant, setTables } from './tables.ts'
 import {
@@ -196,7 +196,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
 /** Undoes an action. Undoing a pause resumes the timebox now, so the paused time does not count. */
 function undoAct(board: Board, event: Extract<BoardEvent, { type: 'undone' }>): Board {
   const { actId, by = null, endsAt, at, whole = false } = event
-  if (endsAt === undefined) return withActUndone(board, actId, whole, by)
+  if (endsAt === undefined) return withActionUndone(board, actId, whole, by)
   const table = tableNumberOf(board.acts.get(actId))
   return applyDiscussionEvent(markUndone(board, actId, by), { type: 'timebox-resumed', endsAt, table, at })
 }

@@ -79,7 +79,7 @@ export function mayUndo(board: Board, act: Act): boolean {
   if (!act.undo) return false
   if (act.undo.some((change) => (!isVotes(change) || act.kind === 'fresh-ballots') && !isUnchangedSince(board, change)))
     return false
-  const back = withActUndone(board, act.id, true)
+  const back = withActionUndone(board, act.id, true)
   if (votesConflictWith(board, back.settings)) return false
   return ![...back.ballots.keys()].some((id) => votesSpent(back, id) > back.settings.votesEach)
 }
@@ -163,7 +163,7 @@ export function appendLogEntry(board: Board, event: Extract<BoardEvent, { type: 
  * voted since keep their votes.
  * @param whole - also moves those votes with merged or separated topics, and deletes those of removed participants
  */
-export function withActUndone(board: Board, actId: Id, whole: boolean, by: Id | null = null): Board {
+export function withActionUndone(board: Board, actId: Id, whole: boolean, by: Id | null = null): Board {
   const act = board.acts.get(actId)
   if (!act?.undo) return board
   const unchanged = act.undo.filter((change) => !isVotes(change) || isUnchangedSince(board, change))
