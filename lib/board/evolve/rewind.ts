@@ -190,7 +190,7 @@ const INFORMATIONAL_KINDS: ReadonlySet<string> = new Set(['moderator-back', 'sho
  * Becoming acting moderator (`take-over`) cannot be undone once that role has ended.
  * @param table - returns this table's own last entry, instead of the last one of the whole board
  */
-export function lastAct({ acts, deputy }: Pick<Board, 'acts' | 'deputy'>, table?: number): Act | undefined {
+export function lastUndoableAction({ acts, deputy }: Pick<Board, 'acts' | 'deputy'>, table?: number): Act | undefined {
   const isSkipped = ({ kind, at: since, undo, undone: isUndone }: Act) =>
     isUndone || (undo === null && INFORMATIONAL_KINDS.has(kind)) || (kind === 'take-over' && deputy?.at !== since)
   const concerns = (act: Act) => table === undefined || act.table === null || act.table === table
@@ -200,5 +200,5 @@ export function lastAct({ acts, deputy }: Pick<Board, 'acts' | 'deputy'>, table?
 
 /** The id of the log entry that can be undone now, or null. */
 export function undoableAct(board: Board, table?: number): Id | null {
-  return lastAct(board, table)?.id ?? null
+  return lastUndoableAction(board, table)?.id ?? null
 }

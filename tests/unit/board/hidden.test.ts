@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { applyEvents } from '#lib/board/decide/decide'
 import { type ActKind, withUndoableEntry } from '#lib/board/decide/moderator-log'
-import { lastAct } from '#lib/board/evolve/rewind'
+import { lastUndoableAction } from '#lib/board/evolve/rewind'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type Board, findTopic, type Id, type Phase, type ThumbValue, votesAreHidden } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
@@ -75,7 +75,7 @@ describe('hidden votes', () => {
     const collecting = act(voted, mo, phase('collecting'))
     const fresh = act(collecting, mo, { type: 'fresh-ballots' })
     const again = act(fresh, mo, phase('voting'))
-    const undone = act(voted, mo, { type: 'undo', actId: lastAct(voted)?.id ?? '' })
+    const undone = act(voted, mo, { type: 'undo', actId: lastUndoableAction(voted)?.id ?? '' })
     for (const board of [collecting, fresh, again, undone])
       for (const kind of KINDS) {
         expect(view(board, kind).votesHidden).toBe(true)
@@ -101,7 +101,7 @@ describe('hidden votes', () => {
   it('do not hide earlier votes if voting was opened by accident', () => {
     const early = act(withTopics(), by('ana'), { type: 'vote', topicId: 'tea' })
     const slip = act(early, by('mo'), { type: 'set-phase', phase: 'voting' })
-    const back = act(slip, by('mo'), { type: 'undo', actId: lastAct(slip)?.id ?? '' })
+    const back = act(slip, by('mo'), { type: 'undo', actId: lastUndoableAction(slip)?.id ?? '' })
     expect(view(back, 'public').topics[0]).toMatchObject({ id: 'tea', votes: 1 })
   })
 

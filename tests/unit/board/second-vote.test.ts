@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { lastAct } from '#lib/board/evolve/rewind'
+import { lastUndoableAction } from '#lib/board/evolve/rewind'
 import type { Board, Settings } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
@@ -35,7 +35,7 @@ describe('a second vote', () => {
     const finished = discuss(first)
     const again = act(act(finished, mo, phase('voting')), ana, vote('naps'))
     expect(answer(again, ana, vote('tea'))).toBe('topic-not-open')
-    const undo = (board: Board): CommandDraft => ({ type: 'undo', actId: lastAct(board)?.id ?? '' })
+    const undo = (board: Board): CommandDraft => ({ type: 'undo', actId: lastUndoableAction(board)?.id ?? '' })
     const back = act(again, mo, undo(again))
     expect(answer(back, mo, undo(back))).toBe('changed-since')
     expect(act(finished, mo, undo(finished)).topics.get('tea')?.status).toBe('discussing')

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { createGapTracker, type MissedLine, missedBetween } from '#components/board/live/missed.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
-import { lastAct } from '#lib/board/evolve/rewind'
+import { lastUndoableAction } from '#lib/board/evolve/rewind'
 import type { Board } from '#lib/board/model/state'
 import { privateView, view } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
@@ -39,7 +39,7 @@ describe('the summary of what was missed', () => {
     const fresh = act(act(withTopics(), bo, { type: 'vote', topicId: 'tea' }), mo, { type: 'fresh-ballots' })
     expect(plain(missedBetween(shown(withTopics()), shown(fresh)))).toEqual(['Votes were reset. You have 3 new votes.'])
     expect(missedBetween(shown(fresh), shown(fresh))).toEqual([])
-    const undone = act(fresh, mo, { type: 'undo', actId: lastAct(fresh)?.id ?? '' })
+    const undone = act(fresh, mo, { type: 'undo', actId: lastUndoableAction(fresh)?.id ?? '' })
     expect(missedBetween(shown(withTopics()), shown(undone))).toEqual([])
   })
   it('is empty if nothing visible has changed; votes never count', () => {

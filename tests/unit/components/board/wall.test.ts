@@ -3,7 +3,7 @@ import { findBestTextSize } from '#components/board/wall/fit.ts'
 import { splitUrlForWrapping } from '#components/board/wall/join.tsx'
 import { type WallEvent, WallScreen } from '#components/board/wall/screen.tsx'
 import { titleShrinkSteps } from '#components/board/wall/title.tsx'
-import { lastAct } from '#lib/board/evolve/rewind'
+import { lastUndoableAction } from '#lib/board/evolve/rewind'
 import type { Board, ThumbValue } from '#lib/board/model/state'
 import { view } from '#lib/board/view/view'
 import { roomTopics } from '#tests/support/full-room'
@@ -160,7 +160,12 @@ it('does not announce a timebox that will not come, because the outcome was held
   expect(wordsOf(wall(held))).toContain('The moderator decides 2 More time 0 Either 0 Move on')
   expect(wordsOf(wall(held))).not.toContain('Another 3 minutes')
   const finished = act(raised, by('mo'), { type: 'finish-topic' }, end + seconds(5))
-  const back = act(finished, by('mo'), { type: 'undo', actId: lastAct(finished)?.id ?? '' }, end + seconds(6))
+  const back = act(
+    finished,
+    by('mo'),
+    { type: 'undo', actId: lastUndoableAction(finished)?.id ?? '' },
+    end + seconds(6),
+  )
   expect(wordsOf(wall(back))).toContain('The moderator decides')
 })
 
