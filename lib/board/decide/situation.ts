@@ -1,4 +1,4 @@
-import { undoableAct } from '#lib/board/evolve/rewind'
+import { undoableActionId } from '#lib/board/evolve/rewind'
 import { introducerOf, topicsMergedInto } from '#lib/board/model/order'
 import {
   type Board,
@@ -34,7 +34,7 @@ export function situationOf(board: Board, by: { id: Id; moderator: boolean }): S
       return {
         current: tableOf(board, number).current,
         round: round ? { open: round.closedAt === null, actsAt: round.actsAt } : null,
-        undoable: numbers.length > 1 ? undoableAct(board, number) : null,
+        undoable: numbers.length > 1 ? undoableActionId(board, number) : null,
       }
     }),
     shown: boardSizeOf(board),
@@ -52,7 +52,7 @@ export function situationOf(board: Board, by: { id: Id; moderator: boolean }): S
           takeaway: takeawayBy(board, by.id),
         }
       : null,
-    lastAct: undoableAct(board),
+    lastAct: undoableActionId(board),
     topic: (id) => {
       const topic = findTopic(board, id)
       if (!topic) return undefined

@@ -199,6 +199,6 @@ export function lastUndoableAction({ acts, deputy }: Pick<Board, 'acts' | 'deput
 }
 
 /** The id of the log entry that can be undone now, or null. */
-export function undoableAct(board: Board, table?: number): Id | null {
+export function undoableActionId(board: Board, table?: number): Id | null {
   return lastUndoableAction(board, table)?.id ?? null
 }

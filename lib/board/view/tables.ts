@@ -1,4 +1,4 @@
-import { undoableAct } from '#lib/board/evolve/rewind'
+import { undoableActionId } from '#lib/board/evolve/rewind'
 import type { Board } from '#lib/board/model/state'
 import { tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
@@ -20,7 +20,7 @@ export function viewTables(board: Board, kind: ViewKind): TableView[] {
       current,
       round: viewRound(board, kind, number),
       speakerId,
-      undoable: undoableAct(board, number),
+      undoable: undoableActionId(board, number),
     }
   })
 }

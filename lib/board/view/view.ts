@@ -1,4 +1,4 @@
-import { undoableAct } from '#lib/board/evolve/rewind'
+import { undoableActionId } from '#lib/board/evolve/rewind'
 import { type Board, type Id, takeawayBy, votesAreHidden, votesSpent } from '#lib/board/model/state'
 import { roundAt, tableNumberOf } from '#lib/board/model/tables'
 import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/limits'
@@ -53,7 +53,7 @@ export function view(board: Board, kind: ViewKind, cancelled = false): BoardView
     notesWithheld: !seesNotes(board, kind),
     people,
     acts: viewActs(board, kind, over),
-    undoable: undoableAct(board),
+    undoable: undoableActionId(board),
     ratings: viewRatings(board),
     removed,
     ...(split && { tables: viewTables(board, kind) }),
