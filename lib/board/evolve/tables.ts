@@ -19,13 +19,13 @@ export function setTables(board: Board, tableCount: number): Board {
 export function seatParticipant(board: Board, id: Id, table: number | null): Board {
   const moves = tableNumberOf(board.participants.get(id)) !== tableNumberOf({ table })
   const left = moves
-    ? { ...withoutThumb(withoutFloor(board, id), id), acts: removeHandAndSpeakerFromUndo(board.acts, id) }
+    ? { ...withoutThumb(withoutSpeakerRole(board, id), id), acts: removeHandAndSpeakerFromUndo(board.acts, id) }
     : board
   return { ...left, participants: withFields(left.participants, id, moves ? { table, handAt: null } : { table }) }
 }
 
 /** Clears the speaker of a participant's table, if they are the speaker. */
-export function withoutFloor(board: Board, id: Id): Board {
+export function withoutSpeakerRole(board: Board, id: Id): Board {
   const table = tableNumberOf(board.participants.get(id))
   return tableOf(board, table).speakerId === id ? withTable(board, table, { speakerId: null }) : board
 }

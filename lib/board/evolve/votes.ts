@@ -2,7 +2,7 @@ import { withEntry, withoutEntry } from '#lib/board/model/entries'
 import { queueOf } from '#lib/board/model/order'
 import { type Ballot, type Board, findTopic, type Id, votesAreHidden } from '#lib/board/model/state'
 import { addVotes, withBallot } from './merge.ts'
-import { withoutFloor, withoutThumb } from './tables.ts'
+import { withoutSpeakerRole, withoutThumb } from './tables.ts'
 
 /** The parts of a board that hold votes. */
 export type Ballots = Pick<Board, 'ballots' | 'merged'>
@@ -12,7 +12,10 @@ export const RESET_ON_LEAVING = { handAt: null, moderates: false } as const
 
 /** Takes the roles of speaker and acting moderator from a participant who leaves. */
 export function withoutRoles(board: Board, participantId: Id): Board {
-  return { ...withoutFloor(board, participantId), deputy: board.deputy?.id === participantId ? null : board.deputy }
+  return {
+    ...withoutSpeakerRole(board, participantId),
+    deputy: board.deputy?.id === participantId ? null : board.deputy,
+  }
 }
 
 /** Removes a leaving participant's roles, their votes, and their thumb in an open thumb vote. */
