@@ -47,7 +47,7 @@ export function patchDelayMs(readers: number, changes: number): number {
 const encoder = new TextEncoder()
 
 /** Formats a frame as a Server-Sent Event. JSON contains no line breaks, so one data line is enough. */
-export function frame<N extends keyof Frames>(name: N, data: Frames[N]): Uint8Array {
+export function encodeFrame<N extends keyof Frames>(name: N, data: Frames[N]): Uint8Array {
   return encode(name, JSON.stringify(data), null)
 }
 

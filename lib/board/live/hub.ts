@@ -5,7 +5,7 @@ import { type Presence, presence } from '#lib/board/write/presence'
 import { renameOnBoards } from '#lib/board/write/rename'
 import { log } from '#lib/log'
 import { listen } from '#lib/realtime/port'
-import { frame, heartbeatMs, pulseMs } from './frames.ts'
+import { encodeFrame, heartbeatMs, pulseMs } from './frames.ts'
 import type { Reader } from './reader.ts'
 import { Room } from './room.ts'
 import { StreamLimits } from './stream-limits.ts'
@@ -108,7 +108,7 @@ export class Hub {
 
   #beat(): void {
     syncServerClock().catch(() => undefined)
-    const bytes = frame('beat', { now: serverNow() })
+    const bytes = encodeFrame('beat', { now: serverNow() })
     for (const [boardId, room] of this.#rooms) {
       room.broadcast(bytes)
       this.#sweep(boardId, room)

@@ -7,7 +7,7 @@ import { hiddenTextsKey } from '#lib/board/view/hidden'
 import { secretTopicsKey } from '#lib/board/view/secret'
 import { ownUnnamedIds } from '#lib/board/view/unnamed'
 import { privateViewWithCode } from '#lib/board/write/admission'
-import { type ByeReason, frame } from './frames.ts'
+import { type ByeReason, encodeFrame } from './frames.ts'
 
 /** The output of a stream. `backlog` is how many bytes the client has not received yet; `drop` discards them. */
 export type Sink = { write(bytes: Uint8Array): void; backlog(): number; end(): void; drop(): void }
@@ -93,7 +93,7 @@ export class Reader {
 
   /** Tells the client why the stream ends, then ends it. */
   bye(reason: ByeReason): void {
-    this.#sink.write(frame('bye', { reason }))
+    this.#sink.write(encodeFrame('bye', { reason }))
     this.#sink.end()
   }
 
@@ -136,6 +136,6 @@ export class Reader {
     const text = JSON.stringify(me)
     if (text === this.#me) return null
     this.#me = text
-    return frame('me', { version: board.version, me })
+    return encodeFrame('me', { version: board.version, me })
   }
 }

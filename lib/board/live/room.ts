@@ -9,7 +9,7 @@ import { endDeputy, hideEarlyVotesIfDue, scheduleNextTimer } from '#lib/board/wr
 import { log } from '#lib/log'
 import { countOpenStreams } from '#lib/realtime/streams'
 import { Channel } from './channel.ts'
-import { type ByeReason, type Frames, frame, patchDelayMs, pulseMs } from './frames.ts'
+import { type ByeReason, encodeFrame, type Frames, patchDelayMs, pulseMs } from './frames.ts'
 import { LiveBoard } from './live-board.ts'
 import { accessOf, isModerator, Reader, type Sink, type Viewer } from './reader.ts'
 
@@ -67,7 +67,7 @@ export class Room {
     // A client must not get an older state than another process has sent it, so pending changes are sent now.
     if (position && position.version > sentVersion && this.#timers.has('flush')) this.#flush()
     const channel = this.#channel(reader.access.kind, board)
-    reader.begin(frame('beat', { now: serverNow() }))
+    reader.begin(encodeFrame('beat', { now: serverNow() }))
     // A stream position doesn't say whether the event was canceled, so a canceled event always gets a full snapshot.
     const resumes = position?.kind === channel.kind && this.live.status !== 'cancelled'
     const missed = resumes ? channel.since(position.version) : null
@@ -82,7 +82,7 @@ export class Room {
     this.readers.set(reader, { depart: this.#arrive(reader) })
     if (this.#count(board)) this.#after('count', presenceMs, () => this.#sendPresence())
     this.#welcomeBack(reader, board)
-    reader.begin(frame('presence', this.#presenceNow()))
+    reader.begin(encodeFrame('presence', this.#presenceNow()))
     if (this.#isMeeting()) reader.begin(this.#pulseFrame(true))
     this.#catchUpSoon()
     return reader
@@ -205,7 +205,7 @@ export class Room {
   #pulseFrame(continues: boolean): Uint8Array {
     this.#pulsing = continues
     const spreadMs = Math.round((countOpenStreams() * 1_000) / reconnectsPerSecond)
-    return frame('pulse', { nextMs: continues ? pulseMs : null, spreadMs })
+    return encodeFrame('pulse', { nextMs: continues ? pulseMs : null, spreadMs })
   }
 
   /** If this client is a moderator, ends the acting moderator's role and clears the "no moderator" notice. */
@@ -346,7 +346,7 @@ export class Room {
   #sendPresence(): void {
     const { board } = this.live
     if (board) this.#count(board)
-    this.broadcast(frame('presence', this.#presenceNow()))
+    this.broadcast(encodeFrame('presence', this.#presenceNow()))
   }
 
   #presenceNow(): Frames['presence'] {
