@@ -2,7 +2,7 @@ import type { Board, Id } from '#lib/board/model/state'
 import { apiKind, type ViewKind } from '#lib/board/rules/policy'
 import { diffViews, LISTS, type ViewPatch } from '#lib/board/view/patch'
 import { type BoardView, view } from '#lib/board/view/view'
-import { resumableFrame } from './frames.ts'
+import { encodeResumableFrame } from './frames.ts'
 
 /** A serialized patch. `about` has the ids of the items that it adds or changes. */
 type Patch = { from: number; about: ReadonlySet<Id>; bytes: Uint8Array }
@@ -38,7 +38,7 @@ export class Channel {
     if (board.version <= this.version) return null
     const next = view(board, this.kind, this.#cancelled)
     const patch = diffViews(this.#view, next)
-    const bytes = resumableFrame('patch', patch, next.version, this.kind)
+    const bytes = encodeResumableFrame('patch', patch, next.version, this.kind)
     this.#forget(idsShownWithLess(this.#view, next))
     this.#ring.push({ from: this.version, about: changedIdsOf(patch), bytes })
     if (this.#ring.length > ringSize) this.#ring.shift()
@@ -65,7 +65,7 @@ export class Channel {
 
   /** The whole view as a Server-Sent Event, serialized once per version. */
   snapshot(): Uint8Array {
-    this.#snapshot ??= resumableFrame(
+    this.#snapshot ??= encodeResumableFrame(
       'snapshot',
       { kind: apiKind(this.kind), view: this.#view },
       this.version,

@@ -52,7 +52,7 @@ export function encodeFrame<N extends keyof Frames>(name: N, data: Frames[N]): U
 }
 
 /** Formats a Server-Sent Event with an id, from which a client can resume after reconnecting. */
-export function resumableFrame<N extends 'snapshot' | 'patch'>(
+export function encodeResumableFrame<N extends 'snapshot' | 'patch'>(
   name: N,
   data: Frames[N],
   version: number,
