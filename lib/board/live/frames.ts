@@ -8,7 +8,7 @@ import type { BoardView, Me } from '#lib/board/view/view'
  * Why the server ends a stream. Clients reconnect after a random delay, except after `gone`, which means that the board
  * no longer exists or is now a draft.
  */
-export type ByeReason = 'restart' | 'signed-out' | 'removed' | 'changed' | 'gone'
+export type StreamEndReason = 'restart' | 'signed-out' | 'removed' | 'changed' | 'gone'
 
 /**
  * The frames of a stream, by event name. A stream starts with `beat`, a `snapshot` or the missed patches, `me` and
@@ -25,7 +25,7 @@ export type Frames = {
   presence: { present: number; away: boolean; longAway?: boolean; meeting?: Meeting }
   beat: { now: Instant }
   pulse: { nextMs: number | null; spreadMs: number }
-  bye: { reason: ByeReason }
+  bye: { reason: StreamEndReason }
 }
 
 /** The interval of the heartbeat that every connected client gets, in ms. */

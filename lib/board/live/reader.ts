@@ -7,7 +7,7 @@ import { hiddenTextsKey } from '#lib/board/view/hidden'
 import { secretTopicsKey } from '#lib/board/view/secret'
 import { ownUnnamedIds } from '#lib/board/view/unnamed'
 import { privateViewWithCode } from '#lib/board/write/admission'
-import { type ByeReason, encodeFrame } from './frames.ts'
+import { encodeFrame, type StreamEndReason } from './frames.ts'
 
 /** The output of a stream. `backlog` is how many bytes the client has not received yet; `drop` discards them. */
 export type Sink = { write(bytes: Uint8Array): void; backlog(): number; end(): void; drop(): void }
@@ -92,7 +92,7 @@ export class Reader {
   }
 
   /** Tells the client why the stream ends, then ends it. */
-  bye(reason: ByeReason): void {
+  bye(reason: StreamEndReason): void {
     this.#sink.write(encodeFrame('bye', { reason }))
     this.#sink.end()
   }

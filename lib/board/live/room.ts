@@ -9,7 +9,7 @@ import { endDeputy, hideEarlyVotesIfDue, scheduleNextTimer } from '#lib/board/wr
 import { log } from '#lib/log'
 import { countOpenStreams } from '#lib/realtime/streams'
 import { Channel } from './channel.ts'
-import { type ByeReason, encodeFrame, type Frames, patchDelayMs, pulseMs } from './frames.ts'
+import { encodeFrame, type Frames, patchDelayMs, pulseMs, type StreamEndReason } from './frames.ts'
 import { LiveBoard } from './live-board.ts'
 import { accessOf, isModerator, Reader, type Sink, type Viewer } from './reader.ts'
 
@@ -107,7 +107,7 @@ export class Room {
   }
 
   /** Ends a reader's stream. */
-  dismiss(reader: Reader, reason: ByeReason): void {
+  dismiss(reader: Reader, reason: StreamEndReason): void {
     if (!this.readers.has(reader)) return
     this.leave(reader)
     reader.bye(reason)
