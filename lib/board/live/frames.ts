@@ -32,7 +32,7 @@ export type Frames = {
 export const heartbeatMs = 15_000
 
 /** The interval of the faster heartbeat (`pulse`) during a meeting, in ms. */
-export const pulseMs = 2_000
+export const meetingHeartbeatMs = 2_000
 
 /**
  * How long to collect further changes before sending the next patch, in ms. The delay grows with the number of clients,

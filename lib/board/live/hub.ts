@@ -5,7 +5,7 @@ import { type Presence, presence } from '#lib/board/write/presence'
 import { renameOnBoards } from '#lib/board/write/rename'
 import { log } from '#lib/log'
 import { listen } from '#lib/realtime/port'
-import { encodeFrame, heartbeatMs, pulseMs } from './frames.ts'
+import { encodeFrame, heartbeatMs, meetingHeartbeatMs } from './frames.ts'
 import type { Reader } from './reader.ts'
 import { Room } from './room.ts'
 import { StreamLimits } from './stream-limits.ts'
@@ -44,7 +44,7 @@ export class Hub {
         () => this.#recheck(null),
       ),
       every(heartbeatMs, () => this.#beat()),
-      every(pulseMs, () => this.#pulse()),
+      every(meetingHeartbeatMs, () => this.#pulse()),
       every(presenceMs, () => void this.#keepPresence()),
       every(sessionsMs, () => this.#recheck(null)),
     ]

@@ -9,7 +9,7 @@ import { endDeputy, hideEarlyVotesIfDue, scheduleNextTimer } from '#lib/board/wr
 import { log } from '#lib/log'
 import { countOpenStreams } from '#lib/realtime/streams'
 import { Channel } from './channel.ts'
-import { encodeFrame, type Frames, patchDelayMs, pulseMs, type StreamEndReason } from './frames.ts'
+import { encodeFrame, type Frames, meetingHeartbeatMs, patchDelayMs, type StreamEndReason } from './frames.ts'
 import { LiveBoard } from './live-board.ts'
 import { accessOf, isModerator, Reader, type Sink, type Viewer } from './reader.ts'
 
@@ -205,7 +205,7 @@ export class Room {
   #pulseFrame(continues: boolean): Uint8Array {
     this.#pulsing = continues
     const spreadMs = Math.round((countOpenStreams() * 1_000) / reconnectsPerSecond)
-    return encodeFrame('pulse', { nextMs: continues ? pulseMs : null, spreadMs })
+    return encodeFrame('pulse', { nextMs: continues ? meetingHeartbeatMs : null, spreadMs })
   }
 
   /** If this client is a moderator, ends the acting moderator's role and clears the "no moderator" notice. */
