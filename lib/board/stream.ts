@@ -1,7 +1,7 @@
 import { type Hub, hub } from '#lib/board/live/hub'
 import type { Viewer } from '#lib/board/live/reader'
 import type { Room } from '#lib/board/live/room'
-import { highWaterMark, sinkOf } from '#lib/board/live/sink'
+import { createStreamSink, highWaterMark } from '#lib/board/live/sink'
 import { identify } from '#lib/board/live/viewers'
 import type { Board, Id } from '#lib/board/model/state'
 import { ensureBoard } from '#lib/board/store/write'
@@ -82,7 +82,7 @@ function streamOf(
   return new ReadableStream<Uint8Array>(
     {
       start: (controller) => {
-        const sink = sinkOf(controller, connection, () => finish())
+        const sink = createStreamSink(controller, connection, () => finish())
         const reader = room.enter(viewer, sink, place)
         const untrack = trackStream((reason) => room.dismiss(reader, reason))
         finish = () => {

@@ -11,7 +11,7 @@ type Controller = ReadableStreamDefaultController<Uint8Array>
  * once all earlier bytes are sent. Each write through the stream costs several promises, which adds up with a thousand
  * clients.
  */
-export function sinkOf(
+export function createStreamSink(
   controller: Controller,
   connection: StreamConnection | null,
   finish: () => void,

@@ -1,6 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { highWaterMark, sinkOf } from '#lib/board/live/sink'
+import { createStreamSink, highWaterMark } from '#lib/board/live/sink'
 import type { StreamConnection } from '#lib/http/connection'
 
 const bytes = (text: string) => new TextEncoder().encode(text)
@@ -15,11 +15,11 @@ function aStream() {
     backlog: () => waiting,
     destroy: () => undefined,
   }
-  let sink: ReturnType<typeof sinkOf> | null = null
+  let sink: ReturnType<typeof createStreamSink> | null = null
   const stream = new ReadableStream<Uint8Array>(
     {
       start: (controller) => {
-        sink = sinkOf(controller, connection, () => undefined)
+        sink = createStreamSink(controller, connection, () => undefined)
       },
     },
     { highWaterMark, size: (chunk) => chunk.byteLength },
@@ -27,7 +27,7 @@ function aStream() {
   if (!sink) throw new Error('The stream did not start.')
   const reader = stream.getReader()
   const take = async () => written.push(`stream ${new TextDecoder().decode((await reader.read()).value)}`)
-  return { sink: sink as ReturnType<typeof sinkOf>, written, take, hold: (size: number) => (waiting = size) }
+  return { sink: sink as ReturnType<typeof createStreamSink>, written, take, hold: (size: number) => (waiting = size) }
 }
 
 const turns = async () => {
