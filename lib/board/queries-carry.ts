@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { accessOf } from '#lib/board/live/reader'
-import { identify } from '#lib/board/live/viewers'
+import { identifySession } from '#lib/board/live/viewers'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { sourceKey } from '#lib/board/rules/carry'
 import { apiKind } from '#lib/board/rules/policy'
@@ -23,7 +23,7 @@ import type { BoardPage } from './queries.ts'
 
 /** The topics of earlier boards that this viewer may see. */
 export async function getEarlierTopics(claim: Claim, boardId: string): Promise<Result<Earlier>> {
-  const [found, who] = await Promise.all([readBoard(db(), boardId), identify(boardId, claim.sessionId)])
+  const [found, who] = await Promise.all([readBoard(db(), boardId), identifySession(boardId, claim.sessionId)])
   if (!found || (found.status === 'draft' && !who?.organizer)) return noSuchBoard()
   const { board, status, over } = found
   const { kind } = accessOf(board, { sessionId: claim.sessionId, who, guest: claim.guest }, over)
@@ -42,7 +42,7 @@ export async function getEarlierTopicsFor(
 ): Promise<Earlier> {
   const [waiting, who] = await Promise.all([
     proposing ? readWaitingTopics(db(), boardId) : [],
-    identify(boardId, claim.sessionId),
+    identifySession(boardId, claim.sessionId),
   ])
   const here = topics.flatMap(({ carried, hidden }) => (carried ? { ...carried, hidden } : []))
   const steps = Map.groupBy(await readTopicHistory(db(), [...waiting, ...here], who), stepKey)

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { isOrganizer } from '#lib/auth/actor'
 import { accessOf } from '#lib/board/live/reader'
-import { identify } from '#lib/board/live/viewers'
+import { identifySession } from '#lib/board/live/viewers'
 import { type Id, participantOf, type Stage } from '#lib/board/model/state'
 import { apiKind } from '#lib/board/rules/policy'
 import { findByJoinCode, readBoard, readConnected, type StoredBoard } from '#lib/board/store/read'
@@ -27,7 +27,7 @@ export type { BoardPage } from '#lib/board/view/shape'
 export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardPage>> {
   const [existing, who, here] = await Promise.all([
     readBoard(db(), boardId),
-    identify(boardId, claim.sessionId),
+    identifySession(boardId, claim.sessionId),
     readConnected(db(), boardId, locallyConnected(boardId)),
     syncServerClock(),
   ])

@@ -2,7 +2,7 @@ import { type Hub, hub } from '#lib/board/live/hub'
 import type { Viewer } from '#lib/board/live/reader'
 import type { Room } from '#lib/board/live/room'
 import { createStreamSink, highWaterMark } from '#lib/board/live/sink'
-import { identify } from '#lib/board/live/viewers'
+import { identifySession } from '#lib/board/live/viewers'
 import type { Board, Id } from '#lib/board/model/state'
 import { ensureBoard } from '#lib/board/store/write'
 import type { StreamPosition } from '#lib/board/view/stream-position'
@@ -50,7 +50,7 @@ async function tryToOpen(
   const room = boardHub.room(boardId)
   const [existing, who] = await Promise.all([
     room.live.ready(place?.version),
-    identify(boardId, claim.sessionId),
+    identifySession(boardId, claim.sessionId),
     syncServerClock(),
   ])
   const organizer = who?.organizer ?? false

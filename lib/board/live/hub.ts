@@ -9,7 +9,7 @@ import { encodeFrame, heartbeatMs, meetingHeartbeatMs } from './frames.ts'
 import type { Reader } from './reader.ts'
 import { Room } from './room.ts'
 import { StreamLimits } from './stream-limits.ts'
-import { identify } from './viewers.ts'
+import { identifySession } from './viewers.ts'
 
 const presenceMs = 10_000
 const sessionsMs = 60_000
@@ -173,7 +173,7 @@ export class Hub {
   }
 
   async #recheckReader(boardId: Id, room: Room, reader: Reader): Promise<void> {
-    const who = await identify(boardId, reader.viewer.sessionId)
+    const who = await identifySession(boardId, reader.viewer.sessionId)
     const before = reader.viewer.who
     if (!who) return room.dismiss(reader, 'signed-out')
     reader.viewer = { ...reader.viewer, who }

@@ -74,4 +74,4 @@ const shared = globalThis as { __quorumIdentify?: Identify }
 shared.__quorumIdentify ??= batchIdentityLookups((boardId, sessionIds) => readIdentities(db(), boardId, sessionIds))
 
 /** Looks up a session's member and their role on this board. Resolves to null if the session has ended. */
-export const identify: Identify = shared.__quorumIdentify
+export const identifySession: Identify = shared.__quorumIdentify
