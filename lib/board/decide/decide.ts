@@ -6,7 +6,7 @@ import {
   hasVotesOnOpenTopics,
   introducerOf,
   nextPosition,
-  queueOf,
+  openTopicIdsOf,
   topicsMergedInto,
 } from '#lib/board/model/order'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'
@@ -379,7 +379,7 @@ function withdrawIntro(board: Board, topicId: Id, at: Instant): BoardEvent[] {
 function requeueTopic(board: Board, event: BoardEvent & { topicId: Id }): BoardEvent[] {
   const after = evolve(board, event)
   const { topicId, at } = event
-  const others = queueOf(after).filter((id) => id !== topicId)
+  const others = openTopicIdsOf(after).filter((id) => id !== topicId)
   if (after.phase !== 'discussing' || others.every((id) => after.topics.get(id)?.rank === null)) return [event]
   const votes = countVotes(after)
   const votesOf = (id: Id) => votes.get(id)?.all ?? 0

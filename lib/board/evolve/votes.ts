@@ -1,5 +1,5 @@
 import { withEntry, withoutEntry } from '#lib/board/model/entries'
-import { queueOf } from '#lib/board/model/order'
+import { openTopicIdsOf } from '#lib/board/model/order'
 import { type Ballot, type Board, findTopic, type Id, votesAreHidden } from '#lib/board/model/state'
 import { addVotes, withBallot } from './merge.ts'
 import { withoutSpeakerRole, withoutThumb } from './tables.ts'
@@ -92,7 +92,7 @@ export function resetVotes(board: Board): Board {
 
 /** Puts a topic before another one, or last. From now on, all open topics keep the moderator's order. */
 export function moveTopic(board: Board, topicId: Id, beforeId: Id | null): Board {
-  const queue = queueOf(board).filter((id) => id !== topicId)
+  const queue = openTopicIdsOf(board).filter((id) => id !== topicId)
   const place = beforeId === null ? queue.length : queue.indexOf(beforeId)
   const order = queue.toSpliced(place < 0 ? queue.length : place, 0, topicId)
   const topics = new Map(board.topics)

@@ -59,7 +59,7 @@ export function hasVotesOnOpenTopics(board: Board): boolean {
 }
 
 /** The ids of the open topics, in order. */
-export function queueOf(board: Board): Id[] {
+export function openTopicIdsOf(board: Board): Id[] {
   const open = [...board.topics.values()].filter(({ status }) => status === 'open')
   return sortTopics(open, board, countVotes(board)).map(({ id }) => id)
 }

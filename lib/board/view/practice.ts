@@ -1,5 +1,5 @@
 import { evolveWithHiddenVotes as evolve } from '#lib/board/decide/seal'
-import { queueOf } from '#lib/board/model/order'
+import { openTopicIdsOf } from '#lib/board/model/order'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {
   type Board,
@@ -157,7 +157,7 @@ function runTable(board: Board, table: number): SimulatedCommand | null {
     return waits ? { type: 'finish-topic', timeboxId: current.timebox.id } : null
   }
   // The first topic is left to the moderator.
-  const [, topicId] = queueOf(board)
+  const [, topicId] = openTopicIdsOf(board)
   return topicId ? { type: 'start-topic', topicId, table } : null
 }
 
