@@ -1,4 +1,4 @@
-import { authorsAreHidden, closingRoundTitle, isSecret } from '#lib/board/model/state'
+import { authorsAreHidden, closingRoundTitle, isHiddenUntilVoting } from '#lib/board/model/state'
 import { maskIfHidden } from '#lib/board/view/hidden'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
@@ -20,7 +20,7 @@ export function boardCopyOf(seen: VisibleBoard, event: BoardCopy['event']): Boar
   const lines = Map.groupBy(seen.lines, ({ topicId }) => topicId)
   const own = new Set(seen.me?.topics)
   const readable = withOwnTopics(seen, seen.me).topics.filter(
-    (topic) => !topic.secret && (own.has(topic.id) || !isSecret(seen, topic)),
+    (topic) => !topic.secret && (own.has(topic.id) || !isHiddenUntilVoting(seen, topic)),
   )
   const unnamed = authorsAreHidden(seen)
   const topics = readable.flatMap((one): TopicCopy[] => {

@@ -1,4 +1,4 @@
-import { isSecret, type Stage } from '#lib/board/model/state'
+import { isHiddenUntilVoting, type Stage } from '#lib/board/model/state'
 import { HIDDEN_TEXT } from '#lib/board/view/hidden'
 import { SECRET_TEXT } from '#lib/board/view/secret'
 import { fail } from '#lib/result'
@@ -37,6 +37,8 @@ export function titleFor(personId: string): (topic: Topic) => string {
     if (author.personId === personId) return title
     if (status === 'removed') return 'A topic that is no longer on the board'
     if (hidden) return HIDDEN_TEXT
-    return isSecret({ stage: board.stage, settings: board }, { carried: carriedTopicId }) ? SECRET_TEXT : title
+    return isHiddenUntilVoting({ stage: board.stage, settings: board }, { carried: carriedTopicId })
+      ? SECRET_TEXT
+      : title
   }
 }

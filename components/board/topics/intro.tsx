@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
-import { type Id, isSecret } from '#lib/board/model/state'
+import { type Id, isHiddenUntilVoting } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 
 /** Returns "Ana will introduce it" before a topic is discussed, then "introduced by Ana". Empty without a volunteer. */
@@ -27,7 +27,7 @@ export function introducerTextOf({ index, me }: BoardState, topicId: Id): string
 export function needsIntro({ view, index, me }: BoardState, topic: TopicView): boolean {
   const { status, authorId, hidden, introducerId, introduced } = topic
   const settled = introducerId !== undefined || introduced || index.people.has(authorId ?? '')
-  return status === 'open' && me !== null && !settled && !hidden && !isSecret(view, topic)
+  return status === 'open' && me !== null && !settled && !hidden && !isHiddenUntilVoting(view, topic)
 }
 
 /** The button with which the viewer volunteers to introduce a topic, or withdraws that offer. */

@@ -8,7 +8,7 @@ import { useAfterHydration } from '#components/board/live/use-after-hydration.ts
 import { AllTopicsContext, allTopicsQuery } from '#components/board/parts/all-topics-context.ts'
 import { cx } from '#components/ui/cx.ts'
 import { EmptyState } from '#components/ui/empty.tsx'
-import { isSecret, type TopicStatus } from '#lib/board/model/state'
+import { isHiddenUntilVoting, type TopicStatus } from '#lib/board/model/state'
 import type { BoardView, TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { TopicCard } from './card.tsx'
@@ -107,7 +107,7 @@ const isListed = ({ secret, elsewhere }: TopicView, { phase }: BoardView) =>
 
 /** While topics are hidden until voting starts, says how many other topics there are and who can see them. */
 function HiddenTopicsHint(): ReactNode {
-  const on = useBoard(({ view }) => isSecret(view))
+  const on = useBoard(({ view }) => isHiddenUntilVoting(view))
   const moderator = useBoard(({ me }) => me?.moderator === true)
   const others = useBoard(({ view }) => view.topics.filter(({ secret }) => secret).length)
   const cancelled = useBoard(({ view }) => view.cancelled)

@@ -9,7 +9,7 @@ import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Dots } from '#components/ui/dots.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
-import { isSecret } from '#lib/board/model/state'
+import { isHiddenUntilVoting } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
 import { HowToJoin } from './join.tsx'
 import { FittedPages } from './pages.tsx'
@@ -17,9 +17,12 @@ import { FittedPages } from './pages.tsx'
 /** The wall (projector view) while people propose and vote. It shows every topic as a sticky note. */
 export function ProposeAndVoteWall({ address, table }: { address: string; table: number | undefined }): ReactNode {
   const voting = useBoard(({ view }) => view.voting && view.stage === 'running')
-  const secret = useBoard(({ view }) => isSecret(view))
+  const secret = useBoard(({ view }) => isHiddenUntilVoting(view))
   const split = useBoard(({ view }) => view.tables !== undefined)
-  const topics = useBoard(({ view }) => waitingTopicsOf(view).filter((topic) => !isSecret(view, topic)), sameItems)
+  const topics = useBoard(
+    ({ view }) => waitingTopicsOf(view).filter((topic) => !isHiddenUntilVoting(view, topic)),
+    sameItems,
+  )
   const heading = (
     <div>
       <h2 className="heading-tight wall-title">{voting ? 'Time to vote.' : 'What should we talk about?'}</h2>

@@ -5,8 +5,8 @@ import {
   findLine,
   findTopic,
   type Id,
+  isHiddenUntilVoting,
   isRemoved,
-  isSecret,
   takeawayBy,
   votesAreHidden,
   votesSpent,
@@ -68,7 +68,7 @@ export function situationOf(board: Board, by: { id: Id; moderator: boolean }): S
         others,
         dropped,
         introducerId,
-        secret: isSecret(board, topic),
+        secret: isHiddenUntilVoting(board, topic),
       }
     },
     line: (id) => {

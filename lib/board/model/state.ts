@@ -314,7 +314,7 @@ export function votesAreHidden(board: Pick<Board, 'stage' | 'phase' | 'voting' |
  * Whether only its author and moderators may read this topic now: before the meeting's first vote, if the board hides
  * topics until then. Carried-over topics are never secret, since they are already known.
  */
-export function isSecret(
+export function isHiddenUntilVoting(
   { stage, settings }: { stage: Stage; settings: Pick<Settings, 'topicsHidden'> },
   { carried }: { carried?: unknown } = {},
 ): boolean {

@@ -1,4 +1,4 @@
-import { type Board, findLine, findTopic, isSecret } from '#lib/board/model/state'
+import { type Board, findLine, findTopic, isHiddenUntilVoting } from '#lib/board/model/state'
 import { seesNames, seesNotes, type ViewKind } from '#lib/board/rules/policy'
 import { maskIfHidden } from './hidden.ts'
 import { SECRET_TEXT } from './secret.ts'
@@ -14,7 +14,7 @@ export function viewLines(board: Board, kind: ViewKind): LineView[] {
   for (const { id, topicId, kind: lineKind, text, authorId, hidden, ownerId, due } of board.lines.values()) {
     const topic = topicId === null ? undefined : findTopic(board, topicId)
     if (!findLine(board, id) || !topic) continue
-    const secret = kind !== 'moderator' && isSecret(board, topic)
+    const secret = kind !== 'moderator' && isHiddenUntilVoting(board, topic)
     const under = topic.mergedInto ?? topic.id
     const line: LineView = { id, topicId: under, kind: lineKind, text: secret ? SECRET_TEXT : text }
     if (named) line.authorId = authorId

@@ -4,7 +4,7 @@ import {
   type Hideable,
   type Id,
   type Instant,
-  isSecret,
+  isHiddenUntilVoting,
   type ThumbValue,
 } from '#lib/board/model/state'
 import { countLeftovers } from '#lib/board/rules/end'
@@ -81,7 +81,7 @@ function situationOfView({ view, me }: ClientState): Situation {
           others: found.merged !== undefined,
           dropped: found.dropped === true,
           introducerId: found.introducerId ?? (found.introduced ? 'unnamed' : null),
-          secret: isSecret(view, found),
+          secret: isHiddenUntilVoting(view, found),
         }
       const into = view.topics.find(({ merged }) => merged?.some((other) => other.id === id))
       const merged = {
@@ -143,7 +143,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
         ...me,
         topics: [...me.topics, id],
         topicsLeft: me.topicsLeft - 1,
-        ...(!me.moderator && isSecret(view) && { secrets: [...(me.secrets ?? []), { id, title, details }] }),
+        ...(!me.moderator && isHiddenUntilVoting(view) && { secrets: [...(me.secrets ?? []), { id, title, details }] }),
       }
       if (!view.topics.some((topic) => topic.id === id)) return { me: next, view: withTopic(view, me, command) }
       // A new topic whose text is still secret may arrive in the shared view before `me` brings its text.
@@ -249,7 +249,7 @@ function assignmentOf(
 
 /** Adds a proposed topic after the open ones, and before the parked and discussed ones. */
 function withTopic(view: BoardView, me: Me, command: Extract<BoardCommand, { type: 'propose' }>): BoardView {
-  const secret = !me.moderator && isSecret(view)
+  const secret = !me.moderator && isHiddenUntilVoting(view)
   const unnamed = command.anonymous || secret || view.settings.chathamHouse
   const named = !unnamed && (me.moderator || !authorsAreHidden(view))
   const topic: TopicView = {

@@ -1,4 +1,4 @@
-import { type Board, type Id, isSecret, type Topic } from '#lib/board/model/state'
+import { type Board, type Id, isHiddenUntilVoting, type Topic } from '#lib/board/model/state'
 import type { OwnSecret } from './shape.ts'
 
 /** The placeholder for texts that only their author and moderators may read until voting starts. */
@@ -6,7 +6,7 @@ export const SECRET_TEXT = 'Hidden until voting starts'
 
 /** A participant's own topics that others may not read yet, or null if there are none. */
 export function ownSecrets(board: Pick<Board, 'stage' | 'settings' | 'topics'>, authorId: Id): OwnSecret[] | null {
-  const own = isSecret(board) ? byAuthor(board.topics).get(authorId) : undefined
+  const own = isHiddenUntilVoting(board) ? byAuthor(board.topics).get(authorId) : undefined
   return own?.map(({ id, title, details }) => ({ id, title, details })) ?? null
 }
 

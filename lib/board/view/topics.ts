@@ -1,5 +1,12 @@
 import { countVotes, introducerOf, sortTopics, type Votes } from '#lib/board/model/order'
-import { authorsAreHidden, type Board, type Id, isSecret, type Topic, votesAreHidden } from '#lib/board/model/state'
+import {
+  authorsAreHidden,
+  type Board,
+  type Id,
+  isHiddenUntilVoting,
+  type Topic,
+  votesAreHidden,
+} from '#lib/board/model/state'
 import { seesNames, type ViewKind } from '#lib/board/rules/policy'
 import { maskIfHidden } from './hidden.ts'
 import { SECRET_TEXT } from './secret.ts'
@@ -23,7 +30,7 @@ type TopicContext = {
 function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged }: TopicContext): TopicView {
   const { id, position, spentMs, continued, discussedOrder } = topic
   const moderator = kind === 'moderator'
-  const secret = !moderator && isSecret(board, topic)
+  const secret = !moderator && isHiddenUntilVoting(board, topic)
   const named = seesNames(board, kind)
   const unnamed = board.settings.chathamHouse || (!moderator && (secret || authorsAreHidden(board)))
   const status = cancelled && topic.status === 'discussing' ? 'open' : topic.status
@@ -45,7 +52,11 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged 
   if (topic.carried) shown.carried = unnamed ? { ...topic.carried, own: false } : topic.carried
   if (others.length > 0)
     shown.merged = others.map((other) =>
-      maskIfHidden({ id: other.id, ...textsOf(other, !moderator && isSecret(board, other)) }, other.hidden, moderator),
+      maskIfHidden(
+        { id: other.id, ...textsOf(other, !moderator && isHiddenUntilVoting(board, other)) },
+        other.hidden,
+        moderator,
+      ),
     )
   if (topic.paperVotes > 0 && (votes || moderator)) shown.paperVotes = topic.paperVotes
   if (!votes) return shown

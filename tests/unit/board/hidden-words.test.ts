@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { deletedTopicTitle } from '#lib/board/decide/forget'
 import { Channel } from '#lib/board/live/channel'
-import { type Board, isSecret } from '#lib/board/model/state'
+import { type Board, isHiddenUntilVoting } from '#lib/board/model/state'
 import { check } from '#lib/board/view/optimistic'
 import { privateView, view } from '#lib/board/view/view'
 import { act, answer, by, type CommandDraft, noon, site, withTopics } from '#tests/unit/board/boards'
@@ -107,7 +107,7 @@ describe('hidden texts', () => {
         }
         const last = JSON.stringify(view(board, 'public'))
         for (const topic of board.topics.values())
-          if (topic.status !== 'removed' && !topic.hidden && !isSecret(board, topic))
+          if (topic.status !== 'removed' && !topic.hidden && !isHiddenUntilVoting(board, topic))
             expect(last).toContain(JSON.stringify(topic.title))
       }),
       RUNS,
