@@ -2,7 +2,7 @@ import type { BoardEvent } from '#lib/board/model/events'
 import { nextPosition } from '#lib/board/model/order'
 import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
-import { type Board, findTopic, type Id, type Instant, takeawayBy } from '#lib/board/model/state'
+import { type Board, findClosingTakeaway, findTopic, type Id, type Instant } from '#lib/board/model/state'
 import { type Sources, sourceKey } from '#lib/board/rules/carry'
 import { isLeftover } from '#lib/board/rules/end'
 import { ok, type Result } from '#lib/result'
@@ -16,14 +16,14 @@ export function setTakeaway(
   at: Instant,
 ): BoardEvent[] {
   const fields = { kind: 'takeaway', text, at } as const
-  const own = takeawayBy(board, authorId)
+  const own = findClosingTakeaway(board, authorId)
   if (own) return [{ type: 'line-edited', lineId: own.id, ...fields }]
   return [{ type: 'line-added', lineId: id, topicId: null, authorId, position: nextPosition(board.lines), ...fields }]
 }
 
 /** Removes a participant's takeaway. Returns no events if they have none. */
 export function removeTakeaway(board: Board, authorId: Id, at: Instant): BoardEvent[] {
-  const own = takeawayBy(board, authorId)
+  const own = findClosingTakeaway(board, authorId)
   return own ? [{ type: 'line-removed', lineId: own.id, at }] : []
 }
 

@@ -2,12 +2,12 @@ import { undoableActionId } from '#lib/board/evolve/rewind'
 import { introducerOf, topicsMergedInto } from '#lib/board/model/order'
 import {
   type Board,
+  findClosingTakeaway,
   findLine,
   findTopic,
   type Id,
   isHiddenUntilVoting,
   isRemoved,
-  takeawayBy,
   votesAreHidden,
   votesSpent,
 } from '#lib/board/model/state'
@@ -49,7 +49,7 @@ export function situationOf(board: Board, by: { id: Id; moderator: boolean }): S
           votesLeft: settings.votesEach - votesSpent(board, by.id),
           topicsLeft: topicsLeft(board, by.id, by.moderator),
           linesLeft: linesLeft(board, by.id, by.moderator),
-          takeaway: takeawayBy(board, by.id),
+          takeaway: findClosingTakeaway(board, by.id),
         }
       : null,
     lastAct: undoableActionId(board),

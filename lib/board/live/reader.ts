@@ -1,4 +1,4 @@
-import { type Board, type Id, type Participant, takeawayBy } from '#lib/board/model/state'
+import { type Board, findClosingTakeaway, type Id, type Participant } from '#lib/board/model/state'
 import { roundAt, tableNumberOf } from '#lib/board/model/tables'
 import { linesLeft, removedCount, topicsLeft } from '#lib/board/rules/limits'
 import { moderatesHere, type ViewKind, viewKind } from '#lib/board/rules/policy'
@@ -113,7 +113,7 @@ export class Reader {
           hiddenTextsKey(board, id),
           secretTopicsKey(board, id),
           ownUnnamedIds(board, id).join(),
-          takeawayBy(board, id),
+          findClosingTakeaway(board, id),
         ]
       : []
     // Depends only on the client's own topics and the number of removed topics, so that a new topic does not recompute

@@ -360,7 +360,7 @@ export function findLine(board: Pick<Board, 'topics' | 'lines'>, lineId: Id): Li
 const takeawayCache = new WeakMap<Board['lines'], ReadonlyMap<Id, Line>>()
 
 /** A participant's takeaway in the closing round. If they also added one as a guest, returns the later of the two. */
-export function takeawayBy({ lines }: Pick<Board, 'lines'>, participantId: Id): Line | undefined {
+export function findClosingTakeaway({ lines }: Pick<Board, 'lines'>, participantId: Id): Line | undefined {
   let byAuthor = takeawayCache.get(lines)
   if (!byAuthor) {
     const closing = [...lines.values()].filter(({ topicId, removed }) => topicId === null && !removed)

@@ -3,12 +3,12 @@ import { openTopicIdsOf } from '#lib/board/model/order'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {
   type Board,
+  findClosingTakeaway,
   type Id,
   type Instant,
   type LineKind,
   newBoard,
   type Settings,
-  takeawayBy,
   votesSpent,
 } from '#lib/board/model/state'
 import { roundAt, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
@@ -110,7 +110,7 @@ function pick<T>(from: readonly T[], random: () => number): T | undefined {
 
 function onceClosed(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const text = takeaways[simulatedIds.indexOf(id)]
-  if (text && !takeawayBy(board, id)) return { type: 'set-takeaway', text }
+  if (text && !findClosingTakeaway(board, id)) return { type: 'set-takeaway', text }
   return board.participants.get(id)?.rating === null ? { type: 'rate', value: 3 + Math.floor(random() * 3) } : null
 }
 

@@ -1,5 +1,5 @@
 import { undoableActionId } from '#lib/board/evolve/rewind'
-import { type Board, type Id, takeawayBy, votesAreHidden, votesSpent } from '#lib/board/model/state'
+import { type Board, findClosingTakeaway, type Id, votesAreHidden, votesSpent } from '#lib/board/model/state'
 import { roundAt, tableNumberOf } from '#lib/board/model/tables'
 import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/limits'
 import { seesNotes, type ViewKind } from '#lib/board/rules/policy'
@@ -70,7 +70,7 @@ export function privateView(board: Board, participantId: Id, moderator: boolean)
   const hidden = moderator ? null : ownHidden(board, participantId)
   const secrets = moderator ? null : ownSecrets(board, participantId)
   const unnamed = ownUnnamedIds(board, participantId)
-  const takeaway = takeawayBy(board, participantId)
+  const takeaway = findClosingTakeaway(board, participantId)
   return {
     id: participantId,
     name: participant.name,
