@@ -1,5 +1,5 @@
 import type { Board, Settings, ThumbValue } from '#lib/board/model/state'
-import { roundAt, tableOf } from '#lib/board/model/tables'
+import { tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { roomNames, roomTopics } from '#tests/support/full-room'
 import { aBoard, act, by, type CommandDraft, minutes, noon, site } from '#tests/unit/board/boards'
 
@@ -76,7 +76,7 @@ export function wallBoards(now = noon) {
 
   /** Closes a table's thumb vote. */
   function counted(board: Board, table = 1): Board {
-    const { id: roundId = '', endsAt } = roundAt(board, table) ?? {}
+    const { id: roundId = '', endsAt } = thumbVoteAtTable(board, table) ?? {}
     const end = endsAt ?? now + minutes(1)
     return { ...act(board, site, { type: 'round-up', roundId, endsAt: end }, end), lastAt: now }
   }

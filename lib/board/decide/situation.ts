@@ -11,7 +11,7 @@ import {
   votesAreHidden,
   votesSpent,
 } from '#lib/board/model/state'
-import { roundAt, tableNumbers, tableOf } from '#lib/board/model/tables'
+import { tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { countLeftovers } from '#lib/board/rules/end'
 import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/limits'
 import { isDeputy } from '#lib/board/rules/policy'
@@ -30,7 +30,7 @@ export function situationOf(board: Board, by: { id: Id; moderator: boolean }): S
     stacking: settings.stacking,
     selfVotes: settings.selfVotes,
     tables: numbers.map((number) => {
-      const round = roundAt(board, number)
+      const round = thumbVoteAtTable(board, number)
       return {
         current: tableOf(board, number).current,
         round: round ? { open: round.closedAt === null, actsAt: round.actsAt } : null,

@@ -1,6 +1,6 @@
 import { withFields, withoutEntry } from '#lib/board/model/entries'
 import type { Board, Id } from '#lib/board/model/state'
-import { roundAt, tableNumberOf, tableOf, withTable } from '#lib/board/model/tables'
+import { tableNumberOf, tableOf, thumbVoteAtTable, withTable } from '#lib/board/model/tables'
 import { removeHandAndSpeakerFromUndo } from './rewind-people.ts'
 
 /** Sets the number of tables. A running topic continues at table 1. People at a removed table must choose again. */
@@ -32,7 +32,7 @@ export function withoutSpeakerRole(board: Board, id: Id): Board {
 
 /** Removes a participant's thumb from their table's thumb vote, unless that vote has closed. */
 export function withoutThumb(board: Board, id: Id): Board {
-  const round = roundAt(board, tableNumberOf(board.participants.get(id)))
+  const round = thumbVoteAtTable(board, tableNumberOf(board.participants.get(id)))
   if (round?.closedAt !== null || !round.thumbs.has(id)) return board
   return { ...board, rounds: withFields(board.rounds, round.id, { thumbs: withoutEntry(round.thumbs, id) }) }
 }

@@ -1,5 +1,5 @@
 import { type Board, findClosingTakeaway, type Id, type Participant } from '#lib/board/model/state'
-import { roundAt, tableNumberOf } from '#lib/board/model/tables'
+import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { linesLeft, removedCount, topicsLeft } from '#lib/board/rules/limits'
 import { moderatesHere, type ViewKind, viewKind } from '#lib/board/rules/policy'
 import type { Identity } from '#lib/board/store/read'
@@ -104,7 +104,7 @@ export class Reader {
   privateViewFrame(boardId: Id, board: Board): Uint8Array | null {
     const id = this.access.participant?.id
     const { moderator } = this.access
-    const round = roundAt(board, tableNumberOf(this.access.participant))
+    const round = thumbVoteAtTable(board, tableNumberOf(this.access.participant))
     const ballot = id ? board.ballots.get(id) : undefined
     const left = id
       ? [

@@ -39,7 +39,7 @@ export function runningTopicsOf(board: Tables): RunningTopic[] {
 }
 
 /** The thumb vote on a table's current timebox, or undefined if none has opened. */
-export function roundAt(board: Tables & Pick<Board, 'rounds'>, table: number): Round | undefined {
+export function thumbVoteAtTable(board: Tables & Pick<Board, 'rounds'>, table: number): Round | undefined {
   return board.rounds.get(tableOf(board, table).current?.roundId ?? '')
 }
 

@@ -11,7 +11,7 @@ import {
   type Settings,
   votesSpent,
 } from '#lib/board/model/state'
-import { roundAt, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
+import { tableNumberOf, tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
 
 type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 
@@ -151,7 +151,7 @@ function emptiestTable(board: Board): number {
 function runTable(board: Board, table: number): SimulatedCommand | null {
   if (table === tableNumberOf(board.participants.get(practiceModeratorId))) return null
   const { current } = tableOf(board, table)
-  const round = roundAt(board, table)
+  const round = thumbVoteAtTable(board, table)
   if (current) {
     const waits = round && round.actsAt === null && (round.closedAt !== null || round.endsAt === null)
     return waits ? { type: 'finish-topic', timeboxId: current.timebox.id } : null
@@ -165,7 +165,7 @@ function whileDiscussing(board: Board, id: Id, random: () => number): SimulatedC
   const table = tableNumberOf(board.participants.get(id))
   const { current } = tableOf(board, table)
   if (!current) return null
-  const round = roundAt(board, table)
+  const round = thumbVoteAtTable(board, table)
   if (round) {
     if (round.closedAt !== null || round.thumbs.has(id) || random() < 0.1) return null
     const value = random()

@@ -1,5 +1,5 @@
 import { type Board, findTopic, type Round } from '#lib/board/model/state'
-import { roundAt, tableNumberOf } from '#lib/board/model/tables'
+import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
 import { tallyOf } from '#lib/board/rules/roman-vote'
 import type { RoundView } from './shape.ts'
@@ -29,7 +29,7 @@ export function viewRound(board: Board, kind: ViewKind, table: number): RoundVie
  * wins.
  */
 function lastRound(board: Board, table: number): Round | undefined {
-  let last = roundAt(board, table)
+  let last = thumbVoteAtTable(board, table)
   if (last) return last
   const rounds = [...board.rounds.values()].filter(({ topicId }) => tableNumberOf(board.topics.get(topicId)) === table)
   for (const round of rounds)

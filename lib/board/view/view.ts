@@ -1,6 +1,6 @@
 import { undoableActionId } from '#lib/board/evolve/rewind'
 import { type Board, findClosingTakeaway, type Id, votesAreHidden, votesSpent } from '#lib/board/model/state'
-import { roundAt, tableNumberOf } from '#lib/board/model/tables'
+import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/limits'
 import { seesNotes, type ViewKind } from '#lib/board/rules/policy'
 import { viewActs } from './acts.ts'
@@ -84,7 +84,7 @@ export function privateView(board: Board, participantId: Id, moderator: boolean)
     topicsLeft: topicsLeft(board, participantId, moderator),
     linesLeft: linesLeft(board, participantId, moderator),
     topics: topics.filter((topic) => topic.authorId === participantId).map((topic) => topic.id),
-    thumb: roundAt(board, tableNumberOf(participant))?.thumbs.get(participantId) ?? null,
+    thumb: thumbVoteAtTable(board, tableNumberOf(participant))?.thumbs.get(participantId) ?? null,
     rating: participant.rating,
     ...(takeaway && { takeaway: { id: takeaway.id, text: takeaway.text } }),
     ...(hidden && { hidden }),

@@ -1,7 +1,7 @@
 import { applyEvents } from '#lib/board/decide/decide'
 import { type LoggedEvent, withEmptyTexts } from '#lib/board/model/events'
 import type { Board, Id, Instant } from '#lib/board/model/state'
-import { roundAt, runningTopicsOf, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
+import { runningTopicsOf, tableNumberOf, tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { moderatesHere } from '#lib/board/rules/policy'
 import { nextTimers } from '#lib/board/view/next-timer'
 import type { LogLine } from '#tests/faults/history'
@@ -75,7 +75,7 @@ function peopleOf(board: Board): string[] {
   return people.flatMap((one) => {
     const others = tableNumbers(board).filter((table) => table !== tableNumberOf(one))
     const votesAt = others.filter((table) => {
-      const round = roundAt(board, table)
+      const round = thumbVoteAtTable(board, table)
       return round?.closedAt === null && round.thumbs.has(one.id)
     })
     return [

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { decide } from '#lib/board/decide/decide'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, findTopic, type Settings, votesSpent } from '#lib/board/model/state'
-import { roundAt, runningTopicsOf, tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
+import { runningTopicsOf, tableNumberOf, tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { viewKind } from '#lib/board/rules/policy'
 import { applyPending, check } from '#lib/board/view/optimistic'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
@@ -115,7 +115,7 @@ describe('after any history', () => {
       for (const { table } of after.participants.values())
         if (table !== null) expect(after.tableCount > 1 && table <= after.tableCount).toBe(true)
       for (const table of tableNumbers(after)) {
-        const round = roundAt(after, table)
+        const round = thumbVoteAtTable(after, table)
         const open = round?.closedAt === null ? [...round.thumbs.keys()] : []
         const people = [...open, tableOf(after, table).speakerId].flatMap(
           (id) => after.participants.get(id ?? '') ?? [],
@@ -137,7 +137,7 @@ describe('after any history', () => {
           .map((number) => {
             const { current, speakerId } = tableOf(board, number)
             const hands = [...board.participants.values()].filter((one) => tableNumberOf(one) === number && one.handAt)
-            return { current, speakerId, round: roundAt(board, number), hands: hands.map(({ id }) => id) }
+            return { current, speakerId, round: thumbVoteAtTable(board, number), hands: hands.map(({ id }) => id) }
           })
       expect(others(after)).toEqual(others(before))
     })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { decide } from '#lib/board/decide/decide'
 import type { Board, Settings } from '#lib/board/model/state'
-import { roundAt, runningTopicsOf, tableOf } from '#lib/board/model/tables'
+import { runningTopicsOf, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { headCountAt } from '#lib/board/rules/roman-vote'
 import { atTable, withTableQueue } from '#lib/board/view/at-table'
 import { nextTimers } from '#lib/board/view/next-timer'
@@ -131,7 +131,7 @@ describe('topics', () => {
     const board = all(talking(), [bo, sit(1)], [mo, { type: 'remove-participant', participantId: 'cy', words: true }])
     expect(topicsRunning(board)).toEqual(topicsRunning(talking()))
     expect(nextTimers(board)).toHaveLength(3)
-    const round = roundAt(thumbing(board), 3)
+    const round = thumbVoteAtTable(thumbing(board), 3)
     expect(round).toMatchObject({ headCount: 0 })
     const endsAt = round?.endsAt ?? 0
     expect(answer(thumbing(board), site, { type: 'round-up', roundId: 'box-cats', endsAt }, endsAt)).toMatchObject([
