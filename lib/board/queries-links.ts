@@ -12,7 +12,7 @@ const maxLinesRead = 200
 const maxShown = 30
 
 /** The latest URLs in boards' notes that are not in the library yet. For organizers. */
-export async function getPastedAddresses(actor: Actor): Promise<Result<PastedAddress[]>> {
+export async function getNewUrlsFromNotes(actor: Actor): Promise<Result<PastedAddress[]>> {
   const lines = await readLinesWithAddresses(db(), maxLinesRead)
   const pasted = lines.flatMap(({ kind, ...line }) => addressesOf({ kind, ...line }).map((url) => ({ url, ...line })))
   const urls = pasted.map(({ url }) => url)

@@ -7,7 +7,7 @@ import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { DoneNotice } from '#components/organize/done-notice.tsx'
 import { NotesLinks, SuggestionList } from '#components/resources/suggestion-lists.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
-import { getPastedAddresses } from '#lib/board/queries-links'
+import { getNewUrlsFromNotes } from '#lib/board/queries-links'
 import { paths } from '#lib/paths'
 import { getSuggestions } from '#lib/resources/suggestions'
 import { approve, setAside } from './actions.ts'
@@ -21,7 +21,7 @@ export default async function SuggestionsPage({
   const suggestions = await getSuggestions(actor)
   if (!suggestions.ok) return refusedPage(suggestions.failure)
   const { waiting, imported, ofMembers, ofImports, ofNotes } = suggestions.value
-  const pasted = await getPastedAddresses(actor)
+  const pasted = await getNewUrlsFromNotes(actor)
   const ofBoards = pasted.ok ? pasted.value : []
   return (
     <Page className="group/organize">
