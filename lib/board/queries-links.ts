@@ -6,13 +6,13 @@ import { getNewUrls } from '#lib/resources/queries-library'
 import { ok, type Result } from '#lib/result'
 
 /** A URL found in a board's note, with the note's text, topic and event. */
-export type PastedAddress = { url: string; text: string; topic: string; event: { slug: string; title: string } }
+export type UrlFromNote = { url: string; text: string; topic: string; event: { slug: string; title: string } }
 
 const maxLinesRead = 200
 const maxShown = 30
 
 /** The latest URLs in boards' notes that are not in the library yet. For organizers. */
-export async function getNewUrlsFromNotes(actor: Actor): Promise<Result<PastedAddress[]>> {
+export async function getNewUrlsFromNotes(actor: Actor): Promise<Result<UrlFromNote[]>> {
   const lines = await readLinesWithAddresses(db(), maxLinesRead)
   const pasted = lines.flatMap(({ kind, ...line }) => addressesOf({ kind, ...line }).map((url) => ({ url, ...line })))
   const urls = pasted.map(({ url }) => url)

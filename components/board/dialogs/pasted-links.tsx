@@ -4,7 +4,7 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { PastedAddress } from '#lib/board/queries-links'
+import type { UrlFromNote } from '#lib/board/queries-links'
 import { paths } from '#lib/paths'
 
 /** A table of the URLs that people put into notes on boards. Organizers can add each to the library or dismiss it. */
@@ -12,7 +12,7 @@ export function PastedLinks({
   addresses,
   decline,
 }: {
-  addresses: readonly PastedAddress[]
+  addresses: readonly UrlFromNote[]
   decline: FormAction
 }): ReactNode {
   return (
