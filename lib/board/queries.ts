@@ -60,7 +60,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
 /**
  * The slug of the event with this join code. Null if there is none, or if it is a draft and the actor is no organizer.
  */
-export async function getSlugOfCode(actor: Actor, typed: string): Promise<string | null> {
+export async function getSlugByJoinCode(actor: Actor, typed: string): Promise<string | null> {
   const event = await findByJoinCode(db(), normalizeBoardCode(typed).slice(0, 12))
   return event && (event.status !== 'draft' || isOrganizer(actor)) ? event.slug : null
 }

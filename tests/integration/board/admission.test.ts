@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { joinBoard } from '#lib/board/commands'
-import { getBoard, getSlugOfCode } from '#lib/board/queries'
+import { getBoard, getSlugByJoinCode } from '#lib/board/queries'
 import { admissionCode } from '#lib/board/write/admission'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
@@ -51,10 +51,10 @@ it("finds the board by its short address, however it is typed, but not a draft's
   const { slug } = await db().event.findUniqueOrThrow({ where: { id: boardId }, select: { slug: true } })
   const { joinCode } = accepted(await getBoard(stranger, boardId))
   const typed = `${joinCode?.slice(0, 3).toLowerCase()} ${joinCode?.slice(3)}`
-  expect(await getSlugOfCode(visitor, typed)).toBe(slug)
-  expect(await getSlugOfCode(visitor, 'nothing')).toBeNull()
+  expect(await getSlugByJoinCode(visitor, typed)).toBe(slug)
+  expect(await getSlugByJoinCode(visitor, 'nothing')).toBeNull()
   await db().event.update({ where: { id: boardId }, data: { status: 'draft' } })
-  expect(await getSlugOfCode(visitor, typed)).toBeNull()
+  expect(await getSlugByJoinCode(visitor, typed)).toBeNull()
 })
 
 it('gives and takes the permissions of people made moderators on a board', async () => {

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { FindBoard } from '#components/board/find-board.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { currentActor } from '#lib/auth/current-request'
-import { getSlugOfCode } from '#lib/board/queries'
+import { getSlugByJoinCode } from '#lib/board/queries'
 import { setStatus } from '#lib/http/context'
 import { keepQuery } from '#lib/http/keep-query'
 import { paths } from '#lib/paths'
@@ -14,7 +14,7 @@ export const metadata: Metadata = { title: 'Join a board', robots: { index: fals
 /** Redirects from a board's join code to the board. For an unknown code, shows the form to enter it again. */
 export default async function JoinByCodePage({ params, searchParams }: PageProps<'/b/[code]'>): Promise<ReactNode> {
   const { code } = await params
-  const slug = await getSlugOfCode(await currentActor(), code)
+  const slug = await getSlugByJoinCode(await currentActor(), code)
   if (slug) redirect(keepQuery(paths.board(slug), { table: (await searchParams).table }))
   setStatus(404)
   return (
