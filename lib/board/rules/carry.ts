@@ -28,7 +28,7 @@ export function sourceKey({ boardId, topicId }: { boardId: Id; topicId: Id }): s
 }
 
 /** Why a topic of an earlier board may not be carried over to this one, or null. */
-export function checkCarryIn(
+export function checkCarryOver(
   board: Pick<Board, 'topics'>,
   from: { boardId: Id; topicId: Id },
   sources: Sources,
