@@ -1,7 +1,7 @@
 import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
-import { sourceKey } from '#lib/board/rules/carry'
+import { earlierTopicKey } from '#lib/board/rules/carry'
 import { lockSources, readWaitingTopics, type TopicRef } from '#lib/board/store/carry'
 import type { Answer, Identity } from '#lib/board/store/read'
 import { noSuchBoard } from '#lib/board/write/access-refusals'
@@ -31,7 +31,7 @@ export async function carryOverForMember(
   const who: Identity = { personId: person.id, name, nameHidden, organizer: false, moderator: false, going }
   const done = await runOnBoard(tx, eventId, [id], async (batch) => {
     const sources = await lockSources(tx, eventId, [from])
-    if (sources.get(sourceKey(from))?.personId !== person.id) return refuse('not-yours')
+    if (sources.get(earlierTopicKey(from))?.personId !== person.id) return refuse('not-yours')
     batch.setSources(sources)
     return batch.command(command, who, emptyClaim)
   })

@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { accessOf } from '#lib/board/live/reader'
 import { identifySession } from '#lib/board/live/viewers'
 import { authorsAreHidden } from '#lib/board/model/state'
-import { sourceKey } from '#lib/board/rules/carry'
+import { earlierTopicKey } from '#lib/board/rules/carry'
 import { apiKind } from '#lib/board/rules/policy'
 import {
   hasJoined,
@@ -48,7 +48,7 @@ export async function getEarlierTopicsFor(
   const steps = Map.groupBy(await readTopicHistory(db(), [...waiting, ...here], who), stepKey)
   const origin = (ref: { boardId: string; topicId: string }): Origin | null =>
     originOf(
-      steps.get(sourceKey(ref)) ?? [],
+      steps.get(earlierTopicKey(ref)) ?? [],
       settings.chathamHouse || (kind !== 'moderator' && authorsAreHidden({ phase, settings })) ? 'public' : kind,
     )
   return {
@@ -68,7 +68,7 @@ export async function getEarlierTopicsFor(
 }
 
 const stepKey = ({ fromBoardId, fromTopicId }: TopicHistoryRow) =>
-  sourceKey({ boardId: fromBoardId, topicId: fromTopicId })
+  earlierTopicKey({ boardId: fromBoardId, topicId: fromTopicId })
 
 /** What the page of a guest's RSVP link shows: their topics that can be carried over, and those that already were. */
 export type CarryQuestions = {

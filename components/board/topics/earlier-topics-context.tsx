@@ -4,7 +4,7 @@ import { createContext, type ReactNode, use, useCallback, useEffect, useMemo, us
 import { fetchEarlierTopics } from '#components/board/live/api.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { authorsAreHidden } from '#lib/board/model/state'
-import { sourceKey } from '#lib/board/rules/carry'
+import { earlierTopicKey } from '#lib/board/rules/carry'
 import type { Earlier, EarlierTopic, Origin } from '#lib/board/view/carry'
 
 type EarlierTopicsValue = {
@@ -44,11 +44,11 @@ export function EarlierTopicsProvider({
     if (!practice) fetchEarlierTopics(boardId).then(setEarlier, () => undefined)
   }, [boardId, practice])
   const origins = useMemo(
-    () => new Map([...earlier.waiting, ...earlier.carried].map((origin) => [sourceKey(origin), origin])),
+    () => new Map([...earlier.waiting, ...earlier.carried].map((origin) => [earlierTopicKey(origin), origin])),
     [earlier],
   )
   const unknown = useBoard(({ view }) =>
-    view.topics.some(({ carried }) => carried !== undefined && !origins.has(sourceKey(carried))),
+    view.topics.some(({ carried }) => carried !== undefined && !origins.has(earlierTopicKey(carried))),
   )
   useEffect(() => {
     if (!unknown) return

@@ -8,7 +8,7 @@ import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { sourceKey } from '#lib/board/rules/carry'
+import { earlierTopicKey } from '#lib/board/rules/carry'
 import type { EarlierTopic } from '#lib/board/view/carry'
 import { useEarlierTopics } from './earlier-topics-context.tsx'
 import { TopicHistoryText } from './origin.tsx'
@@ -23,14 +23,14 @@ export function EarlierTopics(): ReactNode {
   const headId = useId()
   const proposing = useBoard(({ view, me }) => view.proposing && me?.removed !== true)
   const here = useBoard(
-    ({ view }) => view.topics.flatMap(({ carried }) => (carried ? sourceKey(carried) : [])),
+    ({ view }) => view.topics.flatMap(({ carried }) => (carried ? earlierTopicKey(carried) : [])),
     sameItems,
   )
   const empty = useBoard(({ view }) => view.topics.length === 0)
   const [opened] = useState(empty)
   const [all, showAll] = useState(false)
   const left = waiting
-    .filter((topic) => !here.includes(sourceKey(topic)))
+    .filter((topic) => !here.includes(earlierTopicKey(topic)))
     .toSorted((a, b) => Number(b.mine ?? false) - Number(a.mine ?? false))
   const shown = all ? left : left.slice(0, initialCount)
   if (!proposing || left.length === 0) return <RefusalMessage place="earlier" />
@@ -50,7 +50,7 @@ export function EarlierTopics(): ReactNode {
         <p className="text-muted">Topics we never got to. Bring yours back, or bring up someone else’s.</p>
         <ul className="earlier-list">
           {shown.map((topic) => (
-            <EarlierTopicItem key={sourceKey(topic)} topic={topic} />
+            <EarlierTopicItem key={earlierTopicKey(topic)} topic={topic} />
           ))}
         </ul>
         {shown.length < left.length ? (

@@ -4,7 +4,7 @@ import { Fragment, type ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { sourceKey } from '#lib/board/rules/carry'
+import { earlierTopicKey } from '#lib/board/rules/carry'
 import type { Origin } from '#lib/board/view/carry'
 import { displayNameAmong } from '#lib/board/view/namesakes'
 import type { TopicView } from '#lib/board/view/view'
@@ -22,7 +22,7 @@ export function TopicOrigin({
   carried: NonNullable<TopicView['carried']>
 }): ReactNode {
   const { origins } = useEarlierTopics()
-  const known = origins.get(sourceKey(carried))
+  const known = origins.get(earlierTopicKey(carried))
   const origin = hidden && known ? { ...known, title } : known
   return (
     <p className="fact text-muted wrap-anywhere">

@@ -3,7 +3,7 @@ import { nextPosition } from '#lib/board/model/order'
 import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, findClosingTakeaway, findTopic, type Id, type Instant } from '#lib/board/model/state'
-import { type Sources, sourceKey } from '#lib/board/rules/carry'
+import { earlierTopicKey, type Sources } from '#lib/board/rules/carry'
 import { isLeftover } from '#lib/board/rules/end'
 import { ok, type Result } from '#lib/result'
 import type { SystemCommand } from './people.ts'
@@ -62,7 +62,7 @@ export function decideCarryIn(
 ): BoardEvent[] {
   const { id: topicId, fromBoardId, fromTopicId } = command
   const from = { boardId: fromBoardId, topicId: fromTopicId }
-  const source = by.sources?.get(sourceKey(from))
+  const source = by.sources?.get(earlierTopicKey(from))
   if (!source) return []
   const own = source.personId !== null && source.personId === board.participants.get(by.id)?.personId
   const { title, details } = source

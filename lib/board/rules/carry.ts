@@ -19,11 +19,11 @@ export type Source = {
   taken: boolean
 }
 
-/** Topics of earlier boards by `sourceKey`. */
+/** Topics of earlier boards by `earlierTopicKey`. */
 export type Sources = ReadonlyMap<string, Source>
 
 /** The key of a topic in `Sources`. */
-export function sourceKey({ boardId, topicId }: { boardId: Id; topicId: Id }): string {
+export function earlierTopicKey({ boardId, topicId }: { boardId: Id; topicId: Id }): string {
   return `${boardId} ${topicId}`
 }
 
@@ -33,7 +33,7 @@ export function checkCarryOver(
   from: { boardId: Id; topicId: Id },
   sources: Sources,
 ): RefusalCode | null {
-  const source = sources.get(sourceKey(from))
+  const source = sources.get(earlierTopicKey(from))
   if (!source) return 'no-such-earlier-topic'
   if (source.taken || countCopies(board, from) > 0) return 'taken-already'
   return source.stays ? null : 'no-such-earlier-topic'
@@ -47,7 +47,7 @@ export function checkRestoredCopies(
 ): RefusalCode | null {
   for (const { id, status, carried } of after.topics.values()) {
     if (!carried || status === 'removed' || before.topics.get(id)?.status !== 'removed') continue
-    if (sources.get(sourceKey(carried))?.taken || countCopies(after, carried) > 1) return 'taken-already'
+    if (sources.get(earlierTopicKey(carried))?.taken || countCopies(after, carried) > 1) return 'taken-already'
   }
   return null
 }

@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { CARRY_OVER_LIMITS, type Sources, sourceKey } from '#lib/board/rules/carry'
+import { CARRY_OVER_LIMITS, earlierTopicKey, type Sources } from '#lib/board/rules/carry'
 import type { TopicHistoryStep } from '#lib/board/view/carry'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
@@ -63,7 +63,9 @@ export async function lockSources(tx: Tx, boardId: Id, refs: readonly TopicRef[]
       JOIN "Participant" p ON p."boardId" = t."boardId" AND p."id" = t."authorId"
       JOIN "Board" b ON b."id" = t."boardId" JOIN "Event" e ON e."id" = t."boardId"
       JOIN "Event" here ON here."id" = ${boardId}::uuid`
-  return new Map(rows.map(({ boardId: from, topicId, ...source }) => [sourceKey({ boardId: from, topicId }), source]))
+  return new Map(
+    rows.map(({ boardId: from, topicId, ...source }) => [earlierTopicKey({ boardId: from, topicId }), source]),
+  )
 }
 
 /** A topic that can be carried over. `personId` is its author. */

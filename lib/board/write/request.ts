@@ -3,7 +3,7 @@ import type { SystemCommand } from '#lib/board/decide/people'
 import type { Claim } from '#lib/board/identity'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Hideable, Id } from '#lib/board/model/state'
-import { type Sources, sourceKey } from '#lib/board/rules/carry'
+import { earlierTopicKey, type Sources } from '#lib/board/rules/carry'
 import { headCountAt } from '#lib/board/rules/roman-vote'
 import type { Identity } from '#lib/board/store/read'
 import { isAdmissionCode } from './admission.ts'
@@ -97,7 +97,7 @@ export function joinCommandOf(
 export function addsAnonymousTopic(command: BoardCommand, who: Identity | null, sources: Sources): boolean {
   if (command.type === 'propose') return command.anonymous === true
   if (command.type !== 'carry-in') return false
-  const source = sources.get(sourceKey({ boardId: command.fromBoardId, topicId: command.fromTopicId }))
+  const source = sources.get(earlierTopicKey({ boardId: command.fromBoardId, topicId: command.fromTopicId }))
   return source?.anonymous === true && who !== null && source.personId === who.personId
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
-import { type Source, sourceKey } from '#lib/board/rules/carry'
+import { earlierTopicKey, type Source } from '#lib/board/rules/carry'
 import { originOf } from '#lib/board/view/carry'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, act, answer, by, site } from './boards.ts'
@@ -16,7 +16,7 @@ const tea: Source = {
 }
 const knowing = (who: string, source: Partial<Source> = {}) => ({
   ...{ id: who, moderator: who === 'mo' },
-  sources: new Map([[sourceKey(from), { ...tea, ...source }]]),
+  sources: new Map([[earlierTopicKey(from), { ...tea, ...source }]]),
 })
 const order = { type: 'carry-in', fromBoardId: 'may', fromTopicId: 'tea' } as const
 const bring = (board: Board, who: string, source: Partial<Source> = {}, id = 'here') =>

@@ -14,7 +14,7 @@ import type {
   TableState,
   Topic,
 } from '#lib/board/model/state'
-import { type Sources, sourceKey } from '#lib/board/rules/carry'
+import { earlierTopicKey, type Sources } from '#lib/board/rules/carry'
 import { moderatesHere } from '#lib/board/rules/policy'
 import { aimsOf } from '#tests/unit/board/aims'
 import { type CommandDraft, noon } from '#tests/unit/board/boards'
@@ -33,7 +33,7 @@ export function actorOf(board: Board, who: number): BoardActor {
 /** Topics of an earlier board: one by a guest, one anonymous, one already carried over, and one that did not remain. */
 const sources: Sources = new Map(
   ['person-1', 'person-1', null, 'person-2', 'person-0'].map((personId, at) => [
-    sourceKey({ boardId: 'earlier', topicId: `old-${at}` }),
+    earlierTopicKey({ boardId: 'earlier', topicId: `old-${at}` }),
     { title: `word-old-${at}`, details: '', anonymous: at === 1, personId, stays: at !== 4, taken: at === 3 },
   ]),
 )

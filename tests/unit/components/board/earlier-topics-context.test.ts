@@ -4,7 +4,7 @@ import { TopicCard } from '#components/board/topics/card.tsx'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { EarlierTopicsProvider } from '#components/board/topics/earlier-topics-context.tsx'
 import type { Board } from '#lib/board/model/state'
-import { sourceKey } from '#lib/board/rules/carry'
+import { earlierTopicKey } from '#lib/board/rules/carry'
 import type { Earlier, EarlierTopic } from '#lib/board/view/carry'
 import { aBoard, act, by } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from './drawn.ts'
@@ -26,7 +26,7 @@ const source = { title: 'Tea', details: '', anonymous: false, personId: 'person-
 const bring = (board: Board, id: string, title = 'Tea') =>
   act(
     board,
-    { ...by(id), sources: new Map([[sourceKey(from), { ...source, title }]]) },
+    { ...by(id), sources: new Map([[earlierTopicKey(from), { ...source, title }]]) },
     { type: 'carry-in', id: 'here', fromBoardId: 'may', fromTopicId: 'tea' },
   )
 const within = (first: Earlier, part: ReactNode) =>
