@@ -4,7 +4,7 @@ import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
 import type { Situation } from './situation.ts'
 
 /** How long a meeting can be rated after its board closed, in ms. */
-export const RATING_MS = 7 * 86_400_000
+export const RATING_PERIOD_MS = 7 * 86_400_000
 
 /** How long after closing people can add or change a takeaway, in ms. */
 export const CLOSING_ROUND_MS = 86_400_000
@@ -37,7 +37,7 @@ function checkClosedWithin(
 
 /** Why the meeting may not be rated now, or null. */
 export function checkRate(board: Closing, now: Instant): RefusalCode | null {
-  return checkClosedWithin(board, now, RATING_MS, 'rating-over')
+  return checkClosedWithin(board, now, RATING_PERIOD_MS, 'rating-over')
 }
 
 /** Why the closing round is not open now, or null. */

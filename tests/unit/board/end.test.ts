@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
-import { RATING_MS } from '#lib/board/rules/end'
+import { RATING_PERIOD_MS } from '#lib/board/rules/end'
 import { averageRatingOf } from '#lib/board/view/ratings'
 import { privateView, view } from '#lib/board/view/view'
 import { act, answer, by, discussingTea, minutes, noon, site, withTopics } from './boards.ts'
@@ -22,7 +22,7 @@ describe('rating a meeting', () => {
 
   it('is possible for seven days', () => {
     const board = closed()
-    const last = (board.closedAt ?? 0) + RATING_MS
+    const last = (board.closedAt ?? 0) + RATING_PERIOD_MS
     expect(answer(board, by('ana'), { type: 'rate', value: 4 }, last)).toHaveLength(1)
     expect(answer(board, by('ana'), { type: 'rate', value: 4 }, last + 1)).toBe('rating-over')
   })
