@@ -36,7 +36,7 @@ function checkClosedWithin(
 }
 
 /** Why the meeting may not be rated now, or null. */
-export function checkRate(board: Closing, now: Instant): RefusalCode | null {
+export function checkRateMeeting(board: Closing, now: Instant): RefusalCode | null {
   return checkClosedWithin(board, now, RATING_PERIOD_MS, 'rating-over')
 }
 

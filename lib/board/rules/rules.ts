@@ -2,7 +2,7 @@ import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
-import { checkDropOrCarry, checkOwnTakeaway, checkRate, checkSetTakeaway, isLeftover } from './end.ts'
+import { checkDropOrCarry, checkOwnTakeaway, checkRateMeeting, checkSetTakeaway, isLeftover } from './end.ts'
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
 import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRemoveParticipant } from './people.ts'
 import type { Situation } from './situation.ts'
@@ -169,7 +169,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
     case 'carry-topic':
       return checkDropOrCarry(situation, command.type === 'drop-topic', command.topicId)
     case 'rate':
-      return checkRate(situation, now)
+      return checkRateMeeting(situation, now)
     case 'set-takeaway':
       return checkSetTakeaway(situation, now)
     case 'remove-takeaway':
