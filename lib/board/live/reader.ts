@@ -1,6 +1,6 @@
 import { type Board, findClosingTakeaway, type Id, type Participant } from '#lib/board/model/state'
 import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
-import { linesLeft, removedCount, topicsLeft } from '#lib/board/rules/limits'
+import { countRemovedTopics, linesLeft, topicsLeft } from '#lib/board/rules/limits'
 import { moderatesHere, type ViewKind, viewKind } from '#lib/board/rules/policy'
 import type { Identity } from '#lib/board/store/read'
 import { hiddenTextsKey } from '#lib/board/view/hidden'
@@ -118,7 +118,7 @@ export class Reader {
       : []
     // Depends only on the client's own topics and the number of removed topics, so that a new topic does not recompute
     // the private view of every client.
-    const removed = removedCount(board.topics)
+    const removed = countRemovedTopics(board.topics)
     const sources = [
       this.access.participant,
       ballot,

@@ -88,7 +88,7 @@ export function boardSizeOf(board: Pick<Board, 'topics' | 'lines'>): BoardSize {
 const removals = new WeakMap<Board['topics'], number>()
 
 /** How many topics were withdrawn or removed. Cached per board state, since it is needed for every connected client. */
-export function removedCount(topics: Board['topics']): number {
+export function countRemovedTopics(topics: Board['topics']): number {
   const cached = removals.get(topics)
   if (cached !== undefined) return cached
   let count = 0
