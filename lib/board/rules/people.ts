@@ -49,7 +49,7 @@ export function checkEndModerator(situation: Situation, id: Id): RefusalCode | n
  * Why a hand may not be raised or lowered, or null. Participants control their own hand. Moderators, and in a split
  * room the people at the table, may also raise or lower the hands of others, such as people without a device.
  */
-export function checkHand(
+export function checkRaiseOrLowerHand(
   situation: Situation,
   { type, topicId, participantId }: CommandOf<'raise-hand' | 'lower-hand'>,
 ): RefusalCode | null {

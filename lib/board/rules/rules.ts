@@ -4,7 +4,13 @@ import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
 import { checkDropOrCarry, checkOwnTakeaway, checkRateMeeting, checkSetTakeaway, isLeftover } from './end.ts'
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
-import { checkCallOn, checkEndModerator, checkHand, checkMakeModerator, checkRemoveParticipant } from './people.ts'
+import {
+  checkCallOn,
+  checkEndModerator,
+  checkMakeModerator,
+  checkRaiseOrLowerHand,
+  checkRemoveParticipant,
+} from './people.ts'
 import type { Situation } from './situation.ts'
 import { checkControlsTable, checkSetTables, checkSit, tableDiscussing } from './tables.ts'
 import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
@@ -213,7 +219,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
       return checkStartTopic(situation, command.topicId, command.table ?? 1)
     case 'raise-hand':
     case 'lower-hand':
-      return checkHand(situation, command)
+      return checkRaiseOrLowerHand(situation, command)
     case 'call-on':
       return checkCallOn(situation, command)
 
