@@ -7,7 +7,7 @@ import { checkControlsTable, staleCommandRefusal, tableDiscussing } from './tabl
 type CommandOf<T extends BoardCommand['type']> = Extract<BoardCommand, { type: T }>
 
 /** Why this participant may not be made the speaker, or null. A null `participantId` clears the speaker. */
-export function checkCallOn(
+export function checkCallOnSpeaker(
   situation: Situation,
   { topicId, participantId }: CommandOf<'call-on'>,
 ): RefusalCode | null {

@@ -5,7 +5,7 @@ import { fail, type Result } from '#lib/result'
 import { checkDropOrCarry, checkOwnTakeaway, checkRateMeeting, checkSetTakeaway, isLeftover } from './end.ts'
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
 import {
-  checkCallOn,
+  checkCallOnSpeaker,
   checkEndModerator,
   checkMakeModerator,
   checkRaiseOrLowerHand,
@@ -221,7 +221,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
     case 'lower-hand':
       return checkRaiseOrLowerHand(situation, command)
     case 'call-on':
-      return checkCallOn(situation, command)
+      return checkCallOnSpeaker(situation, command)
 
     case 'add-line':
       return checkAddLine(situation, command)
