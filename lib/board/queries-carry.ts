@@ -3,7 +3,7 @@ import { accessOf } from '#lib/board/live/reader'
 import { identifySession } from '#lib/board/live/viewers'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry'
-import { apiKind } from '#lib/board/rules/policy'
+import { apiViewKindOf } from '#lib/board/rules/policy'
 import {
   hasJoined,
   readCarriedTopics,
@@ -28,7 +28,7 @@ export async function getEarlierTopics(claim: Claim, boardId: string): Promise<R
   const { board, status, over } = found
   const { kind } = accessOf(board, { sessionId: claim.sessionId, who, guest: claim.guest }, over)
   const seen = view(board, kind, status === 'cancelled')
-  return ok(await getEarlierTopicsFor(claim, boardId, { ...seen, kind: apiKind(kind) }))
+  return ok(await getEarlierTopicsFor(claim, boardId, { ...seen, kind: apiViewKindOf(kind) }))
 }
 
 /**

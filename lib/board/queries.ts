@@ -3,7 +3,7 @@ import { isOrganizer } from '#lib/auth/actor'
 import { accessOf } from '#lib/board/live/reader'
 import { identifySession } from '#lib/board/live/viewers'
 import { type Id, participantOf, type Stage } from '#lib/board/model/state'
-import { apiKind } from '#lib/board/rules/policy'
+import { apiViewKindOf } from '#lib/board/rules/policy'
 import { findByJoinCode, readBoard, readConnected, type StoredBoard } from '#lib/board/store/read'
 import { ensureBoard } from '#lib/board/store/write'
 import type { BoardPage } from '#lib/board/view/shape'
@@ -47,7 +47,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   return ok({
     ...view(board, kind, status === 'cancelled'),
     me,
-    kind: apiKind(kind),
+    kind: apiViewKindOf(kind),
     present: here.length,
     here: kind === 'public' ? [] : here,
     now: serverNow(),

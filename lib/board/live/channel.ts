@@ -1,5 +1,5 @@
 import type { Board, Id } from '#lib/board/model/state'
-import { apiKind, type ViewKind } from '#lib/board/rules/policy'
+import { apiViewKindOf, type ViewKind } from '#lib/board/rules/policy'
 import { diffViews, LISTS, type ViewPatch } from '#lib/board/view/patch'
 import { type BoardView, view } from '#lib/board/view/view'
 import { encodeResumableFrame } from './frames.ts'
@@ -67,7 +67,7 @@ export class Channel {
   snapshot(): Uint8Array {
     this.#snapshot ??= encodeResumableFrame(
       'snapshot',
-      { kind: apiKind(this.kind), view: this.#view },
+      { kind: apiViewKindOf(this.kind), view: this.#view },
       this.version,
       this.kind,
     )

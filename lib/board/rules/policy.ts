@@ -48,7 +48,7 @@ export function viewKind(
 export type ApiKind = Exclude<ViewKind, 'onlooker'>
 
 /** The kind of view that the API reports. An onlooker appears as a participant whose view has `notesWithheld`. */
-export function apiKind(kind: ViewKind): ApiKind {
+export function apiViewKindOf(kind: ViewKind): ApiKind {
   return kind === 'onlooker' ? 'participant' : kind
 }
 
