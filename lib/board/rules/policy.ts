@@ -45,10 +45,10 @@ export function viewKind(
 }
 
 /** The kinds of view in API responses, which report an onlooker as a participant. */
-export type ApiKind = Exclude<ViewKind, 'onlooker'>
+export type ApiViewKind = Exclude<ViewKind, 'onlooker'>
 
 /** The kind of view that the API reports. An onlooker appears as a participant whose view has `notesWithheld`. */
-export function apiViewKindOf(kind: ViewKind): ApiKind {
+export function apiViewKindOf(kind: ViewKind): ApiViewKind {
   return kind === 'onlooker' ? 'participant' : kind
 }
 
