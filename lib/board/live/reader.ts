@@ -1,7 +1,7 @@
 import { type Board, findClosingTakeaway, type Id, type Participant } from '#lib/board/model/state'
 import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { countRemovedTopics, linesLeft, topicsLeft } from '#lib/board/rules/limits'
-import { moderatesHere, type ViewKind, viewKind } from '#lib/board/rules/policy'
+import { moderatesThisBoard, type ViewKind, viewKind } from '#lib/board/rules/policy'
 import type { Identity } from '#lib/board/store/read'
 import { hiddenTextsKey } from '#lib/board/view/hidden'
 import { secretTopicsKey } from '#lib/board/view/secret'
@@ -41,7 +41,7 @@ export function accessOf(board: Board, viewer: Viewer, over: boolean): ViewerAcc
 
 /** Whether a viewer moderates: as a moderator of the event, of this board only, or as acting moderator. */
 function moderates(board: Board, { who }: Viewer, participant: Participant | undefined): boolean {
-  return who?.moderator === true || moderatesHere(board, participant)
+  return who?.moderator === true || moderatesThisBoard(board, participant)
 }
 
 /** Whether a connected client is a moderator of the event or of this board. Acting moderators don't count. */

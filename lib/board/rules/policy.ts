@@ -63,7 +63,7 @@ export function seesNames({ settings }: { settings: { chathamHouse: boolean } },
 }
 
 /** Whether a participant moderates this board only: they were made a moderator on it, or are its acting moderator. */
-export function moderatesHere(
+export function moderatesThisBoard(
   board: { deputy: { id: string } | null },
   participant: { id: string; moderates: boolean; removedAt: number | null } | undefined,
 ): boolean {

@@ -14,7 +14,7 @@ import {
   participantOf,
 } from '#lib/board/model/state'
 import type { Sources } from '#lib/board/rules/carry'
-import { isPrivate, moderatesHere, tookPart } from '#lib/board/rules/policy'
+import { isPrivate, moderatesThisBoard, tookPart } from '#lib/board/rules/policy'
 import { isAllowedAnytime } from '#lib/board/rules/rules'
 import type { AcceptedCommand, Answer, Identity, StoredBoard } from '#lib/board/store/read'
 import type { CommandLogEntry } from '#lib/board/store/write'
@@ -121,7 +121,7 @@ export class CommandBatch {
     const me = who ? this.#participant(who) : this.#guest(claim.guest)
     if (!who && !me) return notAdmitted(claim)
     const before = this.#board
-    const moderator = who?.moderator === true || moderatesHere(this.#board, me)
+    const moderator = who?.moderator === true || moderatesThisBoard(this.#board, me)
     const addsTopic = command.type === 'propose' || command.type === 'carry-in'
     if (addsTopic && who?.unapproved && !moderator) return refuse('not-approved')
     const attendee = { checkedIn: who?.checkedIn === true, participant: me ?? null }

@@ -2,7 +2,7 @@ import { applyEvents } from '#lib/board/decide/decide'
 import { type LoggedEvent, withEmptyTexts } from '#lib/board/model/events'
 import type { Board, Id, Instant } from '#lib/board/model/state'
 import { runningTopicsOf, tableNumberOf, tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
-import { moderatesHere } from '#lib/board/rules/policy'
+import { moderatesThisBoard } from '#lib/board/rules/policy'
 import { nextTimers } from '#lib/board/view/next-timer'
 import type { LogLine } from '#tests/faults/history'
 
@@ -54,7 +54,8 @@ function mayHappen(board: Board, event: LoggedEvent): string[] {
 function byOwnTable(board: Board, by: Id | null, event: LoggedEvent): string[] {
   const guest = board.participants.get(by ?? '')
   const table = 'table' in event && event.type !== 'sat' ? event.table : undefined
-  if (!table || guest?.personId !== null || moderatesHere(board, guest) || tableNumberOf(guest) === table) return []
+  if (!table || guest?.personId !== null || moderatesThisBoard(board, guest) || tableNumberOf(guest) === table)
+    return []
   return [`guest ${by} at table ${tableNumberOf(guest)} caused ${event.type} at table ${table}`]
 }
 

@@ -15,7 +15,7 @@ import type {
   Topic,
 } from '#lib/board/model/state'
 import { earlierTopicKey, type Sources } from '#lib/board/rules/carry'
-import { moderatesHere } from '#lib/board/rules/policy'
+import { moderatesThisBoard } from '#lib/board/rules/policy'
 import { aimsOf } from '#tests/unit/board/aims'
 import { type CommandDraft, noon } from '#tests/unit/board/boards'
 
@@ -27,7 +27,7 @@ export function actorOf(board: Board, who: number): BoardActor {
   const me = board.participants.get(`p${who}`)
   // Varies the time without a moderator, so that standing in is both accepted and refused.
   const standIn = { going: who < 3, awayMs: [90_000, 30_000, 90_000, null][board.version % 4] ?? null }
-  return { id: `p${who}`, moderator: who === 0 || moderatesHere(board, me), standIn, sources }
+  return { id: `p${who}`, moderator: who === 0 || moderatesThisBoard(board, me), standIn, sources }
 }
 
 /** Topics of an earlier board: one by a guest, one anonymous, one already carried over, and one that did not remain. */
