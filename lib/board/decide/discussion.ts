@@ -2,7 +2,7 @@ import type { BoardEvent } from '#lib/board/model/events'
 import { refuse } from '#lib/board/model/refusals'
 import { type Board, type Id, type Instant, type Round, type Timebox, timeboxSeconds } from '#lib/board/model/state'
 import { type RunningTopic, runningTopicsOf, tableFieldOf } from '#lib/board/model/tables'
-import { OVERRULE_MS, outcomeOf } from '#lib/board/rules/roman-vote'
+import { OVERRULE_MS, thumbVoteOutcomeOf } from '#lib/board/rules/roman-vote'
 import type { TimeboxCommand } from '#lib/board/rules/timebox'
 import { ok, type Result } from '#lib/result'
 import { withUndoableEntry } from './moderator-log.ts'
@@ -87,7 +87,7 @@ export function decideTimerCommand(board: Board, command: TimerCommand, at: Inst
 }
 
 function roundClosedEvent(board: Board, { timebox, table }: RunningTopic, round: Round, at: Instant): BoardEvent {
-  const outcome = outcomeOf(round, timebox.number >= board.settings.ladder.length)
+  const outcome = thumbVoteOutcomeOf(round, timebox.number >= board.settings.ladder.length)
   const actsAt = outcome === 'undecided' ? null : at + OVERRULE_MS
   return { type: 'round-closed', roundId: round.id, outcome, actsAt, ...tableFieldOf(board, table), at }
 }

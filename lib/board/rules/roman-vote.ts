@@ -25,7 +25,7 @@ export function tallyOf(round: Pick<Round, 'thumbs'>): Tally {
  * Sideways and missing thumbs are neutral, and a tie ends the topic. From the last configured timebox on, one thumb
  * down is enough to end the topic.
  */
-export function outcomeOf(round: Pick<Round, 'thumbs' | 'headCount'>, isLastTimebox: boolean): Outcome {
+export function thumbVoteOutcomeOf(round: Pick<Round, 'thumbs' | 'headCount'>, isLastTimebox: boolean): Outcome {
   const { up, down } = tallyOf(round)
   if (round.thumbs.size * 2 <= round.headCount) return 'undecided'
   if (isLastTimebox) return up > 0 && down === 0 ? 'continue' : 'move-on'

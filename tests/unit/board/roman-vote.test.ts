@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Board, ThumbValue } from '#lib/board/model/state'
-import { outcomeOf } from '#lib/board/rules/roman-vote'
+import { thumbVoteOutcomeOf } from '#lib/board/rules/roman-vote'
 import { view } from '#lib/board/view/view'
 import {
   aBoard,
@@ -36,12 +36,12 @@ describe('the outcome of a Roman vote', () => {
     ['half of those who are here, and no more', 5, 0, 0, 10, 'undecided'],
     ['silence', 0, 0, 0, 0, 'undecided'],
   ] as const)('%s', (_, up, sideways, down, headCount, outcome) => {
-    expect(outcomeOf({ thumbs: thumbs(up, sideways, down), headCount }, false)).toBe(outcome)
+    expect(thumbVoteOutcomeOf({ thumbs: thumbs(up, sideways, down), headCount }, false)).toBe(outcome)
   })
   it('needs thumbs up and none down after the last rung of the ladder', () => {
-    expect(outcomeOf({ thumbs: thumbs(5, 0, 1), headCount: 6 }, true)).toBe('move-on')
-    expect(outcomeOf({ thumbs: thumbs(5, 1, 0), headCount: 6 }, true)).toBe('continue')
-    expect(outcomeOf({ thumbs: thumbs(0, 6, 0), headCount: 6 }, true)).toBe('move-on')
+    expect(thumbVoteOutcomeOf({ thumbs: thumbs(5, 0, 1), headCount: 6 }, true)).toBe('move-on')
+    expect(thumbVoteOutcomeOf({ thumbs: thumbs(5, 1, 0), headCount: 6 }, true)).toBe('continue')
+    expect(thumbVoteOutcomeOf({ thumbs: thumbs(0, 6, 0), headCount: 6 }, true)).toBe('move-on')
   })
 })
 
