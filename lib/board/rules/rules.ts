@@ -12,7 +12,7 @@ import {
   checkRemoveParticipant,
 } from './people.ts'
 import type { Situation } from './situation.ts'
-import { checkControlsTable, checkSetTables, checkSit, tableDiscussing } from './tables.ts'
+import { checkChooseTable, checkControlsTable, checkSetTables, tableDiscussing } from './tables.ts'
 import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
 import { checkMerge, checkPark, checkTopicOpen, checkUnmerge, checkUnpark, checkUnvote, checkVote } from './votes.ts'
 
@@ -214,7 +214,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
     case 'set-tables':
       return checkSetTables(situation, command.count)
     case 'sit':
-      return checkSit(situation, command.table)
+      return checkChooseTable(situation, command.table)
     case 'start-topic':
       return checkStartTopic(situation, command.topicId, command.table ?? 1)
     case 'raise-hand':

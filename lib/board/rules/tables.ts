@@ -24,7 +24,7 @@ export function checkSetTables({ tables }: Situation, count: number): RefusalCod
 }
 
 /** Refuses choosing a table if the room is not split or has no table with this number. Null otherwise. */
-export function checkSit({ tables }: Situation, table: number): RefusalCode | null {
+export function checkChooseTable({ tables }: Situation, table: number): RefusalCode | null {
   return tables.length > 1 && table <= tables.length ? null : 'no-such-table'
 }
 
