@@ -14,7 +14,15 @@ import {
 import type { Situation } from './situation.ts'
 import { checkChooseTable, checkControlsTable, checkSetTables, tableDiscussing } from './tables.ts'
 import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
-import { checkMerge, checkPark, checkTopicOpen, checkUnmerge, checkUnpark, checkUnvote, checkVote } from './votes.ts'
+import {
+  checkMerge,
+  checkParkTopic,
+  checkTopicOpen,
+  checkUnmerge,
+  checkUnpark,
+  checkUnvote,
+  checkVote,
+} from './votes.ts'
 
 type CommandType = BoardCommand['type']
 
@@ -159,7 +167,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
     case 'withdraw-intro':
       return checkWithdrawIntro(situation, command.topicId)
     case 'park-topic':
-      return checkPark(situation, command.topicId)
+      return checkParkTopic(situation, command.topicId)
     case 'unpark-topic':
       return checkUnpark(situation, command.topicId)
     case 'move-topic':

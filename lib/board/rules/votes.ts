@@ -109,7 +109,7 @@ export function checkUnmerge({ topic }: Situation, topicId: Id): RefusalCode | n
 }
 
 /** Why a topic may not be parked, or null. */
-export function checkPark({ topic }: Situation, topicId: Id): RefusalCode | null {
+export function checkParkTopic({ topic }: Situation, topicId: Id): RefusalCode | null {
   const found = topic(topicId)
   if (!found) return 'no-such-topic'
   return found.status === 'open' || found.status === 'discussing' ? null : 'topic-not-open'
