@@ -19,7 +19,7 @@ import {
   checkParkTopic,
   checkTopicOpen,
   checkUnmerge,
-  checkUnpark,
+  checkUnparkTopic,
   checkUnvote,
   checkVote,
 } from './votes.ts'
@@ -169,7 +169,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
     case 'park-topic':
       return checkParkTopic(situation, command.topicId)
     case 'unpark-topic':
-      return checkUnpark(situation, command.topicId)
+      return checkUnparkTopic(situation, command.topicId)
     case 'move-topic':
       return (
         checkTopicOpen(situation, command.topicId) ??

@@ -116,7 +116,7 @@ export function checkParkTopic({ topic }: Situation, topicId: Id): RefusalCode |
 }
 
 /** Why a parked topic may not be brought back, or null. */
-export function checkUnpark({ topic }: Situation, topicId: Id): RefusalCode | null {
+export function checkUnparkTopic({ topic }: Situation, topicId: Id): RefusalCode | null {
   const found = topic(topicId)
   if (!found) return 'no-such-topic'
   return found.status === 'parked' ? null : 'not-parked'
