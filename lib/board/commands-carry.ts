@@ -2,7 +2,7 @@ import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry'
-import { lockSources, readWaitingTopics, type TopicRef } from '#lib/board/store/carry'
+import { lockEarlierTopics, readWaitingTopics, type TopicRef } from '#lib/board/store/carry'
 import type { Answer, Identity } from '#lib/board/store/read'
 import { noSuchBoard } from '#lib/board/write/access-refusals'
 import { commandHashOf } from '#lib/board/write/request'
@@ -30,7 +30,7 @@ export async function carryOverForMember(
   const { name, nameHidden } = person
   const who: Identity = { personId: person.id, name, nameHidden, organizer: false, moderator: false, going }
   const done = await runOnBoard(tx, eventId, [id], async (batch) => {
-    const sources = await lockSources(tx, eventId, [from])
+    const sources = await lockEarlierTopics(tx, eventId, [from])
     if (sources.get(earlierTopicKey(from))?.personId !== person.id) return refuse('not-yours')
     batch.setSources(sources)
     return batch.command(command, who, emptyClaim)
@@ -48,7 +48,7 @@ export async function dropTopicForMember(
     const author = batch.board.participants.get(topic?.authorId ?? '')
     if (!author || author.personId !== personId) return refuse('not-yours')
     if (topic?.dropped) return ok(null)
-    await lockSources(tx, eventId, [from])
+    await lockEarlierTopics(tx, eventId, [from])
     const waiting = await readWaitingTopics(tx, eventId, personId)
     if (!waiting.some(({ topicId }) => topicId === from.topicId)) return refuse('taken-already')
     const id = newId()

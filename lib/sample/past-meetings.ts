@@ -1,4 +1,4 @@
-import { lockSources, type TopicRef } from '#lib/board/store/carry'
+import { lockEarlierTopics, type TopicRef } from '#lib/board/store/carry'
 import { recurrenceDays } from '#lib/calendar/recurrence'
 import { dayOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
@@ -47,7 +47,7 @@ export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
     const { meeting, nth } = event
     const carried: TopicRef | null = events[at - 1]?.nth === nth - 1 ? left : null
     const board = await SimulatedBoard.open(tx, event.id, event.startsAt)
-    board.setCarrySources(await lockSources(tx, event.id, carried ? [carried] : []))
+    board.setCarrySources(await lockEarlierTopics(tx, event.id, carried ? [carried] : []))
     const notReached = (dated[(nth + 1) % dated.length] ?? meeting).topics[2]
     left = { boardId: event.id, topicId: simulateMeeting(board, members, meeting, carried, notReached) }
     await board.save(tx)

@@ -49,7 +49,7 @@ type SourceRow = TopicRef & {
  * Locks and reads the topics of earlier boards that are about to be carried over to this board. A concurrent request to
  * carry one of them to another board waits for the commit, and then finds it already carried over.
  */
-export async function lockSources(tx: Tx, boardId: Id, refs: readonly TopicRef[]): Promise<Sources> {
+export async function lockEarlierTopics(tx: Tx, boardId: Id, refs: readonly TopicRef[]): Promise<Sources> {
   if (refs.length === 0) return new Map()
   await tx.$queryRaw`
     SELECT 1 FROM "Topic" t JOIN ${unnestRefs(refs)} AS r(board, topic) ON t."boardId" = r.board AND t."id" = r.topic

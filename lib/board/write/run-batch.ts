@@ -1,7 +1,7 @@
 import { recordAuditEntry } from '#lib/auth/audit'
 import { diffMaps } from '#lib/board/model/entries'
 import type { Board, Id, Participant } from '#lib/board/model/state'
-import { lockSources } from '#lib/board/store/carry'
+import { lockEarlierTopics } from '#lib/board/store/carry'
 import {
   type AcceptedCommand,
   type Answer,
@@ -57,7 +57,7 @@ export async function runBatch(
     ...(hasCommand('remove-participant') && { office: await readAppointedModerators(tx, boardId) }),
   })
   const refs = sourcesOf(requests, found.board)
-  if (refs.length > 0) batch.setSources(await lockSources(tx, boardId, refs))
+  if (refs.length > 0) batch.setSources(await lockEarlierTopics(tx, boardId, refs))
   const answers = requests.map((request) => {
     const sessionId = request.type === 'due' ? null : request.claim.sessionId
     return batch.decideRequest(request, sessionId === null ? null : (people.get(sessionId) ?? null))
