@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { anonymizePersonOnBoard } from '#lib/board/commands-forget'
-import { copiesOf } from '#lib/board/store/carry'
+import { readTopicCopies } from '#lib/board/store/carry'
 import { boardsOfPerson } from '#lib/board/store/forget'
 import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
@@ -83,7 +83,7 @@ async function deletePerson(
   if (!allowed.ok) return allowed
   // First erase the copies of the person's topics that were carried over to later boards. Once the originals are
   // anonymized, nothing links the copies to the person.
-  const copies = Map.groupBy(words ? await copiesOf(db(), personId) : [], ({ boardId }) => boardId)
+  const copies = Map.groupBy(words ? await readTopicCopies(db(), personId) : [], ({ boardId }) => boardId)
   for (const [boardId, topics] of copies)
     await transaction(async (tx) => {
       await lockPerson(tx, personId)

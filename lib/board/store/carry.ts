@@ -159,7 +159,7 @@ export async function readTopicHistory(
 }
 
 /** The copies of this person's non-anonymous topics on other boards, if their title has not been edited. */
-export async function copiesOf(tx: Tx, personId: Id): Promise<TopicRef[]> {
+export async function readTopicCopies(tx: Tx, personId: Id): Promise<TopicRef[]> {
   return tx.$queryRaw<TopicRef[]>`
     WITH RECURSIVE copy AS (
       SELECT t."boardId", t."id", t."title" FROM "Topic" t
