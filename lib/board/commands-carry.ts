@@ -2,7 +2,7 @@ import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry'
-import { lockEarlierTopics, readWaitingTopics, type TopicRef } from '#lib/board/store/carry'
+import { lockEarlierTopics, readTopicsToCarryOver, type TopicRef } from '#lib/board/store/carry'
 import type { Answer, Identity } from '#lib/board/store/read'
 import { noSuchBoard } from '#lib/board/write/access-refusals'
 import { commandHashOf } from '#lib/board/write/request'
@@ -49,7 +49,7 @@ export async function dropTopicForMember(
     if (!author || author.personId !== personId) return refuse('not-yours')
     if (topic?.dropped) return ok(null)
     await lockEarlierTopics(tx, eventId, [from])
-    const waiting = await readWaitingTopics(tx, eventId, personId)
+    const waiting = await readTopicsToCarryOver(tx, eventId, personId)
     if (!waiting.some(({ topicId }) => topicId === from.topicId)) return refuse('taken-already')
     const id = newId()
     const command = { type: 'let-go' as const, id, topicId: from.topicId, participantId: author.id }

@@ -1,4 +1,4 @@
-import { readWaitingTopics } from '#lib/board/store/carry'
+import { readTopicsToCarryOver } from '#lib/board/store/carry'
 import { db } from '#lib/db/client'
 import { isolateBidi, type MailBlock } from '#lib/mail/layout'
 
@@ -13,7 +13,7 @@ export async function stillInterestedBlocks(
   { personId, eventId }: { personId: string; eventId: string },
   link: string,
 ): Promise<MailBlock[]> {
-  const waiting = await readWaitingTopics(db(), eventId, personId)
+  const waiting = await readTopicsToCarryOver(db(), eventId, personId)
   if (waiting.length === 0) return []
   const open = waiting.filter(({ anonymous }) => !anonymous)
   const lines = open.slice(0, maxNamedTopics).map(({ title }) => `“${isolateBidi(title)}”`)

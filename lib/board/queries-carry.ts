@@ -8,7 +8,7 @@ import {
   hasJoined,
   readCarriedTopics,
   readTopicHistory,
-  readWaitingTopics,
+  readTopicsToCarryOver,
   type TopicHistoryRow,
 } from '#lib/board/store/carry'
 import { readBoard } from '#lib/board/store/read'
@@ -41,7 +41,7 @@ export async function getEarlierTopicsFor(
   { kind, phase, settings, proposing, topics }: Pick<BoardPage, 'kind' | 'phase' | 'settings' | 'proposing' | 'topics'>,
 ): Promise<Earlier> {
   const [waiting, who] = await Promise.all([
-    proposing ? readWaitingTopics(db(), boardId) : [],
+    proposing ? readTopicsToCarryOver(db(), boardId) : [],
     identifySession(boardId, claim.sessionId),
   ])
   const here = topics.flatMap(({ carried, hidden }) => (carried ? { ...carried, hidden } : []))
@@ -91,7 +91,7 @@ export async function getCarryQuestions(
   _actor: Actor,
   { eventId, personId, mayActForGuest }: { eventId: string; personId: string; mayActForGuest: boolean },
 ): Promise<CarryQuestions> {
-  const waiting = await readWaitingTopics(db(), eventId, personId)
+  const waiting = await readTopicsToCarryOver(db(), eventId, personId)
   if (!mayActForGuest) return { count: waiting.length, waiting: [], brought: [] }
   const [brought, joined] = await Promise.all([
     readCarriedTopics(db(), eventId, personId),
@@ -116,5 +116,5 @@ export async function getCarryQuestions(
  * checked that the actor may see the event.
  */
 export async function getWaitingTopics(_actor: Actor, eventId: string): Promise<{ id: string; title: string }[]> {
-  return (await readWaitingTopics(db(), eventId)).map(({ topicId, title }) => ({ id: topicId, title }))
+  return (await readTopicsToCarryOver(db(), eventId)).map(({ topicId, title }) => ({ id: topicId, title }))
 }

@@ -75,7 +75,7 @@ export type WaitingRow = TopicRef & { title: string; details: string; personId: 
  * The topics of earlier boards that can be carried over to this one, most votes first. If there are too many, those of
  * the latest meetings are returned. `authorId` limits them to one person's topics.
  */
-export async function readWaitingTopics(tx: Tx, boardId: Id, authorId?: Id): Promise<WaitingRow[]> {
+export async function readTopicsToCarryOver(tx: Tx, boardId: Id, authorId?: Id): Promise<WaitingRow[]> {
   const whose = authorId === undefined ? Prisma.empty : Prisma.sql`AND p."personId" = ${authorId}::uuid`
   const latest = await tx.$queryRaw<(WaitingRow & { votes: number })[]>`
     ${prepared} SELECT t."boardId", t."id" AS "topicId", t."title", t."details", ${anonymous}, p."personId", ${votes} AS "votes"

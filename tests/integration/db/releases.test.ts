@@ -4,7 +4,7 @@ import { unzipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { getBoard } from '#lib/board/queries'
-import { readWaitingTopics } from '#lib/board/store/carry'
+import { readTopicsToCarryOver } from '#lib/board/store/carry'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
 import { countRecipients } from '#lib/events/announcements/store'
@@ -214,7 +214,7 @@ it.each([
   // The topic that was taken back is not carried over.
   const next = await anEvent({ startsAt: new Date('2027-01-02T18:00Z'), endsAt: new Date('2027-01-02T19:00Z') })
   const { id: boardId } = await eventCalled('Node.js vs. Deno 2.0…')
-  expect((await readWaitingTopics(db(), next.id)).filter((topic) => topic.boardId === boardId)).toMatchObject([
+  expect((await readTopicsToCarryOver(db(), next.id)).filter((topic) => topic.boardId === boardId)).toMatchObject([
     { title: 'Lockfile formats' },
   ])
 
