@@ -246,7 +246,7 @@ const recordOf = (columns: SqlTypes) =>
  * @param others - SQL expressions for the fields that are not plain columns
  * @param from - the alias of the SQL table, if the statement has several
  */
-export function jsonOf(columns: SqlTypes, others: Record<string, string> = {}, from?: string): Prisma.Sql {
+export function jsonObjectSql(columns: SqlTypes, others: Record<string, string> = {}, from?: string): Prisma.Sql {
   const own = Object.entries(columns).map(([name, type]) => {
     const column = from ? `${from}.${quoted(name)}` : quoted(name)
     return [name, type === 'timestamptz' ? epochMsSql(column) : column]

@@ -13,7 +13,7 @@ import {
   actTable,
   boardColumns,
   epochMsSql,
-  jsonOf,
+  jsonObjectSql,
   lineTable,
   participantTable,
   roundTable,
@@ -131,24 +131,24 @@ export async function readBoard(tx: Tx, boardId: Id): Promise<StoredBoard | null
       'revision', e."revision",
       'meeting', json_build_object('title', e."title", 'startsAt', e."startsAt", 'endsAt', e."endsAt",
         'hasTime', e."startTime" IS NOT NULL, 'timeZone', e."timeZone", 'hasNotes', ${hasNotes}),
-      'own', ${jsonOf(boardColumns.own, {}, 'b')},
-      'settings', ${jsonOf(boardColumns.settings, PRIVACY, 'b')},
-      'parts', ${jsonOf(boardColumns.parts, {}, 'b')},
-      'topics', (SELECT json_agg(${jsonOf(topicColumns, CARRIED)} ORDER BY "position")
+      'own', ${jsonObjectSql(boardColumns.own, {}, 'b')},
+      'settings', ${jsonObjectSql(boardColumns.settings, PRIVACY, 'b')},
+      'parts', ${jsonObjectSql(boardColumns.parts, {}, 'b')},
+      'topics', (SELECT json_agg(${jsonObjectSql(topicColumns, CARRIED)} ORDER BY "position")
         FROM "Topic" WHERE "boardId" = b."id"),
       'votes', (SELECT json_agg(json_build_array("participantId", "topicId", "votes"))
         FROM "Vote" WHERE "boardId" = b."id"),
       'merged', (SELECT json_agg(json_build_array("topicId", "participantId", "moved", "released"))
         FROM "MergedVote" WHERE "boardId" = b."id"),
-      'rounds', (SELECT json_agg(${jsonOf(roundTable.columns)} ORDER BY "openedAt", "id")
+      'rounds', (SELECT json_agg(${jsonObjectSql(roundTable.columns)} ORDER BY "openedAt", "id")
         FROM "Round" WHERE "boardId" = b."id"),
       'thumbs', (SELECT json_agg(json_build_array("roundId", "participantId", "value"))
         FROM "Thumb" WHERE "boardId" = b."id"),
-      'lines', (SELECT json_agg(${jsonOf(lineTable.columns)} ORDER BY "position")
+      'lines', (SELECT json_agg(${jsonObjectSql(lineTable.columns)} ORDER BY "position")
         FROM "Line" WHERE "boardId" = b."id"),
-      'participants', (SELECT json_agg(${jsonOf(participantTable.columns, NAME)} ORDER BY "joinedAt", "id")
+      'participants', (SELECT json_agg(${jsonObjectSql(participantTable.columns, NAME)} ORDER BY "joinedAt", "id")
         FROM "Participant" WHERE "boardId" = b."id"),
-      'acts', (SELECT json_agg(${jsonOf(actTable.columns)} ORDER BY "position")
+      'acts', (SELECT json_agg(${jsonObjectSql(actTable.columns)} ORDER BY "position")
         FROM "BoardAct" WHERE "boardId" = b."id")
     ) AS found
     FROM "Board" b JOIN "Event" e ON e."id" = b."id" WHERE b."id" = ${boardId}::uuid`
