@@ -284,7 +284,7 @@ export function upsertSql<V extends object>(table: SqlTable<V>, boardId: Id, put
 }
 
 /** Builds the UPDATE statement for the board's row in the Board table. */
-export function boardUpdate(boardId: Id, board: Board): Prisma.Sql {
+export function boardUpdateSql(boardId: Id, board: Board): Prisma.Sql {
   const columns = { ...boardColumns.own, ...boardColumns.settings, ...boardColumns.parts }
   const row = jsonRow(columns, { ...board, ...board.settings, ...flattenedColumnsOf(board) })
   const updates = Object.keys(columns).map((name) => `"${name}" = r."${name}"`)

@@ -9,7 +9,7 @@ import { notifySql } from '#lib/realtime/port'
 import { defaultBoard as unset } from '#lib/site/view'
 import {
   actTable,
-  boardUpdate,
+  boardUpdateSql,
   deleteBoardRows,
   lineTable,
   participantTable,
@@ -150,6 +150,6 @@ async function saveRow(
         r."events", r."at"
       FROM jsonb_to_recordset(${log}::jsonb) AS r("version" int, "commandId" uuid, "participantId" uuid, "type" text,
         "bodyHash" text, "answer" jsonb, "events" jsonb, "at" timestamptz)
-    ), saved AS (${boardUpdate(boardId, board)})
+    ), saved AS (${boardUpdateSql(boardId, board)})
     ${notifySql('quorum_board', `${boardId}:${board.version}`)}`
 }
