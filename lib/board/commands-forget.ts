@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { forgetInLog, mergedGuests, unlinkAnonymous } from '#lib/board/store/forget'
+import { anonymizeCommandLog, mergedGuests, unlinkAnonymous } from '#lib/board/store/forget'
 import { commandHashOf } from '#lib/board/write/request'
 import { runOnBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
@@ -31,6 +31,6 @@ export async function anonymizePersonOnBoard(
       commandHashOf({ type: 'forget', id }),
       null,
     )
-    await forgetInLog(tx, boardId, personId, deleteTexts ? participantIds : [])
+    await anonymizeCommandLog(tx, boardId, personId, deleteTexts ? participantIds : [])
   })
 }

@@ -40,7 +40,12 @@ export async function unlinkAnonymous(tx: Tx, boardId: Id, participantIds: reado
  * Removes a person's id from the command log, since it links what they did on several boards. Also randomizes the
  * command hashes of the participants in `textsDeletedFor`, since their deleted texts could be guessed from the hashes.
  */
-export async function forgetInLog(tx: Tx, boardId: Id, personId: Id, textsDeletedFor: readonly Id[]): Promise<void> {
+export async function anonymizeCommandLog(
+  tx: Tx,
+  boardId: Id,
+  personId: Id,
+  textsDeletedFor: readonly Id[],
+): Promise<void> {
   await tx.$executeRaw`
     UPDATE "BoardCommand" SET "events" = replace("events"::text, ${`"${personId}"`}, 'null')::jsonb
      WHERE "boardId" = ${boardId}::uuid AND position(${personId} IN "events"::text) > 0`
