@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { anonymizeCommandLog, mergedGuests, unlinkAnonymous } from '#lib/board/store/forget'
+import { anonymizeCommandLog, mergedGuests, unlinkAnonymousTopics } from '#lib/board/store/forget'
 import { commandHashOf } from '#lib/board/write/request'
 import { runOnBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
@@ -24,7 +24,7 @@ export async function anonymizePersonOnBoard(
     const mine = members.map(({ id }) => id)
     // Includes the guest participants that the person used before signing in.
     const participantIds = [...mine, ...(await mergedGuests(tx, boardId, mine))]
-    await unlinkAnonymous(tx, boardId, participantIds)
+    await unlinkAnonymousTopics(tx, boardId, participantIds)
     const id = newId()
     batch.system(
       { type: 'forget', id, participantIds, words: deleteTexts, copies },

@@ -23,7 +23,7 @@ export async function mergedGuests(tx: Tx, boardId: Id, participantIds: readonly
  * In the logged commands about these participants' anonymous topics, replaces the sender's id with the topic's id, as
  * evolve.ts does for the author. Otherwise that id would link the topic to their other commands and reveal the author.
  */
-export async function unlinkAnonymous(tx: Tx, boardId: Id, participantIds: readonly Id[]): Promise<void> {
+export async function unlinkAnonymousTopics(tx: Tx, boardId: Id, participantIds: readonly Id[]): Promise<void> {
   const ids = [...participantIds]
   await tx.$executeRaw`
     UPDATE "BoardCommand" c SET "participantId" = t."id",
