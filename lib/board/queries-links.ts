@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { readLinesWithAddresses } from '#lib/board/store/links'
+import { readLinesWithUrls } from '#lib/board/store/links'
 import { addressesOf } from '#lib/board/view/links'
 import { db } from '#lib/db/client'
 import { getNewUrls } from '#lib/resources/queries-library'
@@ -13,7 +13,7 @@ const maxShown = 30
 
 /** The latest URLs in boards' notes that are not in the library yet. For organizers. */
 export async function getNewUrlsFromNotes(actor: Actor): Promise<Result<UrlFromNote[]>> {
-  const lines = await readLinesWithAddresses(db(), maxLinesRead)
+  const lines = await readLinesWithUrls(db(), maxLinesRead)
   const pasted = lines.flatMap(({ kind, ...line }) => addressesOf({ kind, ...line }).map((url) => ({ url, ...line })))
   const urls = pasted.map(({ url }) => url)
   const fresh = await getNewUrls(actor, urls)

@@ -9,7 +9,7 @@ export type LineWithAddress = { kind: string; text: string; topic: string; event
  * The latest lines that may contain a web address, latest meetings first. Leaves out hidden and removed lines, and boards
  * of drafts.
  */
-export async function readLinesWithAddresses(tx: Tx, limit: number): Promise<LineWithAddress[]> {
+export async function readLinesWithUrls(tx: Tx, limit: number): Promise<LineWithAddress[]> {
   const lines = await tx.line.findMany({
     where: {
       ...{ hidden: false, removed: false },

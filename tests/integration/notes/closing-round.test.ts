@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { getBoard } from '#lib/board/queries'
-import { readLinesWithAddresses } from '#lib/board/store/links'
+import { readLinesWithUrls } from '#lib/board/store/links'
 import { db } from '#lib/db/client'
 import { draftFromBoard, publishNotes, saveDraft } from '#lib/notes/commands'
 import { mergeWithSaved } from '#lib/notes/editor'
@@ -98,7 +98,7 @@ it('streams a takeaway to readers and to its author, and offers its links to the
   await wall.until(({ event, data }) => event === 'patch' && JSON.stringify(data.closing ?? '').includes(text))
   for (const stream of [own, wall]) stream.close()
   expect(accepted(await getBoard(stranger, eventId)).closing).toMatchObject([{ text }])
-  expect(await readLinesWithAddresses(db(), 5)).toMatchObject([{ text, topic: 'Closing round' }])
+  expect(await readLinesWithUrls(db(), 5)).toMatchObject([{ text, topic: 'Closing round' }])
 })
 
 it('has a takeaway in its author’s data, and deletes it with them from board, draft and versions', async () => {
