@@ -95,7 +95,7 @@ type LockedVersion = Pick<StoredBoard, 'status' | 'now' | 'started' | 'over'> & 
  * these commands was accepted before. Null if the board is locked or missing. Trust the other fields only if the
  * version is the expected one: they may miss a commit that happened during this statement.
  */
-export async function lockIfFree(tx: Tx, boardId: Id, commandIds: readonly Id[]): Promise<LockedVersion | null> {
+export async function tryLockBoard(tx: Tx, boardId: Id, commandIds: readonly Id[]): Promise<LockedVersion | null> {
   const rows = await tx.$queryRaw<LockedVersion[]>`
     ${prepared} SELECT b."version", e."status"::text AS "status", e."startsAt" <= clock_timestamp() AS "started",
       e."endsAt" <= clock_timestamp() OR ${hasNotes} AS "over",

@@ -7,13 +7,13 @@ import {
   type Answer,
   lockBoard,
   lockEvent,
-  lockIfFree,
   readAppointedModerators,
   readBoard,
   readCommands,
   readIdentities,
   readModeratorAwayMs,
   readQuorumParticipants,
+  tryLockBoard,
 } from '#lib/board/store/read'
 import { ensureBoard, saveBoard } from '#lib/board/store/write'
 import type { Tx } from '#lib/db/client'
@@ -93,7 +93,7 @@ async function lockAndRead(
   ids: readonly Id[],
   isSentByOrganizer: () => Promise<boolean>,
 ): Promise<(LockedBoard & { known: ReadonlyMap<Id, AcceptedCommand> }) | null> {
-  const free = cached && (await lockIfFree(tx, boardId, ids))
+  const free = cached && (await tryLockBoard(tx, boardId, ids))
   if (free && free.version === cached.version)
     return { ...free, board: cached, known: await readCommands(tx, boardId, free.repeats ? ids : []) }
   if (!free && !(await lockBoard(tx, boardId))) {
