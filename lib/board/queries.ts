@@ -4,7 +4,7 @@ import { accessOf } from '#lib/board/live/reader'
 import { identifySession } from '#lib/board/live/viewers'
 import { type Id, participantOf, type Stage } from '#lib/board/model/state'
 import { apiViewKindOf } from '#lib/board/rules/policy'
-import { findByJoinCode, readBoard, readConnected, type StoredBoard } from '#lib/board/store/read'
+import { findByJoinCode, readBoard, readConnectedParticipants, type StoredBoard } from '#lib/board/store/read'
 import { ensureBoard } from '#lib/board/store/write'
 import type { BoardPage } from '#lib/board/view/shape'
 import { view } from '#lib/board/view/view'
@@ -28,7 +28,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   const [existing, who, here] = await Promise.all([
     readBoard(db(), boardId),
     identifySession(boardId, claim.sessionId),
-    readConnected(db(), boardId, locallyConnected(boardId)),
+    readConnectedParticipants(db(), boardId, locallyConnected(boardId)),
     syncServerClock(),
   ])
   const first = existing ?? (await makeBoard(boardId, who?.organizer ?? false))
