@@ -272,7 +272,7 @@ export async function readModeratorAwayMs(tx: Tx, boardId: Id): Promise<number |
 }
 
 /** The participants who are organizers or moderators of the event, as opposed to those made moderators on the board. */
-export async function readAppointedModerators(tx: Tx, boardId: Id): Promise<ReadonlySet<Id>> {
+export async function readEventModerators(tx: Tx, boardId: Id): Promise<ReadonlySet<Id>> {
   const rows = await tx.$queryRaw<{ id: Id }[]>`
     SELECT p."id" FROM "Participant" p JOIN "Person" q ON q."id" = p."personId"
       LEFT JOIN "EventModerator" m ON m."personId" = p."personId" AND m."eventId" = p."boardId"

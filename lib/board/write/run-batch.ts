@@ -7,9 +7,9 @@ import {
   type Answer,
   lockBoard,
   lockEvent,
-  readAppointedModerators,
   readBoard,
   readCommands,
+  readEventModerators,
   readIdentities,
   readModeratorAwayMs,
   readQuorumParticipants,
@@ -54,7 +54,7 @@ export async function runBatch(
   const batch = new CommandBatch(boardId, found, found.known, {
     ...(timeUp && { room: await readQuorumParticipants(tx, boardId, locallyConnected(boardId)) }),
     ...(hasCommand('take-over') && { awayMs: await readModeratorAwayMs(tx, boardId) }),
-    ...(hasCommand('remove-participant') && { office: await readAppointedModerators(tx, boardId) }),
+    ...(hasCommand('remove-participant') && { office: await readEventModerators(tx, boardId) }),
   })
   const refs = sourcesOf(requests, found.board)
   if (refs.length > 0) batch.setSources(await lockEarlierTopics(tx, boardId, refs))
