@@ -32,7 +32,7 @@ export async function saveVotes(tx: Tx, boardId: Id, before: Board, after: Board
 }
 
 /** Saves the changes to the votes of merged topics (`board.merged`) between two states of a board. */
-export async function saveMerged(tx: Tx, boardId: Id, before: Board, after: Board): Promise<void> {
+export async function saveMergedVotes(tx: Tx, boardId: Id, before: Board, after: Board): Promise<void> {
   const { put, gone } = changedCells(before.merged, after.merged)
   const back = gone.map(([topicId, participantId]) => ({ participantId, topicId }))
   await deleteVoteRows(tx, 'MergedVote', boardId, back)

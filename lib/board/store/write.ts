@@ -20,7 +20,7 @@ import {
   upsertRows,
 } from './columns.ts'
 import type { Answer } from './read.ts'
-import { saveMerged, saveVotes } from './votes.ts'
+import { saveMergedVotes, saveVotes } from './votes.ts'
 
 /** An accepted command, as it is logged. */
 export type CommandLogEntry = {
@@ -82,7 +82,7 @@ export async function saveBoard(
   const rounds = diffMaps(before.rounds, after.rounds)
   await upsertRows(tx, roundTable, boardId, rounds.put)
   const votes = await saveVotes(tx, boardId, before, after)
-  await saveMerged(tx, boardId, before, after)
+  await saveMergedVotes(tx, boardId, before, after)
   await saveThumbs(tx, boardId, before, rounds.put)
   const lines = diffMaps(before.lines, after.lines)
   await upsertRows(tx, lineTable, boardId, lines.put)
