@@ -12,7 +12,7 @@ const aboutPeople = (kind: string) =>
  * hidden, the topics that got paper votes are hidden too. After the meeting, no one sees who controlled a table, since
  * that would reveal where they sat.
  */
-export function viewActs(board: Board, kind: ViewKind, over: boolean): ActView[] {
+export function viewModeratorLog(board: Board, kind: ViewKind, over: boolean): ActView[] {
   const showsName = ({ table }: Act) => kind !== 'public' && !(over && table !== null)
   const hidesTarget = (act: string) =>
     (kind === 'public' && aboutPeople(act)) ||

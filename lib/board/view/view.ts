@@ -3,7 +3,7 @@ import { type Board, findClosingTakeaway, type Id, votesAreHidden, votesSpent } 
 import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/limits'
 import { seesNotes, type ViewKind } from '#lib/board/rules/policy'
-import { viewActs } from './acts.ts'
+import { viewModeratorLog } from './acts.ts'
 import { ownHidden } from './hidden.ts'
 import { viewClosingRound, viewLines } from './lines.ts'
 import { viewPeople } from './people.ts'
@@ -52,7 +52,7 @@ export function view(board: Board, kind: ViewKind, cancelled = false): BoardView
     ...(closing.length > 0 && { closing }),
     notesWithheld: !seesNotes(board, kind),
     people,
-    acts: viewActs(board, kind, over),
+    acts: viewModeratorLog(board, kind, over),
     undoable: undoableActionId(board),
     ratings: viewRatings(board),
     removed,
