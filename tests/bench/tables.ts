@@ -1,7 +1,7 @@
 import { request } from 'node:http'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Frames } from '#lib/board/live/frames'
-import { atTable } from '#lib/board/view/at-table'
+import { viewForTable } from '#lib/board/view/at-table'
 import { applyPatch } from '#lib/board/view/patch'
 import type { BoardView } from '#lib/board/view/view'
 import { paths } from '#lib/paths'
@@ -96,7 +96,7 @@ function delaysOf({ table, frames }: Phone, timeboxIds: readonly string[], headC
     const next = view ? applyPatch(view, JSON.parse(data)) : (JSON.parse(data) as Frames['snapshot']).view
     if (next === 'gap') throw new Error(`A phone at table ${table} missed a patch.`)
     view = next
-    const { current, round } = atTable(view, table)
+    const { current, round } = viewForTable(view, table)
     if (!current?.roundId || delays.has(current.roundId)) continue
     if (round?.id !== current.roundId || round.headCount !== headCount)
       throw new Error(`Table ${table} has ${headCount} people, but this thumb vote: ${JSON.stringify(round)}`)

@@ -4,7 +4,7 @@ import type { Frames } from '#lib/board/live/frames'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Meeting } from '#lib/board/model/state'
 import { participantLimitsOf } from '#lib/board/rules/limits'
-import { atTable, withTableQueue } from '#lib/board/view/at-table'
+import { viewForTable, withTableQueue } from '#lib/board/view/at-table'
 import { applyPending, type ClientState, check, tableChosen } from '#lib/board/view/optimistic'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
@@ -96,11 +96,11 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
   let server: ClientState = { view: first.view, me: first.me }
 
   const tableOf = (seen: ClientState) => (seen.view.tables && fixedTable) ?? tableChosen(seen)
-  const atOwnTable = (view: BoardView) => atTable(view, tableOf({ view, me: server.me }) ?? 1)
+  const atOwnTable = (view: BoardView) => viewForTable(view, tableOf({ view, me: server.me }) ?? 1)
 
   function forPage(seen: ClientState): Pick<BoardState, 'view' | 'table'> {
     const table = tableOf(seen)
-    const view = atTable(withOwnTopics(seen.view, seen.me), table ?? 1)
+    const view = viewForTable(withOwnTopics(seen.view, seen.me), table ?? 1)
     // Before the discussion, a viewer without a table sees all topics, not one table's queue.
     const queue = table ?? (view.phase === 'discussing' ? 1 : null)
     return { table, view: queue && !fixedTable ? withTableQueue(view, queue) : view }

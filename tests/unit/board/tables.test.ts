@@ -3,7 +3,7 @@ import { decide } from '#lib/board/decide/decide'
 import type { Board, Settings } from '#lib/board/model/state'
 import { runningTopicsOf, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { headCountAt } from '#lib/board/rules/roman-vote'
-import { atTable, withTableQueue } from '#lib/board/view/at-table'
+import { viewForTable, withTableQueue } from '#lib/board/view/at-table'
 import { nextTimers } from '#lib/board/view/next-timer'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
 import { privateView, view } from '#lib/board/view/view'
@@ -292,7 +292,7 @@ describe('a table’s queue', () => {
 describe('views', () => {
   it('show one table in the shape of a whole board', () => {
     const board = all(thumbing(), [ana, hand('tea', 'ana')], [di, hand('naps', 'di')])
-    const shown = atTable(view(board, 'participant'), 2)
+    const shown = viewForTable(view(board, 'participant'), 2)
     expect(shown).toMatchObject({ current: { topicId: 'naps' }, round: { topicId: 'naps' }, counts: { hands: 1 } })
     expect(shown.people.filter((one) => one.hand)).toMatchObject([{ id: 'di', hand: 1 }])
   })
