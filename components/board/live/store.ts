@@ -4,7 +4,7 @@ import type { Frames } from '#lib/board/live/frames'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Meeting } from '#lib/board/model/state'
 import { participantLimitsOf } from '#lib/board/rules/limits'
-import { viewForTable, withTableQueue } from '#lib/board/view/at-table'
+import { sortTopicsForTable, viewForTable } from '#lib/board/view/at-table'
 import { applyPending, type ClientState, check, tableChosen } from '#lib/board/view/optimistic'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
@@ -103,7 +103,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     const view = viewForTable(withOwnTopics(seen.view, seen.me), table ?? 1)
     // Before the discussion, a viewer without a table sees all topics, not one table's queue.
     const queue = table ?? (view.phase === 'discussing' ? 1 : null)
-    return { table, view: queue && !fixedTable ? withTableQueue(view, queue) : view }
+    return { table, view: queue && !fixedTable ? sortTopicsForTable(view, queue) : view }
   }
 
   const initialPage = forPage({ view: withOwnNames(first.view, first.me), me: first.me })

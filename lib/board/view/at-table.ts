@@ -21,7 +21,7 @@ export function viewForTable(view: BoardView, number: number): BoardView {
  * table of its introducer, or else of its author. Only names that the view shows are used, so this reveals no one;
  * topics without a name belong to every table.
  */
-export function withTableQueue(view: BoardView, number: number): BoardView {
+export function sortTopicsForTable(view: BoardView, number: number): BoardView {
   if (!view.tables) return view
   const seats = new Map(view.people.map(({ id, table }) => [id, table]))
   const marked = view.topics.map((topic): TopicView => {

@@ -3,7 +3,7 @@ import { decide } from '#lib/board/decide/decide'
 import type { Board, Settings } from '#lib/board/model/state'
 import { runningTopicsOf, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { headCountAt } from '#lib/board/rules/roman-vote'
-import { viewForTable, withTableQueue } from '#lib/board/view/at-table'
+import { sortTopicsForTable, viewForTable } from '#lib/board/view/at-table'
 import { nextTimers } from '#lib/board/view/next-timer'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
 import { privateView, view } from '#lib/board/view/view'
@@ -263,7 +263,7 @@ describe('a guest', () => {
 
 describe('a table’s queue', () => {
   const queueAt = (board: Board, table: number) =>
-    withTableQueue(view(board, 'participant'), table).topics.map(({ id, elsewhere }) => [id, elsewhere])
+    sortTopicsForTable(view(board, 'participant'), table).topics.map(({ id, elsewhere }) => [id, elsewhere])
 
   it('starts with the topics of its people, and follows whoever introduces one', () => {
     expect(queueAt(seated(), 3)).toEqual([
