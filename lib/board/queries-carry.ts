@@ -12,7 +12,7 @@ import {
   type TopicHistoryRow,
 } from '#lib/board/store/carry'
 import { readBoard } from '#lib/board/store/read'
-import { type Earlier, type Origin, originOf } from '#lib/board/view/carry'
+import { type Earlier, type Origin, topicOriginOf } from '#lib/board/view/carry'
 import { HIDDEN_NAME } from '#lib/board/view/hidden'
 import { view } from '#lib/board/view/view'
 import { noSuchBoard } from '#lib/board/write/access-refusals'
@@ -47,7 +47,7 @@ export async function getEarlierTopicsFor(
   const here = topics.flatMap(({ carried, hidden }) => (carried ? { ...carried, hidden } : []))
   const steps = Map.groupBy(await readTopicHistory(db(), [...waiting, ...here], who), stepKey)
   const origin = (ref: { boardId: string; topicId: string }): Origin | null =>
-    originOf(
+    topicOriginOf(
       steps.get(earlierTopicKey(ref)) ?? [],
       settings.chathamHouse || (kind !== 'moderator' && authorsAreHidden({ phase, settings })) ? 'public' : kind,
     )

@@ -29,7 +29,7 @@ export type TopicHistoryStep = {
  * author has left. Anything hidden on the original board stays hidden, since this board's moderators may not moderate
  * that one.
  */
-export function originOf(steps: readonly TopicHistoryStep[], kind: ViewKind): Origin | null {
+export function topicOriginOf(steps: readonly TopicHistoryStep[], kind: ViewKind): Origin | null {
   const [first] = steps
   if (!first) return null
   const { title, anonymous, gone, name, guest, nameHidden } = first

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
 import { earlierTopicKey, type Source } from '#lib/board/rules/carry'
-import { originOf } from '#lib/board/view/carry'
+import { topicOriginOf } from '#lib/board/view/carry'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, act, answer, by, site } from './boards.ts'
 
@@ -113,14 +113,17 @@ describe('the origin of a topic', () => {
   })
 
   it('lists its meetings, and who first proposed it', () => {
-    const origin = originOf([step({ event: 'April', slug: 'april', guest: true }), step({ name: 'Bo' })], 'participant')
+    const origin = topicOriginOf(
+      [step({ event: 'April', slug: 'april', guest: true }), step({ name: 'Bo' })],
+      'participant',
+    )
     expect(origin).toMatchObject({ by: 'Ana', guest: true, meetings: [{ title: 'April', votes: 3 }, { title: 'May' }] })
   })
 
   it('names its author only to people who saw names on that board', () => {
     const nameFor = (participant: object | null, notesHidden = false, moderator = false) => {
       const viewer = { moderator, checkedIn: false, participant }
-      return originOf([step({ viewer, settings: { notesHidden, chathamHouse: false } })], 'moderator')?.by
+      return topicOriginOf([step({ viewer, settings: { notesHidden, chathamHouse: false } })], 'moderator')?.by
     }
     const onlooker = { attended: false, removedAt: null }
     expect([nameFor(null), nameFor(onlooker, true), nameFor({ attended: true, removedAt: 1 })]).toEqual([
@@ -132,15 +135,15 @@ describe('the origin of a topic', () => {
   })
 
   it('shows names by the rules of the board where it was proposed', () => {
-    expect(originOf([step()], 'public')).not.toHaveProperty('by')
-    expect(originOf([step({ nameHidden: true })], 'participant')).toMatchObject({ by: 'Someone' })
+    expect(topicOriginOf([step()], 'public')).not.toHaveProperty('by')
+    expect(topicOriginOf([step({ nameHidden: true })], 'participant')).toMatchObject({ by: 'Someone' })
     // A moderator of this board may not moderate that one.
-    expect(originOf([step({ nameHidden: true })], 'moderator')).toMatchObject({ by: 'Someone' })
+    expect(topicOriginOf([step({ nameHidden: true })], 'moderator')).toMatchObject({ by: 'Someone' })
     for (const left of [{ gone: true }, { name: '' }])
-      expect(originOf([step(left)], 'moderator')).not.toHaveProperty('by')
-    const anonymous = originOf([step({ anonymous: true })], 'moderator')
+      expect(topicOriginOf([step(left)], 'moderator')).not.toHaveProperty('by')
+    const anonymous = topicOriginOf([step({ anonymous: true })], 'moderator')
     expect(anonymous).toMatchObject({ anonymous: true })
     expect(JSON.stringify(anonymous)).not.toContain('Ana')
-    expect(originOf([], 'moderator')).toBeNull()
+    expect(topicOriginOf([], 'moderator')).toBeNull()
   })
 })
