@@ -3,7 +3,7 @@
 import { useCallback, useRef, useSyncExternalStore } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { Instant, Meeting } from '#lib/board/model/state'
-import { estimateFinishLine, type FinishLine } from '#lib/board/view/finish-line'
+import { estimateTopicsThatFit, type FinishLine } from '#lib/board/view/finish-line'
 
 const tickMs = 1_000
 
@@ -27,7 +27,7 @@ export function useFinishLine(until: Instant | null): FinishLine | null {
   )
   const read = useCallback(
     (now: Instant): FinishLine | null => {
-      const line = estimateFinishLine(store.get().view, now, until)
+      const line = estimateTopicsThatFit(store.get().view, now, until)
       if (JSON.stringify(line) !== JSON.stringify(last.current)) last.current = line
       return last.current
     },

@@ -31,7 +31,7 @@ export function expectedMsPerTopic({ topics, settings: { ladder } }: Pick<Queue,
  * Estimates which open topics can still be discussed before the meeting ends at `until`. The current topic takes at
  * least the time left on its timer. Null if the end is unknown or more than 12 hours from now.
  */
-export function estimateFinishLine(queue: Queue, now: Instant, until: Instant | null): FinishLine | null {
+export function estimateTopicsThatFit(queue: Queue, now: Instant, until: Instant | null): FinishLine | null {
   if (until === null || Math.abs(until - now) > MAX_DISTANCE_MS) return null
   const perTopicMs = expectedMsPerTopic(queue)
   const waiting = queue.topics.filter(({ status, hidden, elsewhere }) => status === 'open' && !hidden && !elsewhere)
