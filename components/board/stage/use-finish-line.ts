@@ -3,16 +3,16 @@
 import { useCallback, useRef, useSyncExternalStore } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { Instant, Meeting } from '#lib/board/model/state'
-import { estimateTopicsThatFit, type FinishLine } from '#lib/board/view/finish-line'
+import { estimateTopicsThatFit, type TopicsThatFit } from '#lib/board/view/finish-line'
 
 const tickMs = 1_000
 
 /**
  * Estimates which open topics can still be discussed before the event ends. Re-renders only when the result changes.
  */
-export function useFinishLine(until: Instant | null): FinishLine | null {
+export function useFinishLine(until: Instant | null): TopicsThatFit | null {
   const { store, clock, pageTime } = useBoardLive()
-  const last = useRef<FinishLine | null>(null)
+  const last = useRef<TopicsThatFit | null>(null)
   const subscribe = useCallback(
     (listener: () => void) => {
       if (until === null) return () => undefined
@@ -26,7 +26,7 @@ export function useFinishLine(until: Instant | null): FinishLine | null {
     [store, clock, until],
   )
   const read = useCallback(
-    (now: Instant): FinishLine | null => {
+    (now: Instant): TopicsThatFit | null => {
       const line = estimateTopicsThatFit(store.get().view, now, until)
       if (JSON.stringify(line) !== JSON.stringify(last.current)) last.current = line
       return last.current

@@ -5,7 +5,7 @@ import type { TopicView } from './view.ts'
  * The open topics that still fit into the meeting, in order, and the expected time per topic. `waiting` counts all open
  * topics.
  */
-export type FinishLine = { fits: Id[]; waiting: number; perTopicMs: number }
+export type TopicsThatFit = { fits: Id[]; waiting: number; perTopicMs: number }
 
 /** The parts of a board's view that are needed to estimate which topics still fit into the meeting. */
 export type Queue = {
@@ -31,7 +31,7 @@ export function expectedMsPerTopic({ topics, settings: { ladder } }: Pick<Queue,
  * Estimates which open topics can still be discussed before the meeting ends at `until`. The current topic takes at
  * least the time left on its timer. Null if the end is unknown or more than 12 hours from now.
  */
-export function estimateTopicsThatFit(queue: Queue, now: Instant, until: Instant | null): FinishLine | null {
+export function estimateTopicsThatFit(queue: Queue, now: Instant, until: Instant | null): TopicsThatFit | null {
   if (until === null || Math.abs(until - now) > MAX_DISTANCE_MS) return null
   const perTopicMs = expectedMsPerTopic(queue)
   const waiting = queue.topics.filter(({ status, hidden, elsewhere }) => status === 'open' && !hidden && !elsewhere)
