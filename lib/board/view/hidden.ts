@@ -18,7 +18,7 @@ export function maskIfHidden<T extends object>(item: T, hidden: boolean, moderat
 }
 
 /** A participant's own hidden texts, or null if there are none. Leaves out removed topics and their lines. */
-export function ownHidden(board: Pick<Board, 'topics' | 'lines'>, participantId: Id): OwnHidden[] | null {
+export function ownHiddenTextsOf(board: Pick<Board, 'topics' | 'lines'>, participantId: Id): OwnHidden[] | null {
   const { topics, lines } = hiddenByAuthor(board)
   const hidden: OwnHidden[] = []
   for (const { id, title, details, status } of topics.get(participantId) ?? [])

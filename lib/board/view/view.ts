@@ -4,7 +4,7 @@ import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/limits'
 import { seesNotes, type ViewKind } from '#lib/board/rules/policy'
 import { viewModeratorLog } from './acts.ts'
-import { ownHidden } from './hidden.ts'
+import { ownHiddenTextsOf } from './hidden.ts'
 import { viewClosingRound, viewLines } from './lines.ts'
 import { viewPeople } from './people.ts'
 import { viewRatings } from './ratings.ts'
@@ -67,7 +67,7 @@ export function privateView(board: Board, participantId: Id, moderator: boolean)
   const ballot = board.ballots.get(participantId)
   const topics = [...board.topics.values()].filter((topic) => topic.status !== 'removed')
   const votes = ballot ? topics.flatMap(({ id }) => Array<Id>(ballot.get(id) ?? 0).fill(id)) : []
-  const hidden = moderator ? null : ownHidden(board, participantId)
+  const hidden = moderator ? null : ownHiddenTextsOf(board, participantId)
   const secrets = moderator ? null : ownSecrets(board, participantId)
   const unnamed = ownUnnamedIds(board, participantId)
   const takeaway = findClosingTakeaway(board, participantId)
