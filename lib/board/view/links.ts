@@ -1,11 +1,11 @@
 import { findUrls, isWebUrl } from '#lib/markdown/urls'
 
 /** The distinct URLs in a text, without the punctuation around them. */
-export function addressesIn(text: string): string[] {
+export function distinctUrlsIn(text: string): string[] {
   return [...new Set(findUrls(text).map(({ url }) => url))]
 }
 
 /** The URLs in a board's note. A `link` note that is a single URL is returned whole, even with trailing punctuation. */
 export function addressesOf({ kind, text }: { kind: string; text: string }): string[] {
-  return kind === 'link' && isWebUrl(text) ? [text] : addressesIn(text)
+  return kind === 'link' && isWebUrl(text) ? [text] : distinctUrlsIn(text)
 }

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
-import { addressesIn, addressesOf } from '#lib/board/view/links'
+import { addressesOf, distinctUrlsIn } from '#lib/board/view/links'
 
 it('finds each address in a line once, without the punctuation around it', () => {
-  expect(addressesIn('Read https://example.org/raft, then (http://example.org/b_(c)).')).toEqual([
+  expect(distinctUrlsIn('Read https://example.org/raft, then (http://example.org/b_(c)).')).toEqual([
     'https://example.org/raft',
     'http://example.org/b_(c)',
   ])
-  expect(addressesIn('HTTPS://example.org/a and HTTPS://example.org/a!')).toEqual(['HTTPS://example.org/a'])
-  expect(addressesIn('ftp://example.org, javascript:alert(1), https://')).toEqual([])
+  expect(distinctUrlsIn('HTTPS://example.org/a and HTTPS://example.org/a!')).toEqual(['HTTPS://example.org/a'])
+  expect(distinctUrlsIn('ftp://example.org, javascript:alert(1), https://')).toEqual([])
 })
 
 it('takes a line of kind `link` as one address', () => {
