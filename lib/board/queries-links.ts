@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { readLinesWithUrls } from '#lib/board/store/links'
-import { addressesOf } from '#lib/board/view/links'
+import { urlsOfLine } from '#lib/board/view/links'
 import { db } from '#lib/db/client'
 import { getNewUrls } from '#lib/resources/queries-library'
 import { ok, type Result } from '#lib/result'
@@ -14,7 +14,7 @@ const maxShown = 30
 /** The latest URLs in boards' notes that are not in the library yet. For organizers. */
 export async function getNewUrlsFromNotes(actor: Actor): Promise<Result<UrlFromNote[]>> {
   const lines = await readLinesWithUrls(db(), maxLinesRead)
-  const pasted = lines.flatMap(({ kind, ...line }) => addressesOf({ kind, ...line }).map((url) => ({ url, ...line })))
+  const pasted = lines.flatMap(({ kind, ...line }) => urlsOfLine({ kind, ...line }).map((url) => ({ url, ...line })))
   const urls = pasted.map(({ url }) => url)
   const fresh = await getNewUrls(actor, urls)
   if (!fresh.ok) return fresh

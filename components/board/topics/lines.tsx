@@ -10,7 +10,7 @@ import { PersonAvatar } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { Id } from '#lib/board/model/state'
-import { addressesOf } from '#lib/board/view/links'
+import { urlsOfLine } from '#lib/board/view/links'
 import type { LineView } from '#lib/board/view/view'
 import { AddToLibraryLink } from './add-to-library-link.tsx'
 import { AssignmentLabel } from './line-assign.tsx'
@@ -114,7 +114,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
 /** For a note with a link: tells its author that it is suggested for the library, and lets organizers add it. */
 function LibrarySuggestion({ line, mine }: { line: LineView; mine: boolean }): ReactNode {
   const organizer = useBoard((state) => state.viewer.organizer === true)
-  const [address] = addressesOf(line)
+  const [address] = urlsOfLine(line)
   if (!address) return null
   if (!organizer) return mine ? <p className="fact text-muted">Suggested for the library</p> : null
   return <AddToLibraryLink key={address} address={address} />

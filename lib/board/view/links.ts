@@ -6,6 +6,6 @@ export function distinctUrlsIn(text: string): string[] {
 }
 
 /** The URLs in a board's note. A `link` note that is a single URL is returned whole, even with trailing punctuation. */
-export function addressesOf({ kind, text }: { kind: string; text: string }): string[] {
+export function urlsOfLine({ kind, text }: { kind: string; text: string }): string[] {
   return kind === 'link' && isWebUrl(text) ? [text] : distinctUrlsIn(text)
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { addressesOf, distinctUrlsIn } from '#lib/board/view/links'
+import { distinctUrlsIn, urlsOfLine } from '#lib/board/view/links'
 
 it('finds each address in a line once, without the punctuation around it', () => {
   expect(distinctUrlsIn('Read https://example.org/raft, then (http://example.org/b_(c)).')).toEqual([
@@ -12,6 +12,6 @@ it('finds each address in a line once, without the punctuation around it', () =>
 
 it('takes a line of kind `link` as one address', () => {
   for (const text of ['https://en.wikipedia.org/wiki/Apple_Inc.', 'https://en.wikipedia.org/wiki/Yahoo!'])
-    expect(addressesOf({ kind: 'link', text })).toEqual([text])
-  expect(addressesOf({ kind: 'note', text: 'Read https://example.org/a.' })).toEqual(['https://example.org/a'])
+    expect(urlsOfLine({ kind: 'link', text })).toEqual([text])
+  expect(urlsOfLine({ kind: 'note', text: 'Read https://example.org/a.' })).toEqual(['https://example.org/a'])
 })
