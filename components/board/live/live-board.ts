@@ -3,7 +3,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
 import { viewKind } from '#lib/board/rules/policy'
-import { check } from '#lib/board/view/optimistic'
+import { checkCommandInBrowser } from '#lib/board/view/optimistic'
 import { formatStreamPosition } from '#lib/board/view/stream-position'
 import { newId } from '#lib/ids'
 import { tabStorage } from './browser-storage.ts'
@@ -205,9 +205,9 @@ export function createBoardLive(
   }
 
   /** Predicts whether the server will accept a command, taking pending phase changes into account. */
-  function predictResult(command: BoardCommand): ReturnType<typeof check> {
+  function predictResult(command: BoardCommand): ReturnType<typeof checkCommandInBrowser> {
     const { view, me } = store.get()
-    return check({ ...view, phase: pendingPhase(store.get()) }, me, command, clock.now())
+    return checkCommandInBrowser({ ...view, phase: pendingPhase(store.get()) }, me, command, clock.now())
   }
 
   /**

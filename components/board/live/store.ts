@@ -5,7 +5,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Meeting } from '#lib/board/model/state'
 import { participantLimitsOf } from '#lib/board/rules/limits'
 import { sortTopicsForTable, viewForTable } from '#lib/board/view/at-table'
-import { applyPending, type ClientState, check, tableChosen } from '#lib/board/view/optimistic'
+import { applyPending, type ClientState, checkCommandInBrowser, tableChosen } from '#lib/board/view/optimistic'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import { withOwnNames } from '#lib/board/view/unnamed'
@@ -174,7 +174,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
   }
 
   function predictRefusalCode(command: BoardCommand, { view, me }: ClientState): string | null {
-    const verdict = check(view, me, command, now())
+    const verdict = checkCommandInBrowser(view, me, command, now())
     return verdict.ok ? null : verdict.failure.code
   }
 

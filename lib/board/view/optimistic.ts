@@ -22,7 +22,12 @@ export type ClientState = { view: BoardView; me: Me | null }
  * Whether the server would accept this command, as far as the browser can tell, by the same rules. `now` is an estimate
  * of the server's time.
  */
-export function check(view: BoardView, me: Me | null, command: BoardCommand, now: Instant): Result<null> {
+export function checkCommandInBrowser(
+  view: BoardView,
+  me: Me | null,
+  command: BoardCommand,
+  now: Instant,
+): Result<null> {
   return refusalOfCommand(situationOfView({ view, me }), command, now) ?? ok(null)
 }
 

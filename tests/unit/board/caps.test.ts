@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Line, Participant, Topic } from '#lib/board/model/state'
-import { check } from '#lib/board/view/optimistic'
+import { checkCommandInBrowser } from '#lib/board/view/optimistic'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, noon, site, withTopics } from '#tests/unit/board/boards'
 
@@ -26,7 +26,7 @@ function crowded(authorId: string, topics: number, lines: number): Board {
 /** The browser's answer, which must be the same as the server's. */
 function seen(board: Board, who: string, order: CommandDraft): string {
   const me = privateView(board, who, who === 'mo')
-  const verdict = check(view(board, 'participant'), me, { id: 'new', ...order } as BoardCommand, noon)
+  const verdict = checkCommandInBrowser(view(board, 'participant'), me, { id: 'new', ...order } as BoardCommand, noon)
   return verdict.ok ? 'accepted' : verdict.failure.code
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { check } from '#lib/board/view/optimistic'
+import { checkCommandInBrowser } from '#lib/board/view/optimistic'
 import { withOwnNames } from '#lib/board/view/unnamed'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
@@ -17,8 +17,8 @@ it('lets people change what is theirs, though the shared view names no one', () 
   const remove = { type: 'remove-line', id: 'next', lineId: 'brew' } as const
   const withdraw = { type: 'withdraw-intro', id: 'next', topicId: 'naps' } as const
   for (const command of [remove, withdraw]) {
-    expect(check(seenBy('ana'), me('ana'), command, noon).ok).toBe(true)
-    expect(check(seenBy('bo'), me('bo'), command, noon).ok).toBe(false)
+    expect(checkCommandInBrowser(seenBy('ana'), me('ana'), command, noon).ok).toBe(true)
+    expect(checkCommandInBrowser(seenBy('bo'), me('bo'), command, noon).ok).toBe(false)
   }
   expect(seenBy('ana').lines).toMatchObject([{ authorId: 'ana' }])
   expect(seenBy('bo')).toBe(shared)

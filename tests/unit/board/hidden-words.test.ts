@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { deletedTopicTitle } from '#lib/board/decide/forget'
 import { Channel } from '#lib/board/live/channel'
 import { type Board, isHiddenUntilVoting } from '#lib/board/model/state'
-import { check } from '#lib/board/view/optimistic'
+import { checkCommandInBrowser } from '#lib/board/view/optimistic'
 import { privateView, view } from '#lib/board/view/view'
 import { act, answer, by, type CommandDraft, noon, site, withTopics } from '#tests/unit/board/boards'
 import { aHistory, play } from '#tests/unit/board/histories'
@@ -190,7 +190,12 @@ describe('hiding and restoring', () => {
     expect(answer(board, ana, { type: 'withdraw-topic', topicId: 'tea' })).toHaveLength(1)
     const discussing = act(board, mo, { type: 'set-phase', phase: 'discussing' })
     expect(answer(discussing, mo, { type: 'start-topic', topicId: 'tea' })).toBe('hidden-by-moderator')
-    const verdict = check(view(board, 'participant'), privateView(board, 'ana', false), { id: 'x', ...edit }, noon)
+    const verdict = checkCommandInBrowser(
+      view(board, 'participant'),
+      privateView(board, 'ana', false),
+      { id: 'x', ...edit },
+      noon,
+    )
     expect(verdict).toMatchObject({ failure: { code: 'hidden-by-moderator' } })
   })
 

@@ -5,7 +5,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, findTopic, type Settings, votesSpent } from '#lib/board/model/state'
 import { runningTopicsOf, tableNumberOf, tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { viewKind } from '#lib/board/rules/policy'
-import { applyPending, check } from '#lib/board/view/optimistic'
+import { applyPending, checkCommandInBrowser } from '#lib/board/view/optimistic'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
 import { withOwnNames } from '#lib/board/view/unnamed'
 import { type BoardView, privateView, view } from '#lib/board/view/view'
@@ -218,7 +218,12 @@ describe('the browser', () => {
       const seen = seenBy(step)
       const { command } = step
       if (!seen || ofTheSite.has(command.type)) return
-      const verdict = check(seen.shown, seen.me, command as BoardCommand, Math.max(step.now, step.before.lastAt))
+      const verdict = checkCommandInBrowser(
+        seen.shown,
+        seen.me,
+        command as BoardCommand,
+        Math.max(step.now, step.before.lastAt),
+      )
       const decided = step.events ? 'accepted' : (decidedCode(step) ?? '')
       // Only the server knows about hidden votes, and how long no moderator has been connected.
       const serverOnly =
