@@ -11,7 +11,7 @@ import { countLeftovers } from '#lib/board/rules/end'
 import { type LoggedCommand, refusalOfCommand } from '#lib/board/rules/rules'
 import type { Situation } from '#lib/board/rules/situation'
 import { ok, type Result } from '#lib/result'
-import { withClosing } from './patch.ts'
+import { withClosingRound } from './patch.ts'
 import { SECRET_TEXT } from './secret.ts'
 import type { BoardView, LineView, Me, RoundView, TopicView } from './view.ts'
 
@@ -137,7 +137,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
     case 'remove-takeaway': {
       const { takeaway, ...rest } = me
       const others = view.closing?.filter(({ id }) => id !== takeaway?.id) ?? []
-      return { me: { ...rest, linesLeft: me.linesLeft + 1 }, view: withClosing(view, others) }
+      return { me: { ...rest, linesLeft: me.linesLeft + 1 }, view: withClosingRound(view, others) }
     }
     case 'raise-hand':
     case 'lower-hand':
@@ -218,7 +218,7 @@ function withTakeaway(view: BoardView, me: Me, command: { id: Id; text: string }
   const shown = { ...takeaway, ...(!view.settings.chathamHouse && { authorId: me.id }), pending: true as const }
   const { closing = [] } = view
   const at = closing.findIndex(({ id }) => id === takeaway.id)
-  return { me: next, view: withClosing(view, closing.toSpliced(at < 0 ? closing.length : at, 1, shown)) }
+  return { me: next, view: withClosingRound(view, closing.toSpliced(at < 0 ? closing.length : at, 1, shown)) }
 }
 
 /** Raises or lowers a hand. A raised hand is shown last in the queue until the server sends its place. */
@@ -242,7 +242,7 @@ function withHidden(view: BoardView, what: Hideable, id: Id, hidden: boolean): B
     })
   if (what === 'topic') return { ...view, topics: update(view.topics) }
   if (what === 'person') return { ...view, people: update(view.people) }
-  return withClosing({ ...view, lines: update(view.lines) }, update(view.closing ?? []))
+  return withClosingRound({ ...view, lines: update(view.lines) }, update(view.closing ?? []))
 }
 
 function assignmentOf(

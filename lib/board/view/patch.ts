@@ -68,7 +68,7 @@ export function applyPatch(view: BoardView, patch: ViewPatch): BoardView | 'gap'
   const { tables: before = [], ...rest } = view
   const tables = applyList(before, patch.tables)
   return {
-    ...(patch.closing ? withClosing(rest, applyList(view.closing ?? [], patch.closing)) : rest),
+    ...(patch.closing ? withClosingRound(rest, applyList(view.closing ?? [], patch.closing)) : rest),
     ...patch.set,
     version: patch.to,
     topics: applyList(view.topics, patch.topics),
@@ -81,7 +81,7 @@ export function applyPatch(view: BoardView, patch: ViewPatch): BoardView | 'gap'
 }
 
 /** A view with these takeaways of the closing round. The field is missing if there are none. */
-export function withClosing({ closing: _before, ...view }: BoardView, closing: TakeawayView[]): BoardView {
+export function withClosingRound({ closing: _before, ...view }: BoardView, closing: TakeawayView[]): BoardView {
   return closing.length > 0 ? { ...view, closing } : view
 }
 
