@@ -5,7 +5,7 @@ import { tallyOf } from '#lib/board/rules/roman-vote'
 import type { RoundView } from './shape.ts'
 
 /** A table's current or latest thumb vote, as one kind of viewer sees it. Null if there is none. */
-export function viewRound(board: Board, kind: ViewKind, table: number): RoundView | null {
+export function viewThumbVote(board: Board, kind: ViewKind, table: number): RoundView | null {
   const last = lastRound(board, table)
   if (!last || !findTopic(board, last.topicId)) return null
   const { id, topicId, endsAt, headCount, outcome, actsAt } = last

@@ -2,7 +2,7 @@ import { undoableActionId } from '#lib/board/evolve/rewind'
 import type { Board } from '#lib/board/model/state'
 import { tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
-import { viewRound } from './round.ts'
+import { viewThumbVote } from './round.ts'
 import type { TableView } from './shape.ts'
 
 export type { TableView } from './shape.ts'
@@ -18,7 +18,7 @@ export function viewTables(board: Board, kind: ViewKind): TableView[] {
       people: people.filter(({ table }) => table === number).length,
       hands: people.filter((one) => one.handAt !== null && tableNumberOf(one) === number).length,
       current,
-      round: viewRound(board, kind, number),
+      round: viewThumbVote(board, kind, number),
       speakerId,
       undoable: undoableActionId(board, number),
     }

@@ -8,7 +8,7 @@ import { ownHiddenTextsOf } from './hidden.ts'
 import { viewClosingRound, viewLines } from './lines.ts'
 import { viewPeople } from './people.ts'
 import { viewRatings } from './ratings.ts'
-import { viewRound } from './round.ts'
+import { viewThumbVote } from './round.ts'
 import { ownSecrets } from './secret.ts'
 import type { BoardView, Me } from './shape.ts'
 import { viewTables } from './tables.ts'
@@ -45,7 +45,7 @@ export function view(board: Board, kind: ViewKind, cancelled = false): BoardView
     deputyId: board.deputy?.id ?? null,
     cancelled,
     current: cancelled ? null : board.current,
-    round: viewRound(board, kind, 1),
+    round: viewThumbVote(board, kind, 1),
     counts: { ...counts, topics: topics.length, text: boardSizeOf(board).text },
     topics,
     lines: viewLines(board, kind),
