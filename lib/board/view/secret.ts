@@ -5,14 +5,17 @@ import type { OwnSecret } from './shape.ts'
 export const SECRET_TEXT = 'Hidden until voting starts'
 
 /** A participant's own topics that others may not read yet, or null if there are none. */
-export function ownSecrets(board: Pick<Board, 'stage' | 'settings' | 'topics'>, authorId: Id): OwnSecret[] | null {
+export function ownSecretTopicsOf(
+  board: Pick<Board, 'stage' | 'settings' | 'topics'>,
+  authorId: Id,
+): OwnSecret[] | null {
   const own = isHiddenUntilVoting(board) ? byAuthor(board.topics).get(authorId) : undefined
   return own?.map(({ id, title, details }) => ({ id, title, details })) ?? null
 }
 
 /** A cache key that changes whenever a participant's own secret topics do. */
 export function secretTopicsKey(board: Pick<Board, 'stage' | 'settings' | 'topics'>, authorId: Id): string {
-  return JSON.stringify(ownSecrets(board, authorId))
+  return JSON.stringify(ownSecretTopicsOf(board, authorId))
 }
 
 // Each author's topics, cached per board state, since they are looked up for every connected client.

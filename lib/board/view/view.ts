@@ -9,7 +9,7 @@ import { viewClosingRound, viewLines } from './lines.ts'
 import { viewPeople } from './people.ts'
 import { viewRatings } from './ratings.ts'
 import { viewThumbVote } from './round.ts'
-import { ownSecrets } from './secret.ts'
+import { ownSecretTopicsOf } from './secret.ts'
 import type { BoardView, Me } from './shape.ts'
 import { viewTables } from './tables.ts'
 import { viewTopics } from './topics.ts'
@@ -68,7 +68,7 @@ export function privateView(board: Board, participantId: Id, moderator: boolean)
   const topics = [...board.topics.values()].filter((topic) => topic.status !== 'removed')
   const votes = ballot ? topics.flatMap(({ id }) => Array<Id>(ballot.get(id) ?? 0).fill(id)) : []
   const hidden = moderator ? null : ownHiddenTextsOf(board, participantId)
-  const secrets = moderator ? null : ownSecrets(board, participantId)
+  const secrets = moderator ? null : ownSecretTopicsOf(board, participantId)
   const unnamed = ownUnnamedIds(board, participantId)
   const takeaway = findClosingTakeaway(board, participantId)
   return {
