@@ -5,7 +5,7 @@ import { moderatesThisBoard, type ViewKind, viewKind } from '#lib/board/rules/po
 import type { Identity } from '#lib/board/store/read'
 import { hiddenTextsKey } from '#lib/board/view/hidden'
 import { secretTopicsKey } from '#lib/board/view/secret'
-import { ownUnnamedIds } from '#lib/board/view/unnamed'
+import { ownChathamHouseItemIds } from '#lib/board/view/unnamed'
 import { privateViewWithCode } from '#lib/board/write/admission'
 import { encodeFrame, type StreamEndReason } from './frames.ts'
 
@@ -112,7 +112,7 @@ export class Reader {
           linesLeft(board, id, moderator),
           hiddenTextsKey(board, id),
           secretTopicsKey(board, id),
-          ownUnnamedIds(board, id).join(),
+          ownChathamHouseItemIds(board, id).join(),
           findClosingTakeaway(board, id),
         ]
       : []

@@ -8,7 +8,7 @@ import type { LineView, TopicView } from './shape.ts'
  * The ids of a participant's lines, and of the topics that they offered to introduce. Empty unless the Chatham House
  * Rule applies.
  */
-export function ownUnnamedIds({ settings, lines, topics }: Board, participantId: Id): Id[] {
+export function ownChathamHouseItemIds({ settings, lines, topics }: Board, participantId: Id): Id[] {
   if (!settings.chathamHouse) return []
   return [...idsOf(lines, 'authorId', participantId), ...idsOf(topics, 'introducerId', participantId)]
 }

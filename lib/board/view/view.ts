@@ -13,7 +13,7 @@ import { ownSecretTopicsOf } from './secret.ts'
 import type { BoardView, Me } from './shape.ts'
 import { viewTables } from './tables.ts'
 import { viewTopics } from './topics.ts'
-import { ownUnnamedIds } from './unnamed.ts'
+import { ownChathamHouseItemIds } from './unnamed.ts'
 
 export type { Tally } from '#lib/board/rules/roman-vote'
 export type { BoardView, LineView, Me, PersonView, RoundView, TableView, TakeawayView, TopicView } from './shape.ts'
@@ -69,7 +69,7 @@ export function privateView(board: Board, participantId: Id, moderator: boolean)
   const votes = ballot ? topics.flatMap(({ id }) => Array<Id>(ballot.get(id) ?? 0).fill(id)) : []
   const hidden = moderator ? null : ownHiddenTextsOf(board, participantId)
   const secrets = moderator ? null : ownSecretTopicsOf(board, participantId)
-  const unnamed = ownUnnamedIds(board, participantId)
+  const unnamed = ownChathamHouseItemIds(board, participantId)
   const takeaway = findClosingTakeaway(board, participantId)
   return {
     id: participantId,
