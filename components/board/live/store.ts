@@ -8,7 +8,7 @@ import { sortTopicsForTable, viewForTable } from '#lib/board/view/at-table'
 import { applyPending, type ClientState, checkCommandInBrowser, tableChosen } from '#lib/board/view/optimistic'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
-import { withOwnNames } from '#lib/board/view/unnamed'
+import { withOwnAuthorship } from '#lib/board/view/unnamed'
 import type { BoardView, Me } from '#lib/board/view/view'
 import { boardAnnouncement, roleAnnouncement } from './announcements.ts'
 import type { AnnouncementKind } from './announcer.ts'
@@ -106,7 +106,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     return { table, view: queue && !fixedTable ? sortTopicsForTable(view, queue) : view }
   }
 
-  const initialPage = forPage({ view: withOwnNames(first.view, first.me), me: first.me })
+  const initialPage = forPage({ view: withOwnAuthorship(first.view, first.me), me: first.me })
   let state: BoardState = {
     ...initialPage,
     runsTable: null,
@@ -156,7 +156,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     }
     const commands = pending.map(({ command }) => command)
     const shown = applyPending(
-      withOwnNames(server.view, server.me),
+      withOwnAuthorship(server.view, server.me),
       server.me ?? placeholderMe(server.view, viewer),
       commands,
       now(),

@@ -26,7 +26,7 @@ function idsOf<T extends { id: Id }>(rows: ReadonlyMap<Id, T>, field: keyof T, p
  * Adds the viewer's id to their own lines and introductions in a view without names. For their browser only, never for
  * exports.
  */
-export function withOwnNames<View extends { lines: LineView[]; topics: TopicView[] }>(
+export function withOwnAuthorship<View extends { lines: LineView[]; topics: TopicView[] }>(
   view: View,
   me: { id: Id; unnamed?: Id[] } | null,
 ): View {

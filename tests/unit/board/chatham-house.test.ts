@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { checkCommandInBrowser } from '#lib/board/view/optimistic'
-import { withOwnNames } from '#lib/board/view/unnamed'
+import { withOwnAuthorship } from '#lib/board/view/unnamed'
 import { privateView, view } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 
@@ -10,7 +10,7 @@ const noted = act(withTopics(aBoard({ chathamHouse: true })), by('ana'), {
 const board = act(noted, by('ana'), { type: 'offer-intro', topicId: 'naps' })
 const shared = view(board, 'participant')
 const me = (id: string) => privateView(board, id, false)
-const seenBy = (id: string) => withOwnNames(shared, me(id))
+const seenBy = (id: string) => withOwnAuthorship(shared, me(id))
 
 it('lets people change what is theirs, though the shared view names no one', () => {
   expect(JSON.stringify([shared.topics, shared.lines])).not.toContain('ana')

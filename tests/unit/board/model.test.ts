@@ -7,7 +7,7 @@ import { runningTopicsOf, tableNumberOf, tableNumbers, tableOf, thumbVoteAtTable
 import { viewKind } from '#lib/board/rules/policy'
 import { applyPending, checkCommandInBrowser } from '#lib/board/view/optimistic'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
-import { withOwnNames } from '#lib/board/view/unnamed'
+import { withOwnAuthorship } from '#lib/board/view/unnamed'
 import { type BoardView, privateView, view } from '#lib/board/view/view'
 import { replay, withoutWords } from '#tests/support/replay'
 import { aimsOf } from '#tests/unit/board/aims'
@@ -36,7 +36,7 @@ function seenBy({ before, by }: Step) {
   if ('system' in by) return null
   const shown = view(before, kindOf(before, by))
   const me = privateView(before, by.id, by.moderator)
-  return { shown: withOwnNames(shown, me), me }
+  return { shown: withOwnAuthorship(shown, me), me }
 }
 
 describe('random histories', () => {
@@ -251,7 +251,7 @@ describe('the browser', () => {
       expect(own(shown.me)).toEqual(own(me))
       expect(shown.view.round).toEqual(saved.round)
       expect(shown.view.tables?.map(({ round }) => round)).toEqual(saved.tables?.map(({ round }) => round))
-      expect(content(shown.view)).toEqual(content(withOwnNames(saved, me)))
+      expect(content(shown.view)).toEqual(content(withOwnAuthorship(saved, me)))
     })
   })
 
