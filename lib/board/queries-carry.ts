@@ -14,7 +14,7 @@ import {
 import { readBoard } from '#lib/board/store/read'
 import { type Earlier, type Origin, topicOriginOf } from '#lib/board/view/carry'
 import { HIDDEN_NAME } from '#lib/board/view/hidden'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { noSuchBoard } from '#lib/board/write/access-refusals'
 import { db } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
@@ -27,7 +27,7 @@ export async function getEarlierTopics(claim: Claim, boardId: string): Promise<R
   if (!found || (found.status === 'draft' && !who?.organizer)) return noSuchBoard()
   const { board, status, over } = found
   const { kind } = accessOf(board, { sessionId: claim.sessionId, who, guest: claim.guest }, over)
-  const seen = view(board, kind, status === 'cancelled')
+  const seen = viewBoard(board, kind, status === 'cancelled')
   return ok(await getEarlierTopicsFor(claim, boardId, { ...seen, kind: apiViewKindOf(kind) }))
 }
 

@@ -7,7 +7,7 @@ import { apiViewKindOf } from '#lib/board/rules/policy'
 import { findByJoinCode, readBoard, readConnectedParticipants, type StoredBoard } from '#lib/board/store/read'
 import { ensureBoard } from '#lib/board/store/write'
 import type { BoardPage } from '#lib/board/view/shape'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { noSuchBoard } from '#lib/board/write/access-refusals'
 import { normalizeBoardCode, privateViewWithCode } from '#lib/board/write/admission'
 import { locallyConnected } from '#lib/board/write/presence'
@@ -45,7 +45,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   )
   const me = participant ? privateViewWithCode(boardId, board, participant.id, moderator) : null
   return ok({
-    ...view(board, kind, status === 'cancelled'),
+    ...viewBoard(board, kind, status === 'cancelled'),
     me,
     kind: apiViewKindOf(kind),
     present: here.length,
@@ -85,7 +85,7 @@ export async function getTopicsOf(actor: Actor, eventId: Id): Promise<OpenTopics
   const { board, status } = found
   const me = actor.kind === 'member' ? participantOf(board, actor.id) : undefined
   const ballot = me && board.ballots.get(me.id)
-  const { stage, proposing, voting, topics } = view(board, 'public', status === 'cancelled')
+  const { stage, proposing, voting, topics } = viewBoard(board, 'public', status === 'cancelled')
   return {
     stage,
     proposing,
@@ -115,7 +115,7 @@ export type DiscussedTopic = { title: string; spentMs: number; continued: number
 export async function getDiscussedTopics(actor: Actor, eventId: Id): Promise<DiscussedTopic[] | null> {
   const found = await readBoard(db(), eventId)
   if (!found || (found.status === 'draft' && !isOrganizer(actor))) return null
-  const { stage, topics } = view(found.board, 'public')
+  const { stage, topics } = viewBoard(found.board, 'public')
   const discussed = topics.filter((topic) => topic.status === 'discussed' && topic.spentMs > 0)
   if (stage !== 'closed' || discussed.length === 0) return null
   return discussed.map(({ title, spentMs, continued }) => ({ title, spentMs, continued }))

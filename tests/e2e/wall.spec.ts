@@ -1,7 +1,7 @@
 import { type CDPSession, expect, type Page } from '@playwright/test'
 import type { Board, ThumbValue } from '#lib/board/model/state'
 import { diffViews, type ViewPatch } from '#lib/board/view/patch'
-import { type BoardView, view } from '#lib/board/view/view'
+import { type BoardView, viewBoard } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
@@ -20,7 +20,7 @@ function anHour(now: number): BoardView[] {
   let board = aBoard()
   const take = (who: Parameters<typeof act>[1], order: CommandDraft, at = now) => {
     board = act(board, who, order, at)
-    views.push(view(board, 'public'))
+    views.push(viewBoard(board, 'public'))
   }
   const topics = Array.from({ length: 30 }, (_, at) => `topic-${at}`)
   for (const id of topics)
@@ -129,7 +129,7 @@ async function show(page: Page, board: Board): Promise<void> {
   const before = await page.locator('.wall > :last-child').innerHTML()
   await page.evaluate(
     (seen) => (globalThis as unknown as Given).stream('snapshot', { kind: 'public', view: seen }),
-    view(board, 'public'),
+    viewBoard(board, 'public'),
   )
   await page.waitForFunction((html) => document.querySelector('.wall > :last-child')?.innerHTML !== html, before)
 }
@@ -184,7 +184,7 @@ test('a full room fits every screen, in every state', async ({ page }) => {
   const states = everyState(wallBoards(now))
   // Countdowns stand still.
   await page.clock.setFixedTime(now)
-  await openWall(page, view(aBoard({ topicsHidden: true }), 'public'))
+  await openWall(page, viewBoard(aBoard({ topicsHidden: true }), 'public'))
   await expect(page.getByText('You’ll see each other’s topics')).toBeVisible()
   for (const [at, [name, board]] of Object.entries(states).entries()) {
     await show(page, board)
@@ -204,7 +204,7 @@ test('each of 100 topics gets its turn, also with reduced motion', async ({ page
   const titles = someTitles(100)
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.clock.install()
-  await openWall(page, view(wallBoards(Date.now()).collecting(titles), 'public'))
+  await openWall(page, viewBoard(wallBoards(Date.now()).collecting(titles), 'public'))
   const number = page.locator('.wall-page-number')
   await expect(number).toContainText('Page')
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5_000))

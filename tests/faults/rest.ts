@@ -3,7 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { accessOf } from '#lib/board/live/reader'
 import type { Id } from '#lib/board/model/state'
 import { readBoard, readIdentities, type StoredBoard } from '#lib/board/store/read'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { privateViewWithCode } from '#lib/board/write/admission'
 import { db } from '#lib/db/client'
 import { clientsHoldTheView, type Holding } from '#tests/faults/checks/held'
@@ -75,7 +75,7 @@ async function holdingsOf(boardId: Id, clients: readonly Client[]): Promise<Hold
     return {
       who: `${name} at ${stage}`,
       held,
-      expected: { view: view(found.board, kind, found.status === 'cancelled'), me },
+      expected: { view: viewBoard(found.board, kind, found.status === 'cancelled'), me },
     }
   })
 }
@@ -94,7 +94,7 @@ async function bringTo(stage: 'open' | 'closed', clients: readonly Client[], boa
   for (let tries = 0; tries < 10; tries++) {
     const board = await boardNow(boardId)
     if ((board.stage === 'closed') === (stage === 'closed')) return []
-    const { undoable } = view(board, 'moderator')
+    const { undoable } = viewBoard(board, 'moderator')
     const closing = { type: 'set-phase', phase: 'closed' }
     const order = stage === 'closed' ? closing : { type: 'undo', actId: undoable }
     said.push(JSON.stringify(await moderator.insistOn({ id: randomUUID(), ...order }, 0, end)))

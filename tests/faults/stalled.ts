@@ -3,7 +3,7 @@ import { connect, type Socket } from 'node:net'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { paths } from '#lib/paths'
 import { agentOf, ask } from '#tests/faults/ask'
 import { clientsHoldTheView } from '#tests/faults/checks/held'
@@ -132,7 +132,7 @@ async function notBack(boardId: Id, follower: Follower, opened: number): Promise
     ...(follower.connections > opened ? [] : ['a browser that stopped reading was never cut off']),
     ...versionsInOrder('a browser that stopped reading', follower.arrivals),
     ...clientsHoldTheView([
-      { who: 'a browser that stopped reading', held, expected: { view: view(board, 'public', false), me: null } },
+      { who: 'a browser that stopped reading', held, expected: { view: viewBoard(board, 'public', false), me: null } },
     ]),
   ]
 }

@@ -7,7 +7,7 @@ import { headCountAt } from '#lib/board/rules/roman-vote'
 import { nextTimer } from '#lib/board/view/next-timer'
 import { diffViews } from '#lib/board/view/patch'
 import { nextSimulatedCommand, practiceModeratorId, simulatedIds } from '#lib/board/view/practice'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
 import type { Result } from '#lib/result'
 import type { EventStream, FrameName } from './connection.ts'
@@ -36,9 +36,9 @@ export function createPracticeServer(first: Board): BoardServer {
     const now = Date.now()
     const decided = decide(board, command, by, now)
     if (!decided.ok) return decided
-    const before = { view: view(board, 'moderator'), me: ownPrivateView() }
+    const before = { view: viewBoard(board, 'moderator'), me: ownPrivateView() }
     board = applyEvents(board, decided.value, now)
-    emit('patch', diffViews(before.view, view(board, 'moderator')))
+    emit('patch', diffViews(before.view, viewBoard(board, 'moderator')))
     const me = ownPrivateView()
     if (JSON.stringify(me) !== JSON.stringify(before.me)) emit('me', { version: board.version, me })
     scheduleDueCommand()
@@ -78,7 +78,7 @@ export function createPracticeServer(first: Board): BoardServer {
 
   function begin(): void {
     emit('beat', { now: Date.now() })
-    emit('snapshot', { kind: 'moderator', view: view(board, 'moderator') })
+    emit('snapshot', { kind: 'moderator', view: viewBoard(board, 'moderator') })
     emit('me', { version: board.version, me: ownPrivateView() })
     emit('presence', { present: present(), away: false })
     timers = [
@@ -103,7 +103,7 @@ export function createPracticeServer(first: Board): BoardServer {
     },
     join: async () => ({ ok: true }),
     read: async () => ({
-      ...view(board, 'moderator'),
+      ...viewBoard(board, 'moderator'),
       me: ownPrivateView(),
       kind: 'moderator',
       present: present(),

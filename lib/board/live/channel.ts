@@ -1,7 +1,7 @@
 import type { Board, Id } from '#lib/board/model/state'
 import { apiViewKindOf, type ViewKind } from '#lib/board/rules/policy'
 import { diffViews, LISTS, type ViewPatch } from '#lib/board/view/patch'
-import { type BoardView, view } from '#lib/board/view/view'
+import { type BoardView, viewBoard } from '#lib/board/view/view'
 import { encodeResumableFrame } from './frames.ts'
 
 /** A serialized patch. `about` has the ids of the items that it adds or changes. */
@@ -26,7 +26,7 @@ export class Channel {
   constructor(kind: ViewKind, board: Board, cancelled = false) {
     this.kind = kind
     this.#cancelled = cancelled
-    this.#view = view(board, kind, cancelled)
+    this.#view = viewBoard(board, kind, cancelled)
   }
 
   get version(): number {
@@ -36,7 +36,7 @@ export class Channel {
   /** Updates the view to a newer board. Returns the patch as a Server-Sent Event, or null if the board is not newer. */
   advance(board: Board): Uint8Array | null {
     if (board.version <= this.version) return null
-    const next = view(board, this.kind, this.#cancelled)
+    const next = viewBoard(board, this.kind, this.#cancelled)
     const patch = diffViews(this.#view, next)
     const bytes = encodeResumableFrame('patch', patch, next.version, this.kind)
     this.#forget(idsShownWithLess(this.#view, next))

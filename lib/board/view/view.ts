@@ -22,7 +22,7 @@ export type { BoardView, LineView, Me, PersonView, RoundView, TableView, Takeawa
  * The board for one kind of viewer. Hidden votes affect nothing in the view, even for moderators, except `version`: it
  * counts every command, so viewers can tell that one was sent. The board of a canceled event looks closed.
  */
-export function view(board: Board, kind: ViewKind, cancelled = false): BoardView {
+export function viewBoard(board: Board, kind: ViewKind, cancelled = false): BoardView {
   const over = cancelled || board.stage === 'closed'
   const split = board.tableCount > 1 && !over
   const { people, removed, counts, done } = viewPeople(board, kind, split)

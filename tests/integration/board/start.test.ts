@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { getBoard } from '#lib/board/queries'
 import { readBoard } from '#lib/board/store/read'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { db } from '#lib/db/client'
 import { aBoard, accepted, aGuest, aMember, aTopic, run, stranger, watch } from '#tests/support/board'
 import { fromNow, hour } from '#tests/support/factories'
@@ -27,7 +27,7 @@ it('hides the counts with the first vote after the start, while the board still 
   await startedAgo(boardId, 60_000)
   accepted(await run(bo, boardId, { type: 'vote', topicId }))
   const found = await readBoard(db(), boardId)
-  expect(found && view(found.board, 'moderator')).toMatchObject({
+  expect(found && viewBoard(found.board, 'moderator')).toMatchObject({
     phase: 'collecting',
     voting: true,
     votesHidden: true,

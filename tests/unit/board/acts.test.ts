@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { Board } from '#lib/board/model/state'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { withoutWords } from '#tests/support/replay'
 import {
   act,
@@ -118,28 +118,28 @@ describe('undo', () => {
 describe('the moderator log', () => {
   it('says who did what to whom, in order, and what was undone', () => {
     const board = undo(act(votingOnTea(), mo, { type: 'remove-participant', participantId: 'bo' }))
-    expect(view(board, 'participant').acts).toMatchObject([
+    expect(viewBoard(board, 'participant').acts).toMatchObject([
       { kind: 'phase-discussing', by: 'mo', target: null },
       { kind: 'start-topic', by: 'mo', target: 'tea' },
       { kind: 'remove-participant', by: 'mo', target: 'bo', undone: true },
     ])
-    expect(view(board, 'public').acts.at(-1)).toMatchObject({ by: null, target: null })
+    expect(viewBoard(board, 'public').acts.at(-1)).toMatchObject({ by: null, target: null })
   })
 
   it('tells participants who undid something', () => {
     const locked = act(discussingTea(), mo, { type: 'lock-board' })
     const board = act(locked, { id: 'bo', moderator: true }, { type: 'undo', actId: lastOf(locked) })
-    expect(view(board, 'participant').acts.at(-1)).toMatchObject({ by: 'mo', undone: true, undoneBy: 'bo' })
-    expect(view(board, 'public').acts.at(-1)).not.toHaveProperty('undoneBy')
+    expect(viewBoard(board, 'participant').acts.at(-1)).toMatchObject({ by: 'mo', undone: true, undoneBy: 'bo' })
+    expect(viewBoard(board, 'public').acts.at(-1)).not.toHaveProperty('undoneBy')
   })
 
   it('lists a line that a moderator removed, which can be restored, but not lines removed by their author', () => {
     const said = { type: 'add-line', id: 'line', topicId: 'tea', kind: 'note', text: 'Hot' } as const
     const gone = { type: 'remove-line', lineId: 'line' } as const
     const board = act(act(withTopics(), ana, said), mo, gone)
-    expect(view(board, 'public').acts).toMatchObject([{ kind: 'remove-line', target: 'line' }])
-    expect(view(board, 'public').lines).toEqual([])
-    expect(view(undo(board), 'public').lines).toMatchObject([{ id: 'line', text: 'Hot' }])
+    expect(viewBoard(board, 'public').acts).toMatchObject([{ kind: 'remove-line', target: 'line' }])
+    expect(viewBoard(board, 'public').lines).toEqual([])
+    expect(viewBoard(undo(board), 'public').lines).toMatchObject([{ id: 'line', text: 'Hot' }])
     expect(act(act(withTopics(), mo, said), mo, gone).acts.size).toBe(0)
     expect(act(act(withTopics(), ana, said), ana, gone).acts.size).toBe(0)
   })
@@ -150,7 +150,7 @@ describe('the moderator log', () => {
       settings: { votesHidden: hidden },
     })
     const said = (board: Board) =>
-      view(board, 'public').acts.map(({ kind, undone }) => (undone ? `${kind} undone` : kind))
+      viewBoard(board, 'public').acts.map(({ kind, undone }) => (undone ? `${kind} undone` : kind))
     const voting = act(withTopics(), mo, { type: 'set-phase', phase: 'voting' })
     const seen = act(voting, mo, votesHidden(false))
     expect(said(seen)).toEqual(['phase-voting', 'show-votes'])
@@ -166,7 +166,7 @@ describe('the moderator log', () => {
   it('says so without blocking undo of earlier acts', () => {
     const locked = act(withTopics(), mo, { type: 'lock-board' })
     const back = undo(act(locked, mo, { type: 'set-phase', phase: 'voting' }))
-    expect(view(back, 'moderator').undoable).toBe(lastOf(locked))
+    expect(viewBoard(back, 'moderator').undoable).toBe(lastOf(locked))
   })
 
   it('leaves out acts that changed nothing, and commands of participants', () => {

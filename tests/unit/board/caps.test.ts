@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Line, Participant, Topic } from '#lib/board/model/state'
 import { checkCommandInBrowser } from '#lib/board/view/optimistic'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, noon, site, withTopics } from '#tests/unit/board/boards'
 
 const propose = { type: 'propose', title: 'More', details: '' } as const
@@ -26,7 +26,12 @@ function crowded(authorId: string, topics: number, lines: number): Board {
 /** The browser's answer, which must be the same as the server's. */
 function seen(board: Board, who: string, order: CommandDraft): string {
   const me = privateView(board, who, who === 'mo')
-  const verdict = checkCommandInBrowser(view(board, 'participant'), me, { id: 'new', ...order } as BoardCommand, noon)
+  const verdict = checkCommandInBrowser(
+    viewBoard(board, 'participant'),
+    me,
+    { id: 'new', ...order } as BoardCommand,
+    noon,
+  )
   return verdict.ok ? 'accepted' : verdict.failure.code
 }
 
@@ -79,7 +84,7 @@ describe('a guest', () => {
   it('cannot add or edit text on a board with 200,000 characters; members can', () => {
     const tea = withTopics().topics.get('tea') as Topic
     const long = (signs: number): Board => {
-      const { text } = view(withTopics(), 'public').counts
+      const { text } = viewBoard(withTopics(), 'public').counts
       const details = 'x'.repeat(signs - text)
       return { ...withTopics(), topics: new Map([...withTopics().topics, ['tea', { ...tea, details }]]) }
     }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
 import { earlierTopicKey, type Source } from '#lib/board/rules/carry'
 import { topicOriginOf } from '#lib/board/view/carry'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, site } from './boards.ts'
 
 const from = { boardId: 'may', topicId: 'tea' }
@@ -21,7 +21,7 @@ const knowing = (who: string, source: Partial<Source> = {}) => ({
 const order = { type: 'carry-in', fromBoardId: 'may', fromTopicId: 'tea' } as const
 const bring = (board: Board, who: string, source: Partial<Source> = {}, id = 'here') =>
   act(board, knowing(who, source), { ...order, id })
-const shown = (board: Board) => view(board, 'participant').topics[0]
+const shown = (board: Board) => viewBoard(board, 'participant').topics[0]
 
 describe('a topic of an earlier board', () => {
   it('is copied unchanged, and belongs to the person who carries it over', () => {
@@ -54,7 +54,7 @@ describe('a topic of an earlier board', () => {
   it('does not reveal an anonymous author who carries it over', () => {
     const anonymous = (who: string) => bring(aBoard(), who, { anonymous: true, personId: `person-${who}` })
     for (const kind of ['public', 'participant', 'moderator'] as const)
-      expect(JSON.stringify(view(anonymous('bo'), kind))).toBe(JSON.stringify(view(anonymous('mo'), kind)))
+      expect(JSON.stringify(viewBoard(anonymous('bo'), kind))).toBe(JSON.stringify(viewBoard(anonymous('mo'), kind)))
   })
 
   it('can be carried over once, and again after it was withdrawn', () => {

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest'
 import { checkCommandInBrowser } from '#lib/board/view/optimistic'
 import { withOwnAuthorship } from '#lib/board/view/unnamed'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 
 const noted = act(withTopics(aBoard({ chathamHouse: true })), by('ana'), {
   ...{ type: 'add-line', id: 'brew', topicId: 'tea', kind: 'note', text: 'Brew' },
 } as const)
 const board = act(noted, by('ana'), { type: 'offer-intro', topicId: 'naps' })
-const shared = view(board, 'participant')
+const shared = viewBoard(board, 'participant')
 const me = (id: string) => privateView(board, id, false)
 const seenBy = (id: string) => withOwnAuthorship(shared, me(id))
 

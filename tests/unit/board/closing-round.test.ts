@@ -4,7 +4,7 @@ import type { Board, Settings } from '#lib/board/model/state'
 import { CLOSING_ROUND_MS } from '#lib/board/rules/end'
 import { diffViews } from '#lib/board/view/patch'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { boardCopyOf, toCsv, toMarkdown } from '#lib/export/rules-board'
 import { boardCopy } from '#lib/export/schema'
 import { newId } from '#lib/ids'
@@ -14,15 +14,15 @@ const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
 const close = (board: Board) => act(board, mo, { type: 'set-phase', phase: 'closed' })
 const closed = (settings: Partial<Settings> = {}) => close(discussingTea(withTopics(aBoard(settings))))
 const say = (board: Board, who: string, text: string) => act(board, by(who), { type: 'set-takeaway', id: text, text })
-const undo = (board: Board) => act(board, mo, { type: 'undo', actId: view(board, 'moderator').undoable ?? '' })
-const texts = (board: Board) => view(board, 'participant').closing?.map(({ text }) => text)
+const undo = (board: Board) => act(board, mo, { type: 'undo', actId: viewBoard(board, 'moderator').undoable ?? '' })
+const texts = (board: Board) => viewBoard(board, 'participant').closing?.map(({ text }) => text)
 const brew = { type: 'set-takeaway', text: 'Brew' } as const
 const takeBack = { type: 'remove-takeaway' } as const
 
 describe('the closing round', () => {
   it('takes one takeaway from each person, which they can change and take back', () => {
     const board = say(say(say(closed(), 'ana', 'Brew'), 'bo', 'Nap'), 'ana', 'Steep')
-    expect(view(board, 'participant')).toMatchObject({
+    expect(viewBoard(board, 'participant')).toMatchObject({
       lines: [],
       closing: [
         { id: 'Brew', text: 'Steep', authorId: 'ana' },
@@ -36,13 +36,15 @@ describe('the closing round', () => {
 
   it('adds no field to the views while it is empty', () => {
     const board = act(say(closed(), 'ana', 'Brew'), ana, takeBack)
-    expect(view(board, 'moderator')).not.toHaveProperty('closing')
+    expect(viewBoard(board, 'moderator')).not.toHaveProperty('closing')
     expect(privateView(board, 'ana', false)).not.toHaveProperty('takeaway')
   })
 
   it('sends readers only the takeaway that changed', () => {
     const one = say(closed(), 'ana', 'Brew')
-    expect(JSON.stringify(diffViews(view(one, 'public'), view(say(one, 'bo', 'Nap'), 'public')))).not.toContain('Brew')
+    expect(
+      JSON.stringify(diffViews(viewBoard(one, 'public'), viewBoard(say(one, 'bo', 'Nap'), 'public'))),
+    ).not.toContain('Brew')
   })
 
   it('lasts for a day after closing; taking back has no limit', () => {
@@ -51,9 +53,9 @@ describe('the closing round', () => {
     expect(answer(board, bo, brew, last)).toHaveLength(1)
     expect(answer(board, ana, brew, last + 1)).toBe('closing-round-over')
     expect(answer(board, ana, takeBack, last + 1)).toHaveLength(1)
-    expect([last, last + 1].map((now) => isClosingRoundOpen(view(board, 'public'), now))).toEqual([true, false])
-    expect(isClosingRoundOpen(view(discussingTea(), 'public'), noon)).toBe(false)
-    expect(isClosingRoundOpen(view(board, 'public', true), noon)).toBe(false)
+    expect([last, last + 1].map((now) => isClosingRoundOpen(viewBoard(board, 'public'), now))).toEqual([true, false])
+    expect(isClosingRoundOpen(viewBoard(discussingTea(), 'public'), noon)).toBe(false)
+    expect(isClosingRoundOpen(viewBoard(board, 'public', true), noon)).toBe(false)
   })
 
   it('refuses an empty or overlong text, and counts toward the limit of notes', () => {
@@ -68,17 +70,18 @@ describe('the closing round', () => {
 
   it('has the readers of the notes, and names no one in public or under the Chatham House Rule', () => {
     const hidden = say(closed({ notesHidden: true }), 'ana', 'Brew')
-    for (const kind of ['public', 'onlooker'] as const) expect(JSON.stringify(view(hidden, kind))).not.toContain('Brew')
+    for (const kind of ['public', 'onlooker'] as const)
+      expect(JSON.stringify(viewBoard(hidden, kind))).not.toContain('Brew')
     expect(texts(hidden)).toEqual(['Brew'])
     const unnamed = [{ id: 'Brew', text: 'Brew' }]
-    expect(view(say(closed(), 'ana', 'Brew'), 'public').closing).toEqual(unnamed)
-    expect(view(say(closed({ chathamHouse: true }), 'ana', 'Brew'), 'moderator').closing).toEqual(unnamed)
+    expect(viewBoard(say(closed(), 'ana', 'Brew'), 'public').closing).toEqual(unnamed)
+    expect(viewBoard(say(closed({ chathamHouse: true }), 'ana', 'Brew'), 'moderator').closing).toEqual(unnamed)
   })
 
   it('lets a moderator hide a takeaway, which its author then cannot replace', () => {
     const board = act(say(closed(), 'ana', 'Rude'), mo, { type: 'hide', what: 'line', targetId: 'Rude' })
     expect(texts(board)).toEqual(['Hidden by a moderator'])
-    expect(takeawaysOf(view(board, 'moderator')).closing).toEqual([])
+    expect(takeawaysOf(viewBoard(board, 'moderator')).closing).toEqual([])
     expect([brew, takeBack].map((order) => answer(board, ana, order))).toEqual(Array(2).fill('hidden-by-moderator'))
   })
 
@@ -117,7 +120,7 @@ it('lists the takeaways and decisions of topics in the order of discussion, with
   )
   const board = close(act(noted, mo, { type: 'hide', what: 'line', targetId: 'Rude' }))
   const listed = (of: Board) =>
-    takeawaysOf(view(of, 'moderator')).topics.map(({ title, lines }) => [title, ...lines.map(({ text }) => text)])
+    takeawaysOf(viewBoard(of, 'moderator')).topics.map(({ title, lines }) => [title, ...lines.map(({ text }) => text)])
   expect(listed(board)).toEqual([
     ['Tea', 'Green'],
     ['Naps', 'Short'],
@@ -127,7 +130,7 @@ it('lists the takeaways and decisions of topics in the order of discussion, with
 
 describe('a board’s export', () => {
   const event = { title: 'Coffee', date: '2026-12-10', address: 'https://example.org/events/december' }
-  const copy = (board: Board) => boardCopy.parse(boardCopyOf({ ...view(board, 'moderator'), me: null }, event))
+  const copy = (board: Board) => boardCopy.parse(boardCopyOf({ ...viewBoard(board, 'moderator'), me: null }, event))
 
   it('has the closing round in each format, without hidden texts', () => {
     const board = say(say(closed(), 'ana', '=Brew *it*'), 'bo', 'Rude')

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
 import { RATING_PERIOD_MS } from '#lib/board/rules/end'
 import { averageRatingOf } from '#lib/board/view/ratings'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { act, answer, by, discussingTea, minutes, noon, site, withTopics } from './boards.ts'
 import { aHistory, play } from './histories.ts'
 
@@ -17,7 +17,7 @@ describe('rating a meeting', () => {
     expect(answer(discussingTea(), by('ana'), { type: 'rate', value: 4 })).toBe('not-closed')
     const board = rate(rate(closed(), 'ana', 2), 'ana', 4)
     expect(privateView(board, 'ana', false)?.rating).toBe(4)
-    expect(view(board, 'participant').ratings).toEqual({ count: 1, values: null })
+    expect(viewBoard(board, 'participant').ratings).toEqual({ count: 1, values: null })
   })
 
   it('is possible for seven days', () => {
@@ -35,8 +35,8 @@ describe('rating a meeting', () => {
 
   it('shows how often each value was given, from three ratings on', () => {
     const board = rate(rate(closed(), 'ana', 5), 'bo', 2)
-    expect(view(board, 'moderator').ratings).toEqual({ count: 2, values: null })
-    const { ratings } = view(rate(board, 'mo', 5), 'public')
+    expect(viewBoard(board, 'moderator').ratings).toEqual({ count: 2, values: null })
+    const { ratings } = viewBoard(rate(board, 'mo', 5), 'public')
     expect(ratings).toEqual({ count: 3, values: [0, 1, 0, 0, 2] })
     expect(averageRatingOf(ratings)).toBe(4)
     expect(averageRatingOf({ count: 2, values: null })).toBeNull()
@@ -48,14 +48,14 @@ describe('rating a meeting', () => {
     const claim = { type: 'claim-guest', guestId: 'ana', personId: 'person-bo', name: 'Bo' } as const
     const one = act(opened, site, claim)
     expect(one.participants.get('bo')?.rating).toBe(5)
-    expect(view(one, 'public').ratings.count).toBe(1)
+    expect(viewBoard(one, 'public').ratings.count).toBe(1)
     const both = act(
       act(rate(rated, 'bo', 1), mo, { type: 'undo', actId: [...rated.acts.keys()].at(-1) ?? '' }),
       site,
       claim,
     )
     expect(both.participants.get('bo')?.rating).toBe(1)
-    expect(view(both, 'public').ratings.count).toBe(1)
+    expect(viewBoard(both, 'public').ratings.count).toBe(1)
   })
 })
 
@@ -70,7 +70,8 @@ describe('a rating', () => {
           if (!one || rated.length > 2) continue
           const other = { ...after, participants: new Map(after.participants).set(one.id, { ...one, rating: value }) }
           differed += one.rating === value ? 0 : 1
-          for (const kind of KINDS) expect(JSON.stringify(view(other, kind))).toBe(JSON.stringify(view(after, kind)))
+          for (const kind of KINDS)
+            expect(JSON.stringify(viewBoard(other, kind))).toBe(JSON.stringify(viewBoard(after, kind)))
           for (const { id } of after.participants.values())
             if (id !== one.id) expect(privateView(other, id, false)).toEqual(privateView(after, id, false))
         }
@@ -84,14 +85,14 @@ describe('a rating', () => {
     const before = closed()
     const board = rate(rate(rate(before, 'ana', 5), 'bo', 2), 'mo', 5)
     const swapped = rate(rate(rate(before, 'ana', 2), 'bo', 5), 'mo', 5)
-    expect(JSON.stringify(view(board, 'moderator'))).toBe(JSON.stringify(view(swapped, 'moderator')))
-    expect(JSON.stringify(view(board, 'moderator'))).not.toContain('"rating"')
+    expect(JSON.stringify(viewBoard(board, 'moderator'))).toBe(JSON.stringify(viewBoard(swapped, 'moderator')))
+    expect(JSON.stringify(viewBoard(board, 'moderator'))).not.toContain('"rating"')
   })
 })
 
 describe('remaining topics', () => {
   const drop = (board: Board, topicId: string | null) => act(board, mo, { type: 'drop-topic', topicId })
-  const shown = (board: Board) => view(board, 'public').topics.map(({ id, dropped = false }) => [id, dropped])
+  const shown = (board: Board) => viewBoard(board, 'public').topics.map(({ id, dropped = false }) => [id, dropped])
 
   it('are carried over unless a moderator drops them, which can be undone', () => {
     const board = closed()
@@ -117,7 +118,7 @@ describe('remaining topics', () => {
       ['naps', false],
       ['cats', true],
     ])
-    expect(view(all, 'public').acts.at(-1)).toMatchObject({ kind: 'drop-topics', target: null })
+    expect(viewBoard(all, 'public').acts.at(-1)).toMatchObject({ kind: 'drop-topics', target: null })
     expect(answer(all, mo, { type: 'drop-topic', topicId: null })).toBe('dropped-already')
     expect(answer(closed(), mo, { type: 'carry-topic', topicId: null })).toBe('carried-already')
   })

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { estimateTopicsThatFit, expectedMsPerTopic, type Queue } from '#lib/board/view/finish-line'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, minutes, noon, seconds } from '#tests/unit/board/boards'
 
 type Topic = Queue['topics'][number]
@@ -66,13 +66,13 @@ describe('the finish line', () => {
   })
 
   it("can be computed from a participant's view", () => {
-    const started = view(discussingTea(), 'participant')
+    const started = viewBoard(discussingTea(), 'participant')
     expect(estimateTopicsThatFit(started, noon, noon + minutes(14))).toEqual({
       fits: ['naps'],
       waiting: 1,
       perTopicMs: seconds(390),
     })
-    const done = view(act(discussingTea(), by('mo'), { type: 'finish-topic' }, noon + minutes(11)), 'participant')
+    const done = viewBoard(act(discussingTea(), by('mo'), { type: 'finish-topic' }, noon + minutes(11)), 'participant')
     expect(estimateTopicsThatFit(done, noon + minutes(11), noon + minutes(14))?.fits).toEqual([])
     expect(estimateTopicsThatFit(done, noon + minutes(11), noon + minutes(22))?.fits).toEqual(['naps'])
   })

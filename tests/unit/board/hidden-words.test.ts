@@ -4,7 +4,7 @@ import { deletedTopicTitle } from '#lib/board/decide/forget'
 import { Channel } from '#lib/board/live/channel'
 import { type Board, isHiddenUntilVoting } from '#lib/board/model/state'
 import { checkCommandInBrowser } from '#lib/board/view/optimistic'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { act, answer, by, type CommandDraft, noon, site, withTopics } from '#tests/unit/board/boards'
 import { aHistory, play } from '#tests/unit/board/histories'
 
@@ -95,7 +95,9 @@ describe('hidden texts', () => {
           if (!events) continue
           const words = hiddenWords(after)
           if (words.length === 0) continue
-          const shown = (['public', 'participant'] as const).map((kind) => JSON.stringify(view(after, kind))).join()
+          const shown = (['public', 'participant'] as const)
+            .map((kind) => JSON.stringify(viewBoard(after, kind)))
+            .join()
           const own = new Map(
             [...after.participants.keys()].map((id) => [id, JSON.stringify(privateView(after, id, false))]),
           )
@@ -105,7 +107,7 @@ describe('hidden texts', () => {
             for (const [id, me] of own) if (id !== authorId) expect(me).not.toContain(word)
           }
         }
-        const last = JSON.stringify(view(board, 'public'))
+        const last = JSON.stringify(viewBoard(board, 'public'))
         for (const topic of board.topics.values())
           if (topic.status !== 'removed' && !topic.hidden && !isHiddenUntilVoting(board, topic))
             expect(last).toContain(JSON.stringify(topic.title))
@@ -125,7 +127,7 @@ describe('hidden texts', () => {
         const channel = new Channel(kind, first.before)
         for (const { after } of steps) channel.advance(after)
         const hidden = kind === 'moderator' ? [] : hiddenWords(board)
-        const shown = new Set(JSON.stringify(view(board, kind)).match(/word-c\d+/g))
+        const shown = new Set(JSON.stringify(viewBoard(board, kind)).match(/word-c\d+/g))
         for (let version = 0; version < board.version; version++) {
           const missed = channel.since(version)?.map((bytes) => new TextDecoder().decode(bytes)) ?? []
           given += missed.length
@@ -140,17 +142,17 @@ describe('hidden texts', () => {
 
   it('can be read by moderators, marked as hidden, and by their author', () => {
     const board = act(withTopics(), mo, hide)
-    expect(view(board, 'moderator').topics[0]).toMatchObject({ title: 'Tea', hidden: true })
-    expect(view(board, 'participant').topics[0]).toMatchObject({
+    expect(viewBoard(board, 'moderator').topics[0]).toMatchObject({ title: 'Tea', hidden: true })
+    expect(viewBoard(board, 'participant').topics[0]).toMatchObject({
       title: 'Hidden by a moderator',
       details: '',
       hidden: true,
     })
     expect(privateView(board, 'ana', false)?.hidden).toEqual([{ id: 'tea', title: 'Tea', details: '' }])
     expect(privateView(board, 'bo', false)).not.toHaveProperty('hidden')
-    const { acts, undoable, ...shown } = view(act(board, mo, restore), 'public')
+    const { acts, undoable, ...shown } = viewBoard(act(board, mo, restore), 'public')
     expect(shown).toEqual({
-      ...view(withTopics(), 'public'),
+      ...viewBoard(withTopics(), 'public'),
       version: board.version + 1,
       acts: undefined,
       undoable: undefined,
@@ -173,7 +175,7 @@ describe('hiding and restoring', () => {
     const closed = act(withTopics(), mo, { type: 'set-phase', phase: 'closed' })
     const late = { id: '', moderator: true }
     expect(act(closed, late, hide)).toMatchObject({ stage: 'closed', closedAt: noon })
-    expect(view(act(closed, late, hide), 'public').topics.find(({ id }) => id === 'tea')?.title).toBe(
+    expect(viewBoard(act(closed, late, hide), 'public').topics.find(({ id }) => id === 'tea')?.title).toBe(
       'Hidden by a moderator',
     )
     expect(answer(closed, bo, hide)).toBe('board-closed')
@@ -191,7 +193,7 @@ describe('hiding and restoring', () => {
     const discussing = act(board, mo, { type: 'set-phase', phase: 'discussing' })
     expect(answer(discussing, mo, { type: 'start-topic', topicId: 'tea' })).toBe('hidden-by-moderator')
     const verdict = checkCommandInBrowser(
-      view(board, 'participant'),
+      viewBoard(board, 'participant'),
       privateView(board, 'ana', false),
       { id: 'x', ...edit },
       noon,
@@ -202,7 +204,7 @@ describe('hiding and restoring', () => {
   it('prevents a line from being edited, but not from being removed', () => {
     const line = act(withTopics(), ana, { type: 'add-line', id: 'line', topicId: 'tea', kind: 'note', text: 'Hot' })
     const board = act(line, mo, { type: 'hide', what: 'line', targetId: 'line' })
-    expect(view(board, 'public').lines[0]).toMatchObject({ text: 'Hidden by a moderator', hidden: true })
+    expect(viewBoard(board, 'public').lines[0]).toMatchObject({ text: 'Hidden by a moderator', hidden: true })
     const edit = { type: 'edit-line', lineId: 'line', kind: 'note', text: 'Cold' } as const
     expect(answer(board, ana, edit)).toBe('hidden-by-moderator')
     expect(answer(board, ana, { type: 'remove-line', lineId: 'line' })).toHaveLength(1)
@@ -211,16 +213,16 @@ describe('hiding and restoring', () => {
   it('covers a name that an organizer has hidden, from the moment they join', () => {
     const join = { type: 'join', participantId: 'cy', personId: 'person-cy', name: 'Cy', hidden: true } as const
     const joined = act(withTopics(), site, join)
-    expect(view(joined, 'participant').people.at(-1)).toEqual({
+    expect(viewBoard(joined, 'participant').people.at(-1)).toEqual({
       id: 'cy',
       name: 'Someone',
       guest: false,
       hidden: true,
     })
     const claimed = act(withTopics(), site, { ...join, type: 'claim-guest', guestId: 'ana' })
-    expect(JSON.stringify(view(claimed, 'participant'))).not.toContain('"Cy"')
+    expect(JSON.stringify(viewBoard(claimed, 'participant'))).not.toContain('"Cy"')
     const shown = act(joined, site, { type: 'restore-name', participantId: 'cy' })
-    expect(view(shown, 'participant').people.at(-1)).toEqual({ id: 'cy', name: 'Cy', guest: false })
+    expect(viewBoard(shown, 'participant').people.at(-1)).toEqual({ id: 'cy', name: 'Cy', guest: false })
     expect(answer(joined, mo, { type: 'restore-name', participantId: 'cy' })).toBe('not-admitted')
   })
 })

@@ -5,7 +5,7 @@ import { type ActKind, withUndoableEntry } from '#lib/board/decide/moderator-log
 import { lastUndoableAction } from '#lib/board/evolve/rewind'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type Board, findTopic, type Id, type Phase, type ThumbValue, votesAreHidden } from '#lib/board/model/state'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { act, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
 import { aHistory, play, type Step } from '#tests/unit/board/histories'
 
@@ -13,7 +13,7 @@ const RUNS = { numRuns: 300 }
 const KINDS = ['public', 'participant', 'moderator'] as const
 
 function bytes(board: Board): string[] {
-  return KINDS.map((kind) => JSON.stringify(view(board, kind)))
+  return KINDS.map((kind) => JSON.stringify(viewBoard(board, kind)))
 }
 
 /** The same history, but with hidden votes cast for other topics. */
@@ -78,12 +78,15 @@ describe('hidden votes', () => {
     const undone = act(voted, mo, { type: 'undo', actId: lastUndoableAction(voted)?.id ?? '' })
     for (const board of [collecting, fresh, again, undone])
       for (const kind of KINDS) {
-        expect(view(board, kind).votesHidden).toBe(true)
-        for (const topic of view(board, kind).topics)
+        expect(viewBoard(board, kind).votesHidden).toBe(true)
+        for (const topic of viewBoard(board, kind).topics)
           for (const told of ['votes', 'guestVotes', 'interest', 'voters']) expect(topic).not.toHaveProperty(told)
       }
-    expect(view(act(collecting, mo, phase('discussing')), 'public').topics[0]).toMatchObject({ id: 'tea', votes: 2 })
-    const closed = view(act(again, mo, phase('closed')), 'public')
+    expect(viewBoard(act(collecting, mo, phase('discussing')), 'public').topics[0]).toMatchObject({
+      id: 'tea',
+      votes: 2,
+    })
+    const closed = viewBoard(act(again, mo, phase('closed')), 'public')
     expect(closed.topics.find(({ id }) => id === 'tea')).toMatchObject({ votes: 0, interest: 2 })
   })
 
@@ -92,7 +95,7 @@ describe('hidden votes', () => {
     const two = act(voting, by('mo'), { type: 'set-paper-voters', count: 2 })
     const entered = act(two, by('mo'), { type: 'set-paper-votes', topicId: 'tea', votes: 2 })
     const collecting = act(entered, by('mo'), { type: 'set-phase', phase: 'collecting' })
-    expect(view(collecting, 'public').topics.map(({ votes, paperVotes }) => [votes, paperVotes])).toEqual([
+    expect(viewBoard(collecting, 'public').topics.map(({ votes, paperVotes }) => [votes, paperVotes])).toEqual([
       [undefined, undefined],
       [undefined, undefined],
     ])
@@ -102,7 +105,7 @@ describe('hidden votes', () => {
     const early = act(withTopics(), by('ana'), { type: 'vote', topicId: 'tea' })
     const slip = act(early, by('mo'), { type: 'set-phase', phase: 'voting' })
     const back = act(slip, by('mo'), { type: 'undo', actId: lastUndoableAction(slip)?.id ?? '' })
-    expect(view(back, 'public').topics[0]).toMatchObject({ id: 'tea', votes: 1 })
+    expect(viewBoard(back, 'public').topics[0]).toMatchObject({ id: 'tea', votes: 1 })
   })
 
   it('do not change the private part of people who did not cast them', () => {
@@ -123,7 +126,7 @@ describe('hidden votes', () => {
       fc.property(aHistory, (history) => {
         const { board } = play(history)
         const hidden = votesAreHidden(board)
-        for (const topic of view(board, 'public').topics) expect(topic.votes === undefined).toBe(hidden)
+        for (const topic of viewBoard(board, 'public').topics) expect(topic.votes === undefined).toBe(hidden)
       }),
       RUNS,
     )
@@ -141,9 +144,10 @@ describe('an open Roman vote', () => {
           rounds += 1
           const thumbs = new Map([...round.thumbs].map(([id]): [Id, ThumbValue] => [id, 'down']))
           const other = { ...after, rounds: new Map(after.rounds).set(round.id, { ...round, thumbs }) }
-          for (const kind of ['public', 'participant'] as const) expect(view(other, kind)).toEqual(view(after, kind))
-          if (round.endsAt !== null) expect(view(other, 'moderator')).toEqual(view(after, 'moderator'))
-          else expect(view(other, 'moderator').round?.tally?.down).toBe(round.thumbs.size)
+          for (const kind of ['public', 'participant'] as const)
+            expect(viewBoard(other, kind)).toEqual(viewBoard(after, kind))
+          if (round.endsAt !== null) expect(viewBoard(other, 'moderator')).toEqual(viewBoard(after, 'moderator'))
+          else expect(viewBoard(other, 'moderator').round?.tally?.down).toBe(round.thumbs.size)
         }
       }),
       RUNS,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, site, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
@@ -8,7 +8,7 @@ const withdraw = { type: 'withdraw-intro', topicId: 'tea' } as const
 const offered = () => act(withTopics(), bo, offer)
 
 const introducerOf = (board: ReturnType<typeof aBoard>, topicId = 'tea') =>
-  view(board, 'participant').topics.find(({ id }) => id === topicId)?.introducerId
+  viewBoard(board, 'participant').topics.find(({ id }) => id === topicId)?.introducerId
 
 it('lets one participant offer to introduce a topic, and change their mind', () => {
   expect(introducerOf(offered())).toBe('bo')
@@ -40,8 +40,8 @@ it('takes no offers while only authors can read their topics, since an offer wou
 })
 
 it('tells the public only that there is somebody', () => {
-  expect(view(offered(), 'public').topics[0]).toMatchObject({ introduced: true })
-  expect(view(offered(), 'public').topics[0]).not.toHaveProperty('introducerId')
+  expect(viewBoard(offered(), 'public').topics[0]).toMatchObject({ introduced: true })
+  expect(viewBoard(offered(), 'public').topics[0]).not.toHaveProperty('introducerId')
 })
 
 it('keeps the offer through a merge and after it', () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { act, by, type CommandDraft, discussingTea, site, withTopics } from '#tests/unit/board/boards'
 
 const [bo, mo] = [by('bo'), by('mo')]
@@ -57,7 +57,9 @@ it('deletes texts if wanted, except anonymous ones, since that would reveal the 
   // Anonymous topics look the same before and after their author leaves.
   for (const kind of ['public', 'participant', 'moderator'] as const)
     for (const id of ['cats', 'dogs']) {
-      const [before, after] = [dogs, left].map((board) => view(board, kind).topics.find((topic) => topic.id === id))
+      const [before, after] = [dogs, left].map((board) =>
+        viewBoard(board, kind).topics.find((topic) => topic.id === id),
+      )
       expect(after).toEqual(before)
     }
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { act, answer, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
@@ -20,7 +20,7 @@ const edit = (extra: object): CommandDraft => ({
   text: 'Brew',
   ...extra,
 })
-const line = (board: Board) => view(board, 'participant').lines.find(({ id }) => id === 'do')
+const line = (board: Board) => viewBoard(board, 'participant').lines.find(({ id }) => id === 'do')
 
 describe('the owner of an action', () => {
   it('is a participant, with a due date, until its author changes that', () => {

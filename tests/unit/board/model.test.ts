@@ -8,7 +8,7 @@ import { viewKind } from '#lib/board/rules/policy'
 import { applyPending, checkCommandInBrowser } from '#lib/board/view/optimistic'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
 import { withOwnAuthorship } from '#lib/board/view/unnamed'
-import { type BoardView, privateView, view } from '#lib/board/view/view'
+import { type BoardView, privateView, viewBoard } from '#lib/board/view/view'
 import { replay, withoutWords } from '#tests/support/replay'
 import { aimsOf } from '#tests/unit/board/aims'
 import { playOnce } from '#tests/unit/board/always'
@@ -34,7 +34,7 @@ function kindOf(board: Board, { id, moderator }: { id: string; moderator: boolea
 /** What the participant saw before a step. Null for the site's own steps. */
 function seenBy({ before, by }: Step) {
   if ('system' in by) return null
-  const shown = view(before, kindOf(before, by))
+  const shown = viewBoard(before, kindOf(before, by))
   const me = privateView(before, by.id, by.moderator)
   return { shown: withOwnAuthorship(shown, me), me }
 }
@@ -244,7 +244,7 @@ describe('the browser', () => {
         expect(AT_ONCE).not.toContain(command.type)
         return
       }
-      const saved = view(after, kindOf(after, by))
+      const saved = viewBoard(after, kindOf(after, by))
       const me = privateView(after, by.id, by.moderator)
       // What `unnamed` lists is compared in the view, where it is marked.
       const own = (one: typeof me) => ({ ...one, votes: one?.votes.toSorted(), unnamed: null })
@@ -261,7 +261,7 @@ describe('the browser', () => {
     const tries = types.map((type) => ({ type, who: type === 'add-line' ? 4 : 0, pick: 0, passes: 0 }))
     const step = play({ settings, tries }).steps.at(-1) as Step
     const seen = seenBy(step)
-    const [line] = view(step.after, 'participant').lines
+    const [line] = viewBoard(step.after, 'participant').lines
     const shown = applyPending(seen?.shown as BoardView, seen?.me ?? null, [step.command as BoardCommand], step.now)
       .view.lines
     expect(shown.map(({ text }) => text)).toEqual([line?.text])
@@ -270,7 +270,7 @@ describe('the browser', () => {
   it('gets from any view to any later one by patches that went through JSON', () => {
     fc.assert(
       fc.property(aHistory, fc.nat(), fc.nat(), fc.constantFrom(...KINDS), (history, a, b, kind) => {
-        const views = play(history).steps.map(({ after }) => view(after, kind))
+        const views = play(history).steps.map(({ after }) => viewBoard(after, kind))
         const [from, to] = [a % views.length, b % views.length].sort((x, y) => x - y)
         const before = views[from ?? 0]
         const after = views[to ?? 0]
@@ -317,7 +317,7 @@ function decidedCode({ before, command, by, now }: Step): string | null {
 const shown = (rows: ReadonlyMap<string, { hidden: boolean }>) =>
   new Map([...rows].map(([id, row]) => [id, { ...row, hidden: false, dropped: false, rating: null }]))
 
-function content({ topics, lines, closing, people }: ReturnType<typeof view>) {
+function content({ topics, lines, closing, people }: ReturnType<typeof viewBoard>) {
   const byId = (a: { id: string }, b: { id: string }) => (a.id < b.id ? -1 : 1)
   return {
     topics: topics

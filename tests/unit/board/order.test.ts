@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
@@ -8,7 +8,7 @@ const propose = (id: string, anonymous = false): CommandDraft => ({
   ...{ type: 'propose', id, title: id, details: '' },
   ...(anonymous && { anonymous: true }),
 })
-const ids = (board: Board) => view(board, 'public').topics.map(({ id }) => id)
+const ids = (board: Board) => viewBoard(board, 'public').topics.map(({ id }) => id)
 const discussing: CommandDraft = { type: 'set-phase', phase: 'discussing' }
 
 /** Ana has proposed a1 and a2, Bo b1. */
@@ -61,7 +61,7 @@ describe('the moderator’s order', () => {
     const moved = act(act(board, mo, move('b1', null)), mo, move('a2', ids(board)[0] ?? ''))
     expect(ids(moved)).toEqual(['a2', 'a1', 'b1'])
     expect(ids(act(moved, bo, propose('late')))).toEqual(['a2', 'a1', 'b1', 'late'])
-    expect(view(moved, 'public').topics[0]).toMatchObject({ placed: true })
+    expect(viewBoard(moved, 'public').topics[0]).toMatchObject({ placed: true })
   })
   it('ends when voting opens again', () => {
     const moved = act(act(three(), mo, discussing), mo, move('b1', 'a1'))
@@ -75,7 +75,7 @@ describe('the moderator’s order', () => {
       expect(ids(voted)).toEqual(['b1', 'a1', 'a2'])
       const open = act(voted, mo, discussing)
       expect(ids(open)[0]).toBe('a2')
-      expect(view(open, 'public').topics.some(({ placed }) => placed)).toBe(false)
+      expect(viewBoard(open, 'public').topics.some(({ placed }) => placed)).toBe(false)
       const back = act(open, mo, { type: 'undo', actId: [...open.acts.keys()].at(-1) ?? '' })
       expect(ids(back)).toEqual(['b1', 'a1', 'a2'])
       expect(ids(act(moved, mo, discussing))).toEqual(['b1', 'a1', 'a2'])

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Board, Settings } from '#lib/board/model/state'
 import { paperVotesOf } from '#lib/board/rules/votes'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
 
 const [bo, mo] = [by('bo'), by('mo')]
@@ -13,7 +13,7 @@ const change = (settings: Partial<Settings>): CommandDraft => ({ type: 'change-s
 const undo = (board: Board): CommandDraft => ({ type: 'undo', actId: [...board.acts.keys()].at(-1) ?? '' })
 const having = (orders: CommandDraft[], changes: Partial<Settings> = {}) =>
   orders.reduce((board, order) => act(board, mo, order), withTopics(aBoard(changes)))
-const naps = (board: Board) => view(board, 'moderator').topics.find(({ id }) => id === 'naps')
+const naps = (board: Board) => viewBoard(board, 'moderator').topics.find(({ id }) => id === 'naps')
 const counted = (board: Board) => Object.fromEntries(paperVotesOf(board))
 
 describe('paper votes on a merged topic', () => {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { Board, Id, Round } from '#lib/board/model/state'
 import { boardFrom, flattenedColumnsOf, type StoredBoardRow } from '#lib/board/store/rows'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { withoutWords } from '#tests/support/replay'
 import { act, by, votingOnTea, withTopics } from '#tests/unit/board/boards'
 import { aHistory, play } from '#tests/unit/board/histories'
@@ -65,7 +65,7 @@ function readBack(board: Board): Board {
 
 /** What each viewer sees, in bytes. Private parts are sorted by participant, since their order does not matter. */
 const shown = (board: Board) => [
-  ...(['public', 'participant', 'moderator'] as const).map((kind) => JSON.stringify(view(board, kind))),
+  ...(['public', 'participant', 'moderator'] as const).map((kind) => JSON.stringify(viewBoard(board, kind))),
   ...[...board.participants.keys()].toSorted().map((id) => JSON.stringify(privateView(board, id, id === 'p0'))),
 ]
 
@@ -103,7 +103,7 @@ it('picks the same Roman vote as the last one if two were opened in the same mil
   const two = (ids: string[]) => new Map(ids.map((id) => [id, { ...round, id } as Round]))
   for (const current of [null, board.current]) {
     const shown = [two(['box', 'other']), two(['other', 'box'])].map((rounds) =>
-      view({ ...board, current, rounds }, 'public'),
+      viewBoard({ ...board, current, rounds }, 'public'),
     )
     expect(shown.map(({ round: last }) => last?.id)).toEqual(current ? ['box', 'box'] : ['other', 'other'])
   }

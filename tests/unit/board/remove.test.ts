@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { type Board, votesSpent } from '#lib/board/model/state'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { act, answer, by, discussingTea, minutes, noon, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
@@ -19,7 +19,7 @@ it("removes a participant's topics and lines, if the moderator wants that", () =
     ['tea', 'open'],
     ['naps', 'removed'],
   ])
-  expect(view(without, 'public').lines.map(({ text }) => text)).toEqual(['Another’s'])
+  expect(viewBoard(without, 'public').lines.map(({ text }) => text)).toEqual(['Another’s'])
   expect(without.participants.get('bo')?.removedAt).toBe(noon)
   expect(votesSpent(without, 'ana')).toBe(0)
 })
@@ -43,9 +43,9 @@ it('also removes topics that are merged into another one of the same author', ()
   const topics = act(withTopics(), bo, { type: 'propose', id: 'more', title: 'More', details: '' })
   const merged = act(topics, mo, { type: 'merge-topics', topicId: 'naps', intoId: 'more' })
   const without = act(merged, mo, { type: 'remove-participant', participantId: 'bo', words: true })
-  expect(view(without, 'public').topics.map(({ id }) => id)).toEqual(['tea'])
+  expect(viewBoard(without, 'public').topics.map(({ id }) => id)).toEqual(['tea'])
   const back = act(without, mo, { type: 'undo', actId: [...without.acts.keys()].at(-1) ?? '' })
-  expect(view(back, 'public').topics).toMatchObject([{ id: 'tea' }, { id: 'more', merged: [{ id: 'naps' }] }])
+  expect(viewBoard(back, 'public').topics).toMatchObject([{ id: 'tea' }, { id: 'more', merged: [{ id: 'naps' }] }])
 })
 
 it('still holds after a guest has signed in, but does not remove a member who has joined', () => {
@@ -78,10 +78,10 @@ it('lets undo merge a topic again, or leave it separate if the other one is gone
     intoId: 'naps',
   })
   const gone = act(merged, mo, { type: 'remove-topic', topicId: 'tea' })
-  expect(view(undo(gone), 'public').topics).toMatchObject([{ id: 'naps', votes: 1, merged: [{ id: 'tea' }] }])
+  expect(viewBoard(undo(gone), 'public').topics).toMatchObject([{ id: 'naps', votes: 1, merged: [{ id: 'tea' }] }])
   const alone = undo(act(gone, bo, { type: 'withdraw-topic', topicId: 'naps' }))
-  expect(view(alone, 'public').topics).toMatchObject([{ id: 'tea', status: 'open', votes: 1 }])
+  expect(viewBoard(alone, 'public').topics).toMatchObject([{ id: 'tea', status: 'open', votes: 1 }])
   const apart = act(merged, mo, { type: 'unmerge-topic', topicId: 'tea' })
   const stays = undo(act(apart, bo, { type: 'withdraw-topic', topicId: 'naps' }))
-  expect(view(stays, 'public').topics).toMatchObject([{ id: 'tea', status: 'open', votes: 1 }])
+  expect(viewBoard(stays, 'public').topics).toMatchObject([{ id: 'tea', status: 'open', votes: 1 }])
 })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Board, ThumbValue } from '#lib/board/model/state'
 import { thumbVoteOutcomeOf } from '#lib/board/rules/roman-vote'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import {
   aBoard,
   act,
@@ -170,17 +170,17 @@ describe('a Roman vote', () => {
     (order) => {
       const board = act(votingOnTea(), ana, { type: 'thumb', value: 'up' }, opened)
       const done = act(board, mo, order, opened + seconds(3))
-      expect(view(done, 'participant').round?.tally).toEqual({ up: 1, sideways: 0, down: 0 })
+      expect(viewBoard(done, 'participant').round?.tally).toEqual({ up: 1, sideways: 0, down: 0 })
       const back = act(done, mo, { type: 'undo', actId: [...done.acts.keys()].at(-1) ?? '' }, opened + seconds(4))
       expect(back.current).toEqual(board.current)
-      expect(view(back, 'participant').round).toMatchObject({ open: false, outcome: null, actsAt: null })
+      expect(viewBoard(back, 'participant').round).toMatchObject({ open: false, outcome: null, actsAt: null })
       expect(answer(back, bo, { type: 'thumb', value: 'down' }, opened + seconds(5))).toBe('no-round')
       expect(answer(back, site, roundUp, ended)).toBe('timebox-gone')
       // After another timebox, there can be a new one.
       const more = act(back, mo, { type: 'continue-topic', id: 'more' }, ended)
       const called = act(more, mo, { type: 'end-timebox' }, ended)
       const again = { type: 'time-up', timeboxId: 'more', endsAt: ended, headCount: 3 } as const
-      expect(view(act(called, site, again, ended), 'participant').round).toMatchObject({ open: true, thumbs: 0 })
+      expect(viewBoard(act(called, site, again, ended), 'participant').round).toMatchObject({ open: true, thumbs: 0 })
     },
   )
 

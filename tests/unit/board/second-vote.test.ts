@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { lastUndoableAction } from '#lib/board/evolve/rewind'
 import type { Board, Settings } from '#lib/board/model/state'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
@@ -9,7 +9,7 @@ const vote = (topicId: string): CommandDraft => ({ type: 'vote', topicId })
 const change = (settings: Partial<Settings>): CommandDraft => ({ type: 'change-settings', settings })
 const with2 = (changes: Partial<Settings> = {}) => withTopics(aBoard(changes))
 const votesOf = (board: Board, topicId: string) =>
-  view(board, 'moderator').topics.find(({ id }) => id === topicId)?.votes
+  viewBoard(board, 'moderator').topics.find(({ id }) => id === topicId)?.votes
 
 describe('a second vote', () => {
   const phase = (to: 'voting' | 'discussing'): CommandDraft => ({ type: 'set-phase', phase: to })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { withOwnTopics } from '#lib/board/view/own-topics'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { boardCopyOf, toCsv, toMarkdown } from '#lib/export/rules-board'
 import { aBoard, act, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
 
@@ -15,13 +15,13 @@ describe('topics that are hidden while people write', () => {
 
   it('are read by moderators alone until the vote starts', () => {
     for (const kind of others) {
-      const shown = view(board, kind)
+      const shown = viewBoard(board, kind)
       expect(JSON.stringify(shown)).not.toMatch(/Tea|Naps|Short/)
       expect(shown.topics.map(({ secret }) => secret)).toEqual([true, true])
       for (const topic of shown.topics) expect(topic).not.toHaveProperty('authorId')
-      expect(JSON.stringify(view(act(board, mo, phase('voting')), kind))).toMatch(/Tea.*Naps/)
+      expect(JSON.stringify(viewBoard(act(board, mo, phase('voting')), kind))).toMatch(/Tea.*Naps/)
     }
-    expect(view(board, 'moderator').topics).toMatchObject([
+    expect(viewBoard(board, 'moderator').topics).toMatchObject([
       { title: 'Tea', authorId: 'ana' },
       { title: 'Naps', authorId: 'bo' },
     ])
@@ -29,14 +29,14 @@ describe('topics that are hidden while people write', () => {
 
   it('can be removed by a moderator before anyone reads them', () => {
     const without = act(act(board, mo, { type: 'remove-topic', topicId: 'naps' }), mo, phase('voting'))
-    expect(view(without, 'public').topics.map(({ title }) => title)).toEqual(['Tea'])
+    expect(viewBoard(without, 'public').topics.map(({ title }) => title)).toEqual(['Tea'])
   })
 
   it('are read by their authors, also after an edit', () => {
     const edited = act(board, by('ana'), { type: 'edit-topic', topicId: 'tea', title: 'Green tea', details: 'Hot' })
     const me = privateView(edited, 'ana', false)
     expect(me?.secrets).toEqual([{ id: 'tea', title: 'Green tea', details: 'Hot' }])
-    const [own, other] = withOwnTopics(view(edited, 'participant'), me).topics
+    const [own, other] = withOwnTopics(viewBoard(edited, 'participant'), me).topics
     expect(own).toMatchObject({ title: 'Green tea', details: 'Hot' })
     expect(own).not.toHaveProperty('secret')
     expect(other).toMatchObject({ title: 'Hidden until voting starts', secret: true })
@@ -46,20 +46,20 @@ describe('topics that are hidden while people write', () => {
   it('cannot be voted for before the event, and stay shown when the board collects again', () => {
     expect(board.voting).toBe(false)
     const back = act(act(board, mo, phase('voting')), mo, phase('collecting'))
-    expect(view(back, 'public').topics.map(({ title }) => title)).toEqual(['Tea', 'Naps'])
+    expect(viewBoard(back, 'public').topics.map(({ title }) => title)).toEqual(['Tea', 'Naps'])
   })
 
   it('take their notes and what was merged into them along', () => {
     const noted = act(board, by('bo'), { type: 'add-line', id: 'line', topicId: 'naps', kind: 'note', text: 'Zzz' })
     const merged = act(noted, mo, { type: 'merge-topics', topicId: 'naps', intoId: 'tea' })
     for (const one of [noted, merged])
-      for (const kind of others) expect(JSON.stringify(view(one, kind))).not.toMatch(/Naps|Zzz/)
+      for (const kind of others) expect(JSON.stringify(viewBoard(one, kind))).not.toMatch(/Naps|Zzz/)
   })
 
   it('are exported for their authors alone, since files are passed on', () => {
     const files = (who: 'ana' | 'mo') => {
       const moderator = who === 'mo'
-      const seen = view(board, moderator ? 'moderator' : 'participant')
+      const seen = viewBoard(board, moderator ? 'moderator' : 'participant')
       const copy = boardCopyOf({ ...seen, me: privateView(board, who, moderator) }, event)
       return [JSON.stringify(copy), toCsv(copy), toMarkdown(copy)]
     }
@@ -75,15 +75,15 @@ describe('authors that are hidden', () => {
   it('are known to moderators alone until voting ends', () => {
     for (const one of [board, voting]) {
       for (const kind of others)
-        for (const topic of view(one, kind).topics) expect(topic).not.toHaveProperty('authorId')
-      expect(view(one, 'moderator').topics[0]).toMatchObject({ authorId: 'ana' })
+        for (const topic of viewBoard(one, kind).topics) expect(topic).not.toHaveProperty('authorId')
+      expect(viewBoard(one, 'moderator').topics[0]).toMatchObject({ authorId: 'ana' })
     }
-    expect(view(act(voting, mo, phase('discussing')), 'participant').topics[0]).toMatchObject({ authorId: 'ana' })
+    expect(viewBoard(act(voting, mo, phase('discussing')), 'participant').topics[0]).toMatchObject({ authorId: 'ana' })
   })
 
   it('are in no file until then', () => {
     const named = (one: typeof board) =>
-      boardCopyOf({ ...view(one, 'moderator'), me: privateView(one, 'mo', true) }, event).topics.map(
+      boardCopyOf({ ...viewBoard(one, 'moderator'), me: privateView(one, 'mo', true) }, event).topics.map(
         (topic) => topic.proposedBy,
       )
     expect(named(voting)).toEqual([null, null])

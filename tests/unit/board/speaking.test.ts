@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { act, answer, by, type CommandDraft, discussingTea, noon, seconds } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
 const raise = (participantId: string): CommandDraft => ({ type: 'raise-hand', participantId })
 const lower = (participantId: string): CommandDraft => ({ type: 'lower-hand', participantId })
 const call = (participantId: string | null): CommandDraft => ({ type: 'call-on', participantId })
-const queue = (board: Parameters<typeof view>[0]) =>
-  view(board, 'participant')
+const queue = (board: Parameters<typeof viewBoard>[0]) =>
+  viewBoard(board, 'participant')
     .people.filter(({ hand }) => hand !== undefined)
     .toSorted((a, b) => (a.hand ?? 0) - (b.hand ?? 0))
     .map(({ id }) => id)

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, minutes, noon, site, withTopics } from '#tests/unit/board/boards'
 
 const mo = by('mo')
@@ -10,7 +10,7 @@ const lastOf = (board: Board) => [...board.acts.keys()].at(-1) ?? ''
 const standing = act(running, bo, { type: 'take-over' }, noon + minutes(2))
 
 it('lets a member with an RSVP stand in after a minute without a moderator, visible to everyone', () => {
-  expect(view(standing, 'public').deputyId).toBe('bo')
+  expect(viewBoard(standing, 'public').deputyId).toBe('bo')
   expect([...standing.acts.values()].at(-1)).toMatchObject({ kind: 'take-over', by: 'bo' })
 })
 
@@ -96,10 +96,10 @@ it('keeps earlier acts undoable after it ends, but does not let the deputy back 
   const back = { type: 'moderator-back', deputyId: 'bo', at: noon + minutes(2) } as const
   const after = act(parked, site, back, noon + minutes(4))
   expect(answer(after, mo, { type: 'undo', actId: lastOf(after) })).toBe('not-the-last-act')
-  expect(view(after, 'moderator').undoable).toBe(lastOf(parked))
+  expect(viewBoard(after, 'moderator').undoable).toBe(lastOf(parked))
   const once = act(after, mo, { type: 'undo', actId: lastOf(parked) }, noon + minutes(5))
   expect(once.topics.get('tea')?.status).toBe('open')
-  const twice = act(once, mo, { type: 'undo', actId: view(once, 'moderator').undoable ?? '' }, noon + minutes(5))
+  const twice = act(once, mo, { type: 'undo', actId: viewBoard(once, 'moderator').undoable ?? '' }, noon + minutes(5))
   expect(twice).toMatchObject({ phase: 'collecting', deputy: null })
 })
 
@@ -109,7 +109,7 @@ it('can be undone by the deputy, which restores the one before', () => {
   const second = act(both, cy, { type: 'take-over' }, noon + minutes(5))
   const first = act(second, { ...cy, moderator: true }, { type: 'undo', actId: lastOf(second) }, noon + minutes(6))
   expect(first.deputy?.id).toBe('bo')
-  expect(view(first, 'moderator').undoable).toBe(lastOf(standing))
+  expect(viewBoard(first, 'moderator').undoable).toBe(lastOf(standing))
 })
 
 it('ends when the deputy is removed from the board', () => {

@@ -6,7 +6,7 @@ import { headCountAt } from '#lib/board/rules/roman-vote'
 import { sortTopicsForTable, viewForTable } from '#lib/board/view/at-table'
 import { nextTimers } from '#lib/board/view/next-timer'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import {
   aBoard,
   act,
@@ -39,7 +39,7 @@ const hand = (topicId: string, participantId: string): CommandDraft => ({ type: 
 const topicsRunning = (board: Board) => runningTopicsOf(board).map(({ table, topicId }) => [table, topicId])
 const undoAt = (board: Board, table: number): CommandDraft => ({
   type: 'undo',
-  actId: view(board, 'participant').tables?.[table - 1]?.undoable ?? 'none',
+  actId: viewBoard(board, 'participant').tables?.[table - 1]?.undoable ?? 'none',
 })
 const undoOf = (board: Board, kind: string): CommandDraft => ({
   type: 'undo',
@@ -83,7 +83,7 @@ describe('topics', () => {
 
   it('go on at table 1 if the room is split meanwhile, with their hands', () => {
     const before = act(discussingTea(), ana, hand('tea', 'ana'))
-    const shown = view(all(before, [mo, tables(2)], [ana, sit(1)]), 'participant')
+    const shown = viewBoard(all(before, [mo, tables(2)], [ana, sit(1)]), 'participant')
     expect(shown.tables).toMatchObject([{ current: before.current, hands: 1, people: 1 }, { current: null }])
     expect(shown.topics.find(({ id }) => id === 'tea')?.table).toBe(1)
   })
@@ -97,7 +97,7 @@ describe('topics', () => {
     )
     const board = act(busy, ana, finish('tea'))
     expect(tableOf(board, 2)).toEqual({ current: tableOf(busy, 2).current, speakerId: 'bo' })
-    expect(view(board, 'participant').people.filter((one) => one.hand)).toMatchObject([{ id: 'di', hand: 1 }])
+    expect(viewBoard(board, 'participant').people.filter((one) => one.hand)).toMatchObject([{ id: 'di', hand: 1 }])
   })
 
   it('keep the room from voting again, and can’t be removed or merged, at any table', () => {
@@ -117,14 +117,14 @@ describe('topics', () => {
 
   it('all end when the board closes, and all return with undo', () => {
     const closed = act(talking(), mo, { type: 'set-phase', phase: 'closed' })
-    expect(view(closed, 'public').topics).toMatchObject([
+    expect(viewBoard(closed, 'public').topics).toMatchObject([
       { id: 'tea', table: 1, discussedOrder: 1 },
       { id: 'naps', table: 2, discussedOrder: 2 },
       { id: 'cats', table: 3, discussedOrder: 3 },
     ])
     const back = act(closed, mo, undoOf(closed, 'phase-closed'))
     expect(runningTopicsOf(back)).toEqual(runningTopicsOf(talking()))
-    expect(view(back, 'public').tables?.map(({ people }) => people)).toEqual([1, 2, 1])
+    expect(viewBoard(back, 'public').tables?.map(({ people }) => people)).toEqual([1, 2, 1])
   })
 
   it('run on when their author moves or is removed, and when their table empties', () => {
@@ -142,14 +142,14 @@ describe('topics', () => {
 
 describe('thumbs and hands', () => {
   it('have a quorum for each table, and people without a table count at the first', () => {
-    expect(view(thumbing(), 'public').tables?.map(({ round }) => round?.headCount)).toEqual([2, 2, 1])
+    expect(viewBoard(thumbing(), 'public').tables?.map(({ round }) => round?.headCount)).toEqual([2, 2, 1])
   })
 
   it('count once for someone who moves during a vote', () => {
     const moved = all(thumbing(), [di, thumb('naps')], [di, sit(3)])
     expect(privateView(moved, 'di', false)?.thumb).toBeNull()
     const board = act(moved, di, thumb('cats'))
-    expect(view(board, 'public').tables?.map(({ round }) => round?.thumbs)).toEqual([0, 0, 1])
+    expect(viewBoard(board, 'public').tables?.map(({ round }) => round?.thumbs)).toEqual([0, 0, 1])
     expect(privateView(board, 'di', false)?.thumb).toBe('up')
   })
 
@@ -220,14 +220,14 @@ describe('the number of tables', () => {
 
   it('asks the people of a removed table again', () => {
     const board = all(talking(), [cy, finish('cats')], [mo, tables(2)])
-    expect(view(board, 'participant').people.map(({ table }) => table)).toEqual([1, 2, undefined, undefined, 2])
+    expect(viewBoard(board, 'participant').people.map(({ table }) => table)).toEqual([1, 2, undefined, undefined, 2])
     expect(answer(board, cy, sit(3))).toBe('no-such-table')
     expect(answer(board, mo, start('cats', 3))).toBe('no-such-table')
   })
 
   it('can go back to one, also for readers who follow by patches', () => {
-    const before = view(seated(), 'participant')
-    const after = view(act(seated(), mo, tables(1)), 'participant')
+    const before = viewBoard(seated(), 'participant')
+    const after = viewBoard(act(seated(), mo, tables(1)), 'participant')
     expect(JSON.stringify(after)).not.toContain('"table')
     expect(applyPatch(before, JSON.parse(JSON.stringify(diffViews(before, after))))).toStrictEqual(after)
   })
@@ -263,7 +263,7 @@ describe('a guest', () => {
 
 describe('a table’s queue', () => {
   const queueAt = (board: Board, table: number) =>
-    sortTopicsForTable(view(board, 'participant'), table).topics.map(({ id, elsewhere }) => [id, elsewhere])
+    sortTopicsForTable(viewBoard(board, 'participant'), table).topics.map(({ id, elsewhere }) => [id, elsewhere])
 
   it('starts with the topics of its people, and follows whoever introduces one', () => {
     expect(queueAt(seated(), 3)).toEqual([
@@ -292,21 +292,22 @@ describe('a table’s queue', () => {
 describe('views', () => {
   it('show one table in the shape of a whole board', () => {
     const board = all(thumbing(), [ana, hand('tea', 'ana')], [di, hand('naps', 'di')])
-    const shown = viewForTable(view(board, 'participant'), 2)
+    const shown = viewForTable(viewBoard(board, 'participant'), 2)
     expect(shown).toMatchObject({ current: { topicId: 'naps' }, round: { topicId: 'naps' }, counts: { hands: 1 } })
     expect(shown.people.filter((one) => one.hand)).toMatchObject([{ id: 'di', hand: 1 }])
   })
 
   it('don’t change with hidden votes, wherever the voter sits', () => {
     const voting = act(seated(), mo, { type: 'set-phase', phase: 'voting' })
-    const shown = (topicId: string) => view(all(voting, [di, { type: 'vote', topicId }], [di, sit(3)]), 'moderator')
+    const shown = (topicId: string) =>
+      viewBoard(all(voting, [di, { type: 'vote', topicId }], [di, sit(3)]), 'moderator')
     expect(shown('tea')).toEqual(shown('cats'))
   })
 
   it('don’t say who sat where once the board is closed or its event is canceled', () => {
     const open = act(talking(), ana, { type: 'call-on', topicId: 'tea', participantId: 'ana' })
     const closed = act(open, mo, { type: 'set-phase', phase: 'closed' })
-    for (const shown of [view(closed, 'moderator'), view(open, 'moderator', true)]) {
+    for (const shown of [viewBoard(closed, 'moderator'), viewBoard(open, 'moderator', true)]) {
       expect(shown).not.toHaveProperty('tables')
       expect(shown.speakerId).toBeNull()
       expect(shown.people.filter((one) => 'table' in one)).toEqual([])
@@ -317,7 +318,7 @@ describe('views', () => {
   it('and the log have no word of tables on a board that was never split', () => {
     const board = votingOnTea()
     const events = decide(board, command(board, { type: 'finish-topic' }), mo, noon)
-    const shown = [view(board, 'moderator'), privateView(board, 'ana', false), events]
+    const shown = [viewBoard(board, 'moderator'), privateView(board, 'ana', false), events]
     expect(events.ok).toBe(true)
     expect(JSON.stringify(shown)).not.toMatch(/table/i)
   })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Board, Settings } from '#lib/board/model/state'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, site, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
@@ -38,7 +38,7 @@ it("restores the member's own votes if both had voted", () => {
   const merged = act(act(both, mo, fresh), site, anaIsBo)
   const back = act(merged, mo, undo(merged))
   expect([...back.ballots]).toEqual([['bo', new Map([['naps', 1]])]])
-  expect(view(back, 'moderator').topics.map(({ votes }) => votes)).toEqual([0, 1])
+  expect(viewBoard(back, 'moderator').topics.map(({ votes }) => votes)).toEqual([0, 1])
 })
 
 it('separates topics with the votes of a guest who has signed in since', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { applyPending } from '#lib/board/view/optimistic'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import {
   aBoard,
   act,
@@ -30,49 +30,50 @@ const pending = (...orders: CommandDraft[]) => orders.map((order) => command(vot
 describe('a view', () => {
   it('looks closed while the event is canceled, whatever its phase', () => {
     const started = act(discussing, mo, { type: 'start-topic', topicId: 'tea' })
-    const shown = view(started, 'moderator', true)
+    const shown = viewBoard(started, 'moderator', true)
     expect(shown).toMatchObject({ stage: 'closed', proposing: false, voting: false, current: null, cancelled: true })
     expect(shown.topics.every(({ status }) => status === 'open')).toBe(true)
     for (const order of [naps, { type: 'propose', title: 'Late' }] as CommandDraft[])
       for (const status of [running, voted])
         expect(
-          applyPending(view(status, 'participant', true), privateView(status, 'ana', false), pending(order), noon).view,
-        ).toEqual(view(status, 'participant', true))
+          applyPending(viewBoard(status, 'participant', true), privateView(status, 'ana', false), pending(order), noon)
+            .view,
+        ).toEqual(viewBoard(status, 'participant', true))
   })
 
   it('shows earlier votes, hides them during voting, and sorts by them afterward', () => {
-    expect(view(voted, 'public').topics.map(({ id, votes }) => [id, votes])).toEqual([
+    expect(viewBoard(voted, 'public').topics.map(({ id, votes }) => [id, votes])).toEqual([
       ['tea', 0],
       ['naps', 2],
     ])
     for (const kind of ['public', 'participant', 'moderator'] as const) {
-      expect(view(running, kind).votesHidden).toBe(true)
-      for (const topic of view(running, kind).topics) expect(topic).not.toHaveProperty('votes')
-      for (const topic of view(running, kind).topics) expect(topic).not.toHaveProperty('guestVotes')
+      expect(viewBoard(running, kind).votesHidden).toBe(true)
+      for (const topic of viewBoard(running, kind).topics) expect(topic).not.toHaveProperty('votes')
+      for (const topic of viewBoard(running, kind).topics) expect(topic).not.toHaveProperty('guestVotes')
     }
-    expect(view(discussing, 'public').topics.map(({ id, votes }) => [id, votes])).toEqual([
+    expect(viewBoard(discussing, 'public').topics.map(({ id, votes }) => [id, votes])).toEqual([
       ['naps', 2],
       ['tea', 0],
     ])
   })
   it('always shows counts if votes are not hidden', () => {
     const open = act(withTopics(aBoard({ votesHidden: false })), mo, { type: 'set-phase', phase: 'voting' })
-    expect(view(act(open, bo, naps), 'public')).toMatchObject({
+    expect(viewBoard(act(open, bo, naps), 'public')).toMatchObject({
       votesHidden: false,
       topics: [{ votes: 0 }, { votes: 1 }],
     })
   })
   it('tells moderators which votes are from guests', () => {
-    expect(view(discussing, 'moderator').topics[0]).toMatchObject({ votes: 2, guestVotes: 1 })
-    expect(view(discussing, 'participant').topics[0]).not.toHaveProperty('guestVotes')
+    expect(viewBoard(discussing, 'moderator').topics[0]).toMatchObject({ votes: 2, guestVotes: 1 })
+    expect(viewBoard(discussing, 'participant').topics[0]).not.toHaveProperty('guestVotes')
   })
   it('shows names and authors to participants, and never to the public', () => {
     const board = act(voted, ana, { type: 'add-line', id: 'line', topicId: 'tea', kind: 'note', text: 'Hot' })
-    expect(view(board, 'participant').people[0]).toEqual({ id: 'ana', name: 'Ana', guest: true })
-    expect(view(board, 'participant').topics[0]).toMatchObject({ authorId: 'ana' })
-    expect(view(board, 'public')).toMatchObject({ people: [], counts: { people: 3, guests: 1, topics: 2 } })
-    expect(view(board, 'public').lines).toEqual([{ id: 'line', topicId: 'tea', kind: 'note', text: 'Hot' }])
-    expect(JSON.stringify(view(board, 'public'))).not.toMatch(/"Ana"|"ana"|"Bo"|"bo"/)
+    expect(viewBoard(board, 'participant').people[0]).toEqual({ id: 'ana', name: 'Ana', guest: true })
+    expect(viewBoard(board, 'participant').topics[0]).toMatchObject({ authorId: 'ana' })
+    expect(viewBoard(board, 'public')).toMatchObject({ people: [], counts: { people: 3, guests: 1, topics: 2 } })
+    expect(viewBoard(board, 'public').lines).toEqual([{ id: 'line', topicId: 'tea', kind: 'note', text: 'Hot' }])
+    expect(JSON.stringify(viewBoard(board, 'public'))).not.toMatch(/"Ana"|"ana"|"Bo"|"bo"/)
   })
   it('numbers people with the same name permanently, without revealing hidden names', () => {
     const join = (id: string, name: string, personId: string | null = null): CommandDraft => ({
@@ -81,7 +82,7 @@ describe('a view', () => {
     const orders = [join('two', 'ana'), join('three', 'Ana'), join('member', 'Ana', 'person-ana')]
     const board = orders.reduce((next, order) => act(next, site, order), aBoard())
     const names = (of: typeof board, kind: 'participant' | 'moderator' = 'participant') =>
-      view(of, kind).people.map(({ name }) => name)
+      viewBoard(of, kind).people.map(({ name }) => name)
     expect(names(board)).toEqual(['Ana', 'Bo', 'Mo', 'ana (2)', 'Ana (3)', 'Ana'])
     const without = act(board, mo, { type: 'remove-participant', participantId: 'two' })
     expect(names(without)).toEqual(['Ana', 'Bo', 'Mo', 'Ana (3)', 'Ana'])
@@ -94,18 +95,18 @@ describe('a view', () => {
       type: 'remove-participant',
       participantId: 'ana',
     })
-    const shown = view(board, 'moderator')
+    const shown = viewBoard(board, 'moderator')
     expect([ids(shown.topics), shown.lines, ids(shown.people)]).toEqual([['naps'], [], ['bo', 'mo']])
   })
   it('hides the tally of an open Roman vote from everyone, and shows the last one', () => {
     const open = act(votingOnTea(), ana, { type: 'thumb', value: 'up' }, noon + minutes(5))
-    expect(view(open, 'participant').round).toMatchObject({ open: true, headCount: 3, thumbs: 1, tally: null })
-    expect(view(open, 'moderator').round?.tally).toBeNull()
-    expect(view(untilDecided(open), 'participant').round?.tally).toBeNull()
-    expect(view(untilDecided(open), 'moderator').round?.tally).toEqual({ up: 1, sideways: 0, down: 0 })
+    expect(viewBoard(open, 'participant').round).toMatchObject({ open: true, headCount: 3, thumbs: 1, tally: null })
+    expect(viewBoard(open, 'moderator').round?.tally).toBeNull()
+    expect(viewBoard(untilDecided(open), 'participant').round?.tally).toBeNull()
+    expect(viewBoard(untilDecided(open), 'moderator').round?.tally).toEqual({ up: 1, sideways: 0, down: 0 })
     const done = act(open, mo, { type: 'finish-topic' }, noon + minutes(6))
-    expect(view(done, 'public').round).toMatchObject({ open: false, tally: { up: 1, sideways: 0, down: 0 } })
-    expect(ids(view(done, 'public').topics)).toEqual(['naps', 'tea'])
+    expect(viewBoard(done, 'public').round).toMatchObject({ open: false, tally: { up: 1, sideways: 0, down: 0 } })
+    expect(ids(viewBoard(done, 'public').topics)).toEqual(['naps', 'tea'])
   })
   it('gives everyone their own part', () => {
     expect(privateView(running, 'ana', false)).toEqual({
@@ -119,7 +120,7 @@ describe('a view', () => {
 
 describe('pending commands', () => {
   const me = privateView(voted, 'ana', false)
-  const shown = view(voted, 'participant')
+  const shown = viewBoard(voted, 'participant')
 
   it('are shown on top, in order', () => {
     const propose: CommandDraft = { type: 'propose', id: 'new', title: 'New', details: '' }
@@ -144,19 +145,24 @@ describe('pending commands', () => {
     const at = noon + minutes(5)
     const parked = act(votingOnTea(), by('mo'), { type: 'park-topic', topicId: 'tea' }, at)
     const gone: CommandDraft = { type: 'withdraw-topic', topicId: 'tea' }
-    const withdrawn = applyPending(view(parked, 'participant'), privateView(parked, 'ana', false), pending(gone), at)
-    expect(view(parked, 'participant').round).toMatchObject({ topicId: 'tea', open: false })
-    expect(withdrawn.view.round).toBe(view(act(parked, by('ana'), gone, at), 'participant').round)
+    const withdrawn = applyPending(
+      viewBoard(parked, 'participant'),
+      privateView(parked, 'ana', false),
+      pending(gone),
+      at,
+    )
+    expect(viewBoard(parked, 'participant').round).toMatchObject({ topicId: 'tea', open: false })
+    expect(withdrawn.view.round).toBe(viewBoard(act(parked, by('ana'), gone, at), 'participant').round)
   })
   it('move a thumb in the tally that moderators see', () => {
     const up = untilDecided(act(votingOnTea(), mo, { type: 'thumb', value: 'up' }, noon + minutes(5)))
     const down = pending({ type: 'thumb', value: 'down' })
-    const seen = applyPending(view(up, 'moderator'), privateView(up, 'mo', true), down, noon + minutes(5))
+    const seen = applyPending(viewBoard(up, 'moderator'), privateView(up, 'mo', true), down, noon + minutes(5))
     expect(seen.view.round).toMatchObject({ thumbs: 1, tally: { up: 0, sideways: 0, down: 1 } })
     expect(seen.me?.thumb).toBe('down')
   })
   it('do not change counts while votes are hidden', () => {
-    const hidden = applyPending(view(running, 'participant'), me, pending({ type: 'vote', topicId: 'tea' }), noon)
+    const hidden = applyPending(viewBoard(running, 'participant'), me, pending({ type: 'vote', topicId: 'tea' }), noon)
     expect(hidden.me?.votes).toContain('tea')
     for (const topic of hidden.view.topics) expect(topic).not.toHaveProperty('votes')
   })
@@ -164,17 +170,17 @@ describe('pending commands', () => {
 
 describe('patches', () => {
   it('are small: one vote is one field', () => {
-    const before = view(withTopics(), 'public')
-    const after = view(act(withTopics(), ana, naps), 'public')
+    const before = viewBoard(withTopics(), 'public')
+    const after = viewBoard(act(withTopics(), ana, naps), 'public')
     expect(diffViews(before, after)).toEqual({ from: 5, to: 6, topics: { edit: [{ id: 'naps', votes: 1 }] } })
     const hidden = act(running, ana, { type: 'vote', topicId: 'tea' })
-    expect(diffViews(view(running, 'public'), view(hidden, 'public'))).toEqual({
+    expect(diffViews(viewBoard(running, 'public'), viewBoard(hidden, 'public'))).toEqual({
       from: running.version,
       to: hidden.version,
     })
   })
   it('are contiguous, and an old one changes nothing', () => {
-    const [first, second, third] = [aBoard(), withTopics(), voted].map((board) => view(board, 'public'))
+    const [first, second, third] = [aBoard(), withTopics(), voted].map((board) => viewBoard(board, 'public'))
     if (!first || !second || !third) throw new Error('three views')
     expect(applyPatch(first, diffViews(second, third))).toBe('gap')
     expect(applyPatch(third, diffViews(first, second))).toBe(third)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Settings } from '#lib/board/model/state'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, site, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
@@ -10,7 +10,7 @@ const unmerge: CommandDraft = { type: 'unmerge-topic', topicId: 'tea' }
 const change = (settings: Partial<Settings>): CommandDraft => ({ type: 'change-settings', settings })
 const with3 = (changes: Partial<Settings> = {}) => withTopics(aBoard(changes))
 const votesOf = (board: ReturnType<typeof with3>, topicId: string) =>
-  view(board, 'moderator').topics.find(({ id }) => id === topicId)?.votes
+  viewBoard(board, 'moderator').topics.find(({ id }) => id === topicId)?.votes
 
 describe('stacked votes', () => {
   it('can be given to one topic several times, up to the limit, and are taken back one by one', () => {
@@ -45,10 +45,10 @@ describe("votes for one's own topic", () => {
 describe('named votes', () => {
   it('are shown by name to participants, as soon as votes are visible', () => {
     const board = act(with3({ votesNamed: true }), ana, vote('naps'))
-    expect(view(board, 'participant').topics[1]).toMatchObject({ voters: ['ana'] })
-    expect(view(board, 'public').topics[1]).not.toHaveProperty('voters')
+    expect(viewBoard(board, 'participant').topics[1]).toMatchObject({ voters: ['ana'] })
+    expect(viewBoard(board, 'public').topics[1]).not.toHaveProperty('voters')
     const hidden = act(board, mo, { type: 'set-phase', phase: 'voting' })
-    expect(view(hidden, 'moderator').topics[1]).not.toHaveProperty('voters')
+    expect(viewBoard(hidden, 'moderator').topics[1]).not.toHaveProperty('voters')
   })
 })
 
@@ -84,25 +84,25 @@ describe('resetting votes', () => {
     const board = act(act(with3(), ana, vote('naps')), ana, { type: 'set-done', done: true })
     const fresh = act(board, mo, { type: 'fresh-ballots' })
     expect(privateView(fresh, 'ana', false)).toMatchObject({ votes: [], votesLeft: 3, done: false })
-    expect(view(fresh, 'public').topics[1]).toMatchObject({ id: 'naps', interest: 1, votes: 0 })
+    expect(viewBoard(fresh, 'public').topics[1]).toMatchObject({ id: 'naps', interest: 1, votes: 0 })
   })
   it('does not reveal hidden votes', () => {
     const hidden = act(act(with3(), mo, { type: 'set-phase', phase: 'voting' }), ana, vote('naps'))
     const fresh = act(hidden, mo, { type: 'fresh-ballots' })
     expect(privateView(fresh, 'ana', false)).toMatchObject({ votes: [], votesLeft: 3 })
     for (const kind of ['public', 'participant', 'moderator'] as const)
-      for (const topic of view(fresh, kind).topics) expect(topic).not.toHaveProperty('interest')
+      for (const topic of viewBoard(fresh, kind).topics) expect(topic).not.toHaveProperty('interest')
     const over = act(fresh, mo, { type: 'set-phase', phase: 'discussing' })
-    expect(view(over, 'public').topics.find(({ id }) => id === 'naps')).toMatchObject({ interest: 1, votes: 0 })
+    expect(viewBoard(over, 'public').topics.find(({ id }) => id === 'naps')).toMatchObject({ interest: 1, votes: 0 })
   })
 })
 
 describe('done voting', () => {
   it('counts who said so, and resets when voting reopens', () => {
     const board = act(act(with3(), ana, { type: 'set-done', done: true }), bo, { type: 'set-done', done: true })
-    expect(view(board, 'public').done).toBe(2)
-    expect(view(act(board, bo, { type: 'set-done', done: false }), 'public').done).toBe(1)
-    expect(view(act(board, mo, { type: 'set-phase', phase: 'voting' }), 'public').done).toBe(0)
+    expect(viewBoard(board, 'public').done).toBe(2)
+    expect(viewBoard(act(board, bo, { type: 'set-done', done: false }), 'public').done).toBe(1)
+    expect(viewBoard(act(board, mo, { type: 'set-phase', phase: 'voting' }), 'public').done).toBe(0)
     const discussing = act(board, mo, { type: 'set-phase', phase: 'discussing' })
     expect(answer(discussing, ana, { type: 'set-done', done: true })).toBe('not-voting')
   })
@@ -113,7 +113,7 @@ describe('paper votes', () => {
   const two = act(with3(), mo, { type: 'set-paper-voters', count: 2 })
   it('count like others, are marked, and are limited by the number of voters', () => {
     const board = act(act(two, mo, paper('tea', 2)), ana, vote('tea'))
-    expect(view(board, 'public').topics[0]).toMatchObject({ votes: 3, paperVotes: 2 })
+    expect(viewBoard(board, 'public').topics[0]).toMatchObject({ votes: 3, paperVotes: 2 })
     expect(answer(board, mo, paper('naps', 3))).toBe('too-many-paper-votes')
     expect(answer(board, mo, { type: 'set-paper-voters', count: 1 })).toBe('too-many-paper-votes')
     expect(answer(act(board, mo, change({ votesEach: 1 })), mo, paper('naps', 1))).toBe('too-many-paper-votes')
@@ -121,11 +121,11 @@ describe('paper votes', () => {
   })
   it('are visible to moderators only while votes are hidden', () => {
     const hidden = act(act(two, mo, { type: 'set-phase', phase: 'voting' }), mo, paper('tea', 2))
-    expect(view(hidden, 'moderator').topics[0]).toMatchObject({ paperVotes: 2 })
+    expect(viewBoard(hidden, 'moderator').topics[0]).toMatchObject({ paperVotes: 2 })
     const entered = (kind: 'moderator' | 'participant') =>
-      view(hidden, kind).acts.find((done) => done.kind === 'set-paper-votes')?.target
+      viewBoard(hidden, kind).acts.find((done) => done.kind === 'set-paper-votes')?.target
     expect([entered('moderator'), entered('participant')]).toEqual(['tea', null])
-    expect(view(hidden, 'participant').topics[0]).not.toHaveProperty('paperVotes')
+    expect(viewBoard(hidden, 'participant').topics[0]).not.toHaveProperty('paperVotes')
   })
 })
 
@@ -140,7 +140,7 @@ describe('merging', () => {
       released: [{ topicId: 'tea', intoId: 'naps', votes: 1 }],
     })
     expect(privateView(board, 'bo', false)).toMatchObject({ votes: ['naps'], votesLeft: 2, released: [] })
-    expect(view(board, 'public').topics).toMatchObject([{ id: 'naps', merged: [{ id: 'tea', title: 'Tea' }] }])
+    expect(viewBoard(board, 'public').topics).toMatchObject([{ id: 'naps', merged: [{ id: 'tea', title: 'Tea' }] }])
   })
   it('adds votes up if they may be stacked', () => {
     const stacked = act(act(with3({ stacking: true }), ana, vote('tea')), ana, vote('naps'))
@@ -158,8 +158,8 @@ describe('merging', () => {
   })
   it('keeps showing the earlier votes of both', () => {
     const fresh = act(both, mo, { type: 'fresh-ballots' })
-    expect(view(act(fresh, mo, merge), 'public').topics).toMatchObject([{ id: 'naps', interest: 3 }])
-    expect(view(act(act(fresh, mo, merge), mo, unmerge), 'public').topics).toMatchObject([
+    expect(viewBoard(act(fresh, mo, merge), 'public').topics).toMatchObject([{ id: 'naps', interest: 3 }])
+    expect(viewBoard(act(act(fresh, mo, merge), mo, unmerge), 'public').topics).toMatchObject([
       { id: 'tea', interest: 2 },
       { id: 'naps', interest: 1 },
     ])
@@ -214,7 +214,7 @@ describe('merging', () => {
   })
   it('ends if the other topic is removed: the topic returns with its votes', () => {
     const board = act(act(both, mo, merge), bo, { type: 'withdraw-topic', topicId: 'naps' })
-    expect(view(board, 'public').topics).toMatchObject([{ id: 'tea', status: 'open', votes: 2 }])
+    expect(viewBoard(board, 'public').topics).toMatchObject([{ id: 'tea', status: 'open', votes: 2 }])
     // Votes on the removed topic are free for the topic that returns.
     const full = act(act(act(both, mo, change({ votesEach: 2 })), mo, merge), bo, {
       type: 'propose',
@@ -228,6 +228,6 @@ describe('merging', () => {
   it('shows the lines of both topics under one', () => {
     const line: CommandDraft = { type: 'add-line', id: 'line', topicId: 'tea', kind: 'note', text: 'Hot' }
     const board = act(act(both, ana, line), mo, merge)
-    expect(view(board, 'public').lines).toMatchObject([{ id: 'line', topicId: 'naps' }])
+    expect(viewBoard(board, 'public').lines).toMatchObject([{ id: 'line', topicId: 'naps' }])
   })
 })

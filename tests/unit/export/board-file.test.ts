@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { boardCopyOf, toCsv, toMarkdown } from '#lib/export/rules-board'
 import { boardCopy } from '#lib/export/schema'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
@@ -9,7 +9,9 @@ const event = { title: 'Coffee *Chat*', date: '2026-12-10', address: 'https://ex
 
 const copy = (board: Board, who: 'ana' | 'bo' | 'mo' | null) => {
   const kind = who === 'mo' ? 'moderator' : who ? 'participant' : 'public'
-  return boardCopy.parse(boardCopyOf({ ...view(board, kind), me: who && privateView(board, who, who === 'mo') }, event))
+  return boardCopy.parse(
+    boardCopyOf({ ...viewBoard(board, kind), me: who && privateView(board, who, who === 'mo') }, event),
+  )
 }
 const csv = (board: Board, who: 'ana' | 'bo' | 'mo' | null = 'ana') => toCsv(copy(board, who))
 const propose = (board: Board, title: string, details = '', id = 'new') =>

@@ -3,10 +3,11 @@ import { boardAnnouncement } from '#components/board/live/announcements.ts'
 import { announcementIntervalMs, createAnnouncer } from '#components/board/live/announcer.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, discussingTea, noon, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 
-const told = (before: Board, after: Board) => boardAnnouncement(view(before, 'participant'), view(after, 'participant'))
+const told = (before: Board, after: Board) =>
+  boardAnnouncement(viewBoard(before, 'participant'), viewBoard(after, 'participant'))
 const phase = (board: Board, to: 'collecting' | 'voting' | 'discussing' | 'closed') =>
   act(board, by('mo'), { type: 'set-phase', phase: to })
 
@@ -55,7 +56,7 @@ it('announces the result of a Roman vote once it is counted, and no single thumb
   expect(
     told(next, act(next, by('ana'), { type: 'propose', id: 'late', title: 'Late', details: '' }, end + 3)),
   ).toBeNull()
-  expect(boardAnnouncement(view(open, 'moderator'), view(raised, 'moderator'))).toBeNull()
+  expect(boardAnnouncement(viewBoard(open, 'moderator'), viewBoard(raised, 'moderator'))).toBeNull()
   // Nor if no one voted.
   expect(told(open, act(open, by('mo'), { type: 'finish-topic' }, end + 2))).toBe('Done: Tea')
 })
@@ -99,7 +100,7 @@ it('tells new moderators, and no one else, that they moderate; announces once th
   const tea = discussingTea()
   const me = privateView(tea, 'bo', false)
   const store = createBoardStore(
-    { view: view(tea, 'participant'), me, present: 1 },
+    { view: viewBoard(tea, 'participant'), me, present: 1 },
     { member: null, moderator: false, going: false },
     () => 0,
   )
@@ -119,7 +120,7 @@ it('tells removed participants once', () => {
   const board = discussingTea()
   const me = privateView(board, 'ana', false)
   const store = createBoardStore(
-    { view: view(board, 'participant'), me, present: 1 },
+    { view: viewBoard(board, 'participant'), me, present: 1 },
     { member: null, moderator: false, going: false },
     () => 0,
   )

@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { createBoardLive } from '#components/board/live/live-board.ts'
 import { applyEvents, decide } from '#lib/board/decide/decide'
 import { type Board, type Id, participantOf } from '#lib/board/model/state'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, minutes, noon, seconds, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 
 afterEach(() => void vi.unstubAllGlobals())
@@ -40,7 +40,7 @@ function aBrowser(answers: (body: unknown) => Response) {
 
 const boardFor = (id: Id) =>
   Response.json({
-    ...view(board, 'participant'),
+    ...viewBoard(board, 'participant'),
     me: privateView(board, id, false),
     kind: 'participant',
     present: 1,
@@ -50,7 +50,7 @@ const boardFor = (id: Id) =>
 function aPage(id: Id | null) {
   const me = id === null ? null : privateView(board, id, false)
   const viewer = { member: null, moderator: false, going: false }
-  return createBoardLive({ boardId: 'board', now: noon, present: 0, viewer, view: view(board, 'public'), me })
+  return createBoardLive({ boardId: 'board', now: noon, present: 0, viewer, view: viewBoard(board, 'public'), me })
 }
 
 it("sends a visitor's click after they have joined, and joins once the browser has an answer", async () => {
@@ -116,7 +116,10 @@ function behind(who: string, shown: Board, later: Board, at: number) {
     return Response.json({ version: site.board.version })
   })
   const viewer = { member: { id: `person-${who}`, name: who }, moderator, going: true }
-  const first = { view: view(shown, moderator ? 'moderator' : 'participant'), me: privateView(shown, who, moderator) }
+  const first = {
+    view: viewBoard(shown, moderator ? 'moderator' : 'participant'),
+    me: privateView(shown, who, moderator),
+  }
   const page = createBoardLive({ boardId: 'board', now: noon, present: 1, viewer, ...first })
   const goOnline = () => {
     site.online = true
@@ -160,7 +163,14 @@ it('keeps unsent commands of a member who has not joined yet for that person onl
   const pageOf = (personId: string, me: Id | null = null) => {
     const viewer = { member: { id: personId, name: 'Ana' }, moderator: false, going: false }
     const own = me === null ? null : privateView(board, me, false)
-    return createBoardLive({ boardId: 'board', now: noon, present: 0, viewer, view: view(board, 'public'), me: own })
+    return createBoardLive({
+      boardId: 'board',
+      now: noon,
+      present: 0,
+      viewer,
+      view: viewBoard(board, 'public'),
+      me: own,
+    })
   }
   const left = (personId: string, me: Id | null = null) => {
     const page = pageOf(personId, me)

@@ -3,7 +3,7 @@ import type { PendingCommand } from '#components/board/live/outbox.ts'
 import { createBoardStore, type Viewer } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
 import { diffViews } from '#lib/board/view/patch'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, discussingTea, noon, site, withTopics } from '#tests/unit/board/boards'
 
 const member = { member: { id: 'person-bo', name: 'Bo' }, moderator: false, going: false }
@@ -11,7 +11,7 @@ const visitor = { member: null, moderator: false, going: false }
 
 function aStore(board: Board, who: string | null, viewer: Viewer = visitor) {
   const kind = who ? 'participant' : 'public'
-  const first = { view: view(board, kind), me: who ? privateView(board, who, false) : null, present: 1 }
+  const first = { view: viewBoard(board, kind), me: who ? privateView(board, who, false) : null, present: 1 }
   return createBoardStore(first, viewer, () => noon)
 }
 
@@ -41,7 +41,7 @@ describe('the board store', () => {
     const seen: unknown[] = []
     store.subscribe(() => seen.push(store.get().index.topics.get('tea')?.votes))
     store.batch(() => {
-      store.takePatch(diffViews(view(early, 'participant'), view(mine, 'participant')))
+      store.takePatch(diffViews(viewBoard(early, 'participant'), viewBoard(mine, 'participant')))
       store.takeMe(privateView(mine, 'ana', false))
     })
     expect(seen).toEqual([1])
@@ -69,9 +69,11 @@ describe('the board store', () => {
     for (const [how, after] of Object.entries(ends)) {
       const store = aStore(voted, 'ana')
       store.refuse('topic naps', refusal, command)
-      store.applySnapshot(view(act(voted, by('bo'), { type: 'propose', title: 'Cats', details: '' }), 'participant'))
+      store.applySnapshot(
+        viewBoard(act(voted, by('bo'), { type: 'propose', title: 'Cats', details: '' }), 'participant'),
+      )
       expect(store.get().refusals['topic naps'], how).toEqual(refusal)
-      store.applySnapshot(view(after, 'participant'))
+      store.applySnapshot(viewBoard(after, 'participant'))
       store.takeMe(privateView(after, 'ana', false))
       expect(store.get().refusals, how).toEqual({})
     }
@@ -81,9 +83,9 @@ describe('the board store', () => {
     const store = aStore(early, 'ana')
     const refusal = { code: 'too-fast', message: 'That was a lot at once.' }
     store.refuse('topic tea', refusal, { id: 'one', type: 'vote', topicId: 'tea' })
-    store.applySnapshot(view(voted, 'participant'))
+    store.applySnapshot(viewBoard(voted, 'participant'))
     expect(store.get().refusals).toEqual({ 'topic tea': refusal })
-    store.applySnapshot(view(act(voted, by('mo'), { type: 'set-phase', phase: 'discussing' }), 'participant'))
+    store.applySnapshot(viewBoard(act(voted, by('mo'), { type: 'set-phase', phase: 'discussing' }), 'participant'))
     expect(store.get().refusals).toEqual({})
   })
 
@@ -104,7 +106,7 @@ describe('the board store', () => {
   it('keeps unchanged cards, so that a vote only renders one', () => {
     const store = aStore(early, 'ana')
     const { index } = store.get()
-    store.takePatch(diffViews(view(early, 'participant'), view(voted, 'participant')))
+    store.takePatch(diffViews(viewBoard(early, 'participant'), viewBoard(voted, 'participant')))
     expect(store.get().index.topics.get('naps')).toBe(index.topics.get('naps'))
     expect(store.get().index.topics.get('tea')).not.toBe(index.topics.get('tea'))
     expect(store.get().index.linesOf).toBe(index.linesOf)
@@ -113,7 +115,7 @@ describe('the board store', () => {
   it('reports a patch that does not start at the current version', () => {
     const later = act(voted, by('ana'), { type: 'vote', topicId: 'naps' })
     const store = aStore(early, 'ana')
-    expect(store.takePatch(diffViews(view(voted, 'participant'), view(later, 'participant')))).toBe(false)
+    expect(store.takePatch(diffViews(viewBoard(voted, 'participant'), viewBoard(later, 'participant')))).toBe(false)
     expect(store.get().view.version).toBe(early.version)
   })
 
@@ -134,7 +136,7 @@ describe('the board store', () => {
   it('announces what everyone should hear, but no votes', () => {
     const store = aStore(early, 'ana')
     const told = vi.fn()
-    store.takePatch(diffViews(view(early, 'participant'), view(voted, 'participant')))
+    store.takePatch(diffViews(viewBoard(early, 'participant'), viewBoard(voted, 'participant')))
     expect(store.get().news.text).toBe('')
     const started = discussingTea(voted)
     const up = act(
@@ -144,7 +146,7 @@ describe('the board store', () => {
       noon + 300_000,
     )
     for (const board of [started, up]) {
-      store.applySnapshot(view(board, 'participant'))
+      store.applySnapshot(viewBoard(board, 'participant'))
       told(store.get().news.text)
     }
     expect(told.mock.calls.flat()).toEqual([

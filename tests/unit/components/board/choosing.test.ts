@@ -5,7 +5,7 @@ import { PhaseCup } from '#components/board/stage/clock.tsx'
 import { parseTimerLength } from '#components/board/stage/phase-timer-menu.tsx'
 import { VotesLeft } from '#components/board/voting/votes-left.tsx'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 
@@ -26,7 +26,7 @@ it('never shows more votes than people after some have left', () => {
     (board, who) => act(board, by(who), { type: 'set-done', done: true }),
     voting,
   )
-  expect(votingProgressOf({ view: view(people, 'public'), present: 1 })).toEqual({ done: 3, people: 3 })
+  expect(votingProgressOf({ view: viewBoard(people, 'public'), present: 1 })).toEqual({ done: 3, people: 3 })
 })
 
 it("shows everyone the phase's countdown, and neither countdown nor progress during the discussion", () => {
@@ -47,7 +47,7 @@ it('offers "done" while people vote at the event, not before it', () => {
 
 it('announces that a countdown was started or stopped', () => {
   const told = (before: typeof voting, after: typeof voting) =>
-    boardAnnouncement(view(before, 'public'), view(after, 'public'))
+    boardAnnouncement(viewBoard(before, 'public'), viewBoard(after, 'public'))
   const running = act(voting, by('mo'), { type: 'start-clock', seconds: 120 })
   expect(told(voting, running)).toBe('Timer set to 2 minutes.')
   expect(told(running, act(running, by('mo'), { type: 'stop-clock' }))).toBe('The timer was stopped.')

@@ -4,7 +4,7 @@ import { BoardProvider } from '#components/board/live/context.tsx'
 import { BoardDialogs } from '#components/board/parts/board-dialogs.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Board, Instant } from '#lib/board/model/state'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { noon } from '#tests/unit/board/boards'
 
 // Static markup can't wait for code.
@@ -22,7 +22,7 @@ export function drawn(board: Board, who: 'ana' | 'bo' | 'mo' | null, part: React
       organizer: moderator,
       writesNotes: moderator,
     },
-    view: view(board, moderator ? 'moderator' : who ? 'participant' : 'public'),
+    view: viewBoard(board, moderator ? 'moderator' : who ? 'participant' : 'public'),
     me: who && privateView(board, who, moderator),
   }
   const page = createElement(BoardDialogs, {} as ComponentProps<typeof BoardDialogs>, part)

@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { Board } from '#components/board/board.tsx'
 import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.tsx'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 import { wordsOf } from './cards.ts'
 
@@ -19,7 +19,7 @@ const board = withTopics(aBoard({ topicsHidden: true }))
 function read(who: string, cancelled = false, seen = board): string {
   const moderator = who === 'mo'
   const viewer = { member: { id: `person-${who}`, name: who }, going: false, moderator }
-  const shown = { ...view(seen, moderator ? 'moderator' : 'participant'), cancelled }
+  const shown = { ...viewBoard(seen, moderator ? 'moderator' : 'participant'), cancelled }
   const first = { boardId: 'board', view: shown, me: privateView(seen, who, moderator), present: 2, now: noon, viewer }
   return wordsOf(renderToStaticMarkup(createElement(Board, { first, event })))
 }

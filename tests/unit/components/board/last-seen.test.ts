@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createLastSeenStore } from '#components/board/live/last-seen.ts'
 import { createGapTracker } from '#components/board/live/missed.ts'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
 
-const shown = (board: Parameters<typeof view>[0]) => view(board, 'participant')
+const shown = (board: Parameters<typeof viewBoard>[0]) => viewBoard(board, 'participant')
 const [before, after] = [
   shown(withTopics()),
   shown(act(discussingTea(), by('mo'), { type: 'finish-topic' }, noon + seconds(60))),

@@ -6,7 +6,7 @@ import { LineForm } from '#components/board/topics/line-form.tsx'
 import { TopicLines } from '#components/board/topics/lines.tsx'
 import { readAssignment } from '#components/board/topics/read-assignment.ts'
 import type { Board } from '#lib/board/model/state'
-import { type LineView, view } from '#lib/board/view/view'
+import { type LineView, viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
 
@@ -74,7 +74,7 @@ it('keeps unsaved changes to a line in its form', async () => {
     Object.assign(this, { get: (name: string) => typed.get(name) ?? null })
   })
   const board = act(discussingTea(), by('ana'), { ...action, id: 'line' })
-  const [line] = view(board, 'participant').lines as [LineView]
+  const [line] = viewBoard(board, 'participant').lines as [LineView]
   const refusal = { code: 'hidden-by-moderator', message: 'A moderator has hidden this.' }
   for (const outcome of [{ ok: false as const, refusal }, { ok: true as const }]) {
     const seen: Seen = { line, outcome, onDone: vi.fn() }

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { indexBoard } from '#components/board/live/index.ts'
 import { hasLogTemplate, logEntryText } from '#components/board/live/log-texts.ts'
 import type { BoardView } from '#lib/board/view/view'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea } from '#tests/unit/board/boards'
 import { aHistory, play } from '#tests/unit/board/histories'
 
@@ -28,21 +28,21 @@ it('says that a line was removed', () => {
     text: 'x',
   })
   const board = act(line, by('mo'), { type: 'remove-line', lineId: 'line' })
-  expect(spoken(view(board, 'participant')).at(-1)).toBe('Mo removed a note')
+  expect(spoken(viewBoard(board, 'participant')).at(-1)).toBe('Mo removed a note')
 })
 
 it('names topics and people only if this viewer may see them', () => {
   const board = act(discussingTea(), by('mo'), { type: 'remove-participant', participantId: 'bo' })
-  expect(spoken(view(board, 'participant'))).toEqual([
+  expect(spoken(viewBoard(board, 'participant'))).toEqual([
     'Mo started the discussion',
     'Mo started “Tea”',
     'Mo removed someone from the board',
   ])
-  expect(spoken(view(board, 'moderator'), 'mo').slice(1)).toEqual([
+  expect(spoken(viewBoard(board, 'moderator'), 'mo').slice(1)).toEqual([
     'You started “Tea”',
     'You removed someone from the board',
   ])
-  expect(spoken(view(board, 'public')).slice(1)).toEqual([
+  expect(spoken(viewBoard(board, 'public')).slice(1)).toEqual([
     'A moderator started “Tea”',
     'A moderator removed someone from the board',
   ])
@@ -51,7 +51,7 @@ it('names topics and people only if this viewer may see them', () => {
 it('uses the same verbs for “you” as for a name', () => {
   for (const kind of ['take-over', 'carry-topic', 'carry-topics'] as const) {
     const act = { kind, by: 'mo', target: null }
-    const named = indexBoard(view(discussingTea(), 'moderator'))
+    const named = indexBoard(viewBoard(discussingTea(), 'moderator'))
     const [you, mo] = [logEntryText(act, named, 'mo'), logEntryText(act, named)].map((text) =>
       text.replace(/[\u2068\u2069]/g, ''),
     )

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { createMembership } from '#components/board/live/membership.ts'
 import type { Outcome } from '#components/board/live/outbox.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, noon } from '#tests/unit/board/boards'
 
 const unreachable: Outcome = { ok: false, refusal: { code: 'unreachable', message: 'Not now.' } }
@@ -17,7 +17,7 @@ function aPage(answers: Outcome[], who: 'a member' | 'a visitor' | 'joined' = 'a
     going: false,
   }
   const me = who === 'joined' ? privateView(board, 'bo', false) : null
-  const store = createBoardStore({ view: view(board, 'public'), me, present: 0 }, viewer, () => noon)
+  const store = createBoardStore({ view: viewBoard(board, 'public'), me, present: 0 }, viewer, () => noon)
   const joins: string[] = []
   const join = async ({ name }: { name: string }) => {
     joins.push(name)

@@ -3,12 +3,12 @@ import { createGapTracker, type MissedLine, missedBetween } from '#components/bo
 import { createBoardStore } from '#components/board/live/store.ts'
 import { lastUndoableAction } from '#lib/board/evolve/rewind'
 import type { Board } from '#lib/board/model/state'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
 const plain = (lines: readonly MissedLine[]) => lines.map(({ text }) => text.replace(/[\u2068\u2069]/g, ''))
-const shown = (board: Parameters<typeof view>[0]) => view(board, 'participant')
+const shown = (board: Parameters<typeof viewBoard>[0]) => viewBoard(board, 'participant')
 const finished = act(discussingTea(), mo, { type: 'finish-topic' }, noon + seconds(60))
 
 describe('the summary of what was missed', () => {

@@ -7,7 +7,7 @@ import { type Move, moveCommandOf, openTopicIds } from '#components/board/topics
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
 import { applyPending } from '#lib/board/view/optimistic'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 
@@ -15,7 +15,7 @@ const more = ['cats', 'dogs', 'emus'].reduce(
   (board, id) => act(board, by('bo'), { type: 'propose', id, title: id, details: '' }),
   withTopics(),
 )
-const ids = (board: Board) => openTopicIds(view(board, 'moderator'))
+const ids = (board: Board) => openTopicIds(viewBoard(board, 'moderator'))
 const moved = (board: Board, topicId: string, move: Move) => {
   const found = moveCommandOf(ids(board), topicId, move)
   return found ? ids(act(board, by('mo'), found.command)) : null
@@ -59,9 +59,9 @@ it("announces a moved topic's place, and shows it there before the server answer
           const found = moveCommandOf(ids(board), topicId, { beside: ids(board)[to] ?? '', side })
           if (!found) continue
           const command: BoardCommand = { id: 'c', ...found.command }
-          const shown = applyPending(view(board, 'moderator'), privateView(board, 'mo', true), [command], noon)
+          const shown = applyPending(viewBoard(board, 'moderator'), privateView(board, 'mo', true), [command], noon)
           board = act(board, by('mo'), found.command)
-          expect(shown.view.topics).toEqual(view(board, 'moderator').topics)
+          expect(shown.view.topics).toEqual(viewBoard(board, 'moderator').topics)
           expect(ids(board).indexOf(topicId) + 1).toBe(found.place)
         }
       },

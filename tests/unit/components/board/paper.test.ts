@@ -4,7 +4,7 @@ import { paperCommandsBetween, paperCommandsFromForm } from '#components/board/l
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { ResetVotesForm } from '#components/board/voting/reset-votes-form.tsx'
 import type { Board } from '#lib/board/model/state'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 
@@ -61,7 +61,7 @@ it('sends nothing if nothing changed', () => {
 /** A submitted form with these fields. */
 const form = (fields: Record<string, string>) => ({ get: (name: string) => fields[name] ?? null })
 const sends = (board: Board, fields: Record<string, string>) =>
-  paperCommandsFromForm(view(board, 'moderator'), form(fields))
+  paperCommandsFromForm(viewBoard(board, 'moderator'), form(fields))
 
 it('reverts a count that was saved before the next one was refused', () => {
   const two = act(single, by('mo'), { type: 'set-paper-voters', count: 2 })

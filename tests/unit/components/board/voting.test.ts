@@ -4,12 +4,12 @@ import type { PendingCommand } from '#components/board/live/outbox.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import { castVote, markDoneIfSpent, takeVoteBack } from '#components/board/voting/use-voting.ts'
 import type { Board } from '#lib/board/model/state'
-import { privateView, view } from '#lib/board/view/view'
+import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 
 /** Ana's browser. Her commands show immediately, and `sent` lists them. */
 function hands(board: Board, answers: boolean[] = []) {
-  const first = { view: view(board, 'participant'), me: privateView(board, 'ana', false), present: 1 }
+  const first = { view: viewBoard(board, 'participant'), me: privateView(board, 'ana', false), present: 1 }
   const store = createBoardStore(first, { member: null, going: false, moderator: false }, () => noon)
   const pending: PendingCommand[] = []
   const run = (order: CommandDraft, place: string) => {

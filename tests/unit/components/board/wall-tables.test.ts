@@ -3,7 +3,7 @@ import { prerender } from 'react-dom/static'
 import { expect, it } from 'vitest'
 import { WallScreen } from '#components/board/wall/screen.tsx'
 import type { Board } from '#lib/board/model/state'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { roomTopics } from '#tests/support/full-room'
 import { wallBoards } from '#tests/support/wall-boards'
 import { noon } from '#tests/unit/board/boards'
@@ -18,7 +18,7 @@ const event = {
 /** The wall's HTML, once the code for tables has loaded. */
 async function wall(board: Board, table?: number): Promise<string> {
   const viewer = { member: null, moderator: false, going: false }
-  const first = { boardId: 'board', view: view(board, 'public'), me: null, present: 17, now: noon, viewer }
+  const first = { boardId: 'board', view: viewBoard(board, 'public'), me: null, present: 17, now: noon, viewer }
   const { prelude } = await prerender(
     createElement(WallScreen, { first, event, address: 'https://example.org/b/abc', table }),
   )

@@ -5,7 +5,7 @@ import { type WallEvent, WallScreen } from '#components/board/wall/screen.tsx'
 import { titleShrinkSteps } from '#components/board/wall/title.tsx'
 import { lastUndoableAction } from '#lib/board/evolve/rewind'
 import type { Board, ThumbValue } from '#lib/board/model/state'
-import { view } from '#lib/board/view/view'
+import { viewBoard } from '#lib/board/view/view'
 import { roomTopics } from '#tests/support/full-room'
 import { someTitles, wallBoards } from '#tests/support/wall-boards'
 import {
@@ -29,7 +29,7 @@ const event = {
 }
 const wall = (board: Board, present = 2, change: Partial<WallEvent> = {}) => {
   const viewer = { member: null, moderator: false, going: false }
-  const first = { boardId: 'board', view: view(board, 'public'), me: null, present, now: noon, viewer }
+  const first = { boardId: 'board', view: viewBoard(board, 'public'), me: null, present, now: noon, viewer }
   return shownTo(null, board, WallScreen, {
     first,
     event: { ...event, ...change },
@@ -56,7 +56,7 @@ it('shows long titles in a smaller font, by the width of their characters, witho
 it('never shows hidden topics, not even on a screen where a moderator is signed in', () => {
   const writing = withTopics(aBoard({ topicsHidden: true }))
   const viewer = { member: { id: 'person-mo', name: 'Mo' }, moderator: true, going: false }
-  const first = { boardId: 'board', view: view(writing, 'moderator'), me: null, present: 2, now: noon, viewer }
+  const first = { boardId: 'board', view: viewBoard(writing, 'moderator'), me: null, present: 2, now: noon, viewer }
   const shown = shownTo(null, writing, WallScreen, { first, event, address: 'https://example.org/b/abc' })
   expect(wordsOf(shown)).toContain('You’ll see each other’s topics when voting starts. 2 topics so far.')
   expect(shown).not.toMatch(/Tea|Naps/)
@@ -204,7 +204,7 @@ it('ends with the next date and the way to the notes, also on a locked board', (
 
 it('asks for the closing round and leads with its takeaways, without hidden ones or names', () => {
   const closed = room.closed(room.noted(room.discussing(room.collecting()), ['Rehearse it']), ['Ask early', 'Rude'])
-  const targetId = view(closed, 'public').closing?.[1]?.id ?? ''
+  const targetId = viewBoard(closed, 'public').closing?.[1]?.id ?? ''
   expect(wordsOf(wall(room.moderate(closed, { type: 'hide', what: 'line', targetId })))).toContain(
     `Thank you for coming. Add your takeaway on your phone. Ask early ${roomTopics[0]} Rehearse it Get the notes`,
   )
