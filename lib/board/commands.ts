@@ -2,7 +2,7 @@ import { claimableGuest } from '#lib/board/decide/people'
 import { type BoardCommand, boardCommand, type ParticipantBody } from '#lib/board/model/schema'
 import type { Board, Id } from '#lib/board/model/state'
 import { type Answer, type Identity, readEventStatus } from '#lib/board/store/read'
-import { checkEventStatus, noSuchBoard, notAdmitted } from '#lib/board/write/access-refusals'
+import { checkEventStatus, noSuchBoard, refuseNotJoined } from '#lib/board/write/access-refusals'
 import { boardQueues } from '#lib/board/write/queue'
 import { runOnBoard } from '#lib/board/write/run-batch'
 import { db, type Tx } from '#lib/db/client'
@@ -29,7 +29,7 @@ export async function runBoardCommand(
 /** Refuses clients without session or guest cookie before they reach the queue. */
 async function refuseUnidentified(claim: Claim, boardId: Id): Promise<Result<never>> {
   const status = await readEventStatus(db(), boardId)
-  return status === null ? noSuchBoard() : (checkEventStatus(status, null) ?? notAdmitted(claim))
+  return status === null ? noSuchBoard() : (checkEventStatus(status, null) ?? refuseNotJoined(claim))
 }
 
 /**

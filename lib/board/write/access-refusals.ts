@@ -16,7 +16,7 @@ export function noSuchBoard(): Result<never> {
 }
 
 /** The refusal for clients that have not joined, or whose session has ended. */
-export function notAdmitted(claim: Claim): Result<never> {
+export function refuseNotJoined(claim: Claim): Result<never> {
   return claim.sessionId === null
     ? fail('unauthenticated', 'not-joined', 'Join this board first, then you can take part.')
     : signedOut()

@@ -20,7 +20,7 @@ import type { AcceptedCommand, Answer, Identity, StoredBoard } from '#lib/board/
 import type { CommandLogEntry } from '#lib/board/store/write'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
-import { checkEventStatus, notAdmitted, signedOut } from './access-refusals.ts'
+import { checkEventStatus, refuseNotJoined, signedOut } from './access-refusals.ts'
 import {
   addsAnonymousTopic,
   type BoardRequest,
@@ -119,7 +119,7 @@ export class CommandBatch {
     if (closed) return closed
     if (who && !bypassesChecks) this.#claimGuest(who, claim)
     const me = who ? this.#participant(who) : this.#guest(claim.guest)
-    if (!who && !me) return notAdmitted(claim)
+    if (!who && !me) return refuseNotJoined(claim)
     const before = this.#board
     const moderator = who?.moderator === true || moderatesThisBoard(this.#board, me)
     const addsTopic = command.type === 'propose' || command.type === 'carry-in'
