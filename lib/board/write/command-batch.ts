@@ -28,7 +28,7 @@ import {
   commandHashOf,
   contentModerationOf,
   type DueCommand,
-  hiddenName,
+  hiddenNameField,
   joinCommandOf,
   withHeadCount,
 } from './request.ts'
@@ -245,7 +245,7 @@ export class CommandBatch {
       guestId: guest.id,
       personId: who.personId,
       name: who.name,
-      ...hiddenName(who),
+      ...hiddenNameField(who),
     }
     this.system(command, commandHashOf({ ...command, name: '', hidden: false }), member?.id ?? guest.id)
   }

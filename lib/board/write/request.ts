@@ -89,7 +89,7 @@ export function joinCommandOf(
     name: who?.name ?? name,
     unlisted: !listed,
     welcome,
-    ...hiddenName(who),
+    ...hiddenNameField(who),
   }
 }
 
@@ -114,7 +114,7 @@ export function commandHashOf(body: object): string {
 }
 
 /** The `hidden` field for a command, if an organizer has hidden this person's name on all boards. */
-export function hiddenName(who: Identity | null): { hidden?: true } {
+export function hiddenNameField(who: Identity | null): { hidden?: true } {
   return who?.nameHidden ? { hidden: true } : {}
 }
 
