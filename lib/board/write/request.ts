@@ -127,7 +127,7 @@ export function withHeadCount(command: DueCommand, board: Board, room: readonly 
 }
 
 /** The topics of earlier boards that these requests may carry over, or restore by undo. */
-export function sourcesOf(
+export function earlierTopicRefsOf(
   requests: readonly BoardRequest[],
   { topics }: Pick<Board, 'topics'>,
 ): { boardId: Id; topicId: Id }[] {

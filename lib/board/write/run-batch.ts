@@ -22,7 +22,7 @@ import type { Result } from '#lib/result'
 import { noSuchBoard } from './access-refusals.ts'
 import { CommandBatch, type LockedBoard } from './command-batch.ts'
 import { locallyConnected } from './presence.ts'
-import { type BoardRequest, mayChangeEvent, requestIdOf, sourcesOf } from './request.ts'
+import { type BoardRequest, earlierTopicRefsOf, mayChangeEvent, requestIdOf } from './request.ts'
 
 /** The result of a batch: an answer for each request, and the board after the commit. */
 export type BatchResult = { answers: Result<Answer>[]; board: Board | null }
@@ -56,7 +56,7 @@ export async function runBatch(
     ...(hasCommand('take-over') && { awayMs: await readModeratorAwayMs(tx, boardId) }),
     ...(hasCommand('remove-participant') && { office: await readEventModerators(tx, boardId) }),
   })
-  const refs = sourcesOf(requests, found.board)
+  const refs = earlierTopicRefsOf(requests, found.board)
   if (refs.length > 0) batch.setSources(await lockEarlierTopics(tx, boardId, refs))
   const answers = requests.map((request) => {
     const sessionId = request.type === 'due' ? null : request.claim.sessionId
