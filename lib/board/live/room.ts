@@ -5,7 +5,7 @@ import type { ViewKind } from '#lib/board/rules/policy'
 import { serverNow } from '#lib/board/server-time'
 import type { StreamPosition } from '#lib/board/view/stream-position'
 import type { Presence } from '#lib/board/write/presence'
-import { endDeputy, hideEarlyVotesIfDue, scheduleNextTimer } from '#lib/board/write/timers'
+import { endActingModeratorRole, hideEarlyVotesIfDue, scheduleNextTimer } from '#lib/board/write/timers'
 import { log } from '#lib/log'
 import { countOpenStreams } from '#lib/realtime/streams'
 import { Channel } from './channel.ts'
@@ -213,7 +213,7 @@ export class Room {
     if (!isModerator(reader)) return
     this.noteModeratorAway(0)
     const { deputy } = board
-    if (deputy && deputy.id !== reader.access.participant?.id) endDeputy(this.live.boardId, deputy)
+    if (deputy && deputy.id !== reader.access.participant?.id) endActingModeratorRole(this.live.boardId, deputy)
   }
 
   #onState(board: Board): void {

@@ -103,7 +103,7 @@ export function scheduleNextTimer(boardId: Id, board: Board): () => void {
  * Ends the acting moderator's role because a moderator is connected. If this fails, the next moderator's stream
  * retries.
  */
-export function endDeputy(boardId: Id, { id: deputyId, at }: Deputy): void {
+export function endActingModeratorRole(boardId: Id, { id: deputyId, at }: Deputy): void {
   const id = deterministicId('moderator-back', boardId, deputyId, at)
   boardQueues()
     .push(boardId, { type: 'due', command: { type: 'moderator-back', id, deputyId, at } })
