@@ -16,7 +16,7 @@ import { counted } from '#lib/wording'
 import { CarryOverList } from './carry-over-list.tsx'
 import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
 import { Outcomes } from './outcomes.tsx'
-import { RateHour } from './rate-hour.tsx'
+import { EventRatingCard } from './rate-hour.tsx'
 import { ClosedEarlyNotice, ReopenButton } from './reopen.tsx'
 
 /** The closed board: takeaways, rating, next date and topics to carry over. `children` offers the notes by email. */
@@ -35,7 +35,7 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
       {isEarly ? <ClosedEarlyNotice /> : null}
       {wasHeld ? <ClosingRound /> : null}
       <Outcomes />
-      {wasHeld ? <RateHour /> : null}
+      {wasHeld ? <EventRatingCard /> : null}
       <Card size="roomy" className="closed-card">
         <div>
           <h2 className="heading-tight text-display">This board is closed.</h2>

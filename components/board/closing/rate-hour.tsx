@@ -11,7 +11,7 @@ const values = [1, 2, 3, 4, 5]
 const endLabels: Readonly<Record<number, string>> = { 1: 'Not really', 5: 'Definitely' }
 
 /** Asks participants to rate the event for seven days after the board closes. With enough ratings, shows the result. */
-export function RateHour(): ReactNode {
+export function EventRatingCard(): ReactNode {
   const { pageTime } = useBoardLive()
   const asked = useBoard(
     ({ view, me, joined, viewer }) =>

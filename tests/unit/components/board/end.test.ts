@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { CarryOverList } from '#components/board/closing/carry-over-list.tsx'
 import { ClosedSummary } from '#components/board/closing/closed-summary.tsx'
 import { ClosingRound } from '#components/board/closing/closing-round.tsx'
-import { RateHour } from '#components/board/closing/rate-hour.tsx'
+import { EventRatingCard } from '#components/board/closing/rate-hour.tsx'
 import { ratingText } from '#components/board/live/rating-text.ts'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, discussingTea, withTopics } from '#tests/unit/board/boards'
@@ -18,7 +18,7 @@ const event = {
 }
 
 it('asks participants for a rating, with five radio buttons that are labeled at both ends', () => {
-  const asked = shownTo('ana', rate(closed(), 'ana', 4), RateHour, {})
+  const asked = shownTo('ana', rate(closed(), 'ana', 4), EventRatingCard, {})
   expect(asked.match(/type="radio"/g)).toHaveLength(5)
   expect(asked).toMatch(/<input type="radio" name="rating" checked="" value="4"\/>/)
   expect(wordsOf(asked)).toContain('1 of 5 , Not really')
@@ -27,12 +27,12 @@ it('asks participants for a rating, with five radio buttons that are labeled at 
 })
 
 it('does not ask viewers who have not joined, but shows them the result', () => {
-  expect(shownTo(null, closed(), RateHour, {})).toBe('')
+  expect(shownTo(null, closed(), EventRatingCard, {})).toBe('')
   const three = rate(rate(rate(closed(), 'ana', 5), 'bo', 2), 'mo', 5)
-  const read = shownTo(null, three, RateHour, {})
+  const read = shownTo(null, three, EventRatingCard, {})
   expect(read).not.toContain('radio')
   expect(wordsOf(read)).toBe('How people rated the hour Rated 4.0 out of 5 by 3 people')
-  expect(wordsOf(shownTo('bo', three, RateHour, {}))).toContain('5 of 5 , Definitely 2 ratings')
+  expect(wordsOf(shownTo('bo', three, EventRatingCard, {}))).toContain('5 of 5 , Definitely 2 ratings')
 })
 
 it('shows how many people have answered, and an average from three ratings on', () => {
