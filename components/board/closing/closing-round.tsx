@@ -14,7 +14,7 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isClosingRoundOpen } from '#lib/board/view/takeaways'
 import type { TakeawayView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
-import { TakeawayForm, takeawayPlace } from './takeaway-form.tsx'
+import { TakeawayForm, takeawayErrorKey } from './takeaway-form.tsx'
 
 /** Whether the viewer can add or change a takeaway. */
 export function useMayWriteTakeaway(): boolean {
@@ -34,7 +34,7 @@ export function ClosingRound(): ReactNode {
   const all = useBoard(({ view }) => view.closing) ?? []
   const own = useBoard(({ me }) => me?.takeaway)
   const unrated = useBoard(({ me }) => me?.rating === null)
-  const refused = useBoard(({ refusals }) => takeawayPlace in refusals)
+  const refused = useBoard(({ refusals }) => takeawayErrorKey in refusals)
   const [editing, setEditing] = useState(false)
   const title = useRef<HTMLHeadingElement>(null)
   if (!mayWrite && all.length === 0 && !refused) return null
@@ -61,7 +61,7 @@ export function ClosingRound(): ReactNode {
           Thank you. One more thing: <a href="#rate-title">rate the hour</a>.
         </p>
       ) : null}
-      <RefusalMessage place={takeawayPlace} />
+      <RefusalMessage place={takeawayErrorKey} />
       {all.length > 0 ? (
         <ul className="takeaways">
           {[...all.filter(isOwn), ...all.filter((one) => !isOwn(one))].map((takeaway) => (

@@ -9,14 +9,14 @@ import { NoteVisibilityHint } from '#components/board/topics/note-visibility-hin
 import { Button } from '#components/ui/button.tsx'
 
 /** The key under which the error for a refused takeaway is stored and shown. */
-export const takeawayPlace = 'takeaway'
+export const takeawayErrorKey = 'takeaway'
 
 /** The form that adds the viewer's takeaway, or edits the `saved` one. If saving fails, the text stays in the field. */
 export function TakeawayForm({ saved, onDone }: { saved?: string | undefined; onDone: () => void }): ReactNode {
   const { run, boardId } = useBoardLive()
   const field = useRef<HTMLTextAreaElement>(null)
   const saveDraft = useDraft(saved === undefined ? `takeaway ${boardId}` : null, field)
-  const busy = useBusy(takeawayPlace)
+  const busy = useBusy(takeawayErrorKey)
   const id = useId()
   const editing = saved !== undefined
 
@@ -28,7 +28,7 @@ export function TakeawayForm({ saved, onDone }: { saved?: string | undefined; on
     event.preventDefault()
     const text = field.current?.value.replace(/\s+/g, ' ').trim()
     if (!text) return field.current?.focus()
-    if (!(await run({ type: 'set-takeaway', text }, takeawayPlace)).ok) return
+    if (!(await run({ type: 'set-takeaway', text }, takeawayErrorKey)).ok) return
     saveDraft('')
     onDone()
   }
