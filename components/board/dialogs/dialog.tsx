@@ -11,7 +11,7 @@ import { PaperVotes } from '#components/board/voting/paper-votes.tsx'
 import { ResetVotesForm } from '#components/board/voting/reset-votes-form.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { AlertsForm } from './alerts-form.tsx'
-import { Invite } from './invite.tsx'
+import { InviteDialogContent } from './invite.tsx'
 import { JoinPrompt } from './join-prompt.tsx'
 import { ModeratorLog } from './moderator-log.tsx'
 import { NameForm } from './name-form.tsx'
@@ -129,7 +129,7 @@ function Content({ dialog, close }: { dialog: DialogKind; close: () => void }): 
     case 'signals':
       return <AlertsForm />
     case 'invite':
-      return <Invite address={dialog.address} slug={dialog.slug} />
+      return <InviteDialogContent address={dialog.address} slug={dialog.slug} />
     case 'tables':
       return <LazySplitForm address={dialog.address} slug={dialog.slug} />
     case 'keys':

@@ -17,7 +17,7 @@ const whoMayJoin = {
 }
 
 /** The board's short link and QR code. Moderators also see the join code and can lock the board. */
-export function Invite({ address, slug }: { address: string; slug: string }): ReactNode {
+export function InviteDialogContent({ address, slug }: { address: string; slug: string }): ReactNode {
   const admission = useBoard((state) => state.view.settings.admission)
   const locked = useBoard((state) => state.view.locked)
   const code = useBoard((state) => state.me?.code)

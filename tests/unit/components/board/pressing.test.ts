@@ -1,6 +1,6 @@
 import { type ComponentProps, createElement, type FunctionComponent, type ReactNode } from 'react'
 import { afterAll, expect, it, vi } from 'vitest'
-import { Invite } from '#components/board/dialogs/invite.tsx'
+import { InviteDialogContent } from '#components/board/dialogs/invite.tsx'
 import { PeopleList } from '#components/board/dialogs/people-list.tsx'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardLive, CommandDraft } from '#components/board/live/live-board.ts'
@@ -102,7 +102,10 @@ it('sends one command for a double click, whose second half may hit what has tak
       page: inHands.bind(null, 'mo', talking, Stage, {}),
     },
     { name: 'Raise hand', page: inHands.bind(null, 'mo', talking, Stage, {}) },
-    { name: 'Lock board', page: inHands.bind(null, 'mo', voting, Invite as FunctionComponent<object>, invite) },
+    {
+      name: 'Lock board',
+      page: inHands.bind(null, 'mo', voting, InviteDialogContent as FunctionComponent<object>, invite),
+    },
     { name: 'I’m done', page: inHands.bind(null, 'ana', voting, DoneButton, {}) },
     { name: 'Vote for Tea', page: inHands.bind(null, 'ana', voting, VoteButton as FunctionComponent<object>, tea) },
   ]
