@@ -7,7 +7,7 @@ import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from '#lib/site/rules-timeboxe
 export type FieldErrors = Partial<Record<string, string[]>>
 
 /** Returns the errors that prevent sending the form, or null. The server validates everything else. */
-export function checkSettings(typed: FormData): FieldErrors | null {
+export function validateSettingsForm(typed: FormData): FieldErrors | null {
   const read = (name: string) => parseTimeboxes(String(typed.get(name) ?? ''))
   const errors = {
     ...(!read('ladder')?.length && { ladder: [TIMEBOXES_FORMAT_ERROR] }),

@@ -7,7 +7,7 @@ import { BoardRuleFields } from '#components/site/board-rule-fields.tsx'
 import { boardRuleValues } from '#components/site/board-rule-values.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { changedSettings, checkSettings, type FieldErrors, settingsErrors } from './settings-change.ts'
+import { changedSettings, type FieldErrors, settingsErrors, validateSettingsForm } from './settings-change.ts'
 
 /** The form for this board's settings. It sends only the settings that were changed. */
 export function SettingsForm({ close }: { close: () => void }): ReactNode {
@@ -32,7 +32,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
     event.preventDefault()
     const form = event.currentTarget
     const typed = new FormData(form)
-    const found = checkSettings(typed)
+    const found = validateSettingsForm(typed)
     if (found) {
       store.announce(Object.values(found).flat().join(' '))
       showErrors(form, found)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { changedSettings, checkSettings, settingsErrors } from '#components/board/dialogs/settings-change.ts'
+import { changedSettings, settingsErrors, validateSettingsForm } from '#components/board/dialogs/settings-change.ts'
 import { SettingsForm } from '#components/board/dialogs/settings-form.tsx'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { boardCommand } from '#lib/board/model/schema'
@@ -50,11 +50,11 @@ it('only sends what was changed', () => {
 })
 
 it('shows an error at its field', () => {
-  expect(checkSettings(typed({ ladder: 'five' }))).toEqual({ ladder: ['Enter minutes, like 5, 3, 1:30.'] })
-  expect(checkSettings(typed({ ladder: '', extensions: 'x' }))).toHaveProperty('ladder')
-  expect(checkSettings(typed({ extensions: 'x' }))).toEqual({ extensions: ['Enter minutes, like 5, 3, 1:30.'] })
-  expect(checkSettings(typed({ extensions: '' }))).toBeNull()
-  expect(checkSettings(typed())).toBeNull()
+  expect(validateSettingsForm(typed({ ladder: 'five' }))).toEqual({ ladder: ['Enter minutes, like 5, 3, 1:30.'] })
+  expect(validateSettingsForm(typed({ ladder: '', extensions: 'x' }))).toHaveProperty('ladder')
+  expect(validateSettingsForm(typed({ extensions: 'x' }))).toEqual({ extensions: ['Enter minutes, like 5, 3, 1:30.'] })
+  expect(validateSettingsForm(typed({ extensions: '' }))).toBeNull()
+  expect(validateSettingsForm(typed())).toBeNull()
   expect(answerTo(changed({ votesEach: 'many' }))).toEqual({ votesEach: ['Votes can be 1 to 10.'] })
   expect(answerTo(changed({ votesEach: '' }))).toEqual({ votesEach: ['Votes can be 1 to 10.'] })
   expect(answerTo(changed({ ladder: '0:01', extensions: '90' }))).toEqual({
