@@ -93,7 +93,7 @@ export const shortcuts: readonly Shortcut[] = [
 ]
 
 /** The key labels to display for a shortcut, such as `['Shift', 'V']`. */
-export function keyCaps({ key, shift }: Pick<Shortcut, 'key' | 'shift'>): string[] {
+export function keyLabelsOf({ key, shift }: Pick<Shortcut, 'key' | 'shift'>): string[] {
   const cap = key.length === 1 ? key.toUpperCase() : key
   return shift ? ['Shift', cap] : [cap]
 }

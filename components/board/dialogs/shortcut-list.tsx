@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { Checkbox } from '#components/ui/field.tsx'
-import { areShortcutsEnabled, keyCaps, setShortcutsEnabled, shortcutGroups, shortcuts } from './shortcut-keys.ts'
+import { areShortcutsEnabled, keyLabelsOf, setShortcutsEnabled, shortcutGroups, shortcuts } from './shortcut-keys.ts'
 
 /** Lists the keyboard shortcuts that the viewer may use, with a checkbox that turns them all off. */
 export function ShortcutList(): ReactNode {
@@ -25,7 +25,7 @@ export function ShortcutList(): ReactNode {
                 {keys.map((key) => (
                   <div key={key.description}>
                     <dt>
-                      {keyCaps(key).map((cap) => (
+                      {keyLabelsOf(key).map((cap) => (
                         <kbd key={cap}>{cap}</kbd>
                       ))}
                     </dt>

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
-import { findShortcut, keyCaps, type ShortcutKeyPress, shortcuts } from '#components/board/dialogs/shortcut-keys.ts'
+import { findShortcut, keyLabelsOf, type ShortcutKeyPress, shortcuts } from '#components/board/dialogs/shortcut-keys.ts'
 import { ShortcutList } from '#components/board/dialogs/shortcut-list.tsx'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'
@@ -42,7 +42,7 @@ it("goes by the key's position on non-Latin keyboards, and by its character othe
 })
 
 it('assigns each key once', () => {
-  const caps = shortcuts.map((key) => keyCaps(key).join(' '))
+  const caps = shortcuts.map((key) => keyLabelsOf(key).join(' '))
   expect(new Set(caps).size).toBe(caps.length)
 })
 
