@@ -5,7 +5,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
 
 /** The form that opens a board by its short code. It works without JavaScript. */
-export function FindBoard({ wrong = false }: { wrong?: boolean }): ReactNode {
+export function FindBoardForm({ wrong = false }: { wrong?: boolean }): ReactNode {
   return (
     <Card tone="act">
       <form action={paths.findBoard()} className="grid gap-5">

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { FindBoard } from '#components/board/find-board.tsx'
+import { FindBoardForm } from '#components/board/find-board.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { paths } from '#lib/paths'
 
@@ -14,7 +14,7 @@ export default async function FindBoardPage({ searchParams }: PageProps<'/b'>): 
   return (
     <Page width="text">
       <PageHeader title="Join a board" />
-      <FindBoard />
+      <FindBoardForm />
     </Page>
   )
 }

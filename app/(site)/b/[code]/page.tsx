@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { FindBoard } from '#components/board/find-board.tsx'
+import { FindBoardForm } from '#components/board/find-board.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { getSlugByJoinCode } from '#lib/board/queries'
@@ -20,7 +20,7 @@ export default async function JoinByCodePage({ params, searchParams }: PageProps
   return (
     <Page width="text">
       <PageHeader title="Join a board" />
-      <FindBoard wrong />
+      <FindBoardForm wrong />
     </Page>
   )
 }
