@@ -43,7 +43,7 @@ import type { Instant, Phase } from '#lib/board/model/state'
 import type { Earlier } from '#lib/board/view/carry'
 import { AlertsButton, GuestNameButton, ModeratorLogButton } from './board-footer.tsx'
 import { type BoardEvent, BoardHeader } from './board-header.tsx'
-import { Guide } from './guide.tsx'
+import { PhaseAdvice } from './guide.tsx'
 import { JoinForm } from './join-form.tsx'
 import { MissedNotice } from './missed-notice.tsx'
 import { PrivacyNote } from './privacy-note.tsx'
@@ -149,7 +149,7 @@ function BoardShell({
           <MissedNotice />
           <UnsentNote />
           <RefusalMessage place="board" />
-          <Guide event={event} />
+          <PhaseAdvice event={event} />
           <PrivacyNote />
           <JoinForm slug={event.slug} idea={idea} />
           {tables ? <tables.TableBar /> : null}

@@ -24,7 +24,7 @@ function adviceOf({ view, me }: BoardState): string {
  * Tells participants in one sentence what to do while proposing and voting. On phones it also shows the phase, to save
  * space in the header.
  */
-export function Guide({ event }: { event: BoardEvent }): ReactNode {
+export function PhaseAdvice({ event }: { event: BoardEvent }): ReactNode {
   const choosing = useBoard(({ view }) => (view.phase === 'collecting' || view.phase === 'voting') && !view.cancelled)
   const advice = useBoard(adviceOf)
   if (!choosing) return null

@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
-import { Guide } from '#components/board/guide.tsx'
+import { PhaseAdvice } from '#components/board/guide.tsx'
 import { JoinForm } from '#components/board/join-form.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
 import type { Board } from '#lib/board/model/state'
@@ -12,7 +12,7 @@ const event = {
   ...{ hasTime: false, hasNotes: false, joinAddress: null, logoUrl: null },
 }
 const guide = (board: Board, who: 'ana' | 'mo' | null = 'ana') =>
-  wordsOf(drawn(board, who, createElement(Guide, { event })))
+  wordsOf(drawn(board, who, createElement(PhaseAdvice, { event })))
 const joining = (board: Board, idea = '') => wordsOf(drawn(board, null, createElement(JoinForm, { slug: 'may', idea })))
 
 it('tells a participant what to do in each phase before the discussion', () => {
