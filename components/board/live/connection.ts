@@ -12,7 +12,7 @@ export type EventStream = {
   close(): void
 }
 
-export type ConnectionPort = {
+export type StreamConnectionOptions = {
   /** The stream position at which the server rendered the page. */
   place: string
   /** Opens a stream that resumes after `since`, or starts with a snapshot if `since` is null. */
@@ -40,7 +40,7 @@ const wakeRetries = { attempts: 4, apartMs: 400 }
  * Keeps one server-sent event stream open, and reconnects when it fails. EventSource's own retry is not used: it gives
  * up on some HTTP statuses, never notices a stalled connection, and makes all clients reconnect at the same moment.
  */
-export function createConnection(port: ConnectionPort) {
+export function createConnection(port: StreamConnectionOptions) {
   /**
    * The open streams. While connected there is one. While reconnecting there are up to two new attempts and the stalled
    * stream, because a slow stream may still be the first to respond.
