@@ -3,13 +3,13 @@ import type { Id } from '#lib/board/model/state'
 import type { BoardView } from '#lib/board/view/view'
 import type { GapTracker, LastSeen, SeenView } from './missed.ts'
 
-export type LastSeenPort = { who(): Id | undefined; boardId: Id; view(): BoardView }
+export type LastSeenOptions = { who(): Id | undefined; boardId: Id; view(): BoardView }
 
 /**
  * Stores what the user last saw of a board in this tab, so that after a reload the page can show what they missed. This
  * matters on phones, which unload hidden pages. Only ids and statuses are stored, no text.
  */
-export function createLastSeenStore(gap: GapTracker, { boardId, who, view }: LastSeenPort) {
+export function createLastSeenStore(gap: GapTracker, { boardId, who, view }: LastSeenOptions) {
   const name = (): string => draftKey(who() ?? '', `seen ${boardId}`)
 
   function save(): void {
