@@ -10,7 +10,7 @@ import { tabStorage } from './browser-storage.ts'
 import { createClock } from './clock.ts'
 import { createConnection, type FrameName } from './connection.ts'
 import { createLastSeenStore } from './last-seen.ts'
-import { createMembership } from './membership.ts'
+import { createAutoJoin } from './membership.ts'
 import { createGapTracker } from './missed.ts'
 import { createOutbox, type Outcome, type PendingCommand } from './outbox.ts'
 import { pendingPhase } from './pending-phase.ts'
@@ -93,7 +93,7 @@ export function createBoardLive(
     view: () => store.server().view,
   })
 
-  const membership = createMembership(server, store, () => connection.restart(true), clock.now)
+  const membership = createAutoJoin(server, store, () => connection.restart(true), clock.now)
 
   /**
    * Brings the view up to date after a command is saved, in case the event stream doesn't: it fetches the board if the

@@ -27,7 +27,7 @@ function isEventOn(meeting: Meeting | null, now: number, beforeMs = earlyMs): bo
 }
 
 /** Joins a signed-in member automatically, and notices when they are signed out. */
-export function createMembership(
+export function createAutoJoin(
   server: Pick<BoardServer, 'join'>,
   store: BoardStore,
   reconnect: () => void,
