@@ -78,6 +78,6 @@ export class Follower {
       const patch = frame as Frames['patch']
       this.arrivals.push({ kind: 'patch', from: patch.from, to: patch.to })
       if (!this.store.takePatch(patch)) this.#connection.restart(true)
-    } else if (name === 'me') this.store.takeMe((frame as Frames['me']).me)
+    } else if (name === 'me') this.store.applyMe((frame as Frames['me']).me)
   }
 }

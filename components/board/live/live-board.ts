@@ -130,7 +130,7 @@ export function createBoardLive(
   }: BoardPage): void {
     store.batch(() => {
       store.applySnapshot(view)
-      store.takeMe(me)
+      store.applyMe(me)
       const { away, longAway } = store.get()
       store.setPresence({ present, away, longAway })
       store.setHere(here)
@@ -172,7 +172,7 @@ export function createBoardLive(
         if (!store.takePatch(frame as Frames['patch'])) connection.restart(true)
         break
       case 'me':
-        membership.takeMe((frame as Frames['me']).me)
+        membership.applyMe((frame as Frames['me']).me)
         break
       case 'presence':
         store.setPresence(frame as Frames['presence'])

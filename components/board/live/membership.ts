@@ -100,10 +100,10 @@ export function createAutoJoin(
     /**
      * Stores the viewer's own state from the stream. If a member's turns null, they were signed out while disconnected.
      */
-    takeMe(me: Me | null): void {
+    applyMe(me: Me | null): void {
       const before = store.server().me
       if (before && !before.guest && !me) store.signOut()
-      store.takeMe(me)
+      store.applyMe(me)
     },
   }
 }

@@ -230,7 +230,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       if (view !== server.view) applyView(view)
       return true
     },
-    takeMe(me: Me | null): void {
+    applyMe(me: Me | null): void {
       const text = roleAnnouncement(server.me, me)
       server = { ...server, me }
       recompute(text === null ? {} : { news: announcement(text, 'own') })

@@ -108,7 +108,7 @@ it('tells new moderators, and no one else, that they moderate; announces once th
   const news: string[] = []
   const next = () => news.push(store.get().news.text)
   for (const moderator of [true, true, false]) {
-    store.takeMe({ ...me, moderator })
+    store.applyMe({ ...me, moderator })
     next()
   }
   for (const away of [true, true]) store.setPresence({ present: 1, away })
@@ -125,7 +125,7 @@ it('tells removed participants once', () => {
     () => 0,
   )
   if (!me) throw new Error('Ana is on this board.')
-  for (let time = 0; time < 2; time++) store.takeMe({ ...me, removed: true })
+  for (let time = 0; time < 2; time++) store.applyMe({ ...me, removed: true })
   expect(store.get().news).toEqual({ kind: 'own', text: 'A moderator removed you from this board.', count: 1 })
 })
 

@@ -42,7 +42,7 @@ describe('the board store', () => {
     store.subscribe(() => seen.push(store.get().index.topics.get('tea')?.votes))
     store.batch(() => {
       store.takePatch(diffViews(viewBoard(early, 'participant'), viewBoard(mine, 'participant')))
-      store.takeMe(privateView(mine, 'ana', false))
+      store.applyMe(privateView(mine, 'ana', false))
     })
     expect(seen).toEqual([1])
   })
@@ -74,7 +74,7 @@ describe('the board store', () => {
       )
       expect(store.get().refusals['topic naps'], how).toEqual(refusal)
       store.applySnapshot(viewBoard(after, 'participant'))
-      store.takeMe(privateView(after, 'ana', false))
+      store.applyMe(privateView(after, 'ana', false))
       expect(store.get().refusals, how).toEqual({})
     }
   })

@@ -56,7 +56,7 @@ describe('a line about what was missed', () => {
     store.setMissed(missedBetween(shown(before), shown(after)))
     for (const board of later) {
       store.applySnapshot(shown(board))
-      store.takeMe(privateView(board, 'bo', false))
+      store.applyMe(privateView(board, 'bo', false))
     }
     return plain(store.get().missed)
   }
