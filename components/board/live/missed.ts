@@ -26,7 +26,7 @@ export type MissedLine = { text: string; isStillTrue(view: BoardView, me: Me | n
  * The lines of "While you were away": up to three changes between two views, most important first. They are no longer
  * shown once the phase changes.
  */
-export function missedBetween(before: SeenView, after: BoardView): MissedLine[] {
+export function summarizeMissedChanges(before: SeenView, after: BoardView): MissedLine[] {
   const lines = [phaseLine, resetLine, topicLine, notesLine, proposedLine].flatMap((line) => line(before, after) ?? [])
   return lines.slice(0, maxLines).map(({ text, isStillTrue }) => ({
     text,
@@ -155,7 +155,7 @@ export function createGapTracker(onMissed: (lines: MissedLine[]) => void, now: (
       lastSeen = null
       const away = gap ? now() - gap.at : 0
       lastFrameAt = now()
-      const lines = gap && away >= minAbsenceMs ? missedBetween(gap.view, view) : []
+      const lines = gap && away >= minAbsenceMs ? summarizeMissedChanges(gap.view, view) : []
       // Report nothing if nothing was missed, so that the unread notice about an earlier disconnection stays.
       if (lines.length > 0) onMissed(lines)
     },

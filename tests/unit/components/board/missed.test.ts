@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createGapTracker, type MissedLine, missedBetween } from '#components/board/live/missed.ts'
+import { createGapTracker, type MissedLine, summarizeMissedChanges } from '#components/board/live/missed.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import { lastUndoableAction } from '#lib/board/evolve/rewind'
 import type { Board } from '#lib/board/model/state'
@@ -18,7 +18,7 @@ describe('the summary of what was missed', () => {
     const more = act(act(started, ana, { type: 'propose', title: 'Cups', details: '' }), ana, {
       ...{ type: 'add-line', topicId: 'tea', kind: 'action', text: 'Buy some' },
     })
-    expect(plain(missedBetween(shown(withTopics()), shown(more)))).toEqual([
+    expect(plain(summarizeMissedChanges(shown(withTopics()), shown(more)))).toEqual([
       'The discussion started.',
       '“Tea” was discussed. Now it’s “Naps”.',
       'New in the notes: 1 decision, 1 action.',
@@ -29,22 +29,24 @@ describe('the summary of what was missed', () => {
     const one = act(before, ana, { type: 'propose', title: 'Cups', details: '' })
     const two = act(one, bo, { type: 'propose', title: 'Pots', details: '' })
     const note = act(two, bo, { type: 'add-line', topicId: 'tea', kind: 'note', text: 'Hot' })
-    expect(plain(missedBetween(shown(before), shown(one)))).toEqual(['“Cups” was proposed.'])
-    expect(plain(missedBetween(shown(before), shown(note)))).toEqual([
+    expect(plain(summarizeMissedChanges(shown(before), shown(one)))).toEqual(['“Cups” was proposed.'])
+    expect(plain(summarizeMissedChanges(shown(before), shown(note)))).toEqual([
       '1 note was added.',
       '“Cups” and 1 more topic were proposed.',
     ])
   })
   it('mentions that votes were reset, unless that was undone or already seen', () => {
     const fresh = act(act(withTopics(), bo, { type: 'vote', topicId: 'tea' }), mo, { type: 'fresh-ballots' })
-    expect(plain(missedBetween(shown(withTopics()), shown(fresh)))).toEqual(['Votes were reset. You have 3 new votes.'])
-    expect(missedBetween(shown(fresh), shown(fresh))).toEqual([])
+    expect(plain(summarizeMissedChanges(shown(withTopics()), shown(fresh)))).toEqual([
+      'Votes were reset. You have 3 new votes.',
+    ])
+    expect(summarizeMissedChanges(shown(fresh), shown(fresh))).toEqual([])
     const undone = act(fresh, mo, { type: 'undo', actId: lastUndoableAction(fresh)?.id ?? '' })
-    expect(missedBetween(shown(withTopics()), shown(undone))).toEqual([])
+    expect(summarizeMissedChanges(shown(withTopics()), shown(undone))).toEqual([])
   })
   it('is empty if nothing visible has changed; votes never count', () => {
     const voted = act(withTopics(), bo, { type: 'vote', topicId: 'tea' })
-    expect(missedBetween(shown(withTopics()), shown(voted))).toEqual([])
+    expect(summarizeMissedChanges(shown(withTopics()), shown(voted))).toEqual([])
   })
 })
 
@@ -53,7 +55,7 @@ describe('a line about what was missed', () => {
   function stillShown(before: Board, after: Board, ...later: Board[]): string[] {
     const first = { view: shown(after), me: privateView(after, 'bo', false), present: 1 }
     const store = createBoardStore(first, { member: null, moderator: false, going: false }, () => noon)
-    store.setMissed(missedBetween(shown(before), shown(after)))
+    store.setMissed(summarizeMissedChanges(shown(before), shown(after)))
     for (const board of later) {
       store.applySnapshot(shown(board))
       store.applyMe(privateView(board, 'bo', false))
