@@ -1,7 +1,7 @@
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
 import type { BoardView } from '#lib/board/view/view'
-import type { GapTracker, LastSeen, SeenView } from './missed.ts'
+import type { DisconnectionTracker, LastSeen, SeenView } from './missed.ts'
 
 export type LastSeenOptions = { who(): Id | undefined; boardId: Id; view(): BoardView }
 
@@ -9,7 +9,7 @@ export type LastSeenOptions = { who(): Id | undefined; boardId: Id; view(): Boar
  * Stores what the user last saw of a board in this tab, so that after a reload the page can show what they missed. This
  * matters on phones, which unload hidden pages. Only ids and statuses are stored, no text.
  */
-export function createLastSeenStore(gap: GapTracker, { boardId, who, view }: LastSeenOptions) {
+export function createLastSeenStore(gap: DisconnectionTracker, { boardId, who, view }: LastSeenOptions) {
   const name = (): string => draftKey(who() ?? '', `seen ${boardId}`)
 
   function save(): void {

@@ -125,7 +125,7 @@ function allShown(mentioned: readonly Item[], now: readonly Item[]): boolean {
   return mentioned.every(({ id, hidden = false }) => hiddenNow.get(id) === hidden)
 }
 
-export type GapTracker = ReturnType<typeof createGapTracker>
+export type DisconnectionTracker = ReturnType<typeof createGapTracker>
 
 /** Tracks the periods in which the stream was disconnected or the device slept, and reports what the user missed. */
 export function createGapTracker(onMissed: (lines: MissedLine[]) => void, now: () => number = Date.now) {
