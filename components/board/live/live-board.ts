@@ -11,7 +11,7 @@ import { createClock } from './clock.ts'
 import { createConnection, type FrameName } from './connection.ts'
 import { createLastSeenStore } from './last-seen.ts'
 import { createAutoJoin } from './membership.ts'
-import { createGapTracker } from './missed.ts'
+import { createDisconnectionTracker } from './missed.ts'
 import { createOutbox, type Outcome, type PendingCommand } from './outbox.ts'
 import { pendingPhase } from './pending-phase.ts'
 import { type BoardServer, createApiServer } from './server.ts'
@@ -86,7 +86,7 @@ export function createBoardLive(
     visible: () => document.visibilityState !== 'hidden',
   })
 
-  const gap = createGapTracker(store.setMissed)
+  const gap = createDisconnectionTracker(store.setMissed)
   const seen = createLastSeenStore(gap, {
     boardId,
     who: () => viewerIdsOf(store.server().me, store.get().viewer)[0],

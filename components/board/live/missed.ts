@@ -125,10 +125,10 @@ function allShown(mentioned: readonly Item[], now: readonly Item[]): boolean {
   return mentioned.every(({ id, hidden = false }) => hiddenNow.get(id) === hidden)
 }
 
-export type DisconnectionTracker = ReturnType<typeof createGapTracker>
+export type DisconnectionTracker = ReturnType<typeof createDisconnectionTracker>
 
 /** Tracks the periods in which the stream was disconnected or the device slept, and reports what the user missed. */
-export function createGapTracker(onMissed: (lines: MissedLine[]) => void, now: () => number = Date.now) {
+export function createDisconnectionTracker(onMissed: (lines: MissedLine[]) => void, now: () => number = Date.now) {
   let lastFrameAt = now()
   let lastSeen: LastSeen | null = null
   return {

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createLastSeenStore } from '#components/board/live/last-seen.ts'
-import { createGapTracker } from '#components/board/live/missed.ts'
+import { createDisconnectionTracker } from '#components/board/live/missed.ts'
 import { viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
 
@@ -37,7 +37,7 @@ afterEach(() => {
 /** A page of the board in this tab, showing the state from before the meeting. */
 function aPage(who = 'ana', boardId = 'board') {
   const told: string[][] = []
-  const gap = createGapTracker(
+  const gap = createDisconnectionTracker(
     (lines) => told.push(lines.map(({ text }) => text.replace(/[\u2068\u2069]/g, ''))),
     () => clock,
   )

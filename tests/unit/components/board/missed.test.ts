@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { createGapTracker, type MissedLine, summarizeMissedChanges } from '#components/board/live/missed.ts'
+import { createDisconnectionTracker, type MissedLine, summarizeMissedChanges } from '#components/board/live/missed.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import { lastUndoableAction } from '#lib/board/evolve/rewind'
 import type { Board } from '#lib/board/model/state'
@@ -84,7 +84,7 @@ describe('time away', () => {
   function aGap() {
     let clock = 0
     const told: string[][] = []
-    const gap = createGapTracker(
+    const gap = createDisconnectionTracker(
       (lines) => told.push(plain(lines)),
       () => clock,
     )
