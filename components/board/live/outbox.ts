@@ -23,7 +23,7 @@ export type SendResult =
 
 export type Outcome = { ok: true } | { ok: false; refusal: Refusal }
 
-export type OutboxPort = {
+export type OutboxOptions = {
   /** Resolves after the next paint. The outbox waits for it, so that sending doesn't delay the optimistic update. */
   waitForPaint(): Promise<void>
   send(command: BoardCommand): Promise<SendResult>
@@ -43,7 +43,7 @@ export type OutboxPort = {
 const maxBackoffMs = 15_000
 
 /** Sends commands one at a time, in order, and retries each with the same id until it is saved or refused. */
-export function createOutbox(port: OutboxPort) {
+export function createOutbox(port: OutboxOptions) {
   let storedKeys = port.keys()
   let pending: PendingCommand[] = restorePending(port.storage, storedKeys)
   let running = false
@@ -161,7 +161,7 @@ export function createOutbox(port: OutboxPort) {
   }
 }
 
-function restorePending(storage: OutboxPort['storage'], keys: readonly string[]): PendingCommand[] {
+function restorePending(storage: OutboxOptions['storage'], keys: readonly string[]): PendingCommand[] {
   try {
     const items = keys.flatMap((key): PendingCommand[] => JSON.parse(storage?.getItem(key) ?? '[]'))
     return items.map((item) => ({ ...item, state: 'waiting', version: null }))

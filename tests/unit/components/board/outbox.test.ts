@@ -1,5 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { createOutbox, type OutboxPort, type PendingCommand, type SendResult } from '#components/board/live/outbox.ts'
+import {
+  createOutbox,
+  type OutboxOptions,
+  type PendingCommand,
+  type SendResult,
+} from '#components/board/live/outbox.ts'
 import type { BoardCommand } from '#lib/board/model/schema'
 
 const vote = (id: string): BoardCommand => ({ id, type: 'vote', topicId: 'tea' })
@@ -7,7 +12,7 @@ const saved = (version: number): SendResult => ({ kind: 'saved', version })
 const again = (afterMs: number | null = null): SendResult => ({ kind: 'again', afterMs })
 
 /** A storage that two successive outboxes can share. */
-function aStorage(): NonNullable<OutboxPort['storage']> {
+function aStorage(): NonNullable<OutboxOptions['storage']> {
   const items = new Map<string, string>()
   return {
     getItem: (key) => items.get(key) ?? null,
@@ -16,7 +21,7 @@ function aStorage(): NonNullable<OutboxPort['storage']> {
   }
 }
 
-function anOutbox(answers: SendResult[], more: Partial<OutboxPort> = {}) {
+function anOutbox(answers: SendResult[], more: Partial<OutboxOptions> = {}) {
   const sent: string[] = []
   const refused: string[] = []
   let shown: readonly PendingCommand[] = []
