@@ -102,7 +102,7 @@ export function createBoardLive(
   function catchUp({ version }: PendingCommand): void {
     const { view, me } = store.server()
     if (!me) connection.restart(true)
-    else if (version !== null && view.version >= version) outbox.settle(view.version)
+    else if (version !== null && view.version >= version) outbox.dropConfirmed(view.version)
     else if (store.get().connectionState !== 'live') void refresh()
   }
 
@@ -135,7 +135,7 @@ export function createBoardLive(
       store.setPresence({ present, away, longAway })
       store.setHere(here)
     })
-    outbox.settle(view.version)
+    outbox.dropConfirmed(view.version)
   }
 
   let bufferedFrames: (() => void)[] = []
@@ -158,7 +158,7 @@ export function createBoardLive(
     })
     const { version } = store.server().view
     // The viewer's own state (the `me` frame) may arrive a moment later, so keep the optimistic update until then.
-    if (outbox.list().length > 0) setTimeout(() => outbox.settle(version), settleDelayMs)
+    if (outbox.list().length > 0) setTimeout(() => outbox.dropConfirmed(version), settleDelayMs)
     void membership.join()
   }
 

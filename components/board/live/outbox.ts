@@ -140,7 +140,7 @@ export function createOutbox(port: OutboxOptions) {
       return done
     },
     /** Removes the commands that the server's view already includes at this version. */
-    settle(version: number): void {
+    dropConfirmed(version: number): void {
       const left = pending.filter((item) => item.version === null || item.version > version)
       if (left.length < pending.length) set(left)
     },

@@ -123,9 +123,9 @@ describe('the outbox', () => {
     const { outbox } = anOutbox([saved(5)])
     outbox.start()
     await outbox.add(vote('a'), 'x')
-    outbox.settle(4)
+    outbox.dropConfirmed(4)
     expect(outbox.list()).toHaveLength(1)
-    outbox.settle(5)
+    outbox.dropConfirmed(5)
     expect(outbox.list()).toHaveLength(0)
   })
 
