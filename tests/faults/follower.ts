@@ -77,7 +77,7 @@ export class Follower {
     } else if (name === 'patch') {
       const patch = frame as Frames['patch']
       this.arrivals.push({ kind: 'patch', from: patch.from, to: patch.to })
-      if (!this.store.takePatch(patch)) this.#connection.restart(true)
+      if (!this.store.tryApplyPatch(patch)) this.#connection.restart(true)
     } else if (name === 'me') this.store.applyMe((frame as Frames['me']).me)
   }
 }

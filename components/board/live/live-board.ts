@@ -169,7 +169,7 @@ export function createBoardLive(
         outbox.retryNow()
         break
       case 'patch':
-        if (!store.takePatch(frame as Frames['patch'])) connection.restart(true)
+        if (!store.tryApplyPatch(frame as Frames['patch'])) connection.restart(true)
         break
       case 'me':
         membership.applyMe((frame as Frames['me']).me)

@@ -224,7 +224,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     },
     applySnapshot: (view: BoardView): void => applyView(view),
     /** Applies a patch. Returns false if it starts at another version, in which case a snapshot is needed. */
-    takePatch(patch: ViewPatch): boolean {
+    tryApplyPatch(patch: ViewPatch): boolean {
       const view = applyPatch(server.view, patch)
       if (view === 'gap') return false
       if (view !== server.view) applyView(view)

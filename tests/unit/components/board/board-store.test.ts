@@ -41,7 +41,7 @@ describe('the board store', () => {
     const seen: unknown[] = []
     store.subscribe(() => seen.push(store.get().index.topics.get('tea')?.votes))
     store.batch(() => {
-      store.takePatch(diffViews(viewBoard(early, 'participant'), viewBoard(mine, 'participant')))
+      store.tryApplyPatch(diffViews(viewBoard(early, 'participant'), viewBoard(mine, 'participant')))
       store.applyMe(privateView(mine, 'ana', false))
     })
     expect(seen).toEqual([1])
@@ -106,7 +106,7 @@ describe('the board store', () => {
   it('keeps unchanged cards, so that a vote only renders one', () => {
     const store = aStore(early, 'ana')
     const { index } = store.get()
-    store.takePatch(diffViews(viewBoard(early, 'participant'), viewBoard(voted, 'participant')))
+    store.tryApplyPatch(diffViews(viewBoard(early, 'participant'), viewBoard(voted, 'participant')))
     expect(store.get().index.topics.get('naps')).toBe(index.topics.get('naps'))
     expect(store.get().index.topics.get('tea')).not.toBe(index.topics.get('tea'))
     expect(store.get().index.linesOf).toBe(index.linesOf)
@@ -115,7 +115,7 @@ describe('the board store', () => {
   it('reports a patch that does not start at the current version', () => {
     const later = act(voted, by('ana'), { type: 'vote', topicId: 'naps' })
     const store = aStore(early, 'ana')
-    expect(store.takePatch(diffViews(viewBoard(voted, 'participant'), viewBoard(later, 'participant')))).toBe(false)
+    expect(store.tryApplyPatch(diffViews(viewBoard(voted, 'participant'), viewBoard(later, 'participant')))).toBe(false)
     expect(store.get().view.version).toBe(early.version)
   })
 
@@ -136,7 +136,7 @@ describe('the board store', () => {
   it('announces what everyone should hear, but no votes', () => {
     const store = aStore(early, 'ana')
     const told = vi.fn()
-    store.takePatch(diffViews(viewBoard(early, 'participant'), viewBoard(voted, 'participant')))
+    store.tryApplyPatch(diffViews(viewBoard(early, 'participant'), viewBoard(voted, 'participant')))
     expect(store.get().news.text).toBe('')
     const started = discussingTea(voted)
     const up = act(
