@@ -10,7 +10,7 @@ export function bidiIsolate(text: string): string {
 }
 
 /** Milliseconds as "3:06" or "1:02:00", rounded up. */
-export function clockText(ms: number): string {
+export function formatMinutesSeconds(ms: number): string {
   const seconds = Math.max(0, Math.ceil(ms / 1000))
   const rest = String(seconds % 60).padStart(2, '0')
   const minutes = Math.floor(seconds / 60)
@@ -28,7 +28,7 @@ export function spokenTime(ms: number): string {
 
 /** Formats a duration: "5 minutes" for whole minutes, otherwise like "4:30". */
 export function lengthText(seconds: number): string {
-  return seconds % 60 === 0 ? counted(seconds / 60, 'minute') : clockText(seconds * 1000)
+  return seconds % 60 === 0 ? counted(seconds / 60, 'minute') : formatMinutesSeconds(seconds * 1000)
 }
 
 export const phaseNames: Record<Phase, string> = {

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { clockText, spokenTime } from '#components/board/live/texts.ts'
+import { formatMinutesSeconds, spokenTime } from '#components/board/live/texts.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
@@ -83,7 +83,7 @@ export function PhaseTimerCup({
     <TimerCup
       className={className}
       fraction={(seconds * 1000) / clock.lengthMs}
-      label={clockText(seconds * 1000)}
+      label={formatMinutesSeconds(seconds * 1000)}
       text={seconds > 0 ? `${spokenTime(seconds * 1000)} left.` : 'Time’s up.'}
       total={people}
       filled={done}

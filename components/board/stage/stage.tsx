@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { setAlertEnabled } from '#components/board/live/alerts.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
-import { capitalizeFirst, clockText, manualOrderSuffix } from '#components/board/live/texts.ts'
+import { capitalizeFirst, formatMinutesSeconds, manualOrderSuffix } from '#components/board/live/texts.ts'
 import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden-content-note.tsx'
@@ -100,12 +100,12 @@ function SpentSoFar({ current, spentMs }: { current: Current; spentMs: number })
   const { timebox, clockStartedAt } = current
   const left = useSecondsLeft(timebox) * 1000
   const running = timebox.endsAt === null || clockStartedAt === null ? 0 : timebox.endsAt - clockStartedAt - left
-  return ` · ${clockText(spentMs + Math.max(0, running))} so far`
+  return ` · ${formatMinutesSeconds(spentMs + Math.max(0, running))} so far`
 }
 
 /** A timebox's label, such as "5-minute timebox" or "1:30 extension". */
 function timeboxText({ number, lengthMs }: Timebox): string {
-  const length = lengthMs % 60_000 === 0 ? `${lengthMs / 60_000}-minute` : clockText(lengthMs)
+  const length = lengthMs % 60_000 === 0 ? `${lengthMs / 60_000}-minute` : formatMinutesSeconds(lengthMs)
   return `${length} ${number === 1 ? 'timebox' : 'extension'}`
 }
 

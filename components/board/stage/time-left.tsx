@@ -3,7 +3,7 @@
 import { Pause } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { clockText } from '#components/board/live/texts.ts'
+import { formatMinutesSeconds } from '#components/board/live/texts.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
@@ -18,7 +18,7 @@ export function TimeLeft(): ReactNode {
   return (
     <span aria-hidden="true" className={seconds === 0 ? 'time-left over' : 'time-left'}>
       {time.endsAt === null ? <Icon of={Pause} size={12} /> : null}
-      {clockText(seconds * 1000)}
+      {formatMinutesSeconds(seconds * 1000)}
     </span>
   )
 }

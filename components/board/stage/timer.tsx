@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { clockText, spokenTime } from '#components/board/live/texts.ts'
+import { formatMinutesSeconds, spokenTime } from '#components/board/live/texts.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
@@ -34,7 +34,7 @@ export function BoardTimer({ current }: { current: Current }): ReactNode {
     <TimerCup
       className="board-cup"
       fraction={shown / timebox.lengthMs}
-      label={clockText(seconds * 1000)}
+      label={formatMinutesSeconds(seconds * 1000)}
       text={spoken}
       total={ring.total}
       filled={ring.filled}

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { clockText } from '#components/board/live/texts.ts'
+import { formatMinutesSeconds } from '#components/board/live/texts.ts'
 import { useSecondsLeft } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
 import type { Current } from '#lib/board/model/state'
@@ -56,7 +56,7 @@ function TableButton({ table, onChosen }: { table: TableView; onChosen: (() => v
 }
 
 function TableTime({ current: { timebox, roundId } }: { current: Current }): ReactNode {
-  const time = clockText(useSecondsLeft(timebox) * 1000)
+  const time = formatMinutesSeconds(useSecondsLeft(timebox) * 1000)
   if (roundId) return <span className="table-time fact">Voting</span>
   return <span className="table-time fact font-mono">{timebox.endsAt === null ? 'Paused' : time}</span>
 }

@@ -3,7 +3,7 @@
 import { memo, type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { bidiIsolate, capitalizeFirst, clockText, detailsExcerptOf } from '#components/board/live/texts.ts'
+import { bidiIsolate, capitalizeFirst, detailsExcerptOf, formatMinutesSeconds } from '#components/board/live/texts.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden-content-note.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
@@ -101,7 +101,7 @@ function metadataTextOf(topic: TopicView, { author, intro }: { author: string; i
   const table = topic.table ?? topic.elsewhere
   const facts = [
     table && `table ${table}`,
-    status === 'discussed' && clockText(spentMs),
+    status === 'discussed' && formatMinutesSeconds(spentMs),
     status === 'discussed' && continued > 0 && `extended ${timesText(continued)}`,
     author,
     intro,

@@ -2,7 +2,7 @@
 
 import type { CSSProperties, ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { clockText, spokenTime, thumbChoices } from '#components/board/live/texts.ts'
+import { formatMinutesSeconds, spokenTime, thumbChoices } from '#components/board/live/texts.ts'
 import { outcomeText } from '#components/board/live/thumb-vote-texts.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
 import { useSecondsLeft, useSecondsTo } from '#components/board/stage/use-countdown.ts'
@@ -76,14 +76,14 @@ function TileTimer({ current, people, roomy }: { current: Current; people: numbe
   if (!roomy)
     return (
       <p className="wall-tile-time" style={{ '--left': fraction } as CSSProperties}>
-        <span className="timer-label">{clockText(ms)}</span> {paused ? 'paused' : null}
+        <span className="timer-label">{formatMinutesSeconds(ms)}</span> {paused ? 'paused' : null}
       </p>
     )
   return (
     <div className="wall-cup">
       <TimerCup
         fraction={fraction}
-        label={clockText(ms)}
+        label={formatMinutesSeconds(ms)}
         text={ms > 0 ? `${spokenTime(ms)} left${paused ? ', paused' : ''}.` : 'Time’s up.'}
         total={people}
         filled={people}
@@ -104,7 +104,7 @@ function TileVote({ current, round }: { current: Current; round: RoundView }): R
     <div className="wall-tile-vote">
       <p className="heading">
         {open ? 'Another sip?' : result}{' '}
-        {seconds > 0 ? <span className="timer-label">{clockText(seconds * 1000)}</span> : null}
+        {seconds > 0 ? <span className="timer-label">{formatMinutesSeconds(seconds * 1000)}</span> : null}
       </p>
       <p>
         {tally && actsAt !== null

@@ -1,10 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import { clockText, lengthText, lineToSend, spokenTime, voteVisibilityText } from '#components/board/live/texts.ts'
+import {
+  formatMinutesSeconds,
+  lengthText,
+  lineToSend,
+  spokenTime,
+  voteVisibilityText,
+} from '#components/board/live/texts.ts'
 import { splitAtLinks } from '#lib/markdown/segments'
 
 describe('words for times', () => {
   it('rounds up to the next second', () => {
-    expect([0, 1, 1_000, 186_000, 3_720_000, -5].map(clockText)).toEqual([
+    expect([0, 1, 1_000, 186_000, 3_720_000, -5].map(formatMinutesSeconds)).toEqual([
       '0:00',
       '0:01',
       '0:01',
