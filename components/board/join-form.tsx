@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { bidiIsolate, lengthText } from '#components/board/live/texts.ts'
+import { bidiIsolate, durationText } from '#components/board/live/texts.ts'
 import { NewcomerForm } from '#components/board/topics/newcomer-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { checkAdmission } from '#lib/board/decide/people'
@@ -56,7 +56,7 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
 function joinIntroOf({ phase, proposing, settings }: BoardView, idea: string): string {
   if (idea && proposing) return `Join to propose “${bidiIsolate(idea.toWellFormed())}”.`
   if (phase === 'discussing') return 'We’re discussing: join to speak, take notes, and vote on more time.'
-  return `Everyone proposes topics and votes, then we discuss the favorites for ${lengthText(settings.ladder[0] ?? 300)} each.`
+  return `Everyone proposes topics and votes, then we discuss the favorites for ${durationText(settings.ladder[0] ?? 300)} each.`
 }
 
 /** Explains why the viewer cannot join the board, and what they can do about it. */

@@ -2,7 +2,7 @@ import { OVERRULE_MS } from '#lib/board/rules/roman-vote'
 import type { BoardView, Me } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { votesWereReset } from './missed.ts'
-import { bidiIsolate, lengthText, thumbChoices } from './texts.ts'
+import { bidiIsolate, durationText, thumbChoices } from './texts.ts'
 import { deciderName, inSeconds, outcomeText } from './thumb-vote-texts.ts'
 
 const phaseTexts = {
@@ -70,7 +70,7 @@ function phaseAnnouncement(before: BoardView, after: BoardView): string {
 }
 
 function phaseTimerAnnouncement({ clock: was, phase }: BoardView, { clock: is, phase: now }: BoardView): string | null {
-  if (is && is.id !== was?.id) return `Timer set to ${lengthText(is.lengthMs / 1000)}.`
+  if (is && is.id !== was?.id) return `Timer set to ${durationText(is.lengthMs / 1000)}.`
   return was && !is && phase === now ? 'The timer was stopped.' : null
 }
 
@@ -101,7 +101,7 @@ function topicAnnouncement(before: BoardView, after: BoardView): string | null {
   const is = after.current
   const title = (topicId: string) => after.topics.find(({ id }) => id === topicId)?.title ?? 'a topic'
   if (!is) return was && after.phase !== 'closed' ? `Done: ${title(was.topicId)}` : null
-  const length = lengthText(is.timebox.lengthMs / 1000)
+  const length = durationText(is.timebox.lengthMs / 1000)
   if (is.topicId !== was?.topicId) return `${length} for: ${title(is.topicId)}`
   if (is.roundId && !was.roundId) return 'Time’s up. Another sip? Vote with your thumb.'
   if (is.timebox.id !== was.timebox.id) return `${length} more.`

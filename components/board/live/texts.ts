@@ -27,7 +27,7 @@ export function spokenTime(ms: number): string {
 }
 
 /** Formats a duration: "5 minutes" for whole minutes, otherwise like "4:30". */
-export function lengthText(seconds: number): string {
+export function durationText(seconds: number): string {
   return seconds % 60 === 0 ? counted(seconds / 60, 'minute') : formatMinutesSeconds(seconds * 1000)
 }
 

@@ -1,7 +1,7 @@
 import { type Outcome, timeboxSeconds } from '#lib/board/model/state'
 import type { BoardView, RoundView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
-import { lengthText } from './texts.ts'
+import { durationText } from './texts.ts'
 
 /** How many more votes a thumb vote needs for a quorum, which is more than half of those present. */
 export function votesNeededForQuorum({ thumbs, headCount }: Pick<RoundView, 'thumbs' | 'headCount'>): number {
@@ -19,7 +19,7 @@ export function turnoutText({ thumbs, headCount, open }: Pick<RoundView, 'thumbs
 
 /** The prompt of a thumb vote, such as "Vote on another 3 minutes." */
 export function thumbVotePrompt(view: Pick<BoardView, 'current' | 'settings'>): string {
-  return `Vote on another ${lengthText(nextExtensionSeconds(view))}.`
+  return `Vote on another ${durationText(nextExtensionSeconds(view))}.`
 }
 
 /** The sentence on how a thumb vote is decided. From a topic's last configured extension on, one thumb down ends it. */
@@ -41,7 +41,7 @@ export function outcomeText(
 ): string {
   switch (outcome) {
     case 'continue':
-      return `Another ${lengthText(nextExtensionSeconds(view))}`
+      return `Another ${durationText(nextExtensionSeconds(view))}`
     case 'move-on':
       return moveOnLabel(view)
     case 'undecided':

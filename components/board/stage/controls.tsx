@@ -5,7 +5,7 @@
 import { X } from 'lucide'
 import { type ReactNode, useEffect } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { lengthText } from '#components/board/live/texts.ts'
+import { durationText } from '#components/board/live/texts.ts'
 import { moveOnLabel, nextExtensionSeconds } from '#components/board/live/thumb-vote-texts.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
@@ -68,7 +68,7 @@ function DecisionButtons({ current }: { current: Current }): ReactNode {
         place="clock"
         command={{ type: 'continue-topic', timeboxId }}
       >
-        Add {lengthText(more)}
+        Add {durationText(more)}
       </CommandButton>
       {isCountingDown ? (
         <CommandButton variant="secondary" data-key="hold" place="clock" command={{ type: 'hold-outcome', timeboxId }}>
@@ -199,7 +199,7 @@ export function StartButtons({ topicId }: { topicId: Id | undefined }): ReactNod
             <RefusalMessage place={place} />
             <div className="bar-row bar-thirds">
               <CommandButton className="start" data-key="go" place={place} command={{ type: 'start-topic', topicId }}>
-                Start ({lengthText(seconds)})
+                Start ({durationText(seconds)})
               </CommandButton>
             </div>
           </div>

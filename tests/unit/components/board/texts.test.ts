@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import {
+  durationText,
   formatMinutesSeconds,
-  lengthText,
   lineToSend,
   spokenTime,
   voteVisibilityText,
@@ -27,7 +27,7 @@ describe('words for times', () => {
       '1 minute',
       '3 minutes 6 seconds',
     ])
-    expect([300, 60, 90].map(lengthText)).toEqual(['5 minutes', '1 minute', '1:30'])
+    expect([300, 60, 90].map(durationText)).toEqual(['5 minutes', '1 minute', '1:30'])
   })
 })
 
