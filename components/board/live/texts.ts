@@ -19,7 +19,7 @@ export function formatMinutesSeconds(ms: number): string {
 }
 
 /** Milliseconds as "3 minutes 6 seconds". */
-export function spokenTime(ms: number): string {
+export function spokenDurationText(ms: number): string {
   const seconds = Math.max(0, Math.ceil(ms / 1000))
   const minutes = Math.floor(seconds / 60)
   const parts = [minutes > 0 && counted(minutes, 'minute'), seconds % 60 > 0 && counted(seconds % 60, 'second')]

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { formatMinutesSeconds, spokenTime } from '#components/board/live/texts.ts'
+import { formatMinutesSeconds, spokenDurationText } from '#components/board/live/texts.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
@@ -84,7 +84,7 @@ export function PhaseTimerCup({
       className={className}
       fraction={(seconds * 1000) / clock.lengthMs}
       label={formatMinutesSeconds(seconds * 1000)}
-      text={seconds > 0 ? `${spokenTime(seconds * 1000)} left.` : 'Time’s up.'}
+      text={seconds > 0 ? `${spokenDurationText(seconds * 1000)} left.` : 'Time’s up.'}
       total={people}
       filled={done}
       over={seconds === 0}

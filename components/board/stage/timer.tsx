@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { formatMinutesSeconds, spokenTime } from '#components/board/live/texts.ts'
+import { formatMinutesSeconds, spokenDurationText } from '#components/board/live/texts.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
@@ -29,7 +29,7 @@ export function BoardTimer({ current }: { current: Current }): ReactNode {
       : { total: people, filled: present }
   const spoken = over
     ? `Time’s up.${round ? ` ${ring.filled} of ${ring.total} voted.` : ''}`
-    : `${spokenTime(seconds * 1000)} left${paused ? ', paused' : ''}. ${presenceText(present, people)}`
+    : `${spokenDurationText(seconds * 1000)} left${paused ? ', paused' : ''}. ${presenceText(present, people)}`
   return (
     <TimerCup
       className="board-cup"

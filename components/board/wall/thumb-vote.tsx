@@ -3,7 +3,7 @@
 import { ThumbsUp } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { spokenTime, thumbChoices } from '#components/board/live/texts.ts'
+import { spokenDurationText, thumbChoices } from '#components/board/live/texts.ts'
 import {
   inSeconds,
   resultText,
@@ -58,7 +58,9 @@ function Countdown({ round }: { round: RoundView }): ReactNode {
       <TimerCup
         fraction={timed ? seconds / Math.max(length, seconds, 1) : 1}
         label={timed ? String(seconds) : '∞'}
-        text={!timed ? 'No time limit.' : seconds > 0 ? `${spokenTime(seconds * 1000)} left to vote.` : 'Time’s up.'}
+        text={
+          !timed ? 'No time limit.' : seconds > 0 ? `${spokenDurationText(seconds * 1000)} left to vote.` : 'Time’s up.'
+        }
         total={Math.max(round.headCount, round.thumbs)}
         filled={round.thumbs}
       />

@@ -2,7 +2,7 @@
 
 import type { CSSProperties, ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { formatMinutesSeconds, spokenTime, thumbChoices } from '#components/board/live/texts.ts'
+import { formatMinutesSeconds, spokenDurationText, thumbChoices } from '#components/board/live/texts.ts'
 import { outcomeText } from '#components/board/live/thumb-vote-texts.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
 import { useSecondsLeft, useSecondsTo } from '#components/board/stage/use-countdown.ts'
@@ -84,7 +84,7 @@ function TileTimer({ current, people, roomy }: { current: Current; people: numbe
       <TimerCup
         fraction={fraction}
         label={formatMinutesSeconds(ms)}
-        text={ms > 0 ? `${spokenTime(ms)} left${paused ? ', paused' : ''}.` : 'Time’s up.'}
+        text={ms > 0 ? `${spokenDurationText(ms)} left${paused ? ', paused' : ''}.` : 'Time’s up.'}
         total={people}
         filled={people}
         {...(paused && { note: 'paused' })}

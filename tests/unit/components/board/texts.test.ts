@@ -3,7 +3,7 @@ import {
   durationText,
   formatMinutesSeconds,
   lineToSend,
-  spokenTime,
+  spokenDurationText,
   voteVisibilityText,
 } from '#components/board/live/texts.ts'
 import { splitAtLinks } from '#lib/markdown/segments'
@@ -21,7 +21,7 @@ describe('words for times', () => {
   })
 
   it('sound natural', () => {
-    expect([0, 1_000, 60_000, 186_000].map(spokenTime)).toEqual([
+    expect([0, 1_000, 60_000, 186_000].map(spokenDurationText)).toEqual([
       'no time',
       '1 second',
       '1 minute',
