@@ -44,7 +44,7 @@ export const thumbChoices: readonly { value: ThumbValue; sign: string; word: str
   { value: 'down', sign: '▼', word: 'Move on', accessibleLabel: 'Thumb down: move on' },
 ]
 
-export const lineNames: Record<LineKind, string> = {
+export const noteKindLabels: Record<LineKind, string> = {
   note: 'Note',
   takeaway: 'Takeaway',
   decision: 'Decision',

@@ -3,7 +3,7 @@
 import { ChevronDown, TriangleAlert } from 'lucide'
 import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { lineNames, lineToSend } from '#components/board/live/texts.ts'
+import { lineToSend, noteKindLabels } from '#components/board/live/texts.ts'
 import { useBusy } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -15,7 +15,7 @@ import { NoteVisibilityHint } from './note-visibility-hint.tsx'
 import { readAssignment } from './read-assignment.ts'
 import { type LineDraft, useLineDraft } from './use-line-draft.ts'
 
-const kinds = Object.keys(lineNames) as LineKind[]
+const kinds = Object.keys(noteKindLabels) as LineKind[]
 
 /**
  * The form that adds a note to a topic, or edits the note `line`. If saving fails, the text stays in the field.
@@ -128,7 +128,7 @@ export function LineForm({
         >
           {kinds.map((one) => (
             <option key={one} value={one}>
-              {lineNames[one]}
+              {noteKindLabels[one]}
             </option>
           ))}
         </select>

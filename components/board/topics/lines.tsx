@@ -2,7 +2,7 @@
 
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { lineNames } from '#components/board/live/texts.ts'
+import { noteKindLabels } from '#components/board/live/texts.ts'
 import { HiddenContentNote } from '#components/board/parts/hidden-content-note.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
@@ -70,7 +70,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
     )
   return (
     <li className={line.pending ? 'line pending' : 'line'}>
-      <span className={`line-kind fact line-${line.kind}`}>{lineNames[line.kind]}</span>
+      <span className={`line-kind fact line-${line.kind}`}>{noteKindLabels[line.kind]}</span>
       <div className="line-body">
         <p dir="auto" className={line.hidden ? 'hidden-words wrap-anywhere' : 'wrap-anywhere'}>
           <LinkedText text={line.text} whole={line.kind === 'link'} />{' '}

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { lineNames } from '#components/board/live/texts.ts'
+import { noteKindLabels } from '#components/board/live/texts.ts'
 import { useDraftKey } from '#components/board/parts/use-draft.ts'
 import { readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import type { LineKind } from '#lib/board/model/state'
@@ -27,7 +27,7 @@ export function useLineDraft(key: string | null, onRestored: (draft: LineDraft) 
 export function parseLineDraft(stored: string): LineDraft {
   try {
     const draft = JSON.parse(stored)
-    if (Object.hasOwn(lineNames, draft.kind) && typeof draft.text === 'string') return draft
+    if (Object.hasOwn(noteKindLabels, draft.kind) && typeof draft.text === 'string') return draft
   } catch {}
   return { kind: 'note', text: stored }
 }
