@@ -58,7 +58,7 @@ export function assignedText(owner: string | undefined, due: string | undefined)
 }
 
 /** The kind and trimmed text to send for a typed note. A note that is just a URL gets the kind "link". */
-export function lineToSend(kind: LineKind, typed: string): Pick<LineView, 'kind' | 'text'> {
+export function normalizeNoteInput(kind: LineKind, typed: string): Pick<LineView, 'kind' | 'text'> {
   const text = typed.trim()
   return { kind: kind === 'note' && asWebUrl(text) ? 'link' : kind, text }
 }

@@ -3,7 +3,7 @@
 import { ChevronDown, TriangleAlert } from 'lucide'
 import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { lineToSend, noteKindLabels } from '#components/board/live/texts.ts'
+import { normalizeNoteInput, noteKindLabels } from '#components/board/live/texts.ts'
 import { useBusy } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -60,7 +60,7 @@ export function LineForm({
   async function send(event: FormEvent<HTMLFormElement>): Promise<void> {
     event.preventDefault()
     const { text: typed, kind, ...assignment } = readLineForm(event.currentTarget)
-    const content = lineToSend(kind, typed)
+    const content = normalizeNoteInput(kind, typed)
     const { text } = content
     if (!text) return
     if (content.kind === 'link' && findUrls(text).length === 0) {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import {
   durationText,
   formatMinutesSeconds,
-  lineToSend,
+  normalizeNoteInput,
   spokenDurationText,
   voteVisibilityText,
 } from '#components/board/live/texts.ts'
@@ -53,9 +53,12 @@ describe('splitAtLinks', () => {
 
 describe('lineToSend', () => {
   it('turns a single address into a link, unless another kind was chosen', () => {
-    expect(lineToSend('note', ' https://example.org/x ')).toEqual({ kind: 'link', text: 'https://example.org/x' })
-    expect(lineToSend('action', 'https://example.org')).toMatchObject({ kind: 'action' })
-    expect(lineToSend('note', 'read https://example.org')).toMatchObject({ kind: 'note' })
+    expect(normalizeNoteInput('note', ' https://example.org/x ')).toEqual({
+      kind: 'link',
+      text: 'https://example.org/x',
+    })
+    expect(normalizeNoteInput('action', 'https://example.org')).toMatchObject({ kind: 'action' })
+    expect(normalizeNoteInput('note', 'read https://example.org')).toMatchObject({ kind: 'note' })
   })
 })
 
