@@ -53,7 +53,7 @@ export const noteKindLabels: Record<LineKind, string> = {
 }
 
 /** The owner and due date of an action, such as "Ana, due December 1". Empty if it has neither. */
-export function assignedText(owner: string | undefined, due: string | undefined): string {
+export function ownerAndDueText(owner: string | undefined, due: string | undefined): string {
   return [owner && bidiIsolate(owner), due && `due ${formatShortDay(new Date(due), 'UTC')}`].filter(Boolean).join(', ')
 }
 

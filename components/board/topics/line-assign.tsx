@@ -3,7 +3,7 @@
 import { ChevronDown } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { assignedText } from '#components/board/live/texts.ts'
+import { ownerAndDueText } from '#components/board/live/texts.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
@@ -39,6 +39,6 @@ export function AssignmentFields({ ownerId, due }: { ownerId: Id | undefined; du
 /** Shows an action's owner and due date, such as "Ana, due December 1". */
 export function AssignmentLabel({ line }: { line: LineView }): ReactNode {
   const owner = useBoard(({ index }) => index.people.get(line.ownerId ?? '')?.name)
-  const text = assignedText(owner, line.due)
+  const text = ownerAndDueText(owner, line.due)
   return text ? <span className="line-assigned fact">{text}</span> : null
 }
