@@ -50,7 +50,7 @@ export function outcomeText(
 }
 
 /** The text for a closed thumb vote: its outcome, or "The moderator decides" if the countdown to it was stopped. */
-export function resultText(
+export function thumbVoteResultText(
   { outcome, actsAt }: Pick<RoundView, 'outcome' | 'actsAt'>,
   view: Pick<BoardView, 'current' | 'settings' | 'topics' | 'tables'>,
 ): string {

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { thumbChoices } from '#components/board/live/texts.ts'
-import { resultText, thumbVotePrompt } from '#components/board/live/thumb-vote-texts.ts'
+import { thumbVotePrompt, thumbVoteResultText } from '#components/board/live/thumb-vote-texts.ts'
 import { useSecondsLeft, useSecondsTo } from './use-countdown.ts'
 
 /** The thumb vote buttons, fixed to the bottom of a phone's screen. Wider screens show them with the current topic. */
@@ -12,7 +12,7 @@ export function ThumbBar(): ReactNode {
   const current = useBoard(({ view }) => view.current)
   const round = useBoard(({ view }) => (view.round?.id === view.current?.roundId ? view.round : null))
   const own = useBoard((state) => state.me?.thumb ?? null)
-  const result = useBoard(({ view }) => (round && !round.open ? resultText(round, view) : null))
+  const result = useBoard(({ view }) => (round && !round.open ? thumbVoteResultText(round, view) : null))
   const question = useBoard(({ view }) => thumbVotePrompt(view))
   const over = useSecondsLeft(current?.timebox ?? noTimebox) === 0
   const closesIn = useSecondsTo(round?.open ? round.endsAt : null)

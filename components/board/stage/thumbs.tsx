@@ -7,9 +7,9 @@ import { thumbChoices } from '#components/board/live/texts.ts'
 import {
   deciderName,
   inSeconds,
-  resultText,
   thumbRuleText,
   thumbVotePrompt,
+  thumbVoteResultText,
   turnoutText,
 } from '#components/board/live/thumb-vote-texts.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
@@ -25,7 +25,7 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
   const runs = useBoard(mayRunDiscussion)
   const question = useBoard((state) => thumbVotePrompt(state.view))
   const rule = useBoard((state) => thumbRuleText(state.view))
-  const result = useBoard(({ view }) => (round && !round.open ? resultText(round, view) : null))
+  const result = useBoard(({ view }) => (round && !round.open ? thumbVoteResultText(round, view) : null))
   const open = round?.open === true
   const counts = open ? null : (round?.tally ?? null)
   return (

@@ -6,9 +6,9 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { spokenDurationText, thumbChoices } from '#components/board/live/texts.ts'
 import {
   inSeconds,
-  resultText,
   thumbRuleText,
   thumbVotePrompt,
+  thumbVoteResultText,
   turnoutText,
 } from '#components/board/live/thumb-vote-texts.ts'
 import { useSecondsTo } from '#components/board/stage/use-countdown.ts'
@@ -20,7 +20,7 @@ import { FittedPages } from './pages.tsx'
 
 /** The full-screen thumb vote on the projector: the question and the three choices, then the result with the counts. */
 export function ThumbVote({ round, title }: { round: RoundView; title: string }): ReactNode {
-  const result = useBoard(({ view }) => (round.open ? null : resultText(round, view)))
+  const result = useBoard(({ view }) => (round.open ? null : thumbVoteResultText(round, view)))
   const rule = useBoard(({ view }) => `${thumbVotePrompt(view)} ${thumbRuleText(view)}`)
   const won = round.actsAt === null ? null : round.outcome === 'continue' ? 'up' : 'down'
   return (
