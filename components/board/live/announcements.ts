@@ -3,7 +3,7 @@ import type { BoardView, Me } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { votesWereReset } from './missed.ts'
 import { bidiIsolate, durationText, thumbChoices } from './texts.ts'
-import { deciderName, inSeconds, outcomeText } from './thumb-vote-texts.ts'
+import { deciderName, inSeconds, thumbVoteOutcomeText } from './thumb-vote-texts.ts'
 
 const phaseTexts = {
   collecting: 'We’re collecting topics.',
@@ -91,7 +91,7 @@ function thumbVoteAnnouncement({ round: was }: BoardView, after: BoardView): str
   const acts = is.actsAt === null ? '' : ` ${inSeconds(OVERRULE_MS / 1000)}`
   const parts = [
     tally && is.thumbs > 0 && `Thumbs: ${counts.join(', ')}.`,
-    stays && outcome && `${outcomeText(outcome, after)}${acts}.`,
+    stays && outcome && `${thumbVoteOutcomeText(outcome, after)}${acts}.`,
   ]
   return parts.filter(Boolean).join(' ') || null
 }

@@ -35,7 +35,7 @@ export function deciderName({ tables }: Pick<BoardView, 'tables'>): string {
 }
 
 /** The text for a thumb vote's outcome, such as "Another 3 minutes" or "Next topic". */
-export function outcomeText(
+export function thumbVoteOutcomeText(
   outcome: Outcome,
   view: Pick<BoardView, 'current' | 'settings' | 'topics' | 'tables'>,
 ): string {
@@ -55,7 +55,7 @@ export function thumbVoteResultText(
   view: Pick<BoardView, 'current' | 'settings' | 'topics' | 'tables'>,
 ): string {
   const stopped = outcome !== 'undecided' && actsAt === null
-  return outcome === null || stopped ? `The ${deciderName(view)} decides` : outcomeText(outcome, view)
+  return outcome === null || stopped ? `The ${deciderName(view)} decides` : thumbVoteOutcomeText(outcome, view)
 }
 
 /** The length of the current topic's next time extension, in seconds. */

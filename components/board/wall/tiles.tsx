@@ -3,7 +3,7 @@
 import type { CSSProperties, ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { formatMinutesSeconds, spokenDurationText, thumbChoices } from '#components/board/live/texts.ts'
-import { outcomeText } from '#components/board/live/thumb-vote-texts.ts'
+import { thumbVoteOutcomeText } from '#components/board/live/thumb-vote-texts.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
 import { useSecondsLeft, useSecondsTo } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
@@ -98,7 +98,7 @@ function TileVote({ current, round }: { current: Current; round: RoundView }): R
   const { open, outcome, actsAt, tally, headCount } = round
   const seconds = useSecondsTo(open ? round.endsAt : null)
   const result = useBoard(({ view }) =>
-    outcome && actsAt !== null ? outcomeText(outcome, { ...view, current }) : 'Needs a decision',
+    outcome && actsAt !== null ? thumbVoteOutcomeText(outcome, { ...view, current }) : 'Needs a decision',
   )
   return (
     <div className="wall-tile-vote">
