@@ -6,7 +6,7 @@ import { pendingPhase } from '#components/board/live/pending-phase.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate, phaseNames } from '#components/board/live/texts.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
-import { CommandButton, useBusy } from '#components/board/parts/command-button.tsx'
+import { CommandButton, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { UndoLastAction } from '#components/board/stage/undo-last.tsx'
@@ -47,7 +47,7 @@ export function PhaseBar({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAdd
 function PhaseButton({ to, now }: { to: Phase; now: boolean }): ReactNode {
   const { run } = useBoardLive()
   const from = useBoard(pendingPhase)
-  const busy = useBusy('phase', (command) => command.type === 'set-phase' && command.phase === to)
+  const busy = useIsCommandPending('phase', (command) => command.type === 'set-phase' && command.phase === to)
   return (
     <Button
       className="phase"

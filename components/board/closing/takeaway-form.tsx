@@ -2,7 +2,7 @@
 
 import { type FormEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
-import { useBusy } from '#components/board/parts/command-button.tsx'
+import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { useDraft } from '#components/board/parts/use-draft.ts'
 import { NoteVisibilityHint } from '#components/board/topics/note-visibility-hint.tsx'
@@ -16,7 +16,7 @@ export function TakeawayForm({ saved, onDone }: { saved?: string | undefined; on
   const { run, boardId } = useBoardLive()
   const field = useRef<HTMLTextAreaElement>(null)
   const saveDraft = useDraft(saved === undefined ? `takeaway ${boardId}` : null, field)
-  const busy = useBusy(takeawayErrorKey)
+  const busy = useIsCommandPending(takeawayErrorKey)
   const id = useId()
   const editing = saved !== undefined
 

@@ -2,7 +2,7 @@
 
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { useBusy } from '#components/board/parts/command-button.tsx'
+import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { BoardRuleFields } from '#components/site/board-rule-fields.tsx'
 import { boardRuleValues } from '#components/site/board-rule-values.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
@@ -16,7 +16,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
   const [opened] = useState(current)
   const values = boardRuleValues(opened)
   const [errors, setErrors] = useState<FieldErrors>({})
-  const busy = useBusy('settings')
+  const busy = useIsCommandPending('settings')
 
   const showErrors = (form: HTMLFormElement, found: FieldErrors): void => {
     setErrors(found)

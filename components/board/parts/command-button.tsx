@@ -8,7 +8,7 @@ import { Button } from '#components/ui/button.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
 
 /** Whether a command sent by the UI element with the key `place` is still unsaved. `matches` filters the commands. */
-export function useBusy(place: string, matches: (command: BoardCommand) => boolean = () => true): boolean {
+export function useIsCommandPending(place: string, matches: (command: BoardCommand) => boolean = () => true): boolean {
   return useBoard((state) =>
     state.pending.some((item) => item.place === place && item.state !== 'saved' && matches(item.command)),
   )
@@ -44,7 +44,7 @@ export function CommandButton({
   const { run } = useBoardLive()
   // A toggle's `command` prop flips right after a click. Remember the clicked command, to stay busy until it is saved.
   const [pressed, press] = useState<CommandDraft | null>(null)
-  const busy = useBusy(
+  const busy = useIsCommandPending(
     place,
     (command) => matchesDraft(command, draft) || (pressed !== null && matchesDraft(command, pressed)),
   )

@@ -3,7 +3,7 @@
 import { type ReactNode, useId, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { isSecondClick, useBusy } from '#components/board/parts/command-button.tsx'
+import { isSecondClick, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
@@ -68,7 +68,7 @@ function EarlierTopicItem({ topic }: { topic: EarlierTopic }): ReactNode {
   const { run } = useBoardLive()
   const { reload } = useEarlierTopics()
   const [asked, ask] = useState(false)
-  const busy = useBusy('earlier') && asked
+  const busy = useIsCommandPending('earlier') && asked
   const carryIn = async (): Promise<void> => {
     ask(true)
     const { ok } = await run({ type: 'carry-in', fromBoardId, fromTopicId }, 'earlier')

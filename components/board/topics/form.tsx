@@ -3,7 +3,7 @@
 import { type FormEvent, type ReactNode, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { Refusal } from '#components/board/live/outbox.ts'
-import { useBusy } from '#components/board/parts/command-button.tsx'
+import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { checkedDraftValue, useDraft } from '#components/board/parts/use-draft.ts'
 import { Button } from '#components/ui/button.tsx'
@@ -38,7 +38,7 @@ export function TopicForm({
   const element = useRef<HTMLFormElement>(null)
   const [refusal, setRefusal] = useState<Refusal | null>(null)
   const place = topicId ? `edit ${topicId}` : `propose ${scope}`
-  const busy = useBusy(place)
+  const busy = useIsCommandPending(place)
   // The store clears a refusal once it no longer applies, and the form's error then disappears too.
   const refusalStillApplies = useBoard((state) => state.refusals[place] !== undefined)
   const shown = refusal && (refusal.code === missingTitleCode || refusalStillApplies) ? refusal : null

@@ -4,7 +4,7 @@ import { ChevronDown, TriangleAlert } from 'lucide'
 import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { normalizeNoteInput, noteKindLabels } from '#components/board/live/texts.ts'
-import { useBusy } from '#components/board/parts/command-button.tsx'
+import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id, LineKind } from '#lib/board/model/state'
@@ -48,7 +48,7 @@ export function LineForm({
   const errorId = useId()
   const editing = line !== undefined
   const place = line ? `line ${line.id}` : `lines ${topicId}`
-  const busy = useBusy(place) && editing
+  const busy = useIsCommandPending(place) && editing
   // The store clears a refusal once it no longer applies, and the form's error then disappears too.
   const refusalStillApplies = useBoard((state) => state.refusals[place] !== undefined)
   const error = refusal && (refusalStillApplies || !refusal.byBoard) ? refusal.message : null

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import { bidiIsolate } from '#components/board/live/texts.ts'
-import { useBusy } from '#components/board/parts/command-button.tsx'
+import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -25,7 +25,7 @@ export function RemoveLineButton({ line, mine, author }: { line: LineView; mine:
   const [armed, arm] = useState(false)
   const armedAt = useRef(0)
   const place = `line ${line.id}`
-  const busy = useBusy(place)
+  const busy = useIsCommandPending(place)
   const command = { type: 'remove-line' as const, lineId: line.id }
 
   useEffect(() => {

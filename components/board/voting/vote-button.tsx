@@ -3,7 +3,7 @@
 import { type ReactNode, useId, useRef } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { isSecondClick, useBusy } from '#components/board/parts/command-button.tsx'
+import { isSecondClick, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { REFUSALS } from '#lib/board/model/refusals'
@@ -44,7 +44,7 @@ export function VoteButton(props: Props): ReactNode {
 
 function ToggleVoteButton({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
   const { vote, takeBack } = useVoting(topicId)
-  const busy = useBusy(`topic ${topicId}`, isVote)
+  const busy = useIsCommandPending(`topic ${topicId}`, isVote)
   const hint = useBoard((state) => cannotVoteReason(state, topicId))
   const hintId = useId()
   if (hidden && own === 0) return null
@@ -80,7 +80,7 @@ function ToggleVoteButton({ topicId, title, hidden, own }: Props & { own: number
  */
 function StackingVoteButtons({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
   const { vote, takeBack } = useVoting(topicId)
-  const busy = useBusy(`topic ${topicId}`, isVote)
+  const busy = useIsCommandPending(`topic ${topicId}`, isVote)
   const hint = useBoard((state) => cannotVoteReason(state, topicId))
   const hintId = useId()
   const first = useRef<HTMLButtonElement>(null)

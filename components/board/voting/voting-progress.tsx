@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
-import { isSecondClick, useBusy } from '#components/board/parts/command-button.tsx'
+import { isSecondClick, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -21,7 +21,7 @@ export function DoneButton(): ReactNode {
   const { run } = useBoardLive()
   const offered = useBoard(({ view, me }) => view.phase === 'voting' && view.voting && me !== null && !me.removed)
   const done = useBoard((state) => state.me?.done === true)
-  const busy = useBusy('done')
+  const busy = useIsCommandPending('done')
   if (!offered) return null
   return (
     <>
