@@ -13,7 +13,7 @@ import { BoardDialogs } from '#components/board/parts/board-dialogs.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { createLazyModuleHook } from '#components/board/parts/lazy-module-hook.ts'
 import { ScriptsNotStartedNotice } from '#components/board/parts/not-started.tsx'
-import { useModeratorControls, useStageControls } from '#components/board/parts/on-demand-controls.ts'
+import { useDiscussionControls, useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import { LiveRegion, RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { useFocusRecovery } from '#components/board/parts/use-focus-recovery.ts'
 import { useNoteFieldScrollAnchor } from '#components/board/parts/use-scroll-anchor.ts'
@@ -122,7 +122,7 @@ function BoardShell({
   const closing = useClosedSummaryModule()
   const tables = useTables()
   // Preload the timer controls before the first topic starts, in case the connection drops later.
-  useStageControls()
+  useDiscussionControls()
   useFocusRecovery(board, contentId)
   useNoteFieldScrollAnchor(board)
   useReturnedVotesAnnouncement()

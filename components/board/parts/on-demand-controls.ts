@@ -4,7 +4,7 @@ import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { createLazyModuleHook } from './lazy-module-hook.ts'
 
 /** Lazily loads the timer and speaker buttons for the discussion. Returns null for a viewer who may not use them. */
-export const useStageControls = createLazyModuleHook(
+export const useDiscussionControls = createLazyModuleHook(
   () => import('#components/board/stage/controls.tsx'),
   mayRunDiscussion,
 )
@@ -18,7 +18,7 @@ export const useModeratorControls = createLazyModuleHook(
       import('#components/board/phase-bar.tsx'),
       import('#components/board/topics/moderate.tsx'),
       // Load the timer buttons in parallel, so that hydration waits only once.
-      useStageControls.load(),
+      useDiscussionControls.load(),
     ])
     return { ...phases, ...menus }
   },

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
-import { useStageControls } from '#components/board/parts/on-demand-controls.ts'
+import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Current } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
 import { HandButton, ownParticipantId } from './hand-button.tsx'
@@ -17,7 +17,7 @@ import { ThumbBar } from './thumb-bar.tsx'
 export function DiscussionActionBar({ current }: { current: Current }): ReactNode {
   const joined = useBoard((state) => ownParticipantId(state) !== null)
   const runs = useBoard(mayRunDiscussion)
-  const controls = useStageControls()
+  const controls = useDiscussionControls()
   if (!joined && !runs) return null
   return (
     <div className="hand-bar needs-script">

@@ -1,6 +1,6 @@
 'use client'
 
-// The buttons for the person who runs the discussion. This module is loaded on demand by `useStageControls`.
+// The buttons for the person who runs the discussion. This module is loaded on demand by `useDiscussionControls`.
 
 import { X } from 'lucide'
 import { type ReactNode, useEffect } from 'react'

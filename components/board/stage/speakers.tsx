@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { useStageControls } from '#components/board/parts/on-demand-controls.ts'
+import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import type { Id } from '#lib/board/model/state'
@@ -14,7 +14,7 @@ export function Speakers({ topicId }: { topicId: Id }): ReactNode {
   const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? ''))
   const hands = useBoard(({ view }) => raisedHandsOf(view), sameItems)
   const takesPart = useBoard(({ me }) => me !== null && !me.removed)
-  const controls = useStageControls()
+  const controls = useDiscussionControls()
   const waiting = hands.length > 0
   const several = hands.length > 1
   return (

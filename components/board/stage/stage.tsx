@@ -8,7 +8,7 @@ import { capitalizeFirst, formatMinutesSeconds, manualOrderSuffix } from '#compo
 import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden-content-note.tsx'
-import { useModeratorControls, useStageControls } from '#components/board/parts/on-demand-controls.ts'
+import { useDiscussionControls, useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import { AuthorAvatar, bylineOf } from '#components/board/topics/card.tsx'
 import { introducerTextOf } from '#components/board/topics/intro.tsx'
 import { MergedTopics } from '#components/board/topics/merged.tsx'
@@ -43,7 +43,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
   const intro = useBoard((state) => introducerTextOf(state, topic.id))
   const round = useBoard((state) => (state.view.round?.topicId === topic.id ? state.view.round : null))
   const runs = useBoard(mayRunDiscussion)
-  const controls = useStageControls()
+  const controls = useDiscussionControls()
   const moderation = useModeratorControls()
   const over = useSecondsLeft(timebox) === 0 && timebox.endsAt !== null
   const facts = ['Discussing now', topic.votes !== undefined && counted(topic.votes, 'vote'), author, intro]
@@ -114,7 +114,7 @@ function NextTopic(): ReactNode {
   const next = useBoard((state) => state.view.topics.find((topic) => topic.status === 'open' && !topic.hidden))
   const intro = useBoard((state) => capitalizeFirst(introducerTextOf(state, next?.id ?? '')))
   const runs = useBoard(mayRunDiscussion)
-  const controls = useStageControls()
+  const controls = useDiscussionControls()
   const moderation = useModeratorControls()
   const split = useBoard(({ view }) => view.tables !== undefined)
   const othersTalk = useBoard(({ view }) => view.topics.some(({ status }) => status === 'discussing'))
