@@ -18,7 +18,7 @@ import { LiveRegion, RefusalMessage } from '#components/board/parts/refusal-mess
 import { useFocusRecovery } from '#components/board/parts/use-focus-recovery.ts'
 import { useNoteFieldScrollAnchor } from '#components/board/parts/use-scroll-anchor.ts'
 import { ActingModeratorNotice } from '#components/board/stage/acting-moderator-notice.tsx'
-import { PhaseCup } from '#components/board/stage/clock.tsx'
+import { PhaseProgress } from '#components/board/stage/clock.tsx'
 import { StageNotes } from '#components/board/stage/notes.tsx'
 import { TopicQueue } from '#components/board/stage/queue.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
@@ -221,7 +221,7 @@ function ProposeAndVoteLayout({
   return (
     <div className="board-body board-choosing">
       <div className="board-side">
-        {still ? null : <PhaseCup />}
+        {still ? null : <PhaseProgress />}
         {still ? null : <VotesLeft />}
         {proposing ? (
           <Card as="section" aria-label="Propose a topic" className="side-propose needs-script">

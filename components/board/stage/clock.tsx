@@ -14,7 +14,7 @@ import { useSecondsLeft } from './use-countdown.ts'
  * The coffee cup graphic shown while people propose and vote. It shows the moderator's timer, if any, and one dot per
  * person, which is filled once they're done voting.
  */
-export function PhaseCup(): ReactNode {
+export function PhaseProgress(): ReactNode {
   const clock = useBoard((state) => state.view.clock)
   const voting = useBoard((state) => state.view.phase === 'voting')
   const done = useBoard((state) => votingProgressOf(state).done)

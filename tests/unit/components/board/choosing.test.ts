@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { boardAnnouncement } from '#components/board/live/announcements.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
-import { PhaseCup } from '#components/board/stage/clock.tsx'
+import { PhaseProgress } from '#components/board/stage/clock.tsx'
 import { parseTimerLength } from '#components/board/stage/phase-timer-menu.tsx'
 import { VotesLeft } from '#components/board/voting/votes-left.tsx'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
@@ -10,7 +10,7 @@ import { act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 
 const voting = act(withTopics(), by('mo'), { type: 'set-phase', phase: 'voting' })
-const cup = (board = voting) => shownTo('ana', board, PhaseCup, {})
+const cup = (board = voting) => shownTo('ana', board, PhaseProgress, {})
 
 it('shows how many of the people present are done voting, as a ring and in words', () => {
   expect(cup()).toContain('aria-label="0 of 2 done voting."')
@@ -32,7 +32,7 @@ it('never shows more votes than people after some have left', () => {
 it("shows everyone the phase's countdown, and neither countdown nor progress during the discussion", () => {
   expect(cup(withTopics())).toBe('')
   const proposing = act(withTopics(), by('mo'), { type: 'start-clock', seconds: 180 })
-  expect(wordsOf(shownTo(null, proposing, PhaseCup, {}))).toBe('3:00 Time to propose topics')
+  expect(wordsOf(shownTo(null, proposing, PhaseProgress, {}))).toBe('3:00 Time to propose topics')
   const both = act(voting, by('mo'), { type: 'start-clock', seconds: 90 })
   expect(wordsOf(cup(both))).toBe('1:30 Time to vote 0 of 2 done voting')
 })
