@@ -23,7 +23,7 @@ export function DiscussionActionBar({ current }: { current: Current }): ReactNod
     <div className="hand-bar needs-script">
       <SpeakingTurn />
       {joined ? <ThumbBar /> : null}
-      {controls ? <controls.MainButtons current={current} /> : null}
+      {controls ? <controls.MainDiscussionButtons current={current} /> : null}
       {runs ? null : (
         <div className="bar-row">
           <HandButton topicId={current.topicId} variant="secondary" />

@@ -23,7 +23,7 @@ function useTimeIsUp({ timebox }: Current): boolean {
 }
 
 /** The Next speaker, Pause and Next topic buttons. When time is up, more buttons appear above, so these don't move. */
-export function MainButtons({ current }: { current: Current }): ReactNode {
+export function MainDiscussionButtons({ current }: { current: Current }): ReactNode {
   const next = useBoard((state) => moveOnLabel(state.view))
   const over = useTimeIsUp(current)
   const paused = current.timebox.endsAt === null
