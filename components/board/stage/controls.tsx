@@ -113,7 +113,7 @@ function usePresenceRefresh(): void {
 }
 
 /** The less frequently used buttons during a topic, such as "+1 min", "Start thumb vote" and "Park". */
-export function MoreButtons({ current }: { current: Current }): ReactNode {
+export function SecondaryDiscussionButtons({ current }: { current: Current }): ReactNode {
   const over = useTimeIsUp(current)
   const { topicId } = current
   const timeboxId = current.timebox.id

@@ -79,7 +79,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
           <Speakers topicId={topic.id} />
           <DiscussionActionBar current={current} />
         </div>
-        {controls ? <controls.MoreButtons current={current} /> : null}
+        {controls ? <controls.SecondaryDiscussionButtons current={current} /> : null}
       </div>
       <div className="stage-details">
         {topic.carried ? <TopicOrigin topic={topic} carried={topic.carried} /> : null}
