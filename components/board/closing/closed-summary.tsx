@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import type { BoardEvent } from '#components/board/board-header.tsx'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { DiscussedRing } from '#components/board/stage/discussed-ring.tsx'
+import { DiscussedTopicsChart } from '#components/board/stage/discussed-ring.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -54,7 +54,7 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
           {isEarly ? null : <ReopenButton className="mt-4" until={event.hasNotes ? event.endsAt : undefined} />}
           {children && wasHeld ? <div className="mt-4 max-lg:mb-8">{children}</div> : null}
         </div>
-        <DiscussedRing event={event} />
+        <DiscussedTopicsChart event={event} />
       </Card>
       <CarryOverList />
       <TopicList status="discussed" title="Discussed" grid empty="We didn’t discuss any topics." />

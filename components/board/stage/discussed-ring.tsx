@@ -6,7 +6,7 @@ import { sameItems } from '#components/board/live/index.ts'
 import { TopicTimeRing } from '#components/ui/topic-time-ring.tsx'
 
 /** A ring chart of the time spent on each discussed topic. */
-export function DiscussedRing({ event }: { event: { startsAt: string; endsAt: string } }): ReactNode {
+export function DiscussedTopicsChart({ event }: { event: { startsAt: string; endsAt: string } }): ReactNode {
   const discussed = useBoard((state) => state.view.topics.filter(({ status }) => status === 'discussed'), sameItems)
   if (discussed.length === 0) return null
   return (

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { DiscussedRing } from '#components/board/stage/discussed-ring.tsx'
+import { DiscussedTopicsChart } from '#components/board/stage/discussed-ring.tsx'
 import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
@@ -65,7 +65,7 @@ export function ClosedWall({ event, address }: Props): ReactNode {
             ))}
           </ul>
         ) : notes ? (
-          <DiscussedRing event={event} />
+          <DiscussedTopicsChart event={event} />
         ) : null}
       </FittedPages>
       <div className="wall-side">
