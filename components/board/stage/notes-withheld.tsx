@@ -6,7 +6,7 @@ import { Button } from '#components/ui/button.tsx'
 import { meetingHasEnded } from '#lib/board/model/state'
 
 /** Replaces private notes for someone who has not taken part. Its button joins the discussion, which reveals them. */
-export function NotesWithheld(): ReactNode {
+export function PrivateNotesNotice(): ReactNode {
   const { takePart, clock } = useBoardLive()
   const name = useBoard(({ me }) => (me && !me.removed ? me.name : null))
   const isOn = useBoard(({ meeting }) => meeting && !meetingHasEnded(meeting, clock.now()))

@@ -6,7 +6,7 @@ import { LineForm } from '#components/board/topics/line-form.tsx'
 import { TopicLines } from '#components/board/topics/lines.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { NotesWithheld } from './notes-withheld.tsx'
+import { PrivateNotesNotice } from './notes-withheld.tsx'
 import { TimeLeft } from './time-left.tsx'
 
 const sectionId = 'stage-notes'
@@ -36,7 +36,7 @@ export function StageNotes(): ReactNode {
         <TimeLeft />
       </div>
       {mayWrite ? <LineForm topicId={topicId} title={title} /> : null}
-      {withheld ? <NotesWithheld /> : null}
+      {withheld ? <PrivateNotesNotice /> : null}
       {count === 0 && !withheld ? (
         <p className="text-muted">
           {mayWrite ? 'Worth remembering? Add a note, a takeaway, or a decision.' : 'No notes yet.'}
