@@ -19,7 +19,7 @@ import { useFocusRecovery } from '#components/board/parts/use-focus-recovery.ts'
 import { useNoteFieldScrollAnchor } from '#components/board/parts/use-scroll-anchor.ts'
 import { ActingModeratorNotice } from '#components/board/stage/acting-moderator-notice.tsx'
 import { PhaseProgress } from '#components/board/stage/clock.tsx'
-import { StageNotes } from '#components/board/stage/notes.tsx'
+import { CurrentTopicNotes } from '#components/board/stage/notes.tsx'
 import { TopicQueue } from '#components/board/stage/queue.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
 import { useEventEnd, useLiveEvent } from '#components/board/stage/use-finish-line.ts'
@@ -275,7 +275,7 @@ function DiscussionLayout({ until, timeZone }: { until: Instant | null; timeZone
   return (
     <div className="board-body board-discussing">
       <Stage />
-      <StageNotes />
+      <CurrentTopicNotes />
       <TopicQueue until={until} timeZone={timeZone} />
       <TopicList status="discussed" title="Discussed" empty="Topics we’ve discussed show up here." />
       <ParkedTopics />

@@ -12,7 +12,7 @@ import { TimeLeft } from './time-left.tsx'
 const sectionId = 'stage-notes'
 
 /** The current topic's notes, beside its timer. The input and the newest note come first, so that both stay visible. */
-export function StageNotes(): ReactNode {
+export function CurrentTopicNotes(): ReactNode {
   const topicId = useBoard(({ view }) => view.current?.topicId ?? '')
   const title = useBoard(({ index }) => index.topics.get(topicId)?.title)
   const count = useBoard(({ index }) => index.linesOf.get(topicId)?.length ?? 0)

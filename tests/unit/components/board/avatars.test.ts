@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 import { PeopleList } from '#components/board/dialogs/people-list.tsx'
-import { StageNotes } from '#components/board/stage/notes.tsx'
+import { CurrentTopicNotes } from '#components/board/stage/notes.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { paleColorStyle } from '#components/ui/pale-color.ts'
@@ -13,7 +13,13 @@ import { drawn, wordsOf } from './drawn.ts'
 type Who = Parameters<typeof drawn>[1]
 
 const card = (board: Board, who: Who, topicId = 'tea') => drawn(board, who, createElement(TopicCard, { topicId }))
-const everything = createElement('div', {}, createElement(Stage), createElement(StageNotes), createElement(PeopleList))
+const everything = createElement(
+  'div',
+  {},
+  createElement(Stage),
+  createElement(CurrentTopicNotes),
+  createElement(PeopleList),
+)
 const avatarsIn = (html: string) => [...html.matchAll(/data-initials="([^"]*)"/g)].map(([, initials]) => initials)
 
 /** Ana's topic is discussed. She has written a note and raised her hand. */

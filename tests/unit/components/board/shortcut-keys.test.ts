@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { findShortcut, keyLabelsOf, type ShortcutKeyPress, shortcuts } from '#components/board/dialogs/shortcut-keys.ts'
 import { ShortcutList } from '#components/board/dialogs/shortcut-list.tsx'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
-import { StageNotes } from '#components/board/stage/notes.tsx'
+import { CurrentTopicNotes } from '#components/board/stage/notes.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
 import type { Board, Instant } from '#lib/board/model/state'
 import { aBoard, act, by, discussingTea, minutes, noon, votingOnTea, withTopics } from '#tests/unit/board/boards'
@@ -69,7 +69,13 @@ it('has a button for each key, and a key for each button with one', () => {
 
 it('has one visible button for each key of the current phase, and none for people who may not use it', () => {
   const keysOf = (who: 'ana' | 'mo', board: Board, now: Instant = noon) => {
-    const parts = createElement('div', {}, createElement(PhaseBar), createElement(Stage), createElement(StageNotes))
+    const parts = createElement(
+      'div',
+      {},
+      createElement(PhaseBar),
+      createElement(Stage),
+      createElement(CurrentTopicNotes),
+    )
     return [...drawn(board, who, parts, now).matchAll(/data-key="([^"]*)"/g)].map(([, key]) => key).sort()
   }
   const phases = ['close', 'phase-collecting', 'phase-discussing', 'phase-voting', 'settings']

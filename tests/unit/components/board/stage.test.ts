@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 import { DiscussionActionBar } from '#components/board/stage/action-bar.tsx'
-import { StageNotes } from '#components/board/stage/notes.tsx'
+import { CurrentTopicNotes } from '#components/board/stage/notes.tsx'
 import { Stage } from '#components/board/stage/stage.tsx'
 import { presenceText } from '#components/board/stage/timer.tsx'
 import type { Board, Instant, ThumbValue } from '#lib/board/model/state'
@@ -94,7 +94,7 @@ it('shows the counts below the next topic only if they ended the last one', () =
 })
 
 it('asks only people who have joined for notes', () => {
-  const notes = (who: 'ana' | null) => wordsOf(drawn(discussingTea(), who, createElement(StageNotes)))
+  const notes = (who: 'ana' | null) => wordsOf(drawn(discussingTea(), who, createElement(CurrentTopicNotes)))
   expect(notes('ana')).toContain('Worth remembering?')
   expect(notes(null)).toBe('Notes 5:00 No notes yet.')
 })
