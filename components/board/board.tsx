@@ -21,7 +21,7 @@ import { ActingModeratorNotice } from '#components/board/stage/acting-moderator-
 import { PhaseProgress } from '#components/board/stage/clock.tsx'
 import { CurrentTopicNotes } from '#components/board/stage/notes.tsx'
 import { TopicQueue } from '#components/board/stage/queue.tsx'
-import { Stage } from '#components/board/stage/stage.tsx'
+import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import { useEventEnd, useLiveEvent } from '#components/board/stage/use-finish-line.ts'
 import { useTables } from '#components/board/tables/use-tables.ts'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
@@ -274,7 +274,7 @@ function ParkedTopics({ grid = false }: { grid?: boolean }): ReactNode {
 function DiscussionLayout({ until, timeZone }: { until: Instant | null; timeZone: string }): ReactNode {
   return (
     <div className="board-body board-discussing">
-      <Stage />
+      <CurrentTopicPanel />
       <CurrentTopicNotes />
       <TopicQueue until={until} timeZone={timeZone} />
       <TopicList status="discussed" title="Discussed" empty="Topics we’ve discussed show up here." />

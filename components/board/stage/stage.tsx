@@ -27,7 +27,7 @@ import { BoardTimer } from './timer.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
 /** The panel that shows the current topic or, between topics, the next one. */
-export function Stage(): ReactNode {
+export function CurrentTopicPanel(): ReactNode {
   const current = useBoard((state) => state.view.current)
   const topic = useBoard((state) => state.index.topics.get(state.view.current?.topicId ?? ''))
   return (

@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 import { PeopleList } from '#components/board/dialogs/people-list.tsx'
 import { CurrentTopicNotes } from '#components/board/stage/notes.tsx'
-import { Stage } from '#components/board/stage/stage.tsx'
+import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { paleColorStyle } from '#components/ui/pale-color.ts'
 import type { Board } from '#lib/board/model/state'
@@ -16,7 +16,7 @@ const card = (board: Board, who: Who, topicId = 'tea') => drawn(board, who, crea
 const everything = createElement(
   'div',
   {},
-  createElement(Stage),
+  createElement(CurrentTopicPanel),
   createElement(CurrentTopicNotes),
   createElement(PeopleList),
 )

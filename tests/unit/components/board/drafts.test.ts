@@ -2,7 +2,7 @@ import { createElement, type ReactElement, type ReactNode, useRef } from 'react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createBoardStore } from '#components/board/live/store.ts'
 import { useDraft } from '#components/board/parts/use-draft.ts'
-import { Stage } from '#components/board/stage/stage.tsx'
+import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import type { Board } from '#lib/board/model/state'
 import { privateView, viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, withTopics } from '#tests/unit/board/boards'
@@ -37,7 +37,7 @@ function typedBy(who: string | null, board: Board): void {
 }
 
 function StageSeen({ see }: { see: (key: string | null) => void }): ReactNode {
-  const stage = Stage() as ReactElement<{ children: ReactElement }>
+  const stage = CurrentTopicPanel() as ReactElement<{ children: ReactElement }>
   see(stage.props.children.key)
   return createElement('main', null, stage)
 }

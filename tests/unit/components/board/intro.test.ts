@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
-import { Stage } from '#components/board/stage/stage.tsx'
+import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 
 const card = (who: string | null, board: Board) => shownTo(who, board, TopicCard, { topicId: 'tea' })
-const stage = (who: string | null, board: Board) => wordsOf(shownTo(who, board, Stage, {}))
+const stage = (who: string | null, board: Board) => wordsOf(shownTo(who, board, CurrentTopicPanel, {}))
 const offered = () => act(withTopics(), by('bo'), { type: 'offer-intro', topicId: 'tea' })
 
 const anonymous = () =>

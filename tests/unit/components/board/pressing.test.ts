@@ -5,7 +5,7 @@ import { PeopleList } from '#components/board/dialogs/people-list.tsx'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardLive, CommandDraft } from '#components/board/live/live-board.ts'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
-import { Stage } from '#components/board/stage/stage.tsx'
+import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import { VoteButton } from '#components/board/voting/vote-button.tsx'
 import { DoneButton } from '#components/board/voting/voting-progress.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
@@ -95,13 +95,13 @@ it('sends one command for a double click, whose second half may hit what has tak
   const tries = [
     {
       name: 'Pause',
-      page: inHands.bind(null, 'mo', talking, Stage, {}),
+      page: inHands.bind(null, 'mo', talking, CurrentTopicPanel, {}),
     },
     {
       name: 'Lower Ana’s hand',
-      page: inHands.bind(null, 'mo', talking, Stage, {}),
+      page: inHands.bind(null, 'mo', talking, CurrentTopicPanel, {}),
     },
-    { name: 'Raise hand', page: inHands.bind(null, 'mo', talking, Stage, {}) },
+    { name: 'Raise hand', page: inHands.bind(null, 'mo', talking, CurrentTopicPanel, {}) },
     {
       name: 'Lock board',
       page: inHands.bind(null, 'mo', voting, InviteDialogContent as FunctionComponent<object>, invite),
@@ -122,7 +122,7 @@ it('sends one command for a double click, whose second half may hit what has tak
 })
 
 it('accepts each click on a button that is meant to be pressed repeatedly', () => {
-  const clock = inHands('mo', talking, Stage, {})
+  const clock = inHands('mo', talking, CurrentTopicPanel, {})
   for (const detail of [1, 2, 3]) clock.click('+1 min: add one minute', detail)
   expect(clock.sent()).toHaveLength(3)
   const card = inHands('ana', stacking, VoteButton, tea)
@@ -141,7 +141,7 @@ it('shows progress on the pressed button only, not on others at the same place',
   const make = { command: { type: 'make-moderator' as const, participantId: 'bo' }, place: 'people' }
   expect(busy('mo', three, [PeopleList, { close: () => undefined }], make)).toEqual(['Make moderator: Bo'])
   const call = { command: { type: 'call-on' as const, topicId: 'tea', participantId: 'bo' }, place: 'hands' }
-  expect(busy('mo', talking, [Stage, {}], call)).toEqual(['Call on Bo'])
+  expect(busy('mo', talking, [CurrentTopicPanel, {}], call)).toEqual(['Call on Bo'])
   const go = {
     command: { type: 'set-phase' as const, from: 'voting' as const, phase: 'discussing' as const },
     place: 'phase',
@@ -152,10 +152,10 @@ it('shows progress on the pressed button only, not on others at the same place',
 })
 
 it('names what was shown when it was pressed: the timebox, the topic, or the phase the board will be in by then', () => {
-  const clock = inHands('mo', talking, Stage, {})
+  const clock = inHands('mo', talking, CurrentTopicPanel, {})
   for (const name of ['Pause', 'Start thumb vote']) clock.click(name, 1)
   expect(clock.sent()).toMatchObject([{ timeboxId: 'box' }, { timeboxId: 'box' }])
-  const speakers = inHands('mo', talking, Stage, {})
+  const speakers = inHands('mo', talking, CurrentTopicPanel, {})
   speakers.click('Next speaker: Ana', 1)
   expect(speakers.sent()).toMatchObject([{ type: 'call-on', topicId: 'tea' }])
   const go = { command: { type: 'set-phase' as const, phase: 'discussing' as const }, place: 'phase' }
@@ -186,7 +186,7 @@ it('asks before a moderator steps down', () => {
 })
 
 it('does nothing for Next speaker while no hand is up', () => {
-  const stage = inHands('mo', discussingTea(), Stage, {})
+  const stage = inHands('mo', discussingTea(), CurrentTopicPanel, {})
   stage.click('Next speaker', 1)
   expect([stage.named('Next speaker'), stage.sent(), stage.refused()]).toEqual([true, [], []])
 })

@@ -5,7 +5,7 @@ import { findShortcut, keyLabelsOf, type ShortcutKeyPress, shortcuts } from '#co
 import { ShortcutList } from '#components/board/dialogs/shortcut-list.tsx'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { CurrentTopicNotes } from '#components/board/stage/notes.tsx'
-import { Stage } from '#components/board/stage/stage.tsx'
+import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import type { Board, Instant } from '#lib/board/model/state'
 import { aBoard, act, by, discussingTea, minutes, noon, votingOnTea, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
@@ -73,7 +73,7 @@ it('has one visible button for each key of the current phase, and none for peopl
       'div',
       {},
       createElement(PhaseBar),
-      createElement(Stage),
+      createElement(CurrentTopicPanel),
       createElement(CurrentTopicNotes),
     )
     return [...drawn(board, who, parts, now).matchAll(/data-key="([^"]*)"/g)].map(([, key]) => key).sort()

@@ -1,12 +1,12 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
-import { Stage } from '#components/board/stage/stage.tsx'
+import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import type { Board } from '#lib/board/model/state'
 import { act, by, discussingTea, noon, seconds } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
-const html = (board: Board, who: 'ana' | 'bo' | 'mo' | null) => drawn(board, who, createElement(Stage))
+const html = (board: Board, who: 'ana' | 'bo' | 'mo' | null) => drawn(board, who, createElement(CurrentTopicPanel))
 /** The stage's words from the speaking queue on. */
 const words = (...of: Parameters<typeof html>) => wordsOf(html(...of)).replace(/^.*? timebox /, '')
 const hand = (board: Board, who: 'ana' | 'bo', after = 0) =>

@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 import { DiscussionActionBar } from '#components/board/stage/action-bar.tsx'
 import { CurrentTopicNotes } from '#components/board/stage/notes.tsx'
-import { Stage } from '#components/board/stage/stage.tsx'
+import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import { presenceText } from '#components/board/stage/timer.tsx'
 import type { Board, Instant, ThumbValue } from '#lib/board/model/state'
 import { act, by, discussingTea, minutes, noon, seconds, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
@@ -12,7 +12,7 @@ const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
 const opened = noon + minutes(5)
 const closed = opened + seconds(20)
 const stage = (board: Board, who: 'ana' | 'bo' | 'mo' | null, now: Instant = noon) =>
-  drawn(board, who, createElement(Stage), now)
+  drawn(board, who, createElement(CurrentTopicPanel), now)
 const words = (...of: Parameters<typeof stage>) => wordsOf(stage(...of))
 
 /** The Roman vote is over, with these thumbs. */
