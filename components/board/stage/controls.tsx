@@ -16,7 +16,7 @@ import type { PersonView } from '#lib/board/view/view'
 import { HandButton, raisedHandsOf } from './hand-button.tsx'
 import { RaiseHandForOther } from './raise-hand-for-other.tsx'
 import { UndoLastAction } from './undo-last.tsx'
-import { useSecondsLeft, useSecondsTo } from './use-countdown.ts'
+import { useSecondsLeft, useSecondsUntil } from './use-countdown.ts'
 
 function useTimeIsUp({ timebox }: Current): boolean {
   return useSecondsLeft(timebox) === 0 && timebox.endsAt !== null
@@ -57,7 +57,7 @@ export function MainDiscussionButtons({ current }: { current: Current }): ReactN
 function DecisionButtons({ current }: { current: Current }): ReactNode {
   const more = useBoard((state) => nextExtensionSeconds(state.view))
   const actsAt = useBoard(({ view }) => (view.round?.id === current.roundId ? view.round?.actsAt : null) ?? null)
-  const isCountingDown = useSecondsTo(actsAt) > 0
+  const isCountingDown = useSecondsUntil(actsAt) > 0
   const timeboxId = current.timebox.id
   return (
     <div className="bar-row bar-thirds decision">

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { thumbChoices } from '#components/board/live/texts.ts'
 import { thumbVotePrompt, thumbVoteResultText } from '#components/board/live/thumb-vote-texts.ts'
-import { useSecondsLeft, useSecondsTo } from './use-countdown.ts'
+import { useSecondsLeft, useSecondsUntil } from './use-countdown.ts'
 
 /** The thumb vote buttons, fixed to the bottom of a phone's screen. Wider screens show them with the current topic. */
 export function ThumbBar(): ReactNode {
@@ -15,7 +15,7 @@ export function ThumbBar(): ReactNode {
   const result = useBoard(({ view }) => (round && !round.open ? thumbVoteResultText(round, view) : null))
   const question = useBoard(({ view }) => thumbVotePrompt(view))
   const over = useSecondsLeft(current?.timebox ?? noTimebox) === 0
-  const closesIn = useSecondsTo(round?.open ? round.endsAt : null)
+  const closesIn = useSecondsUntil(round?.open ? round.endsAt : null)
   if (!current || !round || !over) return null
   const timeboxId = current.timebox.id
   return (

@@ -15,7 +15,7 @@ import {
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { RoundView, Tally } from '#lib/board/view/view'
-import { useSecondsTo } from './use-countdown.ts'
+import { useSecondsUntil } from './use-countdown.ts'
 
 /** The thumb vote: your choice, how many have voted, and the time left. Once it's closed, the result and the counts. */
 export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
@@ -66,8 +66,8 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
 
 /** Shows how long the thumb vote stays open or, once it is closed, when its result takes effect. */
 function ThumbVoteStatus({ round, runs }: { round: RoundView; runs: boolean }): ReactNode {
-  const closesIn = useSecondsTo(round.open ? round.endsAt : null)
-  const actsIn = useSecondsTo(round.actsAt)
+  const closesIn = useSecondsUntil(round.open ? round.endsAt : null)
+  const actsIn = useSecondsUntil(round.actsAt)
   const who = useBoard(({ view }) => deciderName(view))
   if (round.open) {
     const closes = round.endsAt === null ? '' : closesIn > 0 ? ` · closes ${inSeconds(closesIn)}` : ' · counting votes'

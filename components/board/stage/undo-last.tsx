@@ -6,7 +6,7 @@ import { logEntryText } from '#components/board/live/log-texts.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { UndoButton } from './undo-button.tsx'
-import { useSecondsTo } from './use-countdown.ts'
+import { useSecondsUntil } from './use-countdown.ts'
 
 /** How long Undo is shown beside the timer. The moderator log offers it for longer. */
 const undoVisibleMs = 30_000
@@ -18,7 +18,7 @@ export function UndoLastAction(): ReactNode {
     view.acts.find(({ id, table }) => id === view.undoable && (table || me?.moderator)),
   )
   const text = useBoard(({ index, me }) => (act ? logEntryText(act, index, me?.id) : ''))
-  const fresh = useSecondsTo(act && runs ? act.at + undoVisibleMs : null) > 0
+  const fresh = useSecondsUntil(act && runs ? act.at + undoVisibleMs : null) > 0
   if (!runs) return null
   return (
     <>

@@ -8,7 +8,7 @@ import type { Instant, Timebox } from '#lib/board/model/state'
 const marginMs = 8
 
 /** Whole seconds until `endsAt` by the server's clock, or 0 if it is null. Re-renders every second until then. */
-export function useSecondsTo(endsAt: Instant | null): number {
+export function useSecondsUntil(endsAt: Instant | null): number {
   return useSecondsLeft({ endsAt, leftMs: 0 })
 }
 

@@ -11,7 +11,7 @@ import {
   thumbVoteResultText,
   turnoutText,
 } from '#components/board/live/thumb-vote-texts.ts'
-import { useSecondsTo } from '#components/board/stage/use-countdown.ts'
+import { useSecondsUntil } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
@@ -51,7 +51,7 @@ export function ThumbVote({ round, title }: { round: RoundView; title: string })
 /** The time left for the thumb vote, with one dot per person, which is filled once they have voted. */
 function Countdown({ round }: { round: RoundView }): ReactNode {
   const length = useBoard(({ view }) => view.settings.romanVoteSeconds)
-  const seconds = useSecondsTo(round.endsAt)
+  const seconds = useSecondsUntil(round.endsAt)
   const timed = round.endsAt !== null
   return (
     <div className="wall-vote-foot">
@@ -74,7 +74,7 @@ function Countdown({ round }: { round: RoundView }): ReactNode {
 }
 
 function ClosedVoteFooter({ round }: { round: RoundView }): ReactNode {
-  const actsIn = useSecondsTo(round.actsAt)
+  const actsIn = useSecondsUntil(round.actsAt)
   return (
     <div className="wall-vote-foot">
       <div className="text-center">

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { formatMinutesSeconds, spokenDurationText, thumbChoices } from '#components/board/live/texts.ts'
 import { thumbVoteOutcomeText } from '#components/board/live/thumb-vote-texts.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
-import { useSecondsLeft, useSecondsTo } from '#components/board/stage/use-countdown.ts'
+import { useSecondsLeft, useSecondsUntil } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
 import { EmptyCup } from '#components/ui/empty.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
@@ -96,7 +96,7 @@ function TileTimer({ current, people, roomy }: { current: Current; people: numbe
 /** A table's thumb vote, then its result. */
 function TileVote({ current, round }: { current: Current; round: RoundView }): ReactNode {
   const { open, outcome, actsAt, tally, headCount } = round
-  const seconds = useSecondsTo(open ? round.endsAt : null)
+  const seconds = useSecondsUntil(open ? round.endsAt : null)
   const result = useBoard(({ view }) =>
     outcome && actsAt !== null ? thumbVoteOutcomeText(outcome, { ...view, current }) : 'Needs a decision',
   )
