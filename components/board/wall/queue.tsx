@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { manualOrderSuffix } from '#components/board/live/texts.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
-import { type MeetingEnd, useEventEnd, useFinishLine } from '#components/board/stage/use-finish-line.ts'
+import { type MeetingEnd, useEventEnd, useTopicsThatFit } from '#components/board/stage/use-finish-line.ts'
 import { Dots } from '#components/ui/dots.tsx'
 import { counted } from '#lib/wording'
 import { FittedPages } from './pages.tsx'
@@ -20,7 +20,7 @@ export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean 
   const nextIsOnStage = useBoard(({ view }) => view.current === null) && !split
   const waiting = useBoard(({ view }) => waitingTopicsOf(view), sameItems)
   const until = useEventEnd(event)
-  const fits = useFinishLine(split ? null : until)?.fits.length ?? waiting.length
+  const fits = useTopicsThatFit(split ? null : until)?.fits.length ?? waiting.length
   const shown = short ? maxTopicsWithTakeaways : maxTopics
   const from = nextIsOnStage ? 1 : 0
   const topics = waiting.slice(from, Math.max(from, fits))
