@@ -23,7 +23,7 @@ import { CurrentTopicNotes } from '#components/board/stage/notes.tsx'
 import { TopicQueue } from '#components/board/stage/queue.tsx'
 import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import { useEventEnd, useLiveEvent } from '#components/board/stage/use-finish-line.ts'
-import { useTables } from '#components/board/tables/use-tables.ts'
+import { useTableComponents } from '#components/board/tables/use-tables.ts'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { EarlierTopicsProvider } from '#components/board/topics/earlier-topics-context.tsx'
 import { TopicForm } from '#components/board/topics/form.tsx'
@@ -120,7 +120,7 @@ function BoardShell({
   const until = useEventEnd(event)
   const moderation = useModeratorControls()
   const closing = useClosedSummaryModule()
-  const tables = useTables()
+  const tables = useTableComponents()
   // Preload the timer controls before the first topic starts, in case the connection drops later.
   useDiscussionControls()
   useFocusRecovery(board, contentId)

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
-import { useTables } from '#components/board/tables/use-tables.ts'
+import { useTableComponents } from '#components/board/tables/use-tables.ts'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import type { Instant } from '#lib/board/model/state'
@@ -13,7 +13,7 @@ import { useTopicsThatFit } from './use-finish-line.ts'
 /** The topics to discuss, with a divider below the last one that will probably fit before the event ends. */
 export function TopicQueue({ until, timeZone }: { until: Instant | null; timeZone: string }): ReactNode {
   const line = useTopicsThatFit(until)
-  const tables = useTables()
+  const tables = useTableComponents()
   const hourCycle = useHourCycle()
   const ids = useBoard(
     ({ view }) => view.topics.filter(({ status, elsewhere }) => status === 'open' && !elsewhere).map(({ id }) => id),

@@ -1,6 +1,6 @@
 'use client'
 
-// The components for a room that is split into tables. This module is loaded on demand by `useTables`.
+// The components for a room that is split into tables. This module is loaded on demand by `useTableComponents`.
 
 import { ChevronDown } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'

@@ -3,7 +3,7 @@
 import { createLazyModuleHook } from '#components/board/parts/lazy-module-hook.ts'
 
 /** Lazily loads the components for a room that is split into tables. Null if the room is not split. */
-export const useTables = createLazyModuleHook(
+export const useTableComponents = createLazyModuleHook(
   () => import('./table-bar.tsx'),
   ({ view }) => view.tables !== undefined,
 )
