@@ -12,7 +12,7 @@ import { isHiddenUntilVoting, type TopicStatus } from '#lib/board/model/state'
 import type { BoardView, TopicView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { TopicCard } from './card.tsx'
-import { needsIntro } from './intro.tsx'
+import { mayOfferIntro } from './intro.tsx'
 import { useMyTopicsFilter } from './own-filter.tsx'
 import { useSlide } from './use-slide.ts'
 
@@ -124,7 +124,7 @@ function HiddenTopicsHint(): ReactNode {
 /** Explains the "Introduce" button, which appears on topics without a known author. */
 function IntroduceHint(): ReactNode {
   const offered = useBoard(
-    (state) => state.view.stage !== 'closed' && state.view.topics.some((topic) => needsIntro(state, topic)),
+    (state) => state.view.stage !== 'closed' && state.view.topics.some((topic) => mayOfferIntro(state, topic)),
   )
   if (!offered) return null
   return (
