@@ -50,7 +50,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
   return (
     <>
       <div className="stage-top speckled">
-        {moderation ? <moderation.StageMenu topic={topic} /> : null}
+        {moderation ? <moderation.CurrentTopicMenu topic={topic} /> : null}
         <p className="stage-facts fact text-muted">
           <AuthorAvatar topic={topic} />
           <span dir="auto">{facts.filter(Boolean).join(' · ')}</span>

@@ -50,7 +50,7 @@ function TopicMenuItems({ topic }: { topic: TopicView }): ReactNode {
 }
 
 /** The moderator's menu on the topic under discussion. Its only item hides or restores the topic. */
-export function StageMenu({ topic: { id, title, hidden } }: { topic: TopicView }): ReactNode {
+export function CurrentTopicMenu({ topic: { id, title, hidden } }: { topic: TopicView }): ReactNode {
   return (
     <MoreMenu name={title}>
       <HideButton what="topic" targetId={id} hidden={hidden === true} name={title} place="board" />
