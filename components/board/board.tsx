@@ -32,7 +32,7 @@ import { useReturnedVotesAnnouncement } from '#components/board/topics/merged.ts
 import { FrequentTopicsProvider } from '#components/board/topics/suggestions.tsx'
 import { TopicAddedToast } from '#components/board/topics/topic-added-toast.tsx'
 import { UnsentNote } from '#components/board/topics/unsent-note.tsx'
-import { useIdeaDialog } from '#components/board/topics/use-idea-dialog.ts'
+import { usePrefilledProposeDialog } from '#components/board/topics/use-idea-dialog.ts'
 import { BallotReceipt } from '#components/board/voting/ballot-receipt.tsx'
 import { useMarkEarlyVoterDone } from '#components/board/voting/use-voting.ts'
 import { VotesLeft } from '#components/board/voting/votes-left.tsx'
@@ -216,7 +216,7 @@ function ProposeAndVoteLayout({
   const hidden = useBoard((state) => state.view.votesHidden)
   const named = useBoard(({ view }) => view.settings.votesNamed && !view.settings.chathamHouse)
   const others = useBoard(({ view }) => view.topics.some(({ secret }) => secret))
-  useIdeaDialog(idea, proposing)
+  usePrefilledProposeDialog(idea, proposing)
   const openDialog = useDialog()
   return (
     <div className="board-body board-choosing">

@@ -5,7 +5,7 @@ import { useDialog } from '#components/board/parts/dialog-context.ts'
  * Opens the propose dialog with the title from the `idea` URL parameter, once the viewer may propose. Does so only
  * where the sidebar form is hidden, as on phones.
  */
-export function useIdeaDialog(idea: string, proposing: boolean): void {
+export function usePrefilledProposeDialog(idea: string, proposing: boolean): void {
   const openDialog = useDialog()
   useEffect(() => {
     const here = new URL(location.href)
