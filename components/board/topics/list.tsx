@@ -14,7 +14,7 @@ import { counted } from '#lib/wording'
 import { TopicCard } from './card.tsx'
 import { mayOfferIntro } from './intro.tsx'
 import { useMyTopicsFilter } from './own-filter.tsx'
-import { useSlide } from './use-slide.ts'
+import { useReorderAnimation } from './use-slide.ts'
 
 /**
  * How many topics the server renders, enough to fill a large window. The rest are rendered after hydration or, without
@@ -53,7 +53,7 @@ export function TopicList({
   // While other people's topics are hidden, the heading shows no count, because `HiddenTopicsHint` gives it.
   const others = useBoard((state) => status === 'open' && state.view.topics.some(({ secret }) => secret))
   const placed = useBoard((state) => status === 'open' && state.view.topics.some((topic) => topic.placed))
-  useSlide(list, ids)
+  useReorderAnimation(list, ids)
   const opened = useAfterHydration()
   const whole = use(AllTopicsContext) || opened
   const atOnce = whole ? ids.length : Math.min(ids.length, initialTopicCount)

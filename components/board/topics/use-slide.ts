@@ -5,7 +5,7 @@ import { type RefObject, useLayoutEffect, useRef } from 'react'
 const slide = { duration: 220, easing: 'cubic-bezier(0.2, 0.7, 0.2, 1)' }
 
 /** Animates a list's children to their new positions on reorder. Skips a dragged child and respects reduced motion. */
-export function useSlide(list: RefObject<HTMLElement | null>, order: readonly string[]): void {
+export function useReorderAnimation(list: RefObject<HTMLElement | null>, order: readonly string[]): void {
   const places = useRef(new Map<Element, Position>())
   const key = order.join()
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs when the order changes
