@@ -7,7 +7,7 @@ import type { Id } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
 
 /** The viewer's votes per topic, in the board's order. Null while voting is open, or if they cast none. */
-export function receiptOf({
+export function ownVotesByTopicOf({
   view,
   me,
 }: Pick<BoardState, 'view' | 'me'>): { id: Id; title: string; votes: number }[] | null {
@@ -22,7 +22,7 @@ const sameText = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringif
 
 /** Lists the viewer's own votes once voting is over. */
 export function BallotReceipt(): ReactNode {
-  const receipt = useBoard(receiptOf, sameText)
+  const receipt = useBoard(ownVotesByTopicOf, sameText)
   const closed = useBoard((state) => state.view.stage === 'closed')
   if (!receipt) return null
   const all = receipt.reduce((sum, { votes }) => sum + votes, 0)
