@@ -33,7 +33,7 @@ import { FrequentTopicsProvider } from '#components/board/topics/suggestions.tsx
 import { TopicAddedToast } from '#components/board/topics/topic-added-toast.tsx'
 import { UnsentNote } from '#components/board/topics/unsent-note.tsx'
 import { usePrefilledProposeDialog } from '#components/board/topics/use-idea-dialog.ts'
-import { BallotReceipt } from '#components/board/voting/ballot-receipt.tsx'
+import { OwnVotesSummary } from '#components/board/voting/ballot-receipt.tsx'
 import { useMarkEarlyVoterDone } from '#components/board/voting/use-voting.ts'
 import { VotesLeft } from '#components/board/voting/votes-left.tsx'
 import { contentId } from '#components/layout/skip-link.tsx'
@@ -161,7 +161,7 @@ function BoardShell({
         ) : (
           <ProposeAndVoteLayout idea={idea} still={cancelled} actions={actions} />
         )}
-        <BallotReceipt />
+        <OwnVotesSummary />
         <div className="board-feet">
           <GuestNameButton named />
           <AlertsButton />

@@ -21,7 +21,7 @@ export function ownVotesByTopicOf({
 const sameText = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
 
 /** Lists the viewer's own votes once voting is over. */
-export function BallotReceipt(): ReactNode {
+export function OwnVotesSummary(): ReactNode {
   const receipt = useBoard(ownVotesByTopicOf, sameText)
   const closed = useBoard((state) => state.view.stage === 'closed')
   if (!receipt) return null

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { TopicForm } from '#components/board/topics/form.tsx'
 import { MergeTopics } from '#components/board/topics/merge-topics.tsx'
-import { BallotReceipt } from '#components/board/voting/ballot-receipt.tsx'
+import { OwnVotesSummary } from '#components/board/voting/ballot-receipt.tsx'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
@@ -11,7 +11,7 @@ const phase = (board: Board, to: 'voting' | 'discussing' | 'closed') =>
 const vote = (board: Board, topicId: string) => act(board, by('ana'), { type: 'vote', topicId })
 const voting = phase(withTopics(aBoard({ stacking: true })), 'voting')
 const cast = vote(vote(vote(voting, 'naps'), 'naps'), 'tea')
-const receipt = (board: Board, who: string | null = 'ana') => shownTo(who, board, BallotReceipt, {})
+const receipt = (board: Board, who: string | null = 'ana') => shownTo(who, board, OwnVotesSummary, {})
 
 it('shows people their own votes once voting is over, also on the closed board', () => {
   expect(receipt(cast)).toBe('')
