@@ -12,7 +12,7 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isHiddenUntilVoting } from '#lib/board/model/state'
 import { counted } from '#lib/wording'
 import { HowToJoin } from './join.tsx'
-import { FittedPages } from './pages.tsx'
+import { AutoFitPages } from './pages.tsx'
 
 /** The wall (projector view) while people propose and vote. It shows every topic as a sticky note. */
 export function ProposeAndVoteWall({ address, table }: { address: string; table: number | undefined }): ReactNode {
@@ -32,7 +32,7 @@ export function ProposeAndVoteWall({ address, table }: { address: string; table:
   )
   return (
     <div className={cx('wall-body wall-choosing', topics.length === 0 && 'empty')}>
-      <FittedPages heading={heading} className="wall-notes">
+      <AutoFitPages heading={heading} className="wall-notes">
         {topics.length > 0 ? (
           <ul aria-label="Topics">
             {topics.map(({ id, title, votes }) => (
@@ -45,7 +45,7 @@ export function ProposeAndVoteWall({ address, table }: { address: string; table:
             ))}
           </ul>
         ) : null}
-      </FittedPages>
+      </AutoFitPages>
       <div className="wall-side">
         <Progress voting={voting} />
         <HowToJoin address={address} table={table} />

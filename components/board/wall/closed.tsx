@@ -7,7 +7,7 @@ import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
 import { HowToJoin } from './join.tsx'
-import { FittedPages } from './pages.tsx'
+import { AutoFitPages } from './pages.tsx'
 import { PrivateNotesHint, useViewWithNotes } from './takeaways.tsx'
 
 /**
@@ -46,7 +46,7 @@ export function ClosedWall({ event, address }: Props): ReactNode {
   )
   return (
     <div className="wall-body wall-closed">
-      <FittedPages heading={heading} className="wall-notes">
+      <AutoFitPages heading={heading} className="wall-notes">
         {cards.length > 0 ? (
           <ul aria-label="Takeaways">
             {cards.map(({ id, title, table, lines }) => (
@@ -67,7 +67,7 @@ export function ClosedWall({ event, address }: Props): ReactNode {
         ) : notes ? (
           <DiscussedTopicsChart event={event} />
         ) : null}
-      </FittedPages>
+      </AutoFitPages>
       <div className="wall-side">
         {event.next ? (
           <section className="wall-next">

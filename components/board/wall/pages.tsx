@@ -11,7 +11,7 @@ const pageMs = 12_000
  * Fits its content into the available space. The text shrinks from `--largest` to `--smallest`, and what still doesn't
  * fit goes onto further pages, which rotate. All pages stay in the DOM for screen readers.
  */
-export function FittedPages({
+export function AutoFitPages({
   heading,
   className,
   children,

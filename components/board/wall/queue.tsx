@@ -8,7 +8,7 @@ import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
 import { type MeetingEnd, useEventEnd, useTopicsThatFit } from '#components/board/stage/use-finish-line.ts'
 import { Dots } from '#components/ui/dots.tsx'
 import { counted } from '#lib/wording'
-import { FittedPages } from './pages.tsx'
+import { AutoFitPages } from './pages.tsx'
 
 /** How many topics are listed beside the timer, at a size that is readable from the back of the room. */
 const maxTopics = 4
@@ -35,7 +35,7 @@ export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean 
     </h2>
   )
   return (
-    <FittedPages heading={heading} className="wall-list wall-queue">
+    <AutoFitPages heading={heading} className="wall-list wall-queue">
       <ol>
         {topics.slice(0, shown).map(({ id, title, votes }) => (
           <li key={id}>
@@ -45,6 +45,6 @@ export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean 
         ))}
       </ol>
       {rest.length > 0 ? <p>{rest.join(' · ')}</p> : null}
-    </FittedPages>
+    </AutoFitPages>
   )
 }

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { fetchBoard } from '#components/board/live/api.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardView, LineView } from '#lib/board/view/view'
-import { FittedPages } from './pages.tsx'
+import { AutoFitPages } from './pages.tsx'
 
 /** How many takeaways fit between the next topics and the QR code. */
 const maxTakeaways = 2
@@ -51,7 +51,7 @@ export function latestTakeaways({ lines, topics }: BoardView, table: number | un
 export function LatestTakeaways({ takeaways }: { takeaways: readonly LineView[] }): ReactNode {
   if (takeaways.length === 0) return null
   return (
-    <FittedPages heading={<h2>Latest takeaways</h2>} className="wall-list">
+    <AutoFitPages heading={<h2>Latest takeaways</h2>} className="wall-list">
       <ul>
         {takeaways.map(({ id, text }) => (
           <li key={id} dir="auto" className="wall-takeaway">
@@ -59,7 +59,7 @@ export function LatestTakeaways({ takeaways }: { takeaways: readonly LineView[] 
           </li>
         ))}
       </ul>
-    </FittedPages>
+    </AutoFitPages>
   )
 }
 

@@ -16,7 +16,7 @@ import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { RoundView } from '#lib/board/view/view'
-import { FittedPages } from './pages.tsx'
+import { AutoFitPages } from './pages.tsx'
 
 /** The full-screen thumb vote on the projector: the question and the three choices, then the result with the counts. */
 export function ThumbVote({ round, title }: { round: RoundView; title: string }): ReactNode {
@@ -25,9 +25,9 @@ export function ThumbVote({ round, title }: { round: RoundView; title: string })
   const won = round.actsAt === null ? null : round.outcome === 'continue' ? 'up' : 'down'
   return (
     <section className="wall-vote">
-      <FittedPages className="wall-vote-topic">
+      <AutoFitPages className="wall-vote-topic">
         <p dir="auto">{title}</p>
-      </FittedPages>
+      </AutoFitPages>
       <h2 className={cx('heading-tight wall-question', result && won === null && 'long')}>
         {result ?? 'Another sip?'}
       </h2>

@@ -14,7 +14,7 @@ import type { TableView } from '#lib/board/view/tables'
 import type { RoundView } from '#lib/board/view/view'
 import { counted } from '#lib/wording'
 import { HowToJoin } from './join.tsx'
-import { FittedPages } from './pages.tsx'
+import { AutoFitPages } from './pages.tsx'
 
 /** Up to this many tiles are shown in one row, which leaves room for a timer cup in each. */
 const maxTilesInOneRow = 3
@@ -50,11 +50,11 @@ function Tile({ table, roomy }: { table: TableView; roomy: boolean }): ReactNode
         <h2>Table {number}</h2>
         <p>{people === 1 ? '1 person' : `${people} people`}</p>
       </div>
-      <FittedPages className="wall-tile-topic">
+      <AutoFitPages className="wall-tile-topic">
         <p dir="auto" className="heading text-wrap">
           {title ?? (people > 0 ? 'Choosing a topic' : 'No one’s here yet')}
         </p>
-      </FittedPages>
+      </AutoFitPages>
       {current && round ? (
         <TileVote current={current} round={round} />
       ) : current ? (
