@@ -33,7 +33,7 @@ export function EditorActionsProvider({
   return <Context value={actions}>{children}</Context>
 }
 
-export const unreachable = fail(
+export const unreachableFailure = fail(
   'overloaded',
   'unreachable',
   'We can’t reach the site. Check your connection and try again.',
@@ -51,7 +51,7 @@ export function useEditorAction<Name extends keyof EditorActions>(
   const send = async (fields: Record<string, string | File>) => {
     const form = new FormData()
     for (const [key, value] of Object.entries({ ...fields, textKind, textId })) form.set(key, value)
-    return (await action?.(form).catch(() => null)) ?? unreachable
+    return (await action?.(form).catch(() => null)) ?? unreachableFailure
   }
   return send as (fields: Record<string, string | File>) => ReturnType<EditorActions[Name]>
 }

@@ -6,7 +6,7 @@ import { cx } from '#components/ui/cx.ts'
 import { Field, type FieldProps, fieldId } from '#components/ui/field.tsx'
 import { pictureMarkdown } from '#lib/markdown/links'
 import type { TextRef } from '#lib/notes/rules-editor'
-import { unreachable, useEditorAction } from './editor-actions.tsx'
+import { unreachableFailure, useEditorAction } from './editor-actions.tsx'
 import { TextPreview } from './text-preview.tsx'
 import { useCodeMirror } from './use-code-mirror.ts'
 import { useTextTypedBeforeHydration } from './use-early-typing.ts'
@@ -72,7 +72,7 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
   const addPictures = async (files: File[], point?: { x: number; y: number }) => {
     setPreview(null)
     const insert = (await open())?.trackInsertPosition(point)
-    setProblems(insert ? [] : [unreachable.failure.message])
+    setProblems(insert ? [] : [unreachableFailure.failure.message])
     if (!insert) return
     await upload(files, (url) => {
       insert(pictureMarkdown({ url, alt: '' }))
