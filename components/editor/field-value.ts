@@ -1,5 +1,5 @@
 /** Sets a field's value and fires `input`, so that the form's drafts and autosave notice the change. */
-export function typeInto(field: HTMLTextAreaElement | HTMLInputElement, value: string): void {
+export function setFieldValue(field: HTMLTextAreaElement | HTMLInputElement, value: string): void {
   field.value = value
   field.dispatchEvent(new Event('input', { bubbles: true }))
 }

@@ -2,7 +2,7 @@ import { type RefObject, useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { Editor } from './code-mirror.ts'
 import type { LinkCompletion } from './editor-actions.tsx'
-import { typeInto, watchField } from './field-value.ts'
+import { setFieldValue, watchField } from './field-value.ts'
 
 type CodeMirror = {
   /** The ref for the textarea that the form submits. It is kept in sync with the editor in both directions. */
@@ -27,7 +27,7 @@ export function useCodeMirror(findLinks: (typed: string) => Promise<LinkCompleti
       return null
     }
     const hadFocus = document.activeElement === field.current
-    const onChange = (text: string) => field.current && typeInto(field.current, text)
+    const onChange = (text: string) => field.current && setFieldValue(field.current, text)
     const opened = code.openEditor(parent.current, field.current, { onChange, findLinks })
     // Render synchronously, so that no keystroke goes to the textarea that is being replaced.
     flushSync(() => setEditor(opened))

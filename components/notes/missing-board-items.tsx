@@ -2,7 +2,7 @@
 
 import { Check, Plus } from 'lucide'
 import { type ReactNode, useDeferredValue, useMemo, useState } from 'react'
-import { typeInto } from '#components/editor/field-value.ts'
+import { setFieldValue } from '#components/editor/field-value.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -51,7 +51,7 @@ export function MissingBoardItems({ offers, typed }: { offers: readonly MissingI
     if (!field) return
     const has = isInNotes(field.value)
     const fresh = wanted.filter((offer) => !has(offer))
-    if (fresh.length > 0) typeInto(field, withMissingItems(field.value, fresh))
+    if (fresh.length > 0) setFieldValue(field, withMissingItems(field.value, fresh))
   }
   return (
     <Card as="section" aria-labelledby="board-offers" size="small" className="grid gap-1">

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { typeInto, watchField } from '#components/editor/field-value.ts'
+import { setFieldValue, watchField } from '#components/editor/field-value.ts'
 import { pictureTypes, useUpload } from '#components/editor/use-upload.ts'
 import { Button } from '#components/ui/button.tsx'
 import { DropZone } from '#components/ui/drop-zone.tsx'
@@ -29,7 +29,7 @@ export function PhotosField({
     return watchField(field, read)
   }, [])
   const change = (edit: (photos: Photo[]) => Photo[]) => {
-    if (list.current) typeInto(list.current, edit(picturesIn(list.current.value)).map(pictureMarkdown).join('\n'))
+    if (list.current) setFieldValue(list.current, edit(picturesIn(list.current.value)).map(pictureMarkdown).join('\n'))
   }
   return (
     <div className="grid gap-4">

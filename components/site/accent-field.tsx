@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { typeInto, watchField } from '#components/editor/field-value.ts'
+import { setFieldValue, watchField } from '#components/editor/field-value.ts'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { Dots } from '#components/ui/dots.tsx'
 import { Field, type FieldProps } from '#components/ui/field.tsx'
@@ -44,7 +44,7 @@ export function AccentField({
                 aria-pressed={swatch === color}
                 className="size-8 rounded-pill ring-ink ring-offset-2 ring-offset-enamel forced-color-adjust-none aria-pressed:ring-2 noscript:hidden"
                 style={{ background: swatch }}
-                onClick={() => input.current && typeInto(input.current, swatch)}
+                onClick={() => input.current && setFieldValue(input.current, swatch)}
               />
             ))}
             <input
