@@ -6,7 +6,7 @@ import { DotRing } from './ring.tsx'
  * Draws a head count as a full coffee cup seen from above, with one dot per person around it. `label` is the text for
  * screen readers. Never use it as decoration.
  */
-export function Cup({
+export function HeadCountCup({
   total,
   filled,
   label,

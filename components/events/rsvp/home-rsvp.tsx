@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
 import { homeRsvpFormId, shortEventDay } from '#components/events/home-actions.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { Cup } from '#components/ui/cup.tsx'
+import { HeadCountCup } from '#components/ui/cup.tsx'
 import { isFull, seatsPrompt, seatsTaken } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import { plainTextExcerpt } from '#lib/markdown/plain-text'
@@ -31,7 +31,11 @@ export function HomeRsvp({ event, board }: { event: EventPageView; board: BoardS
         <RsvpForm event={event} board={board} draft={null} />
       </div>
       <figure className="mx-auto grid w-44 gap-3 md:w-full">
-        <Cup total={event.capacity ?? Math.max(event.going, 7)} filled={event.going} label={seatsTaken(event)} />
+        <HeadCountCup
+          total={event.capacity ?? Math.max(event.going, 7)}
+          filled={event.going}
+          label={seatsTaken(event)}
+        />
         <figcaption className="fact text-center text-balance text-muted">{seatsPrompt(event)}</figcaption>
       </figure>
     </Card>

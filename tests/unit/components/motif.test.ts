@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
-import { Cup } from '#components/ui/cup.tsx'
+import { HeadCountCup } from '#components/ui/cup.tsx'
 import { Dots } from '#components/ui/dots.tsx'
 import { ringDots } from '#components/ui/ring.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
@@ -42,8 +42,10 @@ describe('the ring', () => {
   })
 
   it('has no dots for zero people, and an arc for many', () => {
-    expect(renderToStaticMarkup(createElement(Cup, { total: 0, filled: 0, label: 'x' }))).not.toContain('class="dot')
-    const many = renderToStaticMarkup(createElement(Cup, { total: 60, filled: 36, label: 'x' }))
+    expect(renderToStaticMarkup(createElement(HeadCountCup, { total: 0, filled: 0, label: 'x' }))).not.toContain(
+      'class="dot',
+    )
+    const many = renderToStaticMarkup(createElement(HeadCountCup, { total: 60, filled: 36, label: 'x' }))
     expect(many).toContain('stroke-dasharray="600 1000"')
     expect(many).toContain('36 of 60')
   })
