@@ -24,6 +24,6 @@ export function useHourCycle(): HourCycle {
 }
 
 /** Renders the text `h12` or `h23`, depending on the reader's time format. Server components use `TimeText` instead. */
-export function ByHourCycle({ h12, h23 }: Record<HourCycle, string>): ReactNode {
+export function HourCycleText({ h12, h23 }: Record<HourCycle, string>): ReactNode {
   return useHourCycle() === 'h12' ? h12 : h23
 }
