@@ -85,7 +85,7 @@ async function readGuest(
 }
 
 /** The Set-Cookie headers that store the invitation in a visitor's browser. Members need none: they have a session. */
-export async function rememberSeat(actor: Actor, tokenText: string): Promise<string[]> {
+export async function invitationCookiesFor(actor: Actor, tokenText: string): Promise<string[]> {
   const invited = actor.kind === 'visitor' && (await resolveInvitation(tokenText))
   const event = invited && (await findEvent(invited.eventId))
   return event ? [seatCookie(event, tokenText)] : []

@@ -6,8 +6,8 @@ import {
   acceptInvitation,
   forgetSeat,
   getRememberedSeat,
+  invitationCookiesFor,
   invitationToken,
-  rememberSeat,
 } from '#lib/events/announcements/invitation'
 import { blockPerson } from '#lib/events/commands-block'
 import { cancelAsMember } from '#lib/events/rsvp/commands'
@@ -24,7 +24,7 @@ async function aSavedSeat(change: Parameters<typeof anEvent>[0] = {}) {
     await db().subscription.create({ data: { id: newId(), email: ana.email, ...agreed } }),
   )
   valued(await acceptInvitation(token, {}))
-  const [line = ''] = await rememberSeat(visitor, token)
+  const [line = ''] = await invitationCookiesFor(visitor, token)
   const [cookie = ''] = line.split(';')
   return { ana, event, token, line, cookie, seat: () => getRememberedSeat(visitor, cookie, event.id) }
 }
@@ -54,7 +54,7 @@ it('counts for no other event, no forged token and no member', async () => {
     expect(await getRememberedSeat(visitor, text, other.id)).toBeNull()
   expect(await getRememberedSeat(visitor, cookie.slice(0, -9), event.id)).toBeNull()
   expect(await getRememberedSeat(bo, cookie, event.id)).toBeNull()
-  expect(await rememberSeat(bo, token)).toEqual([])
+  expect(await invitationCookiesFor(bo, token)).toEqual([])
 })
 
 it.each(['cancels', 'is blocked', 'deletes their data'] as const)('forgets a guest who %s', async (what) => {

@@ -1,5 +1,5 @@
 import { answerInvitation } from '#lib/events/announcements/api'
-import { rememberSeat, rsvpByInvitation } from '#lib/events/announcements/invitation'
+import { invitationCookiesFor, rsvpByInvitation } from '#lib/events/announcements/invitation'
 import { answers } from '#lib/events/schema'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { serveDirectly } from '#lib/http/server/direct-routes'
@@ -16,7 +16,7 @@ export const POST = handleForm(
     return ok({
       to: paths.invitation(params.token),
       json: done.value,
-      cookies: await rememberSeat(actor, params.token),
+      cookies: await invitationCookiesFor(actor, params.token),
     })
   },
 )
