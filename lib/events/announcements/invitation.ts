@@ -118,7 +118,7 @@ export async function linkRememberedSeat(
 }
 
 /** The Set-Cookie header that clears the invitation cookie, for the “Not you?” button. The RSVP stays. */
-export async function forgetSeat(slug: string): Promise<Result<string>> {
+export async function clearInvitationCookie(slug: string): Promise<Result<string>> {
   const event = await findEventBySlug(slug)
   return event && event.status !== 'draft' ? ok(clearSeatCookie(event.id)) : noSuchEvent()
 }

@@ -4,7 +4,7 @@ import { actorOf } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import {
   acceptInvitation,
-  forgetSeat,
+  clearInvitationCookie,
   getRememberedSeat,
   invitationCookiesFor,
   invitationToken,
@@ -43,8 +43,8 @@ it('lasts until a week after the event, or until “Not you?”', async () => {
   const { event, line, cookie } = await aSavedSeat()
   const until = Date.now() + Number(/HttpOnly.*Max-Age=(\d+)/.exec(line)?.[1]) * 1000
   expect((until - event.endsAt.getTime()) / day).toBeCloseTo(7)
-  expect(valued(await forgetSeat(event.slug))).toMatch(new RegExp(`^${cookie.split('=')[0]}=;.*Max-Age=0`))
-  expect(codeOf(await forgetSeat((await anEvent({ status: 'draft' })).slug))).toBe('no-such-event')
+  expect(valued(await clearInvitationCookie(event.slug))).toMatch(new RegExp(`^${cookie.split('=')[0]}=;.*Max-Age=0`))
+  expect(codeOf(await clearInvitationCookie((await anEvent({ status: 'draft' })).slug))).toBe('no-such-event')
 })
 
 it('counts for no other event, no forged token and no member', async () => {

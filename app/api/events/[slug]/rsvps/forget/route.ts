@@ -1,5 +1,5 @@
 import { forgetInvitation } from '#lib/events/announcements/api'
-import { forgetSeat } from '#lib/events/announcements/invitation'
+import { clearInvitationCookie } from '#lib/events/announcements/invitation'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
@@ -9,7 +9,7 @@ export const POST = handleForm(
   forgetInvitation,
   { name: 'rsvp-forget', back: ({ slug }) => paths.event(slug) },
   async ({ params }) => {
-    const cookie = await forgetSeat(params.slug)
+    const cookie = await clearInvitationCookie(params.slug)
     return cookie.ok ? ok({ to: `${paths.event(params.slug)}#rsvp`, json: {}, cookies: [cookie.value] }) : cookie
   },
 )
