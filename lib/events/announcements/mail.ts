@@ -19,7 +19,7 @@ import { isRecipient, type Recipient } from './store.ts'
 const seatLabel = (event: Event) => (event.approves ? 'Ask for a seat' : 'Save my seat')
 
 /** The invitation's RSVP button. Without a recipient, its link is a placeholder for the preview. */
-export function seatButton(event: Event, recipient: Recipient | null): { link: MailLink } {
+export function rsvpButton(event: Event, recipient: Recipient | null): { link: MailLink } {
   const url = env().siteUrl + paths.invitation(recipient ? invitationToken(event, recipient) : 'preview')
   return { link: { label: seatLabel(event), url } }
 }
@@ -70,7 +70,7 @@ export async function announcementMail(
   const { why, block, headers } = subscriberFooter(recipient ? unsubscribeToken(recipient.id) : 'preview')
   const mail = await renderInvitation(event, teaser, {
     subject: 'You’re invited',
-    button: seatButton(event, recipient),
+    button: rsvpButton(event, recipient),
     last: block,
     why: recipient ? await whySubscribed(recipient.id) : why,
   })

@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { seatButton } from '#lib/events/announcements/mail'
+import { rsvpButton } from '#lib/events/announcements/mail'
 import { confirmRequestButton } from '#lib/events/guests/mail'
 import { eventCard, isOver, subjectOf, subscriberFooter, upcomingLink } from '#lib/events/mail-parts'
 import { findEvent } from '#lib/events/store'
@@ -31,7 +31,7 @@ export async function readInviteeParts(event: Event, to: string): Promise<Invite
   if (invitee.askedFrom !== null)
     return { button: confirmRequestButton(event, invitee), last: [], why: becauseImported(invitee.askedFrom) }
   const { block, headers } = subscriberFooter(unsubscribeToken(invitee.id))
-  return { button: seatButton(event, invitee), last: [block], why: await whySubscribed(invitee.id), headers }
+  return { button: rsvpButton(event, invitee), last: [block], why: await whySubscribed(invitee.id), headers }
 }
 
 /**
