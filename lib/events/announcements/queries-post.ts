@@ -17,7 +17,7 @@ import { checkAnnouncement } from './rules.ts'
  * The invitation to an event as plain text, for sites such as LinkedIn. Null for drafts, for canceled and past events, and for
  * everyone but organizers.
  */
-export async function getEventPost(actor: Actor, id: string): Promise<string | null> {
+export async function getSocialMediaPost(actor: Actor, id: string): Promise<string | null> {
   const event = mayEditEvents(actor) && isId(id) ? await findEvent(id) : null
   if (!event || !checkAnnouncement(event, new Date()).ok) return null
   const { hourCycle } = await getSite(visitor)

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { announceEvent } from '#lib/events/announcements/commands'
 import { getAnnouncement, getAnnouncementState } from '#lib/events/announcements/queries'
-import { getEventPost } from '#lib/events/announcements/queries-post'
+import { getSocialMediaPost } from '#lib/events/announcements/queries-post'
 import { cancelEvent } from '#lib/events/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { readHealth } from '#lib/health/queries'
@@ -39,12 +39,12 @@ const work = (eventId: string) => workers['announce-event']({ eventId }, { attem
 it('has the invitation as a post for organizers, while people can still come', async () => {
   const event = await anEvent({ mode: 'hybrid', place: 'Café Central', title: 'Coffee Chat' })
   const olga = await aMember('Olga', 'organizer')
-  expect(await getEventPost(olga, event.id)).toMatch(
+  expect(await getSocialMediaPost(olga, event.id)).toMatch(
     /^Coffee Chat\n.+\nCafé Central, or online\n\n(?:.+\n\n)*Save a seat: http.+\/events\/\S+$/,
   )
-  expect(await getEventPost(await aMember('Mia'), event.id)).toBeNull()
+  expect(await getSocialMediaPost(await aMember('Mia'), event.id)).toBeNull()
   await db().event.update({ where: { id: event.id }, data: { status: 'draft' } })
-  expect(await getEventPost(olga, event.id)).toBeNull()
+  expect(await getSocialMediaPost(olga, event.id)).toBeNull()
 })
 
 it('emails each subscriber once, however often it is requested or run', async () => {

@@ -10,7 +10,7 @@ import { Section } from '#components/layout/page.tsx'
 import { mailKindLabel } from '#components/organize/mail-kinds.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
-import { getEventPost } from '#lib/events/announcements/queries-post'
+import { getSocialMediaPost } from '#lib/events/announcements/queries-post'
 import { getOutdatedMails } from '#lib/events/changes/queries'
 import { getMessages } from '#lib/events/messages/queries'
 import { mayEditEvents } from '#lib/events/policy'
@@ -36,7 +36,7 @@ export default async function MessagesPage({
   const event = found.value
   const { reminders, kept } = await getReminders(actor, event)
   const outdated = await getOutdatedMails(actor, id)
-  const post = await getEventPost(actor, id)
+  const post = await getSocialMediaPost(actor, id)
   const announcement = await getAnnouncementState(actor, event)
   const comments = await getFeedbackComments(actor, id)
   const asked = await searchParams
