@@ -76,7 +76,7 @@ export async function findAnnouncement(eventId: string): Promise<Announcement | 
 }
 
 /** Creates an event's Announcement row. If the row exists, resets its progress so that sending starts over. */
-export async function openAnnouncement(tx: Tx, eventId: string): Promise<void> {
+export async function createOrResetAnnouncement(tx: Tx, eventId: string): Promise<void> {
   await tx.announcement.upsert({ where: { eventId }, create: { eventId }, update: { reached: null, finishedAt: null } })
 }
 
