@@ -58,7 +58,7 @@ async function updatedInvitationMail(
   const { rsvpId, sequence } = own.payload
   const rsvp = await rsvpForMail(rsvpId, to)
   if (rsvp?.status === 'cancelled')
-    return roleNewsMail(rsvp, own.kind === 'event-changed' ? 'changed' : 'restored', own.payload)
+    return roleHolderUpdateMail(rsvp, own.kind === 'event-changed' ? 'changed' : 'restored', own.payload)
   const kinds = ['event-changed' as const, ...openings.map(([kind]) => kind)]
   const parts = [...(await readUnsentMails(db(), { kinds, to, rsvpId })), own]
   const [, subject = 'Changed', opening] = openings.find(([kind]) => parts.some((part) => part.kind === kind)) ?? []
@@ -73,7 +73,7 @@ async function updatedInvitationMail(
 }
 
 /** Replaces the email to a guest who has canceled their RSVP but still has a role at the event. Null without a role. */
-export function roleNewsMail(
+export function roleHolderUpdateMail(
   { eventId, person }: RsvpForMail,
   news: MailPayloads['role-news']['news'],
   extraPayload: Pick<MailPayloads['role-news'], 'before' | 'note'> = {},
@@ -90,7 +90,7 @@ export const changeMails: Pick<
   'event-restored': (payload, to) => updatedInvitationMail({ kind: 'event-restored', payload }, to),
   'event-cancelled': async ({ rsvpId, sequence }, to) => {
     const rsvp = await rsvpForMail(rsvpId, to)
-    if (rsvp?.status === 'cancelled') return roleNewsMail(rsvp, 'cancelled')
+    if (rsvp?.status === 'cancelled') return roleHolderUpdateMail(rsvp, 'cancelled')
     if (rsvp?.event.status !== 'cancelled' || isOver(rsvp.event)) return null
     if (sequence !== null && rsvp.sequence !== sequence) return null
     const { event } = rsvp

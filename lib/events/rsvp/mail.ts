@@ -1,5 +1,5 @@
 import { visitor } from '#lib/auth/actor'
-import { roleNewsMail } from '#lib/events/changes/mail'
+import { roleHolderUpdateMail } from '#lib/events/changes/mail'
 import { summarizeChanges } from '#lib/events/changes/rules-notices'
 import { guestState } from '#lib/events/guests/rules'
 import {
@@ -109,7 +109,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     const { rsvpId, changed, restored, before, note, lost, sequence, regular, added } = payload
     const rsvp = await rsvpForMail(rsvpId, to)
     if (rsvp?.status === 'cancelled' && (changed || restored))
-      return roleNewsMail(rsvp, changed ? 'changed' : 'restored', payload)
+      return roleHolderUpdateMail(rsvp, changed ? 'changed' : 'restored', payload)
     if (rsvp?.status !== 'waitlisted' || rsvp.event.status !== 'published' || isOver(rsvp.event)) return null
     if (sequence !== undefined && rsvp.sequence !== sequence) return null
     const { event } = rsvp
