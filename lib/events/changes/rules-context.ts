@@ -36,7 +36,7 @@ export type ChangeContext = {
   roleHolders: readonly RoleHolder[]
   invited: readonly Invitee[]
   /** The kinds of records that depend on the event. Loaded only if the change is a removal; otherwise empty. */
-  ties: readonly Dependency[]
+  dependencies: readonly Dependency[]
   /** Scheduled messages whose sending has not started. */
   messages: readonly { id: string; subject: string; sendAt: Date | null }[]
   /** Whether the notes are published, so that guests get them after the end. */

@@ -61,7 +61,7 @@ export function ownTextOf(event: EventVersion): string[] {
 export function removalRefusalOf(
   removal: Removal,
   event: EventVersion,
-  { ties, guests, walkIns }: ChangeContext,
+  { dependencies: ties, guests, walkIns }: ChangeContext,
 ): Failure | null {
   const isPresent: Record<Blocker, boolean> = {
     invitations: ties.includes('invitations'),

@@ -45,7 +45,7 @@ export async function readChangeContext(tx: Tx, { event, row, removal }: Change,
     guests: await listActiveRsvps(tx, eventId),
     roleHolders: await listAllRoleHolders(tx, eventId),
     invited: removal ? [] : await listInvited(tx, eventId),
-    ties: (removal && (await readDependencies(tx, [eventId])).get(eventId)) ?? [],
+    dependencies: (removal && (await readDependencies(tx, [eventId])).get(eventId)) ?? [],
   }
 }
 
