@@ -9,7 +9,7 @@ import type { Failure } from '#lib/result'
 import type { WebhookKind } from '#lib/site/webhooks/view'
 import type { ChangeContext, EventVersion, Guest, Invitee, RoleHolder } from './rules-context.ts'
 import { changeNoticeFor, changesOf, type EventChange, type NotifiedFields, valuesBeforeEdit } from './rules-notices.ts'
-import { isDeletion, ownTextOf, type Removal, removalRefusalOf } from './rules-removal.ts'
+import { isDeletion, ownTextLabelsOf, type Removal, removalRefusalOf } from './rules-removal.ts'
 import { modeAfter, type SeatChanges, seatChangesOf } from './rules-seats.ts'
 import type { Choices } from './schema.ts'
 
@@ -139,7 +139,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
     before,
     after,
     refusal: removal ? removalRefusalOf(removal, before, found) : null,
-    deletion: isDeletion(removal) ? { ownText: ownTextOf(before) } : null,
+    deletion: isDeletion(removal) ? { ownText: ownTextLabelsOf(before) } : null,
     released: removal === 'skip' ? found.guests.map(({ id }) => id) : [],
     changes,
     ...notified,
