@@ -30,7 +30,7 @@ export type SeatChanges = {
 /**
  * A guest's attendance mode after a change. If an online event gets separate seats, guests who never chose stay online.
  */
-export function modeAfter(before: EventVersion, after: EventVersion, mode: string | null): string | null {
+export function seatModeAfterChange(before: EventVersion, after: EventVersion, mode: string | null): string | null {
   return mode ?? (after.separateSeats && before.mode === 'online' ? 'online' : null)
 }
 
@@ -45,7 +45,7 @@ export function seatChangesOf(
 ): SeatChanges {
   const guests = (now < after.overAt ? situation.guests : []).map((guest) => ({
     ...guest,
-    mode: modeAfter(before, after, guest.mode),
+    mode: seatModeAfterChange(before, after, guest.mode),
     ...(guest.wantedMode && !after.separateSeats && { wantedMode: null, offeredUntil: null }),
   }))
   const pools: SeatPlan['pools'] = after.separateSeats

@@ -10,7 +10,7 @@ import type { WebhookKind } from '#lib/site/webhooks/view'
 import type { ChangeContext, EventVersion, Guest, Invitee, RoleHolder } from './rules-context.ts'
 import { changeNoticeFor, changesOf, type EventChange, type NotifiedFields, valuesBeforeEdit } from './rules-notices.ts'
 import { isDeletion, ownTextLabelsOf, type Removal, removalRefusalOf } from './rules-removal.ts'
-import { modeAfter, type SeatChanges, seatChangesOf } from './rules-seats.ts'
+import { type SeatChanges, seatChangesOf, seatModeAfterChange } from './rules-seats.ts'
 import type { Choices } from './schema.ts'
 
 /**
@@ -226,7 +226,11 @@ function guestNotice(input: NoticeInput, guest: Guest): Notice | null {
   const to = person.email
   const losesOffer = guest.status !== 'going' && seats.withdrawn.includes(rsvpId)
   const lost = seats.unseated.includes(rsvpId) ? ('seat' as const) : losesOffer ? ('offer' as const) : null
-  const news = changeNoticeFor({ ...guest, mode: modeAfter(before, after, guest.mode) }, asKnownToGuests(before), after)
+  const news = changeNoticeFor(
+    { ...guest, mode: seatModeAfterChange(before, after, guest.mode) },
+    asKnownToGuests(before),
+    after,
+  )
   if (!lost && (input.emailGuests === false || (headline === 'changed' && !news))) return null
   const group = guest.status === 'going' ? 'going' : guest.awaitsApproval ? 'unapproved' : 'waiting'
   const sequence = nextSequenceIfInvited(guest, after.sequence)
