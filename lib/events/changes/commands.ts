@@ -117,10 +117,10 @@ async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMai
   if (seats.withdrawn.length > 0) await offerSeats(tx, seats.withdrawn, null)
   if (seats.shortened.length > 0)
     await sendSeatOffers(tx, seats.shortened, new Date(+after.startsAt - waitlistClosesMs), queueMails)
-  if (plan.opens) await seatSpeakers(tx, eventId)
+  if (plan.becomesOpen) await seatSpeakers(tx, eventId)
   if (before.approves && !after.approves) await approveRsvps(tx, eventId, undefined, queueMails)
   await reconcileSeats(tx, eventId, [], { post: queueMails })
-  if (plan.opens && after.seriesId) await enqueueSeatRegulars(tx, eventId)
+  if (plan.becomesOpen && after.seriesId) await enqueueSeatRegulars(tx, eventId)
 
   // Reminders need no update: their job computes their times from the event's start.
   if (plan.stoppedMessages.length > 0) await store.unscheduleMessages(tx, plan.stoppedMessages)

@@ -52,7 +52,7 @@ export type Consequences = {
   /** Whether the event is postponed after it began, which resets its attendance. */
   clearsAttendance: boolean
   /** Whether the change publishes or restores an upcoming event. The regulars of its series then get their seats. */
-  opens: boolean
+  becomesOpen: boolean
   /** Reminders that were already sent, and will be sent again before the new date. */
   reminders: Reminder[]
   /** Scheduled messages that become drafts, since they may say "See you tomorrow". */
@@ -145,7 +145,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
     ...notified,
     seats,
     clearsAttendance,
-    opens,
+    becomesOpen: opens,
     reminders:
       isUpcoming && isMoved ? reminders.filter((one) => isRepeated(one) && !after.mutedReminders.includes(one)) : [],
     stoppedMessages: messages.filter(({ sendAt }) => closes || (isMoved && sendAt !== null && sendAt > now)),
