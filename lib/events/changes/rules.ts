@@ -43,7 +43,7 @@ export type Consequences = {
   /**
    * RSVPs to delete when a series date is skipped: those of regulars who weren't emailed yet. Restoring recreates them.
    */
-  released: string[]
+  rsvpsToDelete: string[]
   changes: EventChange[]
   notices: Notice[]
   /** Invited people whose invitation is now out of date. They are emailed only with `emailInvited`. */
@@ -140,7 +140,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
     after,
     refusal: removal ? removalRefusalOf(removal, before, found) : null,
     deletion: isDeletion(removal) ? { ownText: ownTextLabelsOf(before) } : null,
-    released: removal === 'skip' ? found.guests.map(({ id }) => id) : [],
+    rsvpsToDelete: removal === 'skip' ? found.guests.map(({ id }) => id) : [],
     changes,
     ...notified,
     seats,
