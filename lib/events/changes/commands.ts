@@ -112,7 +112,7 @@ async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMai
   if (after.separateSeats && !before.separateSeats)
     await assignModes(tx, eventId, before.mode === 'online' ? 'online' : 'in-person')
   if (before.separateSeats && !after.separateSeats) await cancelAllModeSwitches(tx, eventId)
-  if (plan.rsvpsToDelete.length > 0) await store.releaseSeats(tx, plan.rsvpsToDelete)
+  if (plan.rsvpsToDelete.length > 0) await store.deleteRsvpsSilently(tx, plan.rsvpsToDelete)
   if (seats.requeued.length > 0) await store.moveToWaitlistEnd(tx, seats.requeued, now)
   if (seats.withdrawn.length > 0) await offerSeats(tx, seats.withdrawn, null)
   if (seats.shortened.length > 0)

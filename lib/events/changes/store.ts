@@ -80,7 +80,7 @@ export async function deleteEvent(tx: Tx, eventId: string): Promise<void> {
 }
 
 /** Deletes these RSVPs without an email. Only for guests who were never notified of them. */
-export async function releaseSeats(tx: Tx, ids: readonly string[]): Promise<void> {
+export async function deleteRsvpsSilently(tx: Tx, ids: readonly string[]): Promise<void> {
   await tx.rsvp.deleteMany({ where: { id: { in: [...ids] } } })
 }
 
