@@ -92,7 +92,7 @@ export async function moveToWaitlistEnd(tx: Tx, ids: readonly string[], now: Dat
 }
 
 /** Marks these seated guests to get another calendar invitation shortly before the event, if it starts after `near`. */
-export async function inviteLater(tx: Tx, ids: readonly string[], near: Date): Promise<void> {
+export async function markInvitationsDue(tx: Tx, ids: readonly string[], near: Date): Promise<void> {
   const where = { id: { in: [...ids] }, status: 'going' as const, event: { startsAt: { gt: near } } }
   await tx.rsvp.updateMany({ where, data: { invitationDue: true } })
 }
