@@ -8,14 +8,14 @@ import { foldText } from '#lib/search/rules-words'
  * The time from which check-in grants a seat even if the event is full. The waitlist has closed by then, so no one else
  * loses a seat. The period never ends, so hosts can add check-ins later. Null for a canceled event or a draft.
  */
-export function doorOpensAt({ status, startsAt }: { status: string; startsAt: Date }): Date | null {
+export function walkInsOpenAt({ status, startsAt }: { status: string; startsAt: Date }): Date | null {
   return status === 'published' ? new Date(startsAt.getTime() - waitlistClosesMs) : null
 }
 
 /** Checks that the event is published, and close enough to its start to seat people at check-in. */
 export function checkWalkInsOpen(event: { status: string; startsAt: Date }, now: Date): Result<null> {
   if (event.status === 'draft') return noSuchEvent()
-  const opensAt = doorOpensAt(event)
+  const opensAt = walkInsOpenAt(event)
   if (!opensAt) return fail('conflict', 'event-cancelled', 'This event was canceled.')
   return now >= opensAt ? ok(null) : fail('conflict', 'too-early', 'You can add people from 2 hours before the start.')
 }

@@ -5,7 +5,7 @@ import { DoorList } from '#components/events/check-in/door-list.tsx'
 import { ScannedGuest } from '#components/events/check-in/scanned-guest.tsx'
 import { EventFrame } from '#components/events/overview/event-frame.tsx'
 import { getCheckInList } from '#lib/events/check-in/queries'
-import { doorOpensAt } from '#lib/events/check-in/rules'
+import { walkInsOpenAt } from '#lib/events/check-in/rules'
 import { mayEditEvents, maySeeGuests } from '#lib/events/policy'
 import { getCheckInEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
@@ -30,7 +30,7 @@ export default async function DoorPage({
   const { status, moderators } = event.value
   const isHost = !maySeeGuests(actor, { status, moderatorIds: moderators.map((one) => one.id) })
   const now = new Date()
-  const opensAt = doorOpensAt(event.value)
+  const opensAt = walkInsOpenAt(event.value)
   return (
     <EventFrame event={event.value} room="door" edits={mayEditEvents(actor)} now={now} done={undefined} alone={isHost}>
       {scanned === undefined ? null : (
