@@ -2,7 +2,12 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { averageRatingOf } from '#lib/board/view/ratings'
 import { db } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared'
-import { addsToCount, hasCheckIns, isAttendanceKnown, knownVisits } from '#lib/events/check-in/store-attendance'
+import {
+  countsTowardAttendance,
+  hasCheckIns,
+  isAttendanceKnown,
+  knownVisits,
+} from '#lib/events/check-in/store-attendance'
 import { checkIsHost } from '#lib/events/guests/queries'
 import { getEventsById } from '#lib/events/queries-lists'
 import type { EventView } from '#lib/events/view'
@@ -69,7 +74,7 @@ async function readCounts(ids: readonly string[]): Promise<Map<string, Counts>> 
       SELECT e."id", e."startsAt", ${isAttendanceKnown} AS "counted", ${hasCheckIns} AS "checkedIn" FROM "Event" e
        WHERE e."status" = 'published' AND e."startsAt" <= now()),
     guests AS (SELECT DISTINCT v."eventId", v."personId" FROM ${knownVisits} v JOIN "Event" e ON e."id" = v."eventId"
-       WHERE e."id" = ANY(${ids}::uuid[]) AND ${addsToCount}),
+       WHERE e."id" = ANY(${ids}::uuid[]) AND ${countsTowardAttendance}),
     visits AS (
       SELECT v."personId", v."eventId", true AS "sure" FROM ${knownVisits} v WHERE v."personId" IN (SELECT "personId" FROM guests)
       UNION ALL SELECT r."personId", r."eventId", false FROM "Rsvp" r

@@ -33,7 +33,7 @@ export const hasCheckIns: Prisma.Sql = Prisma.sql`(EXISTS (SELECT FROM "WalkIn" 
  * SQL: whether row `v` of `knownVisits` adds to the attendance of event `e`. If the event has check-ins, people without
  * an RSVP don't, because they are already counted as walk-ins.
  */
-export const addsToCount: Prisma.Sql = Prisma.sql`(NOT ${hasCheckIns}
+export const countsTowardAttendance: Prisma.Sql = Prisma.sql`(NOT ${hasCheckIns}
   OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."personId" = v."personId"))`
 
 const boardAttendance = Prisma.sql`(SELECT count(*) FROM "Participant" a WHERE a."boardId" = e."id" AND ${attendedOnBoard})`
@@ -46,7 +46,7 @@ export const hasAttendance: Prisma.Sql = Prisma.sql`(${byCheckInOrLink} > 0
   OR EXISTS (SELECT FROM "Participant" a WHERE a."boardId" = e."id" AND (a."attended" OR a."rating" IS NOT NULL)))`
 
 const knownPeople = Prisma.sql`(SELECT count(*) FROM (
-  SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = e."id" AND ${addsToCount}
+  SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = e."id" AND ${countsTowardAttendance}
   UNION
   SELECT c."personId" FROM "Rsvp" c JOIN "Participant" a ON a."boardId" = c."eventId" AND a."id" = c."participantId"
    WHERE c."eventId" = e."id" AND ${attendedOnBoard} AND a."personId" IS NULL AND a."removedAt" IS NULL) known)`
