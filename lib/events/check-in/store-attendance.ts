@@ -72,7 +72,7 @@ export const attendanceCount: Prisma.Sql = Prisma.sql`coalesce(
   (SELECT n."came" FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published'), ${recordedAttendance})`
 
 /** SQL: the recorded attendance of event `e`, if that number depends on the board's participants. Otherwise null. */
-export const attendanceNeedingBoard: Prisma.Sql = Prisma.sql`CASE WHEN ${boardAttendance} > 0
+export const boardDependentAttendance: Prisma.Sql = Prisma.sql`CASE WHEN ${boardAttendance} > 0
   AND (${recordedAttendance} > ${byCheckInOrLink} OR NOT ${hasCheckIns}) THEN ${recordedAttendance} END`
 
 /** An event's attendance; null if it is not over or wasn't counted. */

@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import { attendanceCount, attendanceNeedingBoard } from '#lib/events/check-in/store-attendance'
+import { attendanceCount, boardDependentAttendance } from '#lib/events/check-in/store-attendance'
 import { calendarHost } from '#lib/events/queries-calendar'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { readLogo } from '#lib/site/store'
@@ -43,7 +43,7 @@ async function* listFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const unused = new Map((await Array.fromAsync(store.listRecords(tx, 'pictures'))).flat().map((one) => [one.id, one]))
   const all = [...unused.values()]
   async function* linesOf(name: ListName): AsyncGenerator<string[]> {
-    for await (const batch of store.listRecords(tx, name, attendanceNeedingBoard)) {
+    for await (const batch of store.listRecords(tx, name, boardDependentAttendance)) {
       const lines = batch.map((record) => JSON.stringify(completeRecord(record)))
       for (const [id] of lines.join().matchAll(/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g)) unused.delete(id)
       yield lines
