@@ -94,7 +94,7 @@ export async function addWalkIn(
     if (person && !person.name) await savePerson(tx, person.id, { name })
     const mode = seats.event.separateSeats ? 'in-person' : null
     if (person && !rsvp)
-      await walkIns.createDoorRsvp(tx, { eventId, personId: person.id, mode, doorName: name, now: seats.now })
+      await walkIns.createWalkInRsvp(tx, { eventId, personId: person.id, mode, doorName: name, now: seats.now })
     const added = person
       ? await markCheckedIn(tx, actor, seats, person)
       : ok(await walkIns.createWalkIn(tx, { id, eventId, name, cameAt: seats.now }))

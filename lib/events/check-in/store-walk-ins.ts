@@ -15,7 +15,7 @@ export async function createWalkIn(
 }
 
 /** Creates an RSVP with a seat for a walk-in. Its `sequence` is -1, because no calendar invitation was sent. */
-export async function createDoorRsvp(
+export async function createWalkInRsvp(
   tx: Tx,
   rsvp: { eventId: string; personId: string; mode: SeatMode | null; doorName: string; now: Date },
 ): Promise<void> {
