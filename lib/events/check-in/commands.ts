@@ -53,7 +53,7 @@ async function markCheckedIn(
   const effectiveState = state === 'cancelled' && rsvp.awaitsApproval ? 'to-approve' : state
   if (!mayCheckIn(effectiveState, isOrganizer(actor))) return checkInRefused(isOrganizer(actor))
   if (checkWalkInsOpen(event, now).ok) {
-    await walkIns.seatAtDoor(tx, rsvp)
+    await walkIns.seatAtCheckIn(tx, rsvp)
     await releaseHeldTopics(tx, [rsvp])
   }
   return ok((await setCheckIn(tx, event.id, person.id, now)) === 'changed')

@@ -37,7 +37,7 @@ export async function listWalkIns(eventId: string): Promise<{ name: string; came
 type Key = { eventId: string; personId: string }
 
 /** Approves and seats a guest at check-in, even if the event is full. `seatedFrom` keeps the old state for undo. */
-export async function seatAtDoor(tx: Tx, { eventId, personId }: Key): Promise<void> {
+export async function seatAtCheckIn(tx: Tx, { eventId, personId }: Key): Promise<void> {
   await tx.$executeRaw`
     UPDATE "Rsvp" SET "status" = 'going', "offeredUntil" = NULL, "awaitsApproval" = false, "seatedFrom" = CASE
         WHEN NOT "awaitsApproval" THEN "status"::text WHEN "status" = 'waitlisted' THEN 'to-approve' ELSE 'declined' END
