@@ -63,7 +63,7 @@ async function markCheckedIn(
 async function undoCheckIn(tx: Tx, eventId: string, personId: string): Promise<boolean> {
   const gone = await walkIns.removeWalkIn(tx, { eventId, personId })
   const done = gone ? 'changed' : await setCheckIn(tx, eventId, personId, null)
-  if (gone || (await walkIns.unseatAtDoor(tx, { eventId, personId }))) await reconcileSeats(tx, eventId)
+  if (gone || (await walkIns.undoSeatAtCheckIn(tx, { eventId, personId }))) await reconcileSeats(tx, eventId)
   return done === 'changed'
 }
 

@@ -55,7 +55,7 @@ export async function removeWalkIn(tx: Tx, { eventId, personId }: Key): Promise<
 }
 
 /** Takes back a seat that check-in granted, and restores the RSVP's earlier state. Returns false if there was none. */
-export async function unseatAtDoor(tx: Tx, { eventId, personId }: Key): Promise<boolean> {
+export async function undoSeatAtCheckIn(tx: Tx, { eventId, personId }: Key): Promise<boolean> {
   const count = await tx.$executeRaw`
     UPDATE "Rsvp" SET "seatedFrom" = NULL, "awaitsApproval" = "seatedFrom" IN ('to-approve', 'declined'),
         "status" = CASE WHEN "seatedFrom" IN ('waitlisted', 'to-approve') THEN 'waitlisted' ELSE 'cancelled' END::"RsvpStatus"
