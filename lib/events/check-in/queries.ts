@@ -5,7 +5,7 @@ import { maySeeEvent } from '#lib/events/policy'
 import { isAcceptedHost } from '#lib/events/roles/store'
 import { findEvent } from '#lib/events/store'
 import { fail, ok, type Result } from '#lib/result'
-import { listDoorGuests } from './store.ts'
+import { listCheckInGuests } from './store.ts'
 import { listWalkIns } from './store-walk-ins.ts'
 import type { DoorGuest } from './view.ts'
 
@@ -28,7 +28,7 @@ export async function checkMayCheckIn(actor: Actor, eventId: string): Promise<Re
 /** The check-in list of an event, for everyone who may check guests in. Only organizers see email addresses. */
 export async function getCheckInList(actor: Actor, eventId: string): Promise<Result<{ guests: DoorGuest[] }>> {
   const event = await checkMayCheckIn(actor, eventId)
-  return event.ok ? ok({ guests: await listDoorGuests(eventId, actor) }) : event
+  return event.ok ? ok({ guests: await listCheckInGuests(eventId, actor) }) : event
 }
 
 /** The people who came without an RSVP or email address. Empty if the actor may not see the guests. */

@@ -5,7 +5,7 @@ import { guestStateSql } from '#lib/events/guests/store-state'
 import type { DoorGuest } from './view.ts'
 
 /** The check-in list: everyone with an RSVP, and walk-ins. Guests with a seat come first, sorted by name. */
-export async function listDoorGuests(eventId: string, viewer: Actor): Promise<DoorGuest[]> {
+export async function listCheckInGuests(eventId: string, viewer: Actor): Promise<DoorGuest[]> {
   return db().$queryRaw<DoorGuest[]>`
     SELECT g."personId", g."name", g."email", g."status"::text AS "status", g."plusOnes", g."came", g."online",
            g."seatOnline", g."walkIn", g."state"
