@@ -8,10 +8,10 @@ import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import {
+  type CheckInGuest,
   checkInButtonLabel,
   checkInStatusText,
   checkInSummary,
-  type DoorGuest,
   searchCheckInList,
 } from '#lib/events/check-in/view'
 import { guestDisplayName } from '#lib/events/guests/view'
@@ -31,7 +31,7 @@ export function DoorList({
   isOrganizer,
 }: {
   eventId: string
-  guests: readonly DoorGuest[]
+  guests: readonly CheckInGuest[]
   /** The time from which hosts can add walk-in guests. Null for a canceled event or a draft. */
   opens: WalkInStart | null
   isOrganizer: boolean
@@ -109,7 +109,7 @@ function CheckInButton({
   isOrganizer,
   onClick,
 }: {
-  guest: DoorGuest
+  guest: CheckInGuest
   isOrganizer: boolean
   onClick: () => void
 }): ReactNode {

@@ -4,7 +4,7 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { Card } from '#components/ui/card.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { checkInButtonLabel, type DoorGuest } from '#lib/events/check-in/view'
+import { type CheckInGuest, checkInButtonLabel } from '#lib/events/check-in/view'
 import type { RsvpState } from '#lib/events/guests/rules'
 import { guestDisplayName } from '#lib/events/guests/view'
 import { peopleText } from '#lib/events/seats/view'
@@ -29,7 +29,7 @@ export function ScannedGuest({
 }: {
   action: FormAction
   eventId: string
-  guest: DoorGuest | null
+  guest: CheckInGuest | null
   isOrganizer: boolean
 }): ReactNode {
   if (!guest)

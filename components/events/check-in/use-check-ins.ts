@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import {
   addPendingCheckIn,
-  type DoorGuest,
+  type CheckInGuest,
   type PendingCheckIn,
   removeSavedCheckIn,
   type WalkInInput,
@@ -49,7 +49,7 @@ async function postCheckIn(
 }
 
 type Door = {
-  shown: DoorGuest[]
+  shown: CheckInGuest[]
   /** How many check-ins are not saved yet. */
   waiting: number
   /** Whether the host has to sign in before anything can be saved. */
@@ -65,7 +65,7 @@ type Door = {
  * The guest list for check-in. Check-ins are queued in localStorage until the server has saved them, so they survive a
  * lost connection or an expired session.
  */
-export function useCheckIns(eventId: string, initialGuests: readonly DoorGuest[]): Door {
+export function useCheckIns(eventId: string, initialGuests: readonly CheckInGuest[]): Door {
   const key = `door ${eventId}`
   const [guests, setGuests] = useState(initialGuests)
   const [ticks, setTicks] = useState<readonly PendingCheckIn[]>([])
@@ -112,7 +112,7 @@ export function useCheckIns(eventId: string, initialGuests: readonly DoorGuest[]
         signal: AbortSignal.timeout(10_000),
       })
       setSignedOut(answer.status === 401)
-      if (answer.ok) setGuests(((await answer.json()) as { guests: DoorGuest[] }).guests)
+      if (answer.ok) setGuests(((await answer.json()) as { guests: CheckInGuest[] }).guests)
     } catch {
       // The browser is offline. The next sync retries.
     } finally {

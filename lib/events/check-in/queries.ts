@@ -7,7 +7,7 @@ import { findEvent } from '#lib/events/store'
 import { fail, ok, type Result } from '#lib/result'
 import { listCheckInGuests } from './store.ts'
 import { listWalkIns } from './store-walk-ins.ts'
-import type { DoorGuest } from './view.ts'
+import type { CheckInGuest } from './view.ts'
 
 /**
  * Returns the event if the actor may check its guests in. Organizers always may. Once it is published, so may its
@@ -26,7 +26,7 @@ export async function checkMayCheckIn(actor: Actor, eventId: string): Promise<Re
 }
 
 /** The check-in list of an event, for everyone who may check guests in. Only organizers see email addresses. */
-export async function getCheckInList(actor: Actor, eventId: string): Promise<Result<{ guests: DoorGuest[] }>> {
+export async function getCheckInList(actor: Actor, eventId: string): Promise<Result<{ guests: CheckInGuest[] }>> {
   const event = await checkMayCheckIn(actor, eventId)
   return event.ok ? ok({ guests: await listCheckInGuests(eventId, actor) }) : event
 }

@@ -2,11 +2,11 @@ import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import { joinPerson } from '#lib/events/guests/store-names'
 import { guestStateSql } from '#lib/events/guests/store-state'
-import type { DoorGuest } from './view.ts'
+import type { CheckInGuest } from './view.ts'
 
 /** The check-in list: everyone with an RSVP, and walk-ins. Guests with a seat come first, sorted by name. */
-export async function listCheckInGuests(eventId: string, viewer: Actor): Promise<DoorGuest[]> {
-  return db().$queryRaw<DoorGuest[]>`
+export async function listCheckInGuests(eventId: string, viewer: Actor): Promise<CheckInGuest[]> {
+  return db().$queryRaw<CheckInGuest[]>`
     SELECT g."personId", g."name", g."email", g."status"::text AS "status", g."plusOnes", g."came", g."online",
            g."seatOnline", g."walkIn", g."state"
       FROM (

@@ -3,7 +3,7 @@ import { guestStateLabels } from '#lib/events/guests/view'
 import { matchesSearch, mayCheckIn } from './rules.ts'
 
 /** A row of the check-in list. */
-export type DoorGuest = {
+export type CheckInGuest = {
   personId: string
   name: string
   /** Null for everyone but organizers. */
@@ -29,7 +29,10 @@ export type PendingCheckIn = { personId: string; came: boolean } | WalkInInput
 const isWalkIn = (checkIn: PendingCheckIn): checkIn is WalkInInput => !('personId' in checkIn)
 
 /** The guest list with the unsaved check-ins applied. New walk-ins come first. */
-export function withPendingCheckIns(guests: readonly DoorGuest[], pending: readonly PendingCheckIn[]): DoorGuest[] {
+export function withPendingCheckIns(
+  guests: readonly CheckInGuest[],
+  pending: readonly PendingCheckIn[],
+): CheckInGuest[] {
   const known = new Set(guests.map(({ personId }) => personId))
   const arrived = pending
     .filter(isWalkIn)
@@ -72,10 +75,10 @@ export function removeSavedCheckIn(
 }
 
 /** The number of people, including plus-ones. */
-const peopleIn = (guests: readonly DoorGuest[]) => guests.reduce((sum, { plusOnes }) => sum + 1 + plusOnes, 0)
+const peopleIn = (guests: readonly CheckInGuest[]) => guests.reduce((sum, { plusOnes }) => sum + 1 + plusOnes, 0)
 
 /** A summary such as "12 of 40 here, 5 of them online". It counts plus-ones, and walk-ins without a seat. */
-export function checkInSummary(guests: readonly DoorGuest[]): string {
+export function checkInSummary(guests: readonly CheckInGuest[]): string {
   const came = guests.filter((guest) => guest.came)
   const here = peopleIn(came)
   const expected = peopleIn(guests.filter((guest) => guest.came || guest.state === 'going'))
@@ -85,7 +88,7 @@ export function checkInSummary(guests: readonly DoorGuest[]): string {
 }
 
 /** What a host needs to know about a guest at a glance: "Here · +1", "Joins online", "On the waitlist". */
-export function checkInStatusText({ came, online, seatOnline, state, plusOnes }: DoorGuest): string {
+export function checkInStatusText({ came, online, seatOnline, state, plusOnes }: CheckInGuest): string {
   const parts = [
     came ? (online ? 'Here online' : 'Here') : null,
     state === 'going' ? null : guestStateLabels[state],
@@ -96,12 +99,12 @@ export function checkInStatusText({ came, online, seatOnline, state, plusOnes }:
 }
 
 /** The guests whose name or visible email address contains every search word. */
-export function searchCheckInList(guests: readonly DoorGuest[], typed: string): DoorGuest[] {
+export function searchCheckInList(guests: readonly CheckInGuest[], typed: string): CheckInGuest[] {
   return guests.filter(({ name, email }) => matchesSearch(`${name} ${email ?? ''}`, typed))
 }
 
 /** The label of a guest's check-in button; null if the viewer may not check them in. */
-export function checkInButtonLabel({ came, state }: DoorGuest, isOrganizer: boolean): string | null {
+export function checkInButtonLabel({ came, state }: CheckInGuest, isOrganizer: boolean): string | null {
   if (came) return 'Undo'
   if (mayCheckIn(state, false)) return 'Check in'
   return mayCheckIn(state, isOrganizer) ? 'Let in' : null

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest'
 import {
   addPendingCheckIn,
+  type CheckInGuest,
   checkInButtonLabel,
   checkInStatusText,
   checkInSummary,
-  type DoorGuest,
   removeSavedCheckIn,
   searchCheckInList,
   withPendingCheckIns,
 } from '#lib/events/check-in/view'
 
-const guest = (name: string, change: Partial<DoorGuest> = {}): DoorGuest => ({
+const guest = (name: string, change: Partial<CheckInGuest> = {}): CheckInGuest => ({
   ...{
     personId: name,
     name,
