@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import type { Person, Rsvp } from '#lib/db/generated/client'
 import { checkMayCheckIn } from '#lib/events/check-in/queries'
 import { countAttendance } from '#lib/events/check-in/store-attendance'
-import { checkIsHost } from '#lib/events/guests/queries'
+import { checkMaySeeGuests } from '#lib/events/guests/queries'
 import { type GuestState, guestState, isActiveRsvp } from '#lib/events/guests/rules'
 import { isNamed } from '#lib/events/guests/store-names'
 import { asksStillComing } from '#lib/events/reminders/rules'
@@ -256,7 +256,7 @@ export type ManagedEvent = NonNullable<Awaited<ReturnType<typeof findEvent>>> & 
 
 /** An event with its guest counts, for organizers, and for its moderators once it is published. */
 export async function getManagedEvent(actor: Actor, id: string): Promise<Result<ManagedEvent>> {
-  const event = await checkIsHost(actor, id)
+  const event = await checkMaySeeGuests(actor, id)
   return event.ok ? ok(await withGuestCounts(event.value)) : event
 }
 

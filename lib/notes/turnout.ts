@@ -8,7 +8,7 @@ import {
   isAttendanceKnown,
   knownVisits,
 } from '#lib/events/check-in/store-attendance'
-import { checkIsHost } from '#lib/events/guests/queries'
+import { checkMaySeeGuests } from '#lib/events/guests/queries'
 import { getEventsById } from '#lib/events/queries-lists'
 import type { EventView } from '#lib/events/view'
 import { readRatings } from './feedback.ts'
@@ -57,7 +57,7 @@ export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutP
 
 /** How many topics are on an event's board. For organizers and its moderators. */
 export async function getTopicCount(actor: Actor, eventId: string): Promise<number> {
-  if (!isOrganizer(actor) && !(await checkIsHost(actor, eventId)).ok) return 0
+  if (!isOrganizer(actor) && !(await checkMaySeeGuests(actor, eventId)).ok) return 0
   return db().topic.count({ where: { boardId: eventId, hidden: false, status: { notIn: ['merged', 'removed'] } } })
 }
 

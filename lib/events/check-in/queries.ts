@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import type { Event } from '#lib/db/generated/client'
-import { checkIsHost } from '#lib/events/guests/queries'
+import { checkMaySeeGuests } from '#lib/events/guests/queries'
 import { maySeeEvent } from '#lib/events/policy'
 import { isAcceptedHost } from '#lib/events/roles/store'
 import { findEvent } from '#lib/events/store'
@@ -14,7 +14,7 @@ import type { CheckInGuest } from './view.ts'
  * moderators, and the hosts whom an organizer assigned or accepted.
  */
 export async function checkMayCheckIn(actor: Actor, eventId: string): Promise<Result<Event>> {
-  const event = await checkIsHost(actor, eventId)
+  const event = await checkMaySeeGuests(actor, eventId)
   if (event.ok || event.failure.kind !== 'forbidden' || actor.kind !== 'member') return event
   const found = await findEvent(eventId)
   if (found && maySeeEvent(actor, found) && (await isAcceptedHost(eventId, actor.id))) return ok(found)
@@ -33,5 +33,5 @@ export async function getCheckInList(actor: Actor, eventId: string): Promise<Res
 
 /** The people who came without an RSVP or email address. Empty if the actor may not see the guests. */
 export async function getWalkIns(actor: Actor, eventId: string): Promise<{ name: string; cameAt: Date }[]> {
-  return (await checkIsHost(actor, eventId)).ok ? listWalkIns(eventId) : []
+  return (await checkMaySeeGuests(actor, eventId)).ok ? listWalkIns(eventId) : []
 }

@@ -18,7 +18,7 @@ type ListedModerator = Awaited<ReturnType<typeof listModerators>>[number]
  * One page of an event's guest list, for organizers. Moderators of a published event get it without email addresses.
  */
 export async function getGuests(actor: Actor, eventId: string, query: GuestListOptions): Promise<Result<GuestsPage>> {
-  const event = await checkIsHost(actor, eventId)
+  const event = await checkMaySeeGuests(actor, eventId)
   return event.ok ? ok(await store.listGuestsPage(eventId, query, actor)) : event
 }
 
@@ -27,7 +27,7 @@ export async function getAllGuests(
   actor: Actor,
   eventId: string,
 ): Promise<Result<{ slug: string; questions: Question[]; guests: ManagedGuest[] }>> {
-  const event = await checkIsHost(actor, eventId)
+  const event = await checkMaySeeGuests(actor, eventId)
   if (!event.ok) return event
   return ok({
     slug: event.value.slug,
@@ -38,7 +38,7 @@ export async function getAllGuests(
 
 /** The guests who await approval. Empty if the actor may not see the guests. */
 export async function getGuestsToApprove(actor: Actor, eventId: string): Promise<ManagedGuest[]> {
-  return (await checkIsHost(actor, eventId)).ok ? store.listGuestsToApprove(eventId, actor) : []
+  return (await checkMaySeeGuests(actor, eventId)).ok ? store.listGuestsToApprove(eventId, actor) : []
 }
 
 /** The guest whom an organizer is about to remove or decline; null if there is none. */
@@ -55,7 +55,7 @@ export async function getRemovableGuest(
 /**
  * Returns an event with its moderators. Fails unless the actor is an organizer, or moderates it and it is published.
  */
-export async function checkIsHost(
+export async function checkMaySeeGuests(
   actor: Actor,
   id: string,
 ): Promise<Result<Event & { moderators: ListedModerator[] }>> {
@@ -81,6 +81,6 @@ export async function getLatestGuests(
   actor: Actor,
   eventId: string,
 ): Promise<{ names: string[]; unconfirmed: number }> {
-  if (!(await checkIsHost(actor, eventId)).ok) return { names: [], unconfirmed: 0 }
+  if (!(await checkMaySeeGuests(actor, eventId)).ok) return { names: [], unconfirmed: 0 }
   return { names: await listLatestNames(actor, eventId), unconfirmed: await store.countUnconfirmed(eventId) }
 }

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { checkIsHost } from '#lib/events/guests/queries'
+import { checkMaySeeGuests } from '#lib/events/guests/queries'
 import { getInvitedModerators } from '#lib/events/moderators'
 import { maySeeAddresses, maySeeEvent } from '#lib/events/policy'
 import type { EventView } from '#lib/events/view'
@@ -47,7 +47,7 @@ export type ManagedRoles = {
 
 /** An event's role holders and open roles. For organizers, and for its moderators once it is published. */
 export async function getManagedRoles(actor: Actor, eventId: string): Promise<Result<ManagedRoles>> {
-  const event = await checkIsHost(actor, eventId)
+  const event = await checkMaySeeGuests(actor, eventId)
   if (!event.ok) return event
   const { holders, taken } = await store.readRoles(db(), eventId)
   return ok({
