@@ -2,13 +2,13 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { getSite } from '#lib/site/queries'
-import { describeLocalStarts, type NewStart, type ZoneCount } from './rules-zones.ts'
+import { describeLocalStarts, type LocalStartSummary, type ZoneCount } from './rules-zones.ts'
 
 /** Describes the new start times of these events in their guests' time zones. Empty except for organizers. */
 export async function listLocalStartTimes(
   actor: Actor,
   events: readonly { id: string; startsAt: Date; timeZone: string }[],
-): Promise<NewStart[]> {
+): Promise<LocalStartSummary[]> {
   if (events.length === 0 || !mayEditEvents(actor)) return []
   const [zones, { hourCycle }] = await Promise.all([countZones(events.map(({ id }) => id)), getSite(actor)])
   return describeLocalStarts(

@@ -53,13 +53,13 @@ export function describeLocalStart(
 }
 
 /** Start times as ISO strings, and one description in the guests' time zones that fits them all. */
-export type NewStart = { startsAt: string[]; forGuests: string }
+export type LocalStartSummary = { startsAt: string[]; forGuests: string }
 
 /** Describes several start times in the guests' time zones. Events with the same description share an entry. */
 export function describeLocalStarts(
   events: readonly { startsAt: Date; timeZone: string; zones: readonly ZoneCount[] }[],
   hourCycle: HourCycle,
-): NewStart[] {
+): LocalStartSummary[] {
   const descriptions = events.flatMap((event) => {
     const lines = describeLocalStart(event, event.zones, hourCycle)
     return lines ? [{ startsAt: event.startsAt.toISOString(), forGuests: lines.join(' ') }] : []

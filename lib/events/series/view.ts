@@ -1,6 +1,6 @@
 import type { Series } from '#lib/db/generated/client'
 import type { Confirmation } from '#lib/events/changes/view'
-import type { NewStart } from '#lib/events/guests/rules-zones'
+import type { LocalStartSummary } from '#lib/events/guests/rules-zones'
 import { type ApiSettings, mapSettings, type SettingGroup } from '#lib/events/schema-settings'
 import { type Pattern, patternOf } from './rules.ts'
 import type { OwnSetting } from './rules-settings.ts'
@@ -20,7 +20,7 @@ export type SeriesPlan = {
   kept: number
   emails: number
   /** The new start times in the guests' time zones, where these differ from the event's or fall at night. */
-  newStarts: NewStart[]
+  newStarts: LocalStartSummary[]
   /** Events that keep their own settings instead of following the edit. */
   exceptions: {
     id: string
