@@ -6,7 +6,7 @@ import { checkMayCheckIn } from '#lib/events/check-in/queries'
 import { countAttendance } from '#lib/events/check-in/store-attendance'
 import { checkMaySeeGuests } from '#lib/events/guests/queries'
 import { type GuestState, guestState, isActiveRsvp } from '#lib/events/guests/rules'
-import { isNamed } from '#lib/events/guests/store-names'
+import { hasAgreedToBeNamed } from '#lib/events/guests/store-names'
 import { asksStillComing } from '#lib/events/reminders/rules'
 import type { EventRole } from '#lib/events/roles/rules'
 import { rolesToLose } from '#lib/events/roles/store'
@@ -206,7 +206,7 @@ export async function getRsvpLink(actor: Actor, text: string): Promise<Result<Rs
     place: event.mine?.place ?? null,
     first: confirmSignsIn,
     mayActForGuest,
-    named: mayActForGuest && person !== null && (await isNamed(event.id, person.id)),
+    named: mayActForGuest && person !== null && (await hasAgreedToBeNamed(event.id, person.id)),
     asksStillComing:
       link.rsvp !== null && row.status === 'published' && asksStillComing(link.rsvp, row.startsAt, new Date()),
   })

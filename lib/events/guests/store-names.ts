@@ -30,7 +30,7 @@ export async function listPublicGuestNames(eventId: string, limit: number): Prom
 }
 
 /** Whether a person agreed to have their name shown on the event's page. */
-export async function isNamed(eventId: string, personId: string): Promise<boolean> {
+export async function hasAgreedToBeNamed(eventId: string, personId: string): Promise<boolean> {
   const found = await db().$queryRaw<unknown[]>`
     SELECT 1 FROM ${agreedToBeNamed(eventId)} n WHERE n."personId" = ${personId}::uuid`
   return found.length > 0
