@@ -37,7 +37,11 @@ export async function hasAgreedToBeNamed(eventId: string, personId: string): Pro
 }
 
 /** Saves whether a person's name is shown on the event's page, on their RSVP and on all their roles. */
-export async function setNamed(tx: Tx, where: { eventId: string; personId: string }, named: boolean): Promise<void> {
+export async function setAgreedToBeNamed(
+  tx: Tx,
+  where: { eventId: string; personId: string },
+  named: boolean,
+): Promise<void> {
   await tx.rsvp.updateMany({ where, data: { named } })
   await tx.eventRole.updateMany({ where, data: { named } })
   await tx.eventModerator.updateMany({ where, data: { named } })

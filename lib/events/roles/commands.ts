@@ -2,7 +2,7 @@ import type { Actor, Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { allOrNothing, type Tx, transaction } from '#lib/db/client'
 import { limitConcurrency } from '#lib/db/concurrency'
-import { setNamed } from '#lib/events/guests/store-names'
+import { setAgreedToBeNamed } from '#lib/events/guests/store-names'
 import { assignModerator } from '#lib/events/moderators'
 import { mayEditEvents } from '#lib/events/policy'
 import { admitGuest } from '#lib/events/rsvp/commands-admit'
@@ -86,7 +86,7 @@ export async function setNamedInRole(
   const key = { eventId, personId: actor.id, role }
   return transaction(async (tx) => {
     if (!(await store.holdsRole(tx, key))) return noSuchRole()
-    await setNamed(tx, { eventId, personId: actor.id }, named)
+    await setAgreedToBeNamed(tx, { eventId, personId: actor.id }, named)
     return ok(null)
   })
 }

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import type { Tx } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
-import { setNamed } from '#lib/events/guests/store-names'
+import { setAgreedToBeNamed } from '#lib/events/guests/store-names'
 import { mayLinkActForGuest } from '#lib/events/rules'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { savePerson } from '#lib/people/store'
@@ -41,14 +41,14 @@ export async function actForGuest(
 ): Promise<Result<null>> {
   const at = { eventId: call.eventId, personId: person.id }
   // Anyone who has the link may hide the name.
-  if (named === false) await setNamed(tx, at, false)
+  if (named === false) await setAgreedToBeNamed(tx, at, false)
   if (name === person.name && !topic && !named) return ok(null)
   const isTheirs = actor.kind === 'member' && actor.id === person.id
   const { hasSignedIn, nameHidden } = person
   if (!mayLinkActForGuest({ hasRole: call.role, hasSignedIn, isTheirs, signsIn: call.signsIn }))
     return fail('forbidden', 'sign-in-for-that', 'Sign in first to change or show your name, or to propose a topic.')
   await savePerson(tx, person.id, { name })
-  if (named) await setNamed(tx, at, true)
+  if (named) await setAgreedToBeNamed(tx, at, true)
   if (!topic) return ok(null)
   const { eventId: boardId, commandId } = call
   // Lock the event. Otherwise a concurrent approval could finish before the topic is held, and never post it.
