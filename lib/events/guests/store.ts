@@ -4,7 +4,7 @@ import { Prisma } from '#lib/db/generated/client'
 import { guestAttended, hasCheckIns } from '#lib/events/check-in/store-attendance'
 import { isStillComing } from '#lib/events/reminders/store'
 import { isPersonLike, isPersonNamed } from '#lib/search/store'
-import { joinPerson } from './store-names.ts'
+import { personJoinSql } from './store-names.ts'
 import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from './store-state.ts'
 import {
   type GuestListFilter,
@@ -48,7 +48,7 @@ export async function listGuestsPage(
   { search, show, sort, page }: GuestListOptions,
   viewer: Actor,
 ): Promise<GuestsPage> {
-  const person = joinPerson(viewer)
+  const person = personJoinSql(viewer)
   const counts = await countGuests(eventId)
   const named = isPersonNamed(Prisma.sql`p`, search)
   const exact = search ? await countWhere(eventId, show, person, named) : counts[show]
@@ -99,7 +99,7 @@ export async function countUnconfirmed(eventId: string): Promise<number> {
 /** All guests of an event: those with a seat, then the waitlist in order, then cancellations. */
 export async function listAllGuests(eventId: string, viewer: Actor): Promise<ManagedGuest[]> {
   return db().$queryRaw<ManagedGuest[]>`
-    SELECT ${columns} FROM "Rsvp" r ${joinPerson(viewer)}
+    SELECT ${columns} FROM "Rsvp" r ${personJoinSql(viewer)}
       JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid ORDER BY ${orders.order}`
 }
@@ -107,7 +107,7 @@ export async function listAllGuests(eventId: string, viewer: Actor): Promise<Man
 /** The RSVPs that wait for approval, oldest first. */
 export async function listGuestsToApprove(eventId: string, viewer: Actor): Promise<ManagedGuest[]> {
   return db().$queryRaw<ManagedGuest[]>`
-    SELECT ${columns} FROM "Rsvp" r ${joinPerson(viewer)}
+    SELECT ${columns} FROM "Rsvp" r ${personJoinSql(viewer)}
       JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid AND ${awaitsApprovalSql('r')}
      ORDER BY r."queuedAt", r."id" LIMIT ${maxToApprove}`
@@ -116,7 +116,7 @@ export async function listGuestsToApprove(eventId: string, viewer: Actor): Promi
 /** One guest of an event, for organizers; null if that person has no RSVP. */
 export async function readGuest(eventId: string, personId: string, viewer: Actor): Promise<ManagedGuest | null> {
   const [guest = null] = await db().$queryRaw<ManagedGuest[]>`
-    SELECT ${columns} FROM "Rsvp" r ${joinPerson(viewer)} JOIN "Event" e ON e."id" = r."eventId"
+    SELECT ${columns} FROM "Rsvp" r ${personJoinSql(viewer)} JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid AND r."personId" = ${personId}::uuid`
   return guest
 }
