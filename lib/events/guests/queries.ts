@@ -9,7 +9,7 @@ import { isId } from '#lib/ids'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { isActiveRsvp } from './rules.ts'
 import * as store from './store.ts'
-import { listLatestNames, listPublicGuestNames } from './store-names.ts'
+import { listLatestGuestNames, listPublicGuestNames } from './store-names.ts'
 import type { GuestListOptions, GuestsPage, ManagedGuest } from './view.ts'
 
 type ListedModerator = Awaited<ReturnType<typeof listModerators>>[number]
@@ -82,5 +82,5 @@ export async function getLatestGuests(
   eventId: string,
 ): Promise<{ names: string[]; unconfirmed: number }> {
   if (!(await checkMaySeeGuests(actor, eventId)).ok) return { names: [], unconfirmed: 0 }
-  return { names: await listLatestNames(actor, eventId), unconfirmed: await store.countUnconfirmed(eventId) }
+  return { names: await listLatestGuestNames(actor, eventId), unconfirmed: await store.countUnconfirmed(eventId) }
 }

@@ -61,7 +61,7 @@ export function personJoinSql(viewer: Actor): Prisma.Sql {
 }
 
 /** The names of the last eight guests with a seat, whether or not they chose to be named. */
-export async function listLatestNames(viewer: Actor, eventId: string): Promise<string[]> {
+export async function listLatestGuestNames(viewer: Actor, eventId: string): Promise<string[]> {
   const found = await db().$queryRaw<{ name: string }[]>`
     SELECT p."name" FROM "Rsvp" r ${personJoinSql(viewer)}
      WHERE r."eventId" = ${eventId}::uuid AND r."status" = 'going' AND ${isNameVisible} ORDER BY r."queuedAt" DESC, r."id" LIMIT 8`
