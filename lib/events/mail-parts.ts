@@ -205,6 +205,6 @@ export function withCalendarCancellation(
 }
 
 /** The “See upcoming events” button, for emails about a canceled event or RSVP. */
-export const upcomingLink = (): MailBlock => ({
+export const upcomingEventsButton = (): MailBlock => ({
   link: { label: 'See upcoming events', url: env().siteUrl + paths.events() },
 })

@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { rsvpButton } from '#lib/events/announcements/mail'
 import { confirmRequestButton } from '#lib/events/guests/mail'
-import { eventCard, isOver, subjectOf, subscriberFooter, upcomingLink } from '#lib/events/mail-parts'
+import { eventCard, isOver, subjectOf, subscriberFooter, upcomingEventsButton } from '#lib/events/mail-parts'
 import { findEvent } from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { type MailBlock, type MailLink, renderMail } from '#lib/mail/layout'
@@ -55,7 +55,7 @@ export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
         { news: [first, ...(changes?.details ?? [])] },
         ...(event.cancelReason ? [{ text: event.cancelReason }] : []),
         await eventCard(event, site, false),
-        news === 'cancelled' ? upcomingLink() : invitee.button,
+        news === 'cancelled' ? upcomingEventsButton() : invitee.button,
         ...invitee.last,
       ],
       invitee.why,

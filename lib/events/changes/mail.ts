@@ -10,7 +10,7 @@ import {
   rsvpFooterReason,
   rsvpForMail,
   subjectOf,
-  upcomingLink,
+  upcomingEventsButton,
   withCalendarCancellation,
 } from '#lib/events/mail-parts'
 import { directionsBlocks } from '#lib/events/mail-venue'
@@ -102,7 +102,7 @@ export const changeMails: Pick<
         { news: ['This event is canceled.'] },
         ...paragraphs(event.cancelReason),
         await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
-        upcomingLink(),
+        upcomingEventsButton(),
         { small: 'You don’t need to do anything. If it’s back on, we’ll email you.' },
       ],
       rsvpFooterReason(rsvp),
@@ -113,7 +113,7 @@ export const changeMails: Pick<
     renderMail(
       subjectOf('Canceled', { title }),
       await getSite(visitor),
-      [{ news: [wontTakePlace(title)] }, upcomingLink()],
+      [{ news: [wontTakePlace(title)] }, upcomingEventsButton()],
       becauseOfRole,
     ),
   'role-news': async ({ eventId, news, before, note }, to) => {
@@ -128,7 +128,7 @@ export const changeMails: Pick<
         { news: [text] },
         ...paragraphs(event.cancelReason),
         await eventCard(event, site, false),
-        upcomingLink(),
+        upcomingEventsButton(),
       ]
       return renderMail(
         subjectOf(subject, event),

@@ -11,7 +11,7 @@ import {
   rsvpFooterReason,
   rsvpForMail,
   subjectOf,
-  upcomingLink,
+  upcomingEventsButton,
   withCalendarCancellation,
 } from '#lib/events/mail-parts'
 import { roleMails } from '#lib/events/moderators'
@@ -72,7 +72,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
           text: 'We deleted your data, as you asked, and canceled your RSVP. This email takes the event out of your calendar.',
         },
         await eventCard(event, site, false),
-        upcomingLink(),
+        upcomingEventsButton(),
       ],
       rsvpFooterReason(),
     )
@@ -202,7 +202,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
             ...(reason ? [{ text: reason }] : []),
             ...roleNote,
             about,
-            upcomingLink(),
+            upcomingEventsButton(),
           ]
         : [
             { text: message },
