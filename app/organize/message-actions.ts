@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
-import { stopMessage, writeMessage } from '#lib/events/messages/commands'
+import { saveOrSendMessage, stopMessage } from '#lib/events/messages/commands'
 import { getMessage } from '#lib/events/messages/queries'
 import { messageBody, messageRef } from '#lib/events/messages/schema'
 import { paths } from '#lib/paths'
@@ -15,7 +15,7 @@ const done = (eventId: string | null, id: string, what: string) =>
 /** Saves a message and, depending on the button, sends a test to the organizer or sends it to its recipients. */
 export async function write(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, messageBody, {
-    command: writeMessage,
+    command: saveOrSendMessage,
     done: ({ eventId, id, intent, date }) => {
       const send = date ? 'message-scheduled' : 'message-sent'
       return done(eventId, id, { save: 'saved', try: 'message-tried', send }[intent])

@@ -5,7 +5,7 @@ import type { Choices } from '#lib/events/changes/schema'
 import { cancelEvent, deleteDraft, editEvent, publishEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { addGuest, approveGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
-import { writeMessage } from '#lib/events/messages/commands'
+import { saveOrSendMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { eventBody } from '#lib/events/schema'
@@ -218,7 +218,7 @@ export const message = step(
   ({ world, event }, { audience, scheduled }) => {
     const when = scheduled ? { date: event.date, time: '09:00' } : {}
     const text = { id: newId(), eventId: event.id, subject: 'See you soon', markdown: 'Bring a mug.', intent: 'send' }
-    return writeMessage(world.organizer, messageBody.parse({ ...text, ...audience, ...when }))
+    return saveOrSendMessage(world.organizer, messageBody.parse({ ...text, ...audience, ...when }))
   },
 )
 

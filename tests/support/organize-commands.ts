@@ -12,7 +12,7 @@ import {
   unpublishEvent,
 } from '#lib/events/commands'
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
-import { stopMessage, writeMessage } from '#lib/events/messages/commands'
+import { saveOrSendMessage, stopMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { assignModerator, unassignModerator, withdrawModeratorInvitation } from '#lib/events/moderators'
 import { switchReminder } from '#lib/events/reminders/commands'
@@ -137,7 +137,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const { id: eventId } = await anEvent()
     const same = { eventId, revision: 0, subject: 'Hello', markdown: 'See you.', subscribers: true }
     const message = messageBody.parse({ ...same, id: newId(), intent: 'send' })
-    return { run: (actor) => writeMessage(actor, message), act: 'message-sent', subjectId: eventId, again: 'ok' }
+    return { run: (actor) => saveOrSendMessage(actor, message), act: 'message-sent', subjectId: eventId, again: 'ok' }
   },
   stopMessage: async () => {
     const { id: eventId } = await anEvent()

@@ -44,7 +44,7 @@ function isSameSend(
  * Saves a message to guests. Depending on `intent`, also sends a test to the organizer, or sends it to its audience. A
  * second press of Send changes nothing.
  */
-export async function writeMessage(actor: Actor, input: MessageInput): Promise<Result<null>> {
+export async function saveOrSendMessage(actor: Actor, input: MessageInput): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('manage events')
   const { id, eventId, revision, subject, intent } = input
   const text = renderMarkdown(input.markdown)
@@ -128,7 +128,7 @@ export async function runMessageAction(
 ): Promise<Result<null>> {
   if (request.action === 'stop') return stopMessage(actor, id, eventId)
   const { action: intent, ...message } = request
-  return writeMessage(actor, { ...message, id, eventId, intent })
+  return saveOrSendMessage(actor, { ...message, id, eventId, intent })
 }
 
 /**

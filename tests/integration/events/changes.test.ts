@@ -13,7 +13,7 @@ import {
   unpublishEvent,
 } from '#lib/events/commands'
 import { queueWebhookDeliveries } from '#lib/events/commands-webhooks'
-import { sendMessages, writeMessage } from '#lib/events/messages/commands'
+import { saveOrSendMessage, sendMessages } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import type { SeatChoices } from '#lib/events/rsvp/commands-admit'
@@ -205,7 +205,7 @@ const message = (eventId: string, change: object = {}) =>
 it('takes scheduled messages, the thank-you, reminders and webhooks along when it moves', async () => {
   const { olga, id, edit, guest, preview, read } = await published()
   await guest('Ana')
-  valued(await writeMessage(olga, message(id, { date: startingIn(19 * day).date, time: '09:00' })))
+  valued(await saveOrSendMessage(olga, message(id, { date: startingIn(19 * day).date, time: '09:00' })))
   await db().notes.create({
     data: { eventId: id, markdown: 'Notes', tree: {}, status: 'published', publishedAt: new Date() },
   })
@@ -231,7 +231,7 @@ it('drops emails that were meant for before the end, and lists them', async () =
   const ana = await aMember('Ana')
   valued(await rsvpAsMember(ana, id))
   const written = message(id)
-  valued(await writeMessage(olga, written))
+  valued(await saveOrSendMessage(olga, written))
   await db().guestMessage.updateMany({ data: { sendAt: fromNow(-2 * day) } })
   await db().event.updateMany({ data: { startsAt: fromNow(-day), endsAt: fromNow(hour - day) } })
   await sendMessages(written.id)
@@ -248,14 +248,14 @@ it('refuses stale saves of a message and a place', async () => {
   const { olga, id, edit, guest } = await published()
   await guest('Ana')
   const scheduled = message(id, { date: startingIn(19 * day).date, time: '09:00' })
-  for (const _press of [1, 2]) valued(await writeMessage(olga, scheduled))
+  for (const _press of [1, 2]) valued(await saveOrSendMessage(olga, scheduled))
   for (const change of [
     { markdown: 'Room 2' },
     { subject: 'Hi' },
     { waitlist: true },
     { date: undefined, time: undefined },
   ])
-    expect(codeOf(await writeMessage(olga, { ...scheduled, ...change }))).toBe('message-sent')
+    expect(codeOf(await saveOrSendMessage(olga, { ...scheduled, ...change }))).toBe('message-sent')
 
   const form = { id, place: '12 Main Street', revision: 0 }
   const saves = await Promise.all(['1', '2'].map((doorCode) => saveVenue(olga, { ...form, doorCode })))

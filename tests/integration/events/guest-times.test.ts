@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { cancelEvent } from '#lib/events/commands'
-import { sendMessages, writeMessage } from '#lib/events/messages/commands'
+import { saveOrSendMessage, sendMessages } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { cancelByLink } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
@@ -33,7 +33,7 @@ it('gives guests in another time zone their own time in each email', async () =>
   valued(await actByRsvpLink(visitor, bo, { action: 'accept' }, 'a test'))
   const said = { subject: 'Bring a mug', markdown: 'There’s no dishwasher.', going: true, intent: 'send' }
   const message = messageBody.parse({ id: newId(), eventId: event.id, ...said })
-  valued(await writeMessage(olga, message))
+  valued(await saveOrSendMessage(olga, message))
   await sendMessages(message.id)
   expect(await newest('bo')).toMatch(/^Bring a mug.*Your time: .*\(Tokyo\)/)
   valued(await cancelEvent(olga, event.id, 'The room is gone.'))

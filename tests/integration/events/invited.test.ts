@@ -6,7 +6,7 @@ import { previewRequest } from '#lib/events/changes/queries'
 import { needsConfirmation } from '#lib/events/changes/view'
 import { cancelEvent, editEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
 import { blockPerson } from '#lib/events/commands-block'
-import { writeMessage } from '#lib/events/messages/commands'
+import { saveOrSendMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { endSeries } from '#lib/events/series/commands-end'
@@ -152,7 +152,7 @@ it('counts a message to subscribers as an invitation', async () => {
   const { olga, first, editOne } = await threeEvents()
   const sue = await aSubscriber('sue')
   const text = { id: newId(), eventId: first, subject: 'Come', markdown: 'Bring a mug.', intent: 'send' }
-  valued(await writeMessage(olga, messageBody.parse({ ...text, subscribers: true })))
+  valued(await saveOrSendMessage(olga, messageBody.parse({ ...text, subscribers: true })))
   await runDueJobs()
   await db().subscription.update({
     where: { id: (await aSubscriber('late')).id },

@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env, setEnv } from '#lib/env'
 import { cancelEvent, unpublishEvent } from '#lib/events/commands'
-import { sendMessages, stopMessage, writeMessage } from '#lib/events/messages/commands'
+import { saveOrSendMessage, sendMessages, stopMessage } from '#lib/events/messages/commands'
 import { getMessage, getMessages } from '#lib/events/messages/queries'
 import { messageBody } from '#lib/events/messages/schema'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -62,8 +62,8 @@ it('reaches each chosen person once, however many groups they are in and workers
   await subscribe('ana', 'eve', 'di')
   await db().subscription.update({ where: { email: 'di@example.org' }, data: { endedAt: new Date() } })
   const message = aMessage(event, { going: true, waitlist: true, last: true, subscribers: true, intent: 'send' })
-  valued(await writeMessage(olga, message))
-  valued(await writeMessage(olga, message))
+  valued(await saveOrSendMessage(olga, message))
+  valued(await saveOrSendMessage(olga, message))
   expect((await jobs()).filter((task) => task === 'send-message')).toHaveLength(1)
   await Promise.all([sendMessages(message.id), sendMessages(message.id)])
   expect(await recipients()).toEqual(['ana', 'bo', 'cy', 'eve'])
@@ -89,7 +89,7 @@ it('lets guests of the last event unsubscribe, who never subscribed', async () =
   const event = await anEvent()
   const send = async () => {
     const message = aMessage(event, { last: true, intent: 'send' })
-    const written = await writeMessage(olga, message)
+    const written = await saveOrSendMessage(olga, message)
     if (written.ok) await sendMessages(message.id)
     await deliver()
     return written
@@ -120,9 +120,11 @@ it('reaches people with a tag once, but no one who unsubscribed or was blocked',
     { tag: 'host', count: 1 },
     { tag: 'speaker', count: 2 },
   ])
-  expect(codeOf(await writeMessage(olga, aMessage(event, { tag: 'nobody', intent: 'send' })))).toBe('no-recipients')
+  expect(codeOf(await saveOrSendMessage(olga, aMessage(event, { tag: 'nobody', intent: 'send' })))).toBe(
+    'no-recipients',
+  )
   const message = aMessage(event, { going: true, tag: 'Speaker', intent: 'send' })
-  valued(await writeMessage(olga, message))
+  valued(await saveOrSendMessage(olga, message))
   await sendMessages(message.id)
   expect(await recipients()).toEqual(['ana', 'bo'])
   await deliver()
@@ -137,7 +139,7 @@ it('keeps the tag of a draft, also once no one has it', async () => {
   const olga = await aMember('Olga', 'organizer')
   const event = await anEvent()
   const message = aMessage(event, { tag: 'speaker' })
-  valued(await writeMessage(olga, message))
+  valued(await saveOrSendMessage(olga, message))
   const { saved, tags } = valued(await getMessage(olga, { eventId: event.id, id: message.id, page: 1 }))
   expect([saved?.tag, tags]).toEqual(['speaker', [{ tag: 'speaker', count: 0 }]])
 })
@@ -146,7 +148,7 @@ it('is kept as a draft, and goes to the organizer first', async () => {
   const [olga, ole] = [await aMember('Olga', 'organizer'), await aMember('Ole', 'organizer')]
   const event = await anEvent()
   const message = aMessage(event, { intent: 'try' })
-  valued(await writeMessage(olga, message))
+  valued(await saveOrSendMessage(olga, message))
   await deliver()
   expect(await mailbox(olga.email)).toMatchObject([{ subject: 'Bring a mug' }])
   const view = () => getMessage(ole, { eventId: event.id, id: message.id, page: 1 }).then(valued)
@@ -155,12 +157,12 @@ it('is kept as a draft, and goes to the organizer first', async () => {
     saved: { markdown: message.markdown, revision: 1 },
     outcome: null,
   })
-  valued(await writeMessage(ole, { ...message, intent: 'save', revision: 1, subject: 'Bring two mugs' }))
-  expect(codeOf(await writeMessage(olga, { ...message, intent: 'save', revision: 1 }))).toBe('edited-meanwhile')
+  valued(await saveOrSendMessage(ole, { ...message, intent: 'save', revision: 1, subject: 'Bring two mugs' }))
+  expect(codeOf(await saveOrSendMessage(olga, { ...message, intent: 'save', revision: 1 }))).toBe('edited-meanwhile')
   expect((await view()).saved?.subject).toBe('Bring two mugs')
   expect(await getMessages(olga, event.id)).toMatchObject([{ state: 'draft', mailed: 0 }])
   for (const actor of [visitor, await aMember('Mia')]) {
-    expect(codeOf(await writeMessage(actor, message))).toBe('organizers-only')
+    expect(codeOf(await saveOrSendMessage(actor, message))).toBe('organizers-only')
     expect(codeOf(await getMessage(actor, { eventId: event.id, id: message.id, page: 1 }))).toBe('organizers-only')
     expect(await getMessages(actor, event.id)).toEqual([])
   }
@@ -172,13 +174,13 @@ it('can be scheduled in the event’s time zone, and stopped until then', async 
   valued(await rsvpAsMember(await aMember('Ana'), event.id))
   const later = { date: dayOf(fromNow(3 * day), event.timeZone), time: '09:30' }
   const message = aMessage(event, { going: true, intent: 'send', ...later })
-  const codeFor = async (change: object) => codeOf(await writeMessage(olga, { ...message, ...change }))
+  const codeFor = async (change: object) => codeOf(await saveOrSendMessage(olga, { ...message, ...change }))
   expect(await codeFor({ date: '2020-01-01' })).toBe('invalid')
   expect(await codeFor({ time: undefined })).toBe('invalid')
   expect(await codeFor({ going: false })).toBe('no-audience')
   expect(await codeFor({ going: false, waitlist: true })).toBe('no-recipients')
   expect(await codeFor({ eventId: (await anEvent({ status: 'draft' })).id })).toBe('not-published')
-  valued(await writeMessage(olga, message))
+  valued(await saveOrSendMessage(olga, message))
   const view = () => getMessage(olga, { eventId: event.id, id: message.id, page: 1 }).then(valued)
   expect(await view()).toMatchObject({ state: 'scheduled', when: later })
   await sendMessages(message.id)
@@ -197,7 +199,7 @@ it('can be scheduled in the event’s time zone, and stopped until then', async 
 async function aDueMessage(olga: Member, event: Event, change: object): Promise<string> {
   const later = { date: dayOf(fromNow(3 * day), event.timeZone), time: '09:30' }
   const message = aMessage(event, { subject: 'See you tomorrow', intent: 'send', ...later, ...change })
-  valued(await writeMessage(olga, message))
+  valued(await saveOrSendMessage(olga, message))
   await db().guestMessage.update({ where: { id: message.id }, data: { sendAt: fromNow(-1_000) } })
   return message.id
 }
@@ -213,7 +215,7 @@ it('is a draft again once its event is canceled, and can still be sent after tha
   const view = valued(await getMessage(olga, { eventId: event.id, id, page: 1 }))
   expect(view).toMatchObject({ state: 'draft', when: null, saved: { subject: 'See you tomorrow' } })
   const sorry = aMessage(event, { going: true, subject: 'Dinner instead?', intent: 'send' })
-  valued(await writeMessage(olga, sorry))
+  valued(await saveOrSendMessage(olga, sorry))
   await sendMessages(sorry.id)
   await deliver()
   const [mail, ...others] = await mailbox(ana.email)
@@ -228,7 +230,7 @@ it('does not reach guests late, after they read that the event is canceled', asy
   valued(await rsvpAsMember(ana, event.id))
   await subscribe('eve')
   const message = aMessage(event, { going: true, subscribers: true, subject: 'See you soon', intent: 'send' })
-  valued(await writeMessage(olga, message))
+  valued(await saveOrSendMessage(olga, message))
   await sendMessages(message.id)
   expect(valued(await cancelEvent(olga, event.id, 'The room is gone.'))).toEqual({ mailed: 1, stopped: 0 })
   await deliver()
@@ -244,7 +246,7 @@ it('is a draft again once its event is unpublished', async () => {
   await db().person.create({ data: { id: newId(), email: 'eve@example.org', name: 'Eve', tags: ['friend'] } })
   // A sent message to subscribers would be an invitation, which keeps the event published.
   const sent = aMessage(event, { tag: 'friend', intent: 'send' })
-  valued(await writeMessage(olga, sent))
+  valued(await saveOrSendMessage(olga, sent))
   await sendMessages(sent.id)
   expect(await db().outgoingMail.count({ where: { recipient: 'eve@example.org' } })).toBe(1)
   const id = await aDueMessage(olga, event, { subscribers: true })
@@ -262,7 +264,7 @@ it('says why an email failed', async () => {
     const event = await anEvent()
     await subscribe('ana')
     const message = aMessage(event, { subscribers: true, intent: 'send' })
-    valued(await writeMessage(olga, message))
+    valued(await saveOrSendMessage(olga, message))
     await sendMessages(message.id)
     setEnv({ ...local, mailUrl: smtp.url })
     smtp.replies.recipient = '550 5.1.1 no such user'
@@ -282,7 +284,9 @@ it('writes to one pool, with the way in that these guests need', async () => {
   const event = await anEvent({ mode: 'hybrid', place: 'Back room', separateSeats: true, onlineSeats: 1 })
   valued(await rsvpAsMember(await aMember('Ana'), event.id, { mode: 'in-person' }))
   for (const name of ['Bo', 'Cy']) valued(await rsvpAsMember(await aMember(name), event.id, { mode: 'online' }))
-  valued(await writeMessage(olga, aMessage(event, { going: true, waitlist: true, pool: 'online', intent: 'send' })))
+  valued(
+    await saveOrSendMessage(olga, aMessage(event, { going: true, waitlist: true, pool: 'online', intent: 'send' })),
+  )
   await runDueJobs()
   expect(await recipients()).toEqual(['bo', 'cy'])
   const [[seated], [waiting]] = [await mailbox('bo@example.org'), await mailbox('cy@example.org')]
@@ -296,7 +300,7 @@ it('writes to subscribers without an event, once', async () => {
   valued(await rsvpAsMember(await aMember('Bo'), event.id))
   await subscribe('ana')
   const message = aMessage(event, { eventId: '', subscribers: true, going: true, intent: 'send' })
-  const presses = await Promise.all([writeMessage(olga, message), writeMessage(olga, message)])
+  const presses = await Promise.all([saveOrSendMessage(olga, message), saveOrSendMessage(olga, message)])
   expect(presses.map(codeOf)).toEqual(['ok', 'ok'])
   await runDueJobs()
   expect(await recipients()).toEqual(['ana'])
@@ -310,7 +314,7 @@ it('offers a seat to subscribers who have no RSVP', async () => {
   const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
   valued(await rsvpAsMember(await aMember('Bo'), event.id))
   await subscribe('ana', 'bo')
-  valued(await writeMessage(olga, aMessage(event, { subscribers: true, intent: 'send' })))
+  valued(await saveOrSendMessage(olga, aMessage(event, { subscribers: true, intent: 'send' })))
   await runDueJobs()
   expect((await mailbox('ana@example.org'))[0]?.text).toMatch(/Save my seat:\n.*\/invitation\//)
   expect((await mailbox('bo@example.org'))[0]?.text).toContain('Event details:')
