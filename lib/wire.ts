@@ -8,7 +8,7 @@ import { changeMails, mergedSeriesMail } from '#lib/events/changes/mail'
 import { invitedMails } from '#lib/events/changes/mail-invited'
 import { queueWebhookDeliveries } from '#lib/events/commands-webhooks'
 import { guestMails } from '#lib/events/guests/mail'
-import { sendMessages } from '#lib/events/messages/commands'
+import { queueMessageMails } from '#lib/events/messages/commands'
 import { messageMails } from '#lib/events/messages/mail'
 import { remindGuests } from '#lib/events/reminders/commands'
 import { reminderMails } from '#lib/events/reminders/mail'
@@ -75,7 +75,7 @@ export const workers: Workers = {
   'person-renamed': ({ personId }) => updateDraftsOfPerson(personId),
   'redraft-notes': ({ boardId }) => redraftFromBoard(boardId),
   'announce-event': ({ eventId }) => queueAnnouncementMails(eventId),
-  'send-message': ({ messageId }) => sendMessages(messageId),
+  'send-message': ({ messageId }) => queueMessageMails(messageId),
   'thank-guests': ({ eventId }) => thankGuests(eventId),
   'send-requested-notes': ({ eventId }) => sendRequestedNotes(eventId),
   'seat-regulars': ({ eventId }) => seatRegulars(eventId),

@@ -135,7 +135,7 @@ export async function runMessageAction(
  * The job `send-message`. Each batch of emails is queued in the same transaction as the job's progress, so an
  * interrupted job resumes without duplicates.
  */
-export async function sendMessages(messageId: string): Promise<void> {
+export async function queueMessageMails(messageId: string): Promise<void> {
   while (await sendBatch(messageId));
 }
 

@@ -4,7 +4,7 @@ import { newAccessToken } from '#lib/auth/access-token'
 import type { Member } from '#lib/auth/actor'
 import { sessionCookie } from '#lib/auth/session'
 import { db } from '#lib/db/client'
-import { sendMessages } from '#lib/events/messages/commands'
+import { queueMessageMails } from '#lib/events/messages/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import type { EditableEvent } from '#lib/events/view-api'
 import { withContext } from '#lib/http/context'
@@ -123,7 +123,7 @@ it('writes, tries out, schedules, stops and sends a message, and says who got it
   const now = { action: 'send', revision: 3, ...text }
   expect(await ask(message.POST, which, { ...now, going: false })).toBe('no-audience')
   for (const _twice of [1, 2]) expect(await ask(message.POST, which, now)).toBeNull()
-  await sendMessages(which.messageId)
+  await queueMessageMails(which.messageId)
   await deliver()
   const recipients = [{ email: ana.email, state: 'sent', error: null }]
   const outcome = { sent: 1, waiting: 0, failed: 0, dropped: 0, recipients, page: 1, pages: 1 }

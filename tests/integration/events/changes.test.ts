@@ -13,7 +13,7 @@ import {
   unpublishEvent,
 } from '#lib/events/commands'
 import { queueWebhookDeliveries } from '#lib/events/commands-webhooks'
-import { saveOrSendMessage, sendMessages } from '#lib/events/messages/commands'
+import { queueMessageMails, saveOrSendMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import type { SeatChoices } from '#lib/events/rsvp/commands-admit'
@@ -234,7 +234,7 @@ it('drops emails that were meant for before the end, and lists them', async () =
   valued(await saveOrSendMessage(olga, written))
   await db().guestMessage.updateMany({ data: { sendAt: fromNow(-2 * day) } })
   await db().event.updateMany({ data: { startsAt: fromNow(-day), endsAt: fromNow(hour - day) } })
-  await sendMessages(written.id)
+  await queueMessageMails(written.id)
   await deliver()
   expect(await mailbox(ana.email)).toEqual([])
   expect(await getOutdatedMails(olga, id)).toEqual([

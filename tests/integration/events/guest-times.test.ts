@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { cancelEvent } from '#lib/events/commands'
-import { saveOrSendMessage, sendMessages } from '#lib/events/messages/commands'
+import { queueMessageMails, saveOrSendMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { cancelByLink } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
@@ -34,7 +34,7 @@ it('gives guests in another time zone their own time in each email', async () =>
   const said = { subject: 'Bring a mug', markdown: 'There’s no dishwasher.', going: true, intent: 'send' }
   const message = messageBody.parse({ id: newId(), eventId: event.id, ...said })
   valued(await saveOrSendMessage(olga, message))
-  await sendMessages(message.id)
+  await queueMessageMails(message.id)
   expect(await newest('bo')).toMatch(/^Bring a mug.*Your time: .*\(Tokyo\)/)
   valued(await cancelEvent(olga, event.id, 'The room is gone.'))
   expect(await newest('bo')).toMatch(/^Canceled.*Your time: .*\(Tokyo\)/)

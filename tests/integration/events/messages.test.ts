@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env, setEnv } from '#lib/env'
 import { cancelEvent, unpublishEvent } from '#lib/events/commands'
-import { saveOrSendMessage, sendMessages, stopMessage } from '#lib/events/messages/commands'
+import { queueMessageMails, saveOrSendMessage, stopMessage } from '#lib/events/messages/commands'
 import { getMessage, getMessages } from '#lib/events/messages/queries'
 import { messageBody } from '#lib/events/messages/schema'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -65,7 +65,7 @@ it('reaches each chosen person once, however many groups they are in and workers
   valued(await saveOrSendMessage(olga, message))
   valued(await saveOrSendMessage(olga, message))
   expect((await jobs()).filter((task) => task === 'send-message')).toHaveLength(1)
-  await Promise.all([sendMessages(message.id), sendMessages(message.id)])
+  await Promise.all([queueMessageMails(message.id), queueMessageMails(message.id)])
   expect(await recipients()).toEqual(['ana', 'bo', 'cy', 'eve'])
   valued(await cancelAsMember(bo, event.id))
   await deliver()
@@ -90,7 +90,7 @@ it('lets guests of the last event unsubscribe, who never subscribed', async () =
   const send = async () => {
     const message = aMessage(event, { last: true, intent: 'send' })
     const written = await saveOrSendMessage(olga, message)
-    if (written.ok) await sendMessages(message.id)
+    if (written.ok) await queueMessageMails(message.id)
     await deliver()
     return written
   }
@@ -125,7 +125,7 @@ it('reaches people with a tag once, but no one who unsubscribed or was blocked',
   )
   const message = aMessage(event, { going: true, tag: 'Speaker', intent: 'send' })
   valued(await saveOrSendMessage(olga, message))
-  await sendMessages(message.id)
+  await queueMessageMails(message.id)
   expect(await recipients()).toEqual(['ana', 'bo'])
   await deliver()
   const [mail] = await mailbox(bo.email)
@@ -183,14 +183,14 @@ it('can be scheduled in the event’s time zone, and stopped until then', async 
   valued(await saveOrSendMessage(olga, message))
   const view = () => getMessage(olga, { eventId: event.id, id: message.id, page: 1 }).then(valued)
   expect(await view()).toMatchObject({ state: 'scheduled', when: later })
-  await sendMessages(message.id)
+  await queueMessageMails(message.id)
   expect(await recipients()).toEqual([])
   expect(await codeFor({ intent: 'save', revision: 1 })).toBe('message-sent')
   valued(await stopMessage(olga, message.id, event.id))
   valued(await stopMessage(olga, message.id, event.id))
   expect(await view()).toMatchObject({ state: 'draft' })
   await db().guestMessage.update({ where: { id: message.id }, data: { sendAt: fromNow(-1_000) } })
-  await sendMessages(message.id)
+  await queueMessageMails(message.id)
   expect(await recipients()).toEqual(['ana'])
   expect(codeOf(await stopMessage(olga, message.id, event.id))).toBe('message-sent')
 })
@@ -210,13 +210,13 @@ it('is a draft again once its event is canceled, and can still be sent after tha
   valued(await rsvpAsMember(ana, event.id))
   const id = await aDueMessage(olga, event, { going: true })
   expect(valued(await cancelEvent(olga, event.id, 'The room is gone.'))).toEqual({ mailed: 1, stopped: 1 })
-  await sendMessages(id)
+  await queueMessageMails(id)
   expect(await recipients()).toEqual([])
   const view = valued(await getMessage(olga, { eventId: event.id, id, page: 1 }))
   expect(view).toMatchObject({ state: 'draft', when: null, saved: { subject: 'See you tomorrow' } })
   const sorry = aMessage(event, { going: true, subject: 'Dinner instead?', intent: 'send' })
   valued(await saveOrSendMessage(olga, sorry))
-  await sendMessages(sorry.id)
+  await queueMessageMails(sorry.id)
   await deliver()
   const [mail, ...others] = await mailbox(ana.email)
   expect(others.map(({ subject }) => subject)).toEqual(['Canceled: Coffee Chat'])
@@ -231,7 +231,7 @@ it('does not reach guests late, after they read that the event is canceled', asy
   await subscribe('eve')
   const message = aMessage(event, { going: true, subscribers: true, subject: 'See you soon', intent: 'send' })
   valued(await saveOrSendMessage(olga, message))
-  await sendMessages(message.id)
+  await queueMessageMails(message.id)
   expect(valued(await cancelEvent(olga, event.id, 'The room is gone.'))).toEqual({ mailed: 1, stopped: 0 })
   await deliver()
   expect((await mailbox(ana.email)).map(({ subject }) => subject)).toEqual(['Canceled: Coffee Chat'])
@@ -247,11 +247,11 @@ it('is a draft again once its event is unpublished', async () => {
   // A sent message to subscribers would be an invitation, which keeps the event published.
   const sent = aMessage(event, { tag: 'friend', intent: 'send' })
   valued(await saveOrSendMessage(olga, sent))
-  await sendMessages(sent.id)
+  await queueMessageMails(sent.id)
   expect(await db().outgoingMail.count({ where: { recipient: 'eve@example.org' } })).toBe(1)
   const id = await aDueMessage(olga, event, { subscribers: true })
   expect(valued(await unpublishEvent(olga, event.id))).toEqual({ mailed: 0, stopped: 1 })
-  await sendMessages(id)
+  await queueMessageMails(id)
   await deliver()
   expect(await mailbox('eve@example.org')).toEqual([])
   expect(await getMessages(olga, event.id)).toMatchObject([{ state: 'draft' }, { state: 'sent' }])
@@ -265,7 +265,7 @@ it('says why an email failed', async () => {
     await subscribe('ana')
     const message = aMessage(event, { subscribers: true, intent: 'send' })
     valued(await saveOrSendMessage(olga, message))
-    await sendMessages(message.id)
+    await queueMessageMails(message.id)
     setEnv({ ...local, mailUrl: smtp.url })
     smtp.replies.recipient = '550 5.1.1 no such user'
     await deliver()
