@@ -11,7 +11,7 @@ import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { renderMarkdown } from '#lib/markdown/render'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
-import { audienceOf, checkMessage, messageStateOf, noSuchMessage } from './rules.ts'
+import { audienceOf, checkMessageSendable, messageStateOf, noSuchMessage } from './rules.ts'
 import type { MessageAction, MessageInput } from './schema.ts'
 import * as store from './store.ts'
 
@@ -67,7 +67,7 @@ export async function saveOrSendMessage(actor: Actor, input: MessageInput): Prom
     const audience = audienceOf(input)
     const possible =
       intent === 'send'
-        ? checkMessage(event, audience, await store.countMessageRecipients(tx, eventId, audience))
+        ? checkMessageSendable(event, audience, await store.countMessageRecipients(tx, eventId, audience))
         : ok(null)
     if (!possible.ok) return possible
     const sendAt = intent === 'send' ? timeToSend(input, timeZone, now) : ok(null)

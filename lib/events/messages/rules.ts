@@ -34,7 +34,7 @@ export function messageStateOf({ sendAt, reached, finishedAt }: SendProgress, no
 }
 
 /** Checks that a message can be sent: its event isn't a draft, and it has an audience with at least one recipient. */
-export function checkMessage(
+export function checkMessageSendable(
   event: { status: string } | null,
   audience: readonly string[],
   recipients: number,
