@@ -122,7 +122,7 @@ export async function countAudiences(eventId: string | null): Promise<Record<Aud
 
 async function deliveryReportOf(id: string, wanted: number): Promise<NonNullable<MessageView['outcome']>> {
   const counts = await store.countDeliveries(id)
-  const pages = store.deliveryPages(counts)
+  const pages = store.countDeliveryPages(counts)
   const page = Math.min(wanted, pages)
   const found = await store.listDeliveries(id, page)
   const rows = found.map((mail) => ({

@@ -177,6 +177,6 @@ export async function listDeliveries(messageId: string, page: number): Promise<D
 }
 
 /** How many pages `listDeliveries` has. */
-export function deliveryPages({ sent, waiting, failed, dropped }: DeliveryCounts): number {
+export function countDeliveryPages({ sent, waiting, failed, dropped }: DeliveryCounts): number {
   return Math.max(1, Math.ceil((sent + waiting + failed + dropped) / pageSize))
 }
