@@ -56,7 +56,7 @@ export async function getEvent(actor: Actor, slug: string): Promise<EventPageVie
 }
 
 /** The link to join online, for guests with a seat, the event's moderators, and organizers; null for everyone else. */
-export async function getCallUrl(actor: Actor, eventId: string): Promise<string | null> {
+export async function getMeetingUrl(actor: Actor, eventId: string): Promise<string | null> {
   if (actor.kind !== 'member') return null
   const event = await rows.readMeetingLink(eventId, isOrganizer(actor) ? null : actor.id)
   return event && joinLink(event)

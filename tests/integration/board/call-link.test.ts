@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
-import { getCallUrl, getEvent } from '#lib/events/queries'
+import { getEvent, getMeetingUrl } from '#lib/events/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { getBoardFile } from '#lib/export/queries'
 import { exportFormats } from '#lib/export/schema'
@@ -24,7 +24,7 @@ async function anEventOnline() {
 
 it('gives the link to join online to people with a seat, moderators and organizers, and to no one else', async () => {
   const { event, olga, mo, ana, bo, cy } = await anEventOnline()
-  const links = () => Promise.all([olga, mo, ana, bo, cy, visitor].map((actor) => getCallUrl(actor, event.id)))
+  const links = () => Promise.all([olga, mo, ana, bo, cy, visitor].map((actor) => getMeetingUrl(actor, event.id)))
   expect(await links()).toEqual([joinUrl, joinUrl, joinUrl, null, null, null])
   await db().rsvp.updateMany({ where: { personId: ana.id }, data: { status: 'cancelled' } })
   expect(await links()).toEqual([joinUrl, joinUrl, null, null, null, null])

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { editEvent } from '#lib/events/commands'
 import { getOwnCalendar } from '#lib/events/feeds'
-import { getCallUrl, getEvent, getEventCalendar, getManagedEvent, getRsvpLink } from '#lib/events/queries'
+import { getEvent, getEventCalendar, getManagedEvent, getMeetingUrl, getRsvpLink } from '#lib/events/queries'
 import { cancelByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
 import { getCalendarToken } from '#lib/people/calendar'
@@ -101,7 +101,7 @@ it('tells the place to guests in person, and a personal link to those online', a
   expect(toMax?.text).toContain('/j/')
   expect(JSON.stringify(toMax)).not.toContain(joinUrl)
   expect(JSON.stringify(toMax)).not.toContain('Back room')
-  expect([await getCallUrl(mia, event.id), await getCallUrl(max, event.id)]).toEqual([null, joinUrl])
+  expect([await getMeetingUrl(mia, event.id), await getMeetingUrl(max, event.id)]).toEqual([null, joinUrl])
   const own = async (member: typeof mia) => getOwnCalendar(visitor, (await getCalendarToken(member)) ?? '')
   expect(await own(mia)).toContain('Back room')
   for (const calendar of [await own(mia), (await getEventCalendar(mia, event.slug))?.text])

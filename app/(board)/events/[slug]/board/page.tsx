@@ -14,7 +14,7 @@ import { getEarlierTopicsFor } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
 import { getRememberedSeat } from '#lib/events/announcements/invitation'
 import { getMyJoinPath } from '#lib/events/join'
-import { getCallUrl, getEvent } from '#lib/events/queries'
+import { getEvent, getMeetingUrl } from '#lib/events/queries'
 import { keepQuery } from '#lib/http/keep-query'
 import { sharedUrl } from '#lib/http/shared-url'
 import { getActionsForBoard } from '#lib/notes/actions'
@@ -70,7 +70,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
     getEarlierTopicsFor(claim, event.id, { ...view, kind }),
     view.proposing ? getFrequentTopics(actor, event.id) : [],
     currentSite(),
-    getCallUrl(actor, event.id),
+    getMeetingUrl(actor, event.id),
     getMyJoinPath(actor, event),
     getNextDate(actor, event.id),
     currentDraft('notes-request', draft),
