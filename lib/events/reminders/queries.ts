@@ -7,7 +7,7 @@ import { findEvent } from '#lib/events/store'
 import { readPendingThanks } from '#lib/events/store-feedback'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { isReminderOver, type OptionalMail, optionalMails, reminderTime } from './rules.ts'
+import { isTooLateForReminder, type OptionalMail, optionalMails, reminderTime } from './rules.ts'
 import * as store from './store.ts'
 
 /** A reminder's settings and progress, for one event or for the site. */
@@ -39,7 +39,7 @@ export async function getReminders(
     on: !(event?.mutedReminders ?? muted).includes(reminder),
     offForSite: muted.includes(reminder),
     at: event && reminder !== 'thanks' ? reminderTime(reminder, event.startsAt) : null,
-    over: event !== null && reminder !== 'thanks' && isReminderOver(reminder, event.startsAt, new Date()),
+    over: event !== null && reminder !== 'thanks' && isTooLateForReminder(reminder, event.startsAt, new Date()),
     sent: counts?.[reminder] ?? 0,
   })
   return { reminders: optionalMails.map(view), kept: counts?.kept ?? 0 }

@@ -40,13 +40,13 @@ export function reminderTime(reminder: Reminder, startsAt: Date): Date {
 }
 
 /** Whether it is too late for a reminder. */
-export function isReminderOver(reminder: Reminder, startsAt: Date, now: Date): boolean {
+export function isTooLateForReminder(reminder: Reminder, startsAt: Date, now: Date): boolean {
   return startsAt.getTime() - now.getTime() <= reminderTimes[reminder].until
 }
 
 /** Whether a reminder can be sent now. */
 export function isReminderDue(reminder: Reminder, startsAt: Date, now: Date): boolean {
-  return reminderTime(reminder, startsAt) <= now && !isReminderOver(reminder, startsAt, now)
+  return reminderTime(reminder, startsAt) <= now && !isTooLateForReminder(reminder, startsAt, now)
 }
 
 /**
