@@ -57,7 +57,9 @@ export async function switchReminder(actor: Actor, { id, reminder, to }: Reminde
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
     const muted = to === 'off'
-    const found = id ? await store.muteForEvent(tx, id, reminder, muted) : await store.muteForSite(tx, reminder, muted)
+    const found = id
+      ? await store.setReminderMutedForEvent(tx, id, reminder, muted)
+      : await store.muteForSite(tx, reminder, muted)
     if (!found) return id ? noSuchEvent() : fail('conflict', 'no-site', 'Name the site first, then change its emails.')
     if (id)
       await recordAuditEntry(tx, actor, { act: 'reminder-switched', subject: 'event', subjectId: id, detail: { to } })

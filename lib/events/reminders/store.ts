@@ -57,7 +57,12 @@ export async function resetReminder(rsvpId: string, reminder: Reminder): Promise
 }
 
 /** Switches a reminder of an event on or off. Returns false if there is no such event. */
-export async function muteForEvent(tx: Tx, id: string, reminder: OptionalMail, muted: boolean): Promise<boolean> {
+export async function setReminderMutedForEvent(
+  tx: Tx,
+  id: string,
+  reminder: OptionalMail,
+  muted: boolean,
+): Promise<boolean> {
   const count = await tx.$executeRaw`
     UPDATE "Event" SET "mutedReminders" = array_remove("mutedReminders", ${reminder})
       || CASE WHEN ${muted} THEN ARRAY[${reminder}] ELSE '{}' END WHERE "id" = ${id}::uuid`
