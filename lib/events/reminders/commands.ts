@@ -59,7 +59,7 @@ export async function switchReminder(actor: Actor, { id, reminder, to }: Reminde
     const muted = to === 'off'
     const found = id
       ? await store.setReminderMutedForEvent(tx, id, reminder, muted)
-      : await store.muteForSite(tx, reminder, muted)
+      : await store.setReminderMutedForSite(tx, reminder, muted)
     if (!found) return id ? noSuchEvent() : fail('conflict', 'no-site', 'Name the site first, then change its emails.')
     if (id)
       await recordAuditEntry(tx, actor, { act: 'reminder-switched', subject: 'event', subjectId: id, detail: { to } })

@@ -70,7 +70,7 @@ export async function setReminderMutedForEvent(
 }
 
 /** Switches a reminder of all events on or off. Returns false if the site has no settings yet. */
-export async function muteForSite(tx: Tx, reminder: OptionalMail, muted: boolean): Promise<boolean> {
+export async function setReminderMutedForSite(tx: Tx, reminder: OptionalMail, muted: boolean): Promise<boolean> {
   const count = await tx.$executeRaw`
     UPDATE "Site" SET "mutedReminders" = array_remove("mutedReminders", ${reminder})
       || CASE WHEN ${muted} THEN ARRAY[${reminder}] ELSE '{}' END`
