@@ -95,7 +95,7 @@ export async function revokeRole(
   role: EventRole,
 ): Promise<boolean> {
   const eventId = seats.event.id
-  await store.forgetFreedRole(tx, { eventId, personId, role })
+  await store.preventRoleRestore(tx, { eventId, personId, role })
   if (!(await store.removeRoleHolder(tx, { eventId, personId, role }))) return false
   if (!isOwnEmail(actor, email) && isUpcoming(seats))
     await enqueueMail(tx, { kind: 'event-role-removed', to: email, payload: { eventId, role } })

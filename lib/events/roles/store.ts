@@ -131,7 +131,7 @@ export async function rolesToRestore(tx: Tx, event: Event, rsvp: Rsvp): Promise<
 }
 
 /** Prevents Undo from restoring a role that an organizer removed after the guest canceled. */
-export async function forgetFreedRole(tx: Tx, { eventId, personId, role }: Key): Promise<void> {
+export async function preventRoleRestore(tx: Tx, { eventId, personId, role }: Key): Promise<void> {
   await tx.$executeRaw`
     UPDATE "Rsvp" SET "freedRoles" = array_remove("freedRoles", ${role}), "assignedRoles" = array_remove("assignedRoles", ${role})
      WHERE "eventId" = ${eventId}::uuid AND "personId" = ${personId}::uuid AND ${role} = ANY("freedRoles")`
