@@ -102,7 +102,7 @@ export async function admitGuests<G extends Guest>(
       if (!seat.awaitsApproval) await releaseHeldTopics(tx, [known])
     } else
       rows.push({ id, eventId: event.id, personId, status, ...seat, answers: answers.value, timeZone, queuedAt, now })
-    if (!reason.later) mails.push(statusMail(email, id, status, seat.sequence, reason))
+    if (!reason.later) mails.push(rsvpStatusMail(email, id, status, seat.sequence, reason))
     if (seat.awaitsApproval) asksApproval = true
     else plan = withParty(plan, { id, ...partyOf(event, seat), from: null, offeredUntil: null }, status)
     admitted.push({ ...guest, rsvpId: id, status, isNew: !known })
@@ -158,7 +158,7 @@ export async function checkRejoinLimit(tx: Tx, email: string): Promise<Result<nu
 }
 
 /** The email that tells a guest of their seat, or of their place on the waitlist. */
-export function statusMail(
+export function rsvpStatusMail(
   to: string,
   rsvpId: string,
   status: SeatStatus,

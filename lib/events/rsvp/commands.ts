@@ -25,7 +25,7 @@ import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
-import { admitGuest, checkRejoinLimit, type OwnSeatChoices, statusMail } from './commands-admit.ts'
+import { admitGuest, checkRejoinLimit, type OwnSeatChoices, rsvpStatusMail } from './commands-admit.ts'
 import { releaseHeldTopics } from './held-topics.ts'
 import { cancelRsvpRow, createRsvpRequest, findRsvpLink, headOfQueue, type RsvpLink, setRsvpStatus } from './store.ts'
 
@@ -213,7 +213,7 @@ async function undoLockedCancellation(
   const atHead = status === 'waitlisted' && rsvp.cancelledFrom !== 'waitlisted'
   const queuedAt = atHead ? { queuedAt: await headOfQueue(tx, seats.event.id, seats.now) } : {}
   await setRsvpStatus(tx, rsvp.id, status, { sequence, ...queuedAt })
-  await enqueueMail(tx, statusMail(email, rsvp.id, status, sequence))
+  await enqueueMail(tx, rsvpStatusMail(email, rsvp.id, status, sequence))
   // A guest who had a seat and is now only waitlisted might not attend, so their roles are not restored.
   if (!atHead) await restoreRoles(tx, seats.event, rsvp, email)
   if (rsvp.awaitsApproval) await scheduleApprovalMail(tx, seats.now)
