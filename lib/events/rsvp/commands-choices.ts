@@ -118,7 +118,7 @@ export async function answerQuestions(tx: Tx, text: string, given: AnswerFields)
 }
 
 /** Saves a guest's answers, and their number of plus-ones if it is given. */
-export async function saveChoices(
+export async function saveAnswersAndPlusOnes(
   tx: Tx,
   text: string,
   { plusOnes, ...given }: AnswerFields & { plusOnes?: number | undefined },

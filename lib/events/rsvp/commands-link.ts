@@ -14,7 +14,7 @@ import {
   answerQuestions,
   changePlusOnes,
   keepSeatByLink,
-  saveChoices,
+  saveAnswersAndPlusOnes,
   switchModeByLink,
 } from './commands-choices.ts'
 import { confirmRsvp } from './commands-confirm.ts'
@@ -47,7 +47,7 @@ async function runUnbatchedAction(
 ): Promise<Result<RsvpActionResult>> {
   if (input.action === 'change') return changeRsvp(actor, token, input, visit)
   if (input.action === 'save')
-    return changeRsvp(actor, token, { named: input.named }, visit, (tx) => saveChoices(tx, token, input))
+    return changeRsvp(actor, token, { named: input.named }, visit, (tx) => saveAnswersAndPlusOnes(tx, token, input))
   if (input.action === 'bring' || input.action === 'let-go') return carryOverOrDropTopic(actor, token, input, visit)
   return withoutSession(await changeSeat(token, input))
 }
