@@ -17,11 +17,11 @@ import { admitGuests, type Guest, type OwnSeatChoices } from './commands-admit.t
 import { batchByEvent } from './commands-batch.ts'
 import { changePlusOnes } from './commands-choices.ts'
 import {
-  actForGuest,
   type GuestProfileInput,
   type LinkContext,
   noSession,
   type RsvpActionResult,
+  saveGuestNameAndTopic,
 } from './commands-link-holder.ts'
 import { confirmRequests, findRsvpRequests, hasPrivilegedRole } from './store.ts'
 
@@ -112,7 +112,7 @@ async function confirmAll(
     const role = !attempt.isNew && (await hasPrivilegedRole(tx, person))
     const hasSession = actor.kind === 'member'
     const shouldSignIn = shouldConfirmSignIn({ first, requestedAt: request.createdAt, now, hasRole: role, hasSession })
-    const result = await actForGuest(tx, actor, person, answers, {
+    const result = await saveGuestNameAndTopic(tx, actor, person, answers, {
       eventId,
       commandId: request.id,
       role,

@@ -32,7 +32,7 @@ export type GuestProfileInput = {
 }
 
 /** Saves a guest's name and consent to be named, and proposes their topic, if the link's holder may act for them. */
-export async function actForGuest(
+export async function saveGuestNameAndTopic(
   tx: Tx,
   actor: Actor,
   person: Person,

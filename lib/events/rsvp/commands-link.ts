@@ -19,12 +19,12 @@ import {
 } from './commands-choices.ts'
 import { confirmRsvp } from './commands-confirm.ts'
 import {
-  actForGuest,
   type GuestProfileInput,
   type LinkContext,
   noSession,
   notApproved,
   type RsvpActionResult,
+  saveGuestNameAndTopic,
 } from './commands-link-holder.ts'
 import { hasPrivilegedRole } from './store.ts'
 
@@ -88,7 +88,7 @@ async function changeRsvp(
     if (person.removedAt) return removedPerson()
     const role = await hasPrivilegedRole(tx, person)
     const call = { eventId, commandId: answers.id ?? newId(), role, signsIn: false, topics }
-    const result = await actForGuest(tx, actor, person, answers, call)
+    const result = await saveGuestNameAndTopic(tx, actor, person, answers, call)
     return result.ok ? withoutSession(await also(tx)) : result
   })
 }
