@@ -10,7 +10,7 @@ import { hasAgreedToBeNamed } from '#lib/events/guests/store-names'
 import { asksStillComing } from '#lib/events/reminders/rules'
 import type { EventRole } from '#lib/events/roles/rules'
 import { rolesToLose } from '#lib/events/roles/store'
-import { readUndo } from '#lib/events/rsvp/queries-undo'
+import { previewCancellationUndo } from '#lib/events/rsvp/queries-undo'
 import { findRsvpLink, hasPrivilegedRole, type RsvpLink } from '#lib/events/rsvp/store'
 import type { UndoView } from '#lib/events/rsvp/view-undo'
 import { describePattern, patternOf } from '#lib/events/series/rules'
@@ -191,7 +191,7 @@ export async function getRsvpLink(actor: Actor, text: string): Promise<Result<Rs
   return ok({
     state: link.rsvp && person && isConfirmed ? guestState(link.rsvp, person) : 'unconfirmed',
     heldTopics: link.rsvp?.heldTopics ?? [],
-    undo: link.rsvp && (await readUndo(link.rsvp)),
+    undo: link.rsvp && (await previewCancellationUndo(link.rsvp)),
     roles: link.rsvp ? await rolesToLose(event.id, link.rsvp.personId) : [],
     event,
     personId: link.rsvp?.personId ?? null,

@@ -11,7 +11,7 @@ import type { UndoView } from './view-undo.ts'
  * The seat and roles that a guest would get back by undoing their cancellation. Null unless they canceled it
  * themselves.
  */
-export async function readUndo(rsvp: Rsvp): Promise<UndoView | null> {
+export async function previewCancellationUndo(rsvp: Rsvp): Promise<UndoView | null> {
   if (rsvp.status !== 'cancelled' || rsvp.cancelledFrom === null) return null
   const seats = await readSeats(db(), rsvp.eventId)
   if (!seats) return null
@@ -26,5 +26,5 @@ export async function readUndo(rsvp: Rsvp): Promise<UndoView | null> {
 export async function getMyUndo(actor: Actor, event: Pick<EventPageView, 'id' | 'mine'>): Promise<UndoView | null> {
   if (actor.kind !== 'member' || event.mine?.state !== 'cancelled') return null
   const rsvp = await findRsvp(db(), event.id, actor.id)
-  return rsvp && readUndo(rsvp)
+  return rsvp && previewCancellationUndo(rsvp)
 }
