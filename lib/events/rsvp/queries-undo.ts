@@ -23,7 +23,10 @@ export async function previewCancellationUndo(rsvp: Rsvp): Promise<UndoView | nu
 }
 
 /** What the actor gets back if they undo their cancellation. Null if they have not canceled, or an organizer did. */
-export async function getMyUndo(actor: Actor, event: Pick<EventPageView, 'id' | 'mine'>): Promise<UndoView | null> {
+export async function getMyCancellationUndo(
+  actor: Actor,
+  event: Pick<EventPageView, 'id' | 'mine'>,
+): Promise<UndoView | null> {
   if (actor.kind !== 'member' || event.mine?.state !== 'cancelled') return null
   const rsvp = await findRsvp(db(), event.id, actor.id)
   return rsvp && previewCancellationUndo(rsvp)
