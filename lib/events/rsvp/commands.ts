@@ -27,7 +27,14 @@ import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
 import { admitGuest, checkRejoinLimit, type OwnSeatChoices, rsvpStatusMail } from './commands-admit.ts'
 import { releaseHeldTopics } from './held-topics.ts'
-import { cancelRsvpRow, createRsvpRequest, findRsvpLink, headOfQueue, type RsvpLink, setRsvpStatus } from './store.ts'
+import {
+  cancelRsvpRow,
+  createRsvpRequest,
+  findRsvpLink,
+  type RsvpLink,
+  setRsvpStatus,
+  waitlistFrontTime,
+} from './store.ts'
 
 /**
  * Stores an RSVP request and sends one email to confirm it. Known and unknown addresses are treated alike, so that the
@@ -211,7 +218,7 @@ async function undoLockedCancellation(
   const status = statusAfterUndo(seats, rsvp)
   const sequence = status === 'going' ? nextSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence
   const atHead = status === 'waitlisted' && rsvp.cancelledFrom !== 'waitlisted'
-  const queuedAt = atHead ? { queuedAt: await headOfQueue(tx, seats.event.id, seats.now) } : {}
+  const queuedAt = atHead ? { queuedAt: await waitlistFrontTime(tx, seats.event.id, seats.now) } : {}
   await setRsvpStatus(tx, rsvp.id, status, { sequence, ...queuedAt })
   await enqueueMail(tx, rsvpStatusMail(email, rsvp.id, status, sequence))
   // A guest who had a seat and is now only waitlisted might not attend, so their roles are not restored.
