@@ -96,7 +96,7 @@ export function eventRowOf(event: Event): EventRow {
 }
 
 /** The error for an event that lacks a time or a place. Null if it has what it needs, or its date is in the past. */
-export function checkComplete(
+export function checkHasTimeAndPlace(
   { date, timeZone, startTime, mode, place }: EventRow,
   now: Date,
 ): { ok: false; failure: Failure } | null {

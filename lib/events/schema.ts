@@ -172,7 +172,7 @@ export const eventBody = z.preprocess(withoutUnusedFields, eventFields.refine(ha
 export type EventInput = z.output<typeof eventBody>
 
 /**
- * An event's fields with time and place optional, as for a past event. `checkComplete` requires them for upcoming ones.
+ * An event's fields with time and place optional, as for a past event. `checkHasTimeAndPlace` requires them for upcoming ones.
  */
 export const anyEventFields = { ...eventFields.shape, startTime: optional(timeOfDay), endTime: optional(timeOfDay) }
 

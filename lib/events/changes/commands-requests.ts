@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { noSuchEvent } from '#lib/events/rules'
-import { checkClockChange, checkComplete, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
+import { checkClockChange, checkHasTimeAndPlace, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
 import { checkMayCancelOrRestore, checkMove } from '#lib/events/rules-status'
 import type { AnyEventInput, EventInput } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
@@ -56,7 +56,7 @@ function editOf({ event, now }: LockedSeats, { revision, input }: Edit, hasAudie
   )
   const possible =
     (isMoved && checkClockChange(input)) ||
-    checkComplete(row.value, now) ||
+    checkHasTimeAndPlace(row.value, now) ||
     checkMove(event, row.value, hasAudience, now)
   return possible.ok ? ok({ event, row: { ...row.value, ...mergeSettings(input, event) } }) : possible
 }
