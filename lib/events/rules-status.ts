@@ -7,7 +7,12 @@ type EventState = { status: 'draft' | 'published' | 'cancelled'; endsAt: Date; o
  * would hear of it too late), and a past one can't move into the future (they would be invited again). The check uses
  * the planned end, so that an event whose board was closed early can still be postponed.
  */
-export function checkMove(before: EventState, after: { endsAt: Date }, hasAudience: boolean, now: Date): Result<null> {
+export function checkReschedule(
+  before: EventState,
+  after: { endsAt: Date },
+  hasAudience: boolean,
+  now: Date,
+): Result<null> {
   if (before.status !== 'published' || !hasAudience) return ok(null)
   const [wasOver, isOver] = [before.endsAt <= now, after.endsAt <= now]
   if (!wasOver && isOver)

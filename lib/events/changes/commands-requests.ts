@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { noSuchEvent } from '#lib/events/rules'
 import { checkClockChange, checkHasTimeAndPlace, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
-import { checkMayCancelOrRestore, checkMove } from '#lib/events/rules-status'
+import { checkMayCancelOrRestore, checkReschedule } from '#lib/events/rules-status'
 import type { AnyEventInput, EventInput } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { hasGuests } from '#lib/events/seats/rules'
@@ -57,7 +57,7 @@ function editOf({ event, now }: LockedSeats, { revision, input }: Edit, hasAudie
   const possible =
     (isMoved && checkClockChange(input)) ||
     checkHasTimeAndPlace(row.value, now) ||
-    checkMove(event, row.value, hasAudience, now)
+    checkReschedule(event, row.value, hasAudience, now)
   return possible.ok ? ok({ event, row: { ...row.value, ...mergeSettings(input, event) } }) : possible
 }
 
