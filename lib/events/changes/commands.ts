@@ -8,7 +8,7 @@ import { reminderTimes } from '#lib/events/reminders/rules'
 import { seatSpeakers } from '#lib/events/roles/planned-offers'
 import { approveRsvps, type QueueMails, reconcileSeats, sendSeatOffers } from '#lib/events/seats/commands'
 import { waitlistClosesMs } from '#lib/events/seats/rules'
-import { assignModes, cancelAllModeSwitches } from '#lib/events/seats/store-pools'
+import { cancelAllModeSwitches, setDefaultSeatMode } from '#lib/events/seats/store-pools'
 import { offerSeats, setSequences } from '#lib/events/seats/store-rsvps'
 import { enqueueSeatRegulars } from '#lib/events/series/commands-regulars'
 import { changeSlug } from '#lib/events/store-slugs'
@@ -110,7 +110,7 @@ async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMai
   await queueMails(notices.map(({ mail }) => mail))
 
   if (after.separateSeats && !before.separateSeats)
-    await assignModes(tx, eventId, before.mode === 'online' ? 'online' : 'in-person')
+    await setDefaultSeatMode(tx, eventId, before.mode === 'online' ? 'online' : 'in-person')
   if (before.separateSeats && !after.separateSeats) await cancelAllModeSwitches(tx, eventId)
   if (plan.rsvpsToDelete.length > 0) await store.deleteRsvpsSilently(tx, plan.rsvpsToDelete)
   if (seats.requeued.length > 0) await store.moveToWaitlistEnd(tx, seats.requeued, now)

@@ -73,7 +73,7 @@ export async function markApproved(tx: Tx, eventId: string, personIds?: readonly
 }
 
 /** Sets the mode of all guests who haven't chosen one, when an event gets separate seats. */
-export async function assignModes(tx: Tx, eventId: string, mode: SeatMode): Promise<void> {
+export async function setDefaultSeatMode(tx: Tx, eventId: string, mode: SeatMode): Promise<void> {
   await tx.rsvp.updateMany({ where: { eventId, mode: null }, data: { mode } })
 }
 
