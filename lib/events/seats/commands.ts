@@ -8,7 +8,7 @@ import type { UnlimitedMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
 import { admitInOrder, offerDeadline, planWaitlistMoves, type WaitingParty } from './rules.ts'
 import { markApproved } from './store-pools.ts'
-import { endOffers, offerSeats, readRsvpsWithEmail, seatWaiting } from './store-rsvps.ts'
+import { endOffers, offerSeats, readRsvpsWithEmail, seatWaitlistedRsvps } from './store-rsvps.ts'
 
 /** An event whose row is locked, with its seats. */
 export type LockedSeats = store.Seats
@@ -84,7 +84,7 @@ async function giveSeats(
     ...rsvp,
     sequence: nextSequenceIfInvited(rsvp, event.sequence),
   }))
-  await seatWaiting(tx, next)
+  await seatWaitlistedRsvps(tx, next)
   await releaseHeldTopics(tx, next)
   await post(
     next.map(({ id, sequence, person, status }) => ({

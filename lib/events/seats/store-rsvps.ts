@@ -42,7 +42,7 @@ export async function setSequences(tx: Tx, rsvps: readonly RsvpSequence[]): Prom
 }
 
 /** Moves these RSVPs from the waitlist to the seat that they want, and saves the SEQUENCE of their invitations. */
-export async function seatWaiting(tx: Tx, rsvps: readonly RsvpSequence[]): Promise<void> {
+export async function seatWaitlistedRsvps(tx: Tx, rsvps: readonly RsvpSequence[]): Promise<void> {
   const { ids, sequences } = columnsOf(rsvps)
   await tx.$executeRaw`
     UPDATE "Rsvp" r SET "status" = 'going', "sequence" = n.sequence, "cancelledAt" = NULL, "cancelledFrom" = NULL,
