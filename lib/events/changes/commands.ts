@@ -9,7 +9,7 @@ import { seatSpeakers } from '#lib/events/roles/planned-offers'
 import { approveRsvps, type QueueMails, reconcileSeats, sendSeatOffers } from '#lib/events/seats/commands'
 import { waitlistClosesMs } from '#lib/events/seats/rules'
 import { cancelAllModeSwitches, setDefaultSeatMode } from '#lib/events/seats/store-pools'
-import { offerSeats, setSequences } from '#lib/events/seats/store-rsvps'
+import { offerSeats, setCalendarSequences } from '#lib/events/seats/store-rsvps'
 import { enqueueSeatRegulars } from '#lib/events/series/commands-regulars'
 import { changeSlug } from '#lib/events/store-slugs'
 import { copyVenue } from '#lib/events/store-venue'
@@ -103,7 +103,7 @@ async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMai
   }
   if (place?.isSame) await copyVenue(tx, place.from, place.to)
 
-  await setSequences(
+  await setCalendarSequences(
     tx,
     notices.flatMap(({ rsvp }) => rsvp ?? []),
   )

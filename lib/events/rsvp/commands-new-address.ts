@@ -2,7 +2,7 @@ import { type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { guestState } from '#lib/events/guests/rules'
 import { nextSequence } from '#lib/events/rules'
-import { listActiveRsvpEventIds, setSequences } from '#lib/events/seats/store-rsvps'
+import { listActiveRsvpEventIds, setCalendarSequences } from '#lib/events/seats/store-rsvps'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { enqueueMail } from '#lib/mail/outbox'
 import { wasInvited } from '#lib/people/address'
@@ -35,7 +35,7 @@ async function renewInvitation(tx: Tx, eventId: string, person: Person): Promise
     await enqueueMail(tx, { kind: 'rsvp-waitlisted', to, payload: { rsvpId } })
   else if (state === 'going') {
     const sequence = nextSequence(rsvp.sequence, seats.event.sequence)
-    await setSequences(tx, [{ id: rsvpId, sequence }])
+    await setCalendarSequences(tx, [{ id: rsvpId, sequence }])
     await enqueueMail(tx, { kind: 'rsvp-confirmed', to, payload: { rsvpId, sequence } })
   }
 }

@@ -34,7 +34,7 @@ export async function listActiveRsvpEventIds(tx: Tx, personId: string): Promise<
 type RsvpSequence = { id: string; sequence: number }
 
 /** Saves on each RSVP the iCalendar SEQUENCE of the message that is being sent to its guest. */
-export async function setSequences(tx: Tx, rsvps: readonly RsvpSequence[]): Promise<void> {
+export async function setCalendarSequences(tx: Tx, rsvps: readonly RsvpSequence[]): Promise<void> {
   const { ids, sequences } = columnsOf(rsvps)
   await tx.$executeRaw`
     UPDATE "Rsvp" r SET "sequence" = n.sequence

@@ -3,7 +3,7 @@ import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { reminderTimes } from '#lib/events/reminders/rules'
 import { admitGuest } from '#lib/events/rsvp/commands-admit'
 import { nextSequence, noSuchSeries } from '#lib/events/rules'
-import { setSequences } from '#lib/events/seats/store-rsvps'
+import { setCalendarSequences } from '#lib/events/seats/store-rsvps'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
@@ -79,7 +79,7 @@ export async function sendDueInvitations(): Promise<void> {
         why: rsvp.sequence < 0 ? ({ regular: true } as const) : {},
         sequence: rsvp.status === 'going' ? nextSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence,
       }))
-      await setSequences(tx, due)
+      await setCalendarSequences(tx, due)
       const mails = due.map(
         ({ id: rsvpId, person: { email: to }, status, sequence, why }): UnlimitedMail =>
           status === 'going'
