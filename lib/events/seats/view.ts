@@ -51,7 +51,7 @@ export function seatsLeft(event: Seats): string {
 }
 
 /** Like `seatsLeft`, but empty instead of “0 going”, which would discourage people. */
-export function seatsNote(event: Seats): string {
+export function seatsLeftOrEmpty(event: Seats): string {
   return event.going === 0 && freeSeatCount(event) === null ? '' : seatsLeft(event)
 }
 
