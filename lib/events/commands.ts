@@ -8,7 +8,7 @@ import type { Choices } from '#lib/events/changes/schema'
 import { saveCoverAndVenue } from '#lib/events/form/cover-venue'
 import type { CoverAndVenue } from '#lib/events/form/schema'
 import { findCover } from '#lib/events/pictures/store'
-import { fillSeries } from '#lib/events/series/commands-occurrences'
+import { createMissingSeriesEvents } from '#lib/events/series/commands-occurrences'
 import { editedSettings } from '#lib/events/series/rules-settings'
 import { addOwnFields, lockSeriesOf, setSkipped } from '#lib/events/series/store'
 import { newId } from '#lib/ids'
@@ -132,7 +132,7 @@ export async function deleteDraft(actor: Actor, id: string): Promise<Result<null
     const [plan] = await applyChanges(tx, actor, [{ event, removal: 'delete-draft' }])
     if (plan?.refusal) return { ok: false, failure: plan.refusal }
     if (series && event.seriesDate)
-      await fillSeries(tx, await setSkipped(tx, series.id, [...series.skipped, event.seriesDate]), now)
+      await createMissingSeriesEvents(tx, await setSkipped(tx, series.id, [...series.skipped, event.seriesDate]), now)
     await recordAuditEntry(tx, actor, { act: 'event-deleted', subject: 'event', subjectId: id })
     return ok(null)
   })

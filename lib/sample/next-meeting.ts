@@ -5,7 +5,7 @@ import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import type { Event, Series } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { mergeSettings } from '#lib/events/rules-row'
-import { fillSeries, upcomingDays } from '#lib/events/series/commands-occurrences'
+import { createMissingSeriesEvents, upcomingDays } from '#lib/events/series/commands-occurrences'
 import { createSeries, lockSeriesAndEvents } from '#lib/events/series/store'
 import { mustRender } from '#lib/markdown/render'
 import { readSite } from '#lib/site/store'
@@ -44,7 +44,11 @@ export async function ensureNextMeeting(now: Date = new Date()): Promise<void> {
     if ((await readSite(tx))?.stage !== 'sample') return
     const existing = (await lockSeriesAndEvents(tx, seriesId))?.series
     if (!existing && (await store.isMeetingAhead(tx, now))) return
-    const made = await fillSeries(tx, existing ?? (await startSeries(tx, new Date(now.getTime() + noticeMs))), now)
+    const made = await createMissingSeriesEvents(
+      tx,
+      existing ?? (await startSeries(tx, new Date(now.getTime() + noticeMs))),
+      now,
+    )
     const [next, ...later] = await store.listUpcoming(tx, seriesId, now)
     if (!next) return
     const added = later.filter(({ id }) => made.includes(id))

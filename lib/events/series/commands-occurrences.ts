@@ -106,7 +106,7 @@ export async function renumberSeries(
  * and its events.
  * @param copyOf - the event to copy privacy settings from; by default, those shared by all events of the series
  */
-export async function fillSeries(tx: Tx, series: Series, now: Date, copyOf?: string): Promise<string[]> {
+export async function createMissingSeriesEvents(tx: Tx, series: Series, now: Date, copyOf?: string): Promise<string[]> {
   const days = missingDays(series, await store.listOccurrences(tx, series.id), now)
   if (days.length === 0) return []
   const { changes, added } = await renumberSeries(tx, series, now, { days })
@@ -153,6 +153,6 @@ export async function extendAllSeries(): Promise<void> {
 async function extendSeries(id: string): Promise<void> {
   await transaction(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
-    if (locked) await fillSeries(tx, locked.series, locked.now)
+    if (locked) await createMissingSeriesEvents(tx, locked.series, locked.now)
   })
 }

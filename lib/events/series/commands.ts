@@ -12,7 +12,7 @@ import { noSuchSeries } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { newId } from '#lib/ids'
 import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
-import { fillSeries, listTitlesLike, renumberSeries } from './commands-occurrences.ts'
+import { createMissingSeriesEvents, listTitlesLike, renumberSeries } from './commands-occurrences.ts'
 import { allDatesPassed, planSeriesChanges, toSeriesRow } from './commands-plan.ts'
 import { dayInPeriod } from './rules-days.ts'
 import { applySeriesSettings } from './rules-settings.ts'
@@ -35,7 +35,7 @@ export async function createSeries(
   return allOrNothing(async (tx) => {
     const cover = copyOf ? await findCover(tx, { of: 'event', id: copyOf }) : {}
     const series = await store.createSeries(tx, { ...row.value, ...cover, id: newId() })
-    const made = await fillSeries(tx, series, await clockTimestamp(tx), copyOf)
+    const made = await createMissingSeriesEvents(tx, series, await clockTimestamp(tx), copyOf)
     if (made.length === 0) return allDatesPassed()
     await startDueAnnouncements(tx, { seriesId: series.id })
     await recordAuditEntry(tx, actor, { act: 'series-created', subject: 'series', subjectId: series.id })
@@ -70,7 +70,7 @@ export async function editSeries(
     await applyChanges(tx, actor, removed)
     await store.setSeriesDates(tx, events)
     await applyChanges(tx, actor, changes, choices)
-    await fillSeries(tx, await store.updateSeries(tx, id, { ...next.value, skipped }, now), now)
+    await createMissingSeriesEvents(tx, await store.updateSeries(tx, id, { ...next.value, skipped }, now), now)
     await startDueAnnouncements(tx, { seriesId: id })
     await recordAuditEntry(tx, actor, { act: 'series-edited', subject: 'series', subjectId: id })
     return saveCoverAndVenue(tx, { of: 'series', id }, input, extras)
@@ -93,7 +93,7 @@ export async function skipSeriesDate(actor: Actor, id: string, date: string): Pr
     if (event && event.startsAt <= now) return fail('conflict', 'event-begun', 'This event has already started.')
     const [plan] = event ? await applyChanges(tx, actor, [{ event, removal: 'skip' }]) : []
     if (plan?.refusal) return { ok: false, failure: plan.refusal }
-    await fillSeries(tx, event ? series : await store.setSkipped(tx, id, [...series.skipped, date]), now)
+    await createMissingSeriesEvents(tx, event ? series : await store.setSkipped(tx, id, [...series.skipped, date]), now)
     await recordAuditEntry(tx, actor, { act: 'series-date-skipped', subject: 'series', subjectId: id })
     return ok(null)
   })
@@ -119,7 +119,7 @@ export async function restoreSeriesDate(actor: Actor, id: string, date: string):
       await applyChanges(tx, actor, (await renumberSeries(tx, series, now, { changes: [restored] })).changes)
     }
     const rest = series.skipped.filter((other) => other !== date)
-    await fillSeries(tx, await store.setSkipped(tx, id, rest), now)
+    await createMissingSeriesEvents(tx, await store.setSkipped(tx, id, rest), now)
     await recordAuditEntry(tx, actor, { act: 'series-date-restored', subject: 'series', subjectId: id })
     return ok(null)
   })

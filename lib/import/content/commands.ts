@@ -2,7 +2,7 @@ import { importTopics } from '#lib/board/commands-import'
 import { dayOf } from '#lib/dates'
 import { clockTimestamp, type Tx } from '#lib/db/client'
 import { noSuchEvent } from '#lib/events/rules'
-import { fillSeries } from '#lib/events/series/commands-occurrences'
+import { createMissingSeriesEvents } from '#lib/events/series/commands-occurrences'
 import { patternOf } from '#lib/events/series/rules'
 import { lockSeriesAndEvents } from '#lib/events/series/store'
 import { newId } from '#lib/ids'
@@ -218,6 +218,6 @@ async function writeEvents(
   // Create the upcoming dates now. Otherwise the series job would do so within the hour, and trigger webhooks.
   for (const id of seriesIds.values()) {
     const locked = await lockSeriesAndEvents(tx, id)
-    if (locked) await fillSeries(tx, locked.series, now)
+    if (locked) await createMissingSeriesEvents(tx, locked.series, now)
   }
 }
