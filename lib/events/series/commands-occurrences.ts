@@ -38,7 +38,7 @@ type Slot = Pick<store.Occurrence, 'seriesDate' | 'status' | 'skippedFrom' | 'st
  * The dates that need an event so that the series has `series.ahead` upcoming ones. Skipped, canceled and past events
  * are not replaced, and don't count toward that number.
  */
-export function missingDays(series: Series, events: readonly Slot[], now: Date): string[] {
+export function datesWithoutEvent(series: Series, events: readonly Slot[], now: Date): string[] {
   const known = new Map(events.map((event) => [event.seriesDate, event]))
   const missing: string[] = []
   let aheadCount = 0
@@ -107,7 +107,7 @@ export async function renumberSeries(
  * @param copyOf - the event to copy privacy settings from; by default, those shared by all events of the series
  */
 export async function createMissingSeriesEvents(tx: Tx, series: Series, now: Date, copyOf?: string): Promise<string[]> {
-  const days = missingDays(series, await store.listOccurrences(tx, series.id), now)
+  const days = datesWithoutEvent(series, await store.listOccurrences(tx, series.id), now)
   if (days.length === 0) return []
   const { changes, added } = await renumberSeries(tx, series, now, { days })
   await applyChanges(tx, null, changes)

@@ -6,7 +6,7 @@ import { planChange } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
 import { checkClockChange, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
 import { ok, type Result } from '#lib/result'
-import { listTitlesLike, missingDays, renumberSeries } from './commands-occurrences.ts'
+import { datesWithoutEvent, listTitlesLike, renumberSeries } from './commands-occurrences.ts'
 import { isSkippedOrCanceled } from './rules.ts'
 import { addDays, dayInPeriod, movedDays, scheduleOf } from './rules-days.ts'
 import { applySeriesSettings, editedSettings, settingGroupsOf } from './rules-settings.ts'
@@ -127,7 +127,7 @@ export async function planSeriesChanges(
   const { changes } = await renumberSeries(tx, edited, now, {
     changes: plan.changes,
     removed: plan.removed.map(({ event }) => event.id),
-    days: missingDays(edited, plan.events, now),
+    days: datesWithoutEvent(edited, plan.events, now),
   })
   return ok({ ...plan, changes })
 }
