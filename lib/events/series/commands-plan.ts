@@ -64,7 +64,7 @@ export type SeriesChanges = {
 }
 
 /** An empty `SeriesChanges`. */
-export const noChanges = (): SeriesChanges => ({
+export const emptySeriesChanges = (): SeriesChanges => ({
   changes: [],
   events: [],
   skipped: [],
@@ -94,7 +94,7 @@ export async function planSeriesChanges(
   const moved = (day: string) => moves?.get(day) ?? day
   const changedSettings = editedSettings(series, { ...next, ...(isMoved && { date: 'another' }) })
   const titles = await listTitlesLike(tx, next.title)
-  const plan = { ...noChanges(), skipped: series.skipped.map(moved) }
+  const plan = { ...emptySeriesChanges(), skipped: series.skipped.map(moved) }
   plan.events.push(...settled.map((event) => ({ ...event, seriesDate: moved(event.seriesDate) })))
   for (const event of upcoming) {
     const { id } = event
