@@ -2,7 +2,7 @@ import { db } from '#lib/db/client'
 import { copiedFrom } from '#lib/events/pictures/schema'
 import { mayEditEvents } from '#lib/events/policy'
 import { createSeries } from '#lib/events/series/commands'
-import { planSeries } from '#lib/events/series/queries'
+import { previewSeriesEdit } from '#lib/events/series/queries'
 import { seriesBody } from '#lib/events/series/schema'
 import type { SeriesPlan } from '#lib/events/series/view'
 import { planFingerprint } from '#lib/events/series/view'
@@ -56,7 +56,7 @@ export async function previewOrCreateSeries(
 ): Promise<Result<{ id: string } | { plan: SeriesPlan }>> {
   const series = parse(seriesBody, values)
   if (!series.ok) return series
-  const plan = await runAction((actor) => planSeries(actor, null, series.value))
+  const plan = await runAction((actor) => previewSeriesEdit(actor, null, series.value))
   if (!plan.ok) return plan
   if (values.seen !== planFingerprint(plan.value)) return ok({ plan: plan.value })
   return runAction((actor) => createSeries(actor, series.value, copiedFrom.parse(values).copyOf, extras))

@@ -90,7 +90,11 @@ function skippedDays({ skipped, startTime, timeZone }: Series, now: Date): Serie
 }
 
 /** Previews an edit of a series: its next dates, and the changes to existing events. Saves nothing. */
-export async function planSeries(actor: Actor, id: string | null, input: SeriesInput): Promise<Result<SeriesPlan>> {
+export async function previewSeriesEdit(
+  actor: Actor,
+  id: string | null,
+  input: SeriesInput,
+): Promise<Result<SeriesPlan>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const series = id === null ? null : await store.findSeries(id)
   const next = toSeriesRow(input, series ?? undefined)

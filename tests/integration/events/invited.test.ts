@@ -10,7 +10,7 @@ import { saveOrSendMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { endSeries } from '#lib/events/series/commands-end'
-import { planSeries, previewSeriesEnd } from '#lib/events/series/queries'
+import { previewSeriesEdit, previewSeriesEnd } from '#lib/events/series/queries'
 import { newId } from '#lib/ids'
 import { removeSubscriber, switchSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -136,7 +136,7 @@ it('sends one email about a change to a series, also to someone who has a seat a
   valued(await rsvpAsMember(ana, second))
   valued(await announceEvent(olga, second))
   await runDueJobs()
-  const plan = valued(await planSeries(olga, id, seriesInput({ startTime: '17:00' })))
+  const plan = valued(await previewSeriesEdit(olga, id, seriesInput({ startTime: '17:00' })))
   expect(plan).toMatchObject({ emails: 1, confirmation: { invited: { count: 2 } } })
   await editAll({ startTime: '17:00' }, tell)
   expect((await lastTo(sue)).words).toMatch(/^Changed: Coffee Chat\n(?:.*\/invitation\/){2}.*Unsubscribe.*you asked/s)

@@ -12,7 +12,7 @@ import { publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/se
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { extendAllSeries } from '#lib/events/series/commands-occurrences'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
-import { getManagedSeries, planSeries, previewSeriesEnd } from '#lib/events/series/queries'
+import { getManagedSeries, previewSeriesEdit, previewSeriesEnd } from '#lib/events/series/queries'
 import { getToDos } from '#lib/events/to-do'
 import { importFile } from '#lib/import/commands'
 import { seedEmpty } from '#lib/sample/seed'
@@ -112,7 +112,7 @@ describe('an event’s own text', () => {
     const { olga, id, first, second, editOne, editAll } = await threeEvents({ publishes: 'false' })
     await editOne(second, text)
     const until = { publishes: 'false', until: '2099-01-31' }
-    expect(valued(await planSeries(olga, id, seriesInput(until)))).toMatchObject({ removed: 1, kept: 1 })
+    expect(valued(await previewSeriesEdit(olga, id, seriesInput(until)))).toMatchObject({ removed: 1, kept: 1 })
     await editAll(until)
     expect((await db().event.findMany({ orderBy: { date: 'asc' } })).map((event) => event.id)).toEqual([first, second])
     const end = { reason: 'Never mind.' }

@@ -16,7 +16,7 @@ import {
   getManagedSeries,
   getSeriesList,
   listSeries,
-  planSeries,
+  previewSeriesEdit,
   previewSeriesEnd,
 } from '#lib/events/series/queries'
 import { monthlyPatternOf } from '#lib/events/series/rules'
@@ -103,14 +103,14 @@ it('starts new events as drafts if the organizer wants to look at each first', a
 
 it('shows the next dates before anything is saved', async () => {
   const olga = await aMember('Olga', 'organizer')
-  const plan = valued(await planSeries(olga, null, seriesInput({ until: '2099-03-31' })))
+  const plan = valued(await previewSeriesEdit(olga, null, seriesInput({ until: '2099-03-31' })))
   expect(plan).toMatchObject({ goesOn: false, changed: 0, emails: 0 })
   expect(plan.dates.map(({ startsAt }) => startsAt)).toEqual([
     '2099-01-09T02:00:00.000Z',
     '2099-02-13T02:00:00.000Z',
     '2099-03-13T01:00:00.000Z',
   ])
-  expect(valued(await planSeries(olga, null, seriesInput())).goesOn).toBe(true)
+  expect(valued(await previewSeriesEdit(olga, null, seriesInput())).goesOn).toBe(true)
   expect([await db().series.count(), await db().event.count()]).toEqual([0, 0])
 })
 
@@ -121,7 +121,7 @@ it('changes the upcoming events, except for what someone edited on one of them',
   valued(await editOne(first, { date: '2099-01-15' }))
   valued(await editOne(second, { place: 'The other library', mode: 'hybrid' }))
   const change = { startTime: '17:00', place: 'Library', mode: 'in-person', summary: 'New words.' }
-  const plan = valued(await planSeries(olga, id, seriesInput(change)))
+  const plan = valued(await previewSeriesEdit(olga, id, seriesInput(change)))
   expect(plan).toMatchObject({
     changed: 3,
     exceptions: [
@@ -144,7 +144,7 @@ it('changes the upcoming events, except for what someone edited on one of them',
   valued(await edit({ repeat: 'third' }))
   expect(await datesOf(id)).toEqual(['2099-01-15', '2099-02-19', '2099-03-19'])
   expect((await read(first.id)).seriesDate).toBe('2099-01-15')
-  expect(valued(await planSeries(olga, id, seriesInput({ repeat: 'third', ahead: '4' }))).exceptions).toEqual([])
+  expect(valued(await previewSeriesEdit(olga, id, seriesInput({ repeat: 'third', ahead: '4' }))).exceptions).toEqual([])
 })
 
 it('leaves an event that was moved and is over out of the preview', async () => {
@@ -152,7 +152,7 @@ it('leaves an event that was moved and is over out of the preview', async () => 
   const [first] = await eventsOf(id)
   const over = { startsAt: new Date(Date.now() - 7200_000), endsAt: new Date(Date.now() - 3600_000) }
   await db().event.update({ where: { id: first?.id ?? '' }, data: { ...over, ownFields: ['date'] } })
-  expect(valued(await planSeries(olga, id, seriesInput())).dates.map(({ startsAt }) => startsAt)).toEqual([
+  expect(valued(await previewSeriesEdit(olga, id, seriesInput())).dates.map(({ startsAt }) => startsAt)).toEqual([
     '2099-02-13T02:00:00.000Z',
     '2099-03-13T01:00:00.000Z',
     '2099-04-10T01:00:00.000Z',
@@ -175,7 +175,7 @@ it('leaves today’s event alone if the new time has passed today', async () => 
   }
   const { id } = valued(await createSeries(olga, seriesInput(weekly)))
   const earlier = seriesInput({ ...weekly, startTime: '07:00', endTime: '08:00' })
-  const plan = valued(await planSeries(olga, id, earlier))
+  const plan = valued(await previewSeriesEdit(olga, id, earlier))
   expect(plan).toMatchObject({ changed: 2, removed: 0, exceptions: [{ title: 'Coffee Chat #07', keeps: ['time'] }] })
   valued(await editSeries(olga, id, 0, earlier))
   expect((await eventsOf(id)).map(({ startTime }) => startTime)).toEqual(['20:00', '07:00', '07:00', '07:00'])
@@ -190,7 +190,7 @@ it('mails each guest once about a change', async () => {
   valued(await rsvpAsMember(ana, second.id))
   valued(await rsvpAsMember(bo, second.id))
   const later = seriesInput({ startTime: '18:30' })
-  expect(valued(await planSeries(olga, id, later))).toMatchObject({ changed: 3, emails: 2 })
+  expect(valued(await previewSeriesEdit(olga, id, later))).toMatchObject({ changed: 3, emails: 2 })
   valued(await edit({ startTime: '18:30' }))
   expect((await changes()).map(({ recipient }) => recipient)).toEqual([ana.email, bo.email])
   expect((await eventsOf(id)).map(({ sequence }) => sequence)).toEqual([1, 1, 1])
@@ -206,7 +206,7 @@ it('previews what a new time means for guests elsewhere, for each event that the
   for (const event of [first, second, third]) valued(await rsvpAsMember(ana, event.id, { timeZone: 'Europe/Berlin' }))
   valued(await rsvpAsMember(bo, second.id, { timeZone: 'Asia/Tokyo' }))
   const startsWith = async (change: Parameters<typeof seriesInput>[0]) =>
-    valued(await planSeries(olga, id, seriesInput(change))).newStarts.map(({ startsAt, forGuests }) => [
+    valued(await previewSeriesEdit(olga, id, seriesInput(change))).newStarts.map(({ startsAt, forGuests }) => [
       startsAt.map((at) => at.slice(0, 10)).join(' '),
       forGuests.replaceAll('\u00a0', ' '),
     ])
@@ -278,7 +278,7 @@ it('removes events on days that a new rule lacks, unless people have a part in t
   if (!last) throw new Error('An event is missing.')
   valued(await rsvpAsMember(await aMember('Ana'), last.id))
   const monthly = seriesInput({ from: '2099-01-01', startTime: '17:00' })
-  expect(valued(await planSeries(olga, id, monthly))).toMatchObject({
+  expect(valued(await previewSeriesEdit(olga, id, monthly))).toMatchObject({
     removed: 1,
     kept: 1,
     exceptions: [{ id: last.id, keeps: ['time'] }],
@@ -326,7 +326,7 @@ it('refuses a time that a clock change skips or repeats on one of its dates', as
 
 it('refuses such a time in the preview of an edit too, and names a date that is still to come', async () => {
   const { olga, id } = await aSeries({ from: '2020-01-01' })
-  const plan = await planSeries(olga, id, seriesInput({ from: '2020-01-01', weekday: 'SU', startTime: '02:30' }))
+  const plan = await previewSeriesEdit(olga, id, seriesInput({ from: '2020-01-01', weekday: 'SU', startTime: '02:30' }))
   const [said = ''] = plan.ok ? [] : (plan.failure.fields?.startTime ?? [])
   expect(said).toMatch(/^Clocks skip 2:30\s?AM on Sunday, March \d+, \d{4}\. Choose 1:30\s?AM or 3:30\s?AM\.$/u)
   expect(Number(/\d{4}/.exec(said)?.[0])).toBeGreaterThanOrEqual(new Date().getUTCFullYear())
@@ -347,7 +347,7 @@ it('refuses a series whose dates have all passed, and an edit of an outdated rev
 it('is for organizers', async () => {
   const { id } = await aSeries()
   for (const actor of [visitor, await aMember('Mia')]) {
-    expect(codeOf(await planSeries(actor, null, seriesInput()))).toBe('organizers-only')
+    expect(codeOf(await previewSeriesEdit(actor, null, seriesInput()))).toBe('organizers-only')
     expect(codeOf(await getManagedSeries(actor, id))).toBe('organizers-only')
     expect(await listSeries(actor)).toEqual([])
   }
@@ -376,7 +376,7 @@ it('reads a series in the API as an edit takes it back, and changes nothing with
   const said: unknown = JSON.parse(JSON.stringify(valued(await getEditableSeries(olga, id))))
   expect((readSeries.answers[200] as z.ZodType).parse(said)).toEqual(said)
   const { revision, ...series } = seriesEditBody.parse(said)
-  expect(valued(await planSeries(olga, id, series))).toMatchObject({ changed: 0, removed: 0, emails: 0 })
+  expect(valued(await previewSeriesEdit(olga, id, series))).toMatchObject({ changed: 0, removed: 0, emails: 0 })
   valued(await editSeries(olga, id, revision, series))
   const listed: unknown = JSON.parse(JSON.stringify(valued(await getSeriesList(olga))))
   expect((listAllSeries.answers[200] as z.ZodType).parse(listed)).toMatchObject({ series: [{ id, upcoming: 3 }] })

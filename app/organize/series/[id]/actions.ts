@@ -12,7 +12,7 @@ import { getCoverAndVenue } from '#lib/events/form/cover-venue'
 import { readEventForm } from '#lib/events/form/submit'
 import { editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
-import { getManagedSeries, planSeries, previewSeriesEnd } from '#lib/events/series/queries'
+import { getManagedSeries, previewSeriesEdit, previewSeriesEnd } from '#lib/events/series/queries'
 import { seriesBody, seriesDateBody, seriesEndBody } from '#lib/events/series/schema'
 import { planFingerprint } from '#lib/events/series/view'
 import { parse } from '#lib/http/handler/parse'
@@ -36,7 +36,7 @@ export async function saveSeries(_before: SeriesState, form: FormData): Promise<
   if (!which.ok) return refused(which.failure)
   const series = parse(seriesBody, values)
   if (!series.ok) return refused(series.failure)
-  const plan = await runAction((actor) => planSeries(actor, which.value.id, series.value))
+  const plan = await runAction((actor) => previewSeriesEdit(actor, which.value.id, series.value))
   if (!plan.ok) return refused(plan.failure)
   if (values.seen !== planFingerprint(plan.value)) return { failure: null, values, plan: plan.value }
   const choices = parse(choicesBody, values)
