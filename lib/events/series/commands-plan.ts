@@ -8,7 +8,7 @@ import { checkClockChange, mergeSettings, toEventRow, wrongField } from '#lib/ev
 import { ok, type Result } from '#lib/result'
 import { datesWithoutEvent, listTitlesLike, renumberSeries } from './commands-occurrences.ts'
 import { isSkippedOrCanceled } from './rules.ts'
-import { addDays, dayInPeriod, movedDays, scheduleOf } from './rules-days.ts'
+import { addDays, dayInPeriod, mapOldToNewDates, scheduleOf } from './rules-days.ts'
 import { applySeriesSettings, editedSettings, settingGroupsOf } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'
@@ -90,7 +90,9 @@ export async function planSeriesChanges(
   )
   const daysIn = (some: store.Occurrence[]) => some.map(({ seriesDate }) => seriesDate)
   const isMoved = series.rule !== next.rule || series.firstDate !== next.firstDate
-  const moves = isMoved ? movedDays(series, next, daysIn(upcoming), [...daysIn(settled), ...series.skipped]) : null
+  const moves = isMoved
+    ? mapOldToNewDates(series, next, daysIn(upcoming), [...daysIn(settled), ...series.skipped])
+    : null
   const moved = (day: string) => moves?.get(day) ?? day
   const changedSettings = editedSettings(series, { ...next, ...(isMoved && { date: 'another' }) })
   const titles = await listTitlesLike(tx, next.title)

@@ -76,7 +76,7 @@ export function scheduleOf(
  * @param settled - dates that are skipped, canceled or over. If the series was weekly, these move only within their
  * week.
  */
-export function movedDays(
+export function mapOldToNewDates(
   before: Schedule,
   after: Schedule,
   upcoming: readonly string[],

@@ -10,7 +10,7 @@ import {
   repeats,
   weekdays,
 } from '#lib/events/series/rules'
-import { addDays, dayInPeriod, movedDays, scheduleOf } from '#lib/events/series/rules-days'
+import { addDays, dayInPeriod, mapOldToNewDates, scheduleOf } from '#lib/events/series/rules-days'
 import {
   applySeriesSettings,
   editedSettings,
@@ -85,16 +85,21 @@ it('moves days to the new rule’s day in the same month or week, and leaves out
   const on = (repeat: Repeat, weekday: Weekday, until: string | null = null) =>
     scheduleOf({ repeat, weekday, until }, '2027-01-01')
   expect([
-    ...movedDays(on('second', 'TH'), on('third', 'TH', '2027-02-28'), ['2027-01-14', '2027-03-11'], ['2027-02-11']),
+    ...mapOldToNewDates(
+      on('second', 'TH'),
+      on('third', 'TH', '2027-02-28'),
+      ['2027-01-14', '2027-03-11'],
+      ['2027-02-11'],
+    ),
   ]).toEqual([
     ['2027-01-14', '2027-01-21'],
     ['2027-02-11', '2027-02-18'],
   ])
-  expect([...movedDays(on('weekly', 'TH'), on('weekly', 'MO'), ['2027-01-14'], [])]).toEqual([
+  expect([...mapOldToNewDates(on('weekly', 'TH'), on('weekly', 'MO'), ['2027-01-14'], [])]).toEqual([
     ['2027-01-14', '2027-01-11'],
   ])
   // A skipped week is not a skipped month.
-  expect([...movedDays(on('weekly', 'TH'), on('first', 'TH'), [], ['2027-01-21'])]).toEqual([])
+  expect([...mapOldToNewDates(on('weekly', 'TH'), on('first', 'TH'), [], ['2027-01-21'])]).toEqual([])
 })
 
 it('keeps the time of an event that has a date of its own', () => {
