@@ -3,7 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent, noSuchSeries } from '#lib/events/rules'
-import { addOwnFields, lockOccurrences, lockSeries } from '#lib/events/series/store'
+import { lockOccurrences, lockSeries, markSettingsOverridden } from '#lib/events/series/store'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { type Bytes, preparePicture } from '#lib/site/pictures/queries'
 import { noPicture } from '#lib/site/pictures/rules'
@@ -95,5 +95,5 @@ export async function writeCover(tx: Tx, { of, id }: CoverOwner, cover: store.Co
   const now = await clockTimestamp(tx)
   if (of === 'series') return store.setSeriesCover(tx, id, cover, now)
   const { seriesId } = await store.setEventCover(tx, id, cover, now)
-  if (seriesId) await addOwnFields(tx, id, ['cover'])
+  if (seriesId) await markSettingsOverridden(tx, id, ['cover'])
 }

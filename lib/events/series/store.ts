@@ -111,7 +111,7 @@ export async function setSeriesDates(tx: Tx, events: readonly Occurrence[]): Pro
 }
 
 /** Records which settings of an event were edited, so that edits of its series do not change them. */
-export async function addOwnFields(tx: Tx, eventId: string, parts: readonly string[]): Promise<void> {
+export async function markSettingsOverridden(tx: Tx, eventId: string, parts: readonly string[]): Promise<void> {
   await tx.$executeRaw`
     UPDATE "Event" SET "ownFields" = ARRAY(SELECT DISTINCT part FROM unnest("ownFields" || ${[...parts]}::text[]) part)
      WHERE "id" = ${eventId}::uuid`
