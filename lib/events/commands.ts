@@ -10,7 +10,7 @@ import type { CoverAndVenue } from '#lib/events/form/schema'
 import { findCover } from '#lib/events/pictures/store'
 import { createMissingSeriesEvents } from '#lib/events/series/commands-occurrences'
 import { editedSettings } from '#lib/events/series/rules-settings'
-import { lockSeriesOf, markSettingsOverridden, setSkipped } from '#lib/events/series/store'
+import { lockSeriesOf, markSettingsOverridden, setSkippedDates } from '#lib/events/series/store'
 import { newId } from '#lib/ids'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { unusedSlug } from './commands-slugs.ts'
@@ -132,7 +132,11 @@ export async function deleteDraft(actor: Actor, id: string): Promise<Result<null
     const [plan] = await applyChanges(tx, actor, [{ event, removal: 'delete-draft' }])
     if (plan?.refusal) return { ok: false, failure: plan.refusal }
     if (series && event.seriesDate)
-      await createMissingSeriesEvents(tx, await setSkipped(tx, series.id, [...series.skipped, event.seriesDate]), now)
+      await createMissingSeriesEvents(
+        tx,
+        await setSkippedDates(tx, series.id, [...series.skipped, event.seriesDate]),
+        now,
+      )
     await recordAuditEntry(tx, actor, { act: 'event-deleted', subject: 'event', subjectId: id })
     return ok(null)
   })

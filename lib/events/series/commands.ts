@@ -93,7 +93,11 @@ export async function skipSeriesDate(actor: Actor, id: string, date: string): Pr
     if (event && event.startsAt <= now) return fail('conflict', 'event-begun', 'This event has already started.')
     const [plan] = event ? await applyChanges(tx, actor, [{ event, removal: 'skip' }]) : []
     if (plan?.refusal) return { ok: false, failure: plan.refusal }
-    await createMissingSeriesEvents(tx, event ? series : await store.setSkipped(tx, id, [...series.skipped, date]), now)
+    await createMissingSeriesEvents(
+      tx,
+      event ? series : await store.setSkippedDates(tx, id, [...series.skipped, date]),
+      now,
+    )
     await recordAuditEntry(tx, actor, { act: 'series-date-skipped', subject: 'series', subjectId: id })
     return ok(null)
   })
@@ -119,7 +123,7 @@ export async function restoreSeriesDate(actor: Actor, id: string, date: string):
       await applyChanges(tx, actor, (await renumberSeries(tx, series, now, { changes: [restored] })).changes)
     }
     const rest = series.skipped.filter((other) => other !== date)
-    await createMissingSeriesEvents(tx, await store.setSkipped(tx, id, rest), now)
+    await createMissingSeriesEvents(tx, await store.setSkippedDates(tx, id, rest), now)
     await recordAuditEntry(tx, actor, { act: 'series-date-restored', subject: 'series', subjectId: id })
     return ok(null)
   })

@@ -43,7 +43,7 @@ export async function updateSeries(
 }
 
 /** Saves the skipped days of a series that have no event. */
-export async function setSkipped(tx: Tx, id: string, skipped: readonly string[]): Promise<Series> {
+export async function setSkippedDates(tx: Tx, id: string, skipped: readonly string[]): Promise<Series> {
   return tx.series.update({ where: { id }, data: { skipped: [...skipped] } })
 }
 

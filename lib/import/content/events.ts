@@ -4,7 +4,7 @@ import { createSlugGenerator } from '#lib/events/commands-slugs'
 import { uidOf } from '#lib/events/queries-calendar'
 import { mergeSettings, toEventRow } from '#lib/events/rules-row'
 import { recurrenceRuleOf } from '#lib/events/series/rules'
-import { createSeries, setSkipped } from '#lib/events/series/store'
+import { createSeries, setSkippedDates } from '#lib/events/series/store'
 import { type CompleteEvent, createEvents } from '#lib/events/store'
 import { countOpenNotesRequests } from '#lib/events/store-feedback'
 import { newId } from '#lib/ids'
@@ -138,7 +138,7 @@ export async function writeSeries(
     ...mergeSettings({ mode, joinDetails }),
     publishes: !draft && (mode === 'online' || place !== null),
   })
-  await setSkipped(tx, id, [...series.skipped, ...leftOut])
+  await setSkippedDates(tx, id, [...series.skipped, ...leftOut])
   return id
 }
 
