@@ -9,7 +9,8 @@ import { getPhotoAsJpeg } from '#lib/notes/queries'
 import { getPreviewLogo } from '#lib/site/queries-logo'
 
 /** Whether the picture is for a post on LinkedIn. */
-export const isForPost = (request: Request): boolean => new URL(request.url).searchParams.get('for') === 'linkedin'
+export const isForLinkedInPost = (request: Request): boolean =>
+  new URL(request.url).searchParams.get('for') === 'linkedin'
 
 /**
  * Responds with a link preview image: `facts` beside the photo, the event's uploaded cover or a generated cover,
@@ -33,5 +34,5 @@ export function answerWithPreview(
     )
   }
   const shown = { ...facts, generatedCover, upload: (photo ?? event?.cover)?.url }
-  return answerWithPicture(request, shown, draw, isForPost(request) ? linkedInPostSize : pictureSize)
+  return answerWithPicture(request, shown, draw, isForLinkedInPost(request) ? linkedInPostSize : pictureSize)
 }
