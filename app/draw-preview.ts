@@ -16,7 +16,7 @@ export const isForLinkedInPost = (request: Request): boolean =>
  * Responds with a link preview image: `facts` beside the photo, the event's uploaded cover or a generated cover,
  * whichever exists first. It shows only public data, since shared caches store it.
  */
-export function answerWithPreview(
+export function linkPreviewResponse(
   request: Request,
   facts: LinkPreviewContent,
   event: EventView | null,

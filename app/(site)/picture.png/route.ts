@@ -1,4 +1,4 @@
-import { answerWithPreview } from '#app/draw-preview'
+import { linkPreviewResponse } from '#app/draw-preview'
 import { sitePicture } from '#components/events/event-picture.ts'
 import { visitor } from '#lib/auth/actor'
 import { getNextEvent } from '#lib/events/queries'
@@ -9,7 +9,7 @@ import { getSite } from '#lib/site/queries'
 export async function GET(request: Request): Promise<Response> {
   try {
     const next = await getNextEvent(visitor)
-    return await answerWithPreview(request, sitePicture(await getSite(visitor), next), next)
+    return await linkPreviewResponse(request, sitePicture(await getSite(visitor), next), next)
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

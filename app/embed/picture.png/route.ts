@@ -1,4 +1,4 @@
-import { answerWithPreview } from '#app/draw-preview'
+import { linkPreviewResponse } from '#app/draw-preview'
 import { eventPicture, sitePicture } from '#components/events/event-picture.ts'
 import { visitor } from '#lib/auth/actor'
 import { getNextEvent } from '#lib/events/queries'
@@ -9,7 +9,7 @@ import { getSite } from '#lib/site/queries'
 export async function GET(request: Request): Promise<Response> {
   try {
     const [site, next] = await Promise.all([getSite(visitor), getNextEvent(visitor)])
-    const answer = await answerWithPreview(
+    const answer = await linkPreviewResponse(
       request,
       next ? eventPicture(next, site, false) : sitePicture(site, null),
       next,

@@ -1,4 +1,4 @@
-import { answerWithPreview, isForLinkedInPost } from '#app/draw-preview'
+import { isForLinkedInPost, linkPreviewResponse } from '#app/draw-preview'
 import { eventPicture } from '#components/events/event-picture.ts'
 import { visitor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
@@ -18,7 +18,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     if (!event) return pictureNotFound()
     const facts = eventPicture(event, await getSite(visitor), isPast(event, new Date()))
     // A picture in a LinkedIn post is never updated, so it leaves out the number of seats.
-    return await answerWithPreview(request, isForLinkedInPost(request) ? { ...facts, count: '' } : facts, event)
+    return await linkPreviewResponse(request, isForLinkedInPost(request) ? { ...facts, count: '' } : facts, event)
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

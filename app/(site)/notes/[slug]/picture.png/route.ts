@@ -1,4 +1,4 @@
-import { answerWithPreview } from '#app/draw-preview'
+import { linkPreviewResponse } from '#app/draw-preview'
 import { notesPicture } from '#components/events/event-picture.ts'
 import { visitor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
@@ -19,7 +19,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     const event = notes && (await getEvent(visitor, notes.event.slug))
     if (!event) return pictureNotFound()
     const facts = notesPicture(event, await getSite(visitor), topicTitlesOf(notes.tree))
-    return await answerWithPreview(request, facts, event, notes.extras.photos[0])
+    return await linkPreviewResponse(request, facts, event, notes.extras.photos[0])
   } catch (error) {
     return unexpectedErrorResponse(error)
   }
