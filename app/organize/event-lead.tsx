@@ -18,7 +18,7 @@ type Props = { event: ManagedEvent; loadedView?: EventView; children: ReactNode 
 /**
  * A card with an event's cover, numbers and next step, for Organize's home and event pages. `children` is the heading.
  */
-export async function EventLead({ event, loadedView, children }: Props): Promise<ReactNode> {
+export async function EventOverviewCard({ event, loadedView, children }: Props): Promise<ReactNode> {
   const actor = await currentActor()
   const now = new Date()
   const past = event.overAt <= now

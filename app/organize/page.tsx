@@ -23,7 +23,7 @@ import { getTurnout } from '#lib/notes/turnout'
 import { paths } from '#lib/paths'
 import { countWaitingSuggestions } from '#lib/resources/suggestions'
 import { pageNumber } from '#lib/text'
-import { EventLead } from './event-lead.tsx'
+import { EventOverviewCard } from './event-lead.tsx'
 import { GettingStarted } from './getting-started.tsx'
 
 export const metadata: Metadata = { title: 'Organize', robots: { index: false } }
@@ -64,14 +64,14 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
       {turnout.page > 1 ? null : (
         <>
           {next?.event.ok ? (
-            <EventLead event={next.event.value} loadedView={next.view}>
+            <EventOverviewCard event={next.event.value} loadedView={next.view}>
               <p className="eyebrow">Next event</p>
               <h2 className="text-lead leading-tight wrap-anywhere sm:text-title">
                 <TextLink href={paths.organizeEvent(next.view.id)}>
                   <bdi>{next.view.title}</bdi>
                 </TextLink>
               </h2>
-            </EventLead>
+            </EventOverviewCard>
           ) : (
             <Card className="mb-5">
               <EmptyState className="py-4">

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { EventLead } from '#app/organize/event-lead.tsx'
+import { EventOverviewCard } from '#app/organize/event-lead.tsx'
 import { EventFrame } from '#components/events/overview/event-frame.tsx'
 import { CancelOrDeleteEvent, EventStatusNotice } from '#components/events/overview/event-status-notice.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
@@ -32,11 +32,11 @@ export default async function OrganizeEventPage({
   const restoring = event.status === 'cancelled' ? await previewRequest(actor, id, { action: 'restore' }) : null
   return (
     <EventFrame event={event} room="overview" edits={edits} now={now} done={(await searchParams).done}>
-      <EventLead event={event}>
+      <EventOverviewCard event={event}>
         <h1 className="heading-tight text-lead leading-tight wrap-anywhere sm:text-title">
           <bdi>{event.title}</bdi>
         </h1>
-      </EventLead>
+      </EventOverviewCard>
       {edits ? (
         <EventStatusNotice
           event={event}
