@@ -26,7 +26,12 @@ function reopen(path: string, done: string): never {
 }
 
 /** After a text was saved: discards its autosaved copy, and redirects to `path` with the confirmation `done`. */
-export async function finishText(text: TextRef, values: FormValues, path: string, done: string): Promise<never> {
+export async function redirectAfterTextSave(
+  text: TextRef,
+  values: FormValues,
+  path: string,
+  done: string,
+): Promise<never> {
   await discardAutosave(text, values)
   reopen(path, done)
 }

@@ -3,7 +3,7 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
-import { afterConflict, afterUnpublishing, finishText, handleEditorButton } from '#app/organize/text-steps'
+import { afterConflict, afterUnpublishing, handleEditorButton, redirectAfterTextSave } from '#app/organize/text-steps'
 import { runForm } from '#app/run-form'
 import type { TextFormState } from '#components/editor/text-state.ts'
 import { changedPrivacySettings } from '#components/notes/board-privacy-values.ts'
@@ -47,7 +47,7 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
   })
   if (!input.ok) return refused(input.failure)
   const saved = await runAction((actor) => commands[intent](actor, eventId, input.value))
-  if (saved.ok) return finishText(text, values, paths.organizeNotes(eventId), done[intent])
+  if (saved.ok) return redirectAfterTextSave(text, values, paths.organizeNotes(eventId), done[intent])
   const answer = await refused(saved.failure)
   const organizer =
     saved.failure.code === 'edited-meanwhile' ? await getNotesForEditor(await currentActor(), eventId) : null

@@ -1,7 +1,7 @@
 'use server'
 
 import { refresh } from 'next/cache'
-import { afterConflict, afterUnpublishing, finishText, handleEditorButton } from '#app/organize/text-steps'
+import { afterConflict, afterUnpublishing, handleEditorButton, redirectAfterTextSave } from '#app/organize/text-steps'
 import type { TextFormState } from '#components/editor/text-state.ts'
 import { type FormValues, formValues } from '#components/organize/form-state.ts'
 import { entryValues, libraryConflict } from '#components/resources/library-values.ts'
@@ -34,12 +34,17 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
     const made = await runAction((actor) => createEntry(actor, input.value, intent))
     if (!made.ok) return refused(made.failure)
     // Passes the created page's id, not "new", so that the autosave of a new page in another tab is not discarded.
-    return finishText(textRefOfEntry(made.value.id), values, paths.organizeEntry(made.value.id), done[intent])
+    return redirectAfterTextSave(
+      textRefOfEntry(made.value.id),
+      values,
+      paths.organizeEntry(made.value.id),
+      done[intent],
+    )
   }
   const revision = parse(revisionNumber, values.revision)
   if (!revision.ok) return refused(revision.failure)
   const saved = await runAction((actor) => saveEntry(actor, { id, revision: revision.value }, input.value, intent))
-  if (saved.ok) return finishText(textRefOfEntry(id), values, paths.organizeEntry(id), done[intent])
+  if (saved.ok) return redirectAfterTextSave(textRefOfEntry(id), values, paths.organizeEntry(id), done[intent])
   const answer = await refused(saved.failure)
   const theirs = saved.failure.code === 'edited-meanwhile' ? await getEntryForEditor(await currentActor(), id) : null
   if (!theirs?.ok) return answer
