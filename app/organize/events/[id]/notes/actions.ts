@@ -3,7 +3,12 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
-import { afterConflict, afterUnpublishing, handleEditorButton, redirectAfterTextSave } from '#app/organize/text-steps'
+import {
+  afterUnpublishing,
+  handleEditorButton,
+  redirectAfterTextSave,
+  stateAfterTextConflict,
+} from '#app/organize/text-steps'
 import { runForm } from '#app/run-form'
 import type { TextFormState } from '#components/editor/text-state.ts'
 import { changedPrivacySettings } from '#components/notes/board-privacy-values.ts'
@@ -52,7 +57,12 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
   const organizer =
     saved.failure.code === 'edited-meanwhile' ? await getNotesForEditor(await currentActor(), eventId) : null
   if (!organizer?.ok || !organizer.value.notes) return answer
-  return afterConflict(text, { failure: answer.failure, values }, notesValues(organizer.value.notes), notesConflict)
+  return stateAfterTextConflict(
+    text,
+    { failure: answer.failure, values },
+    notesValues(organizer.value.notes),
+    notesConflict,
+  )
 }
 
 /** The form's values, after storing any photos that a browser without JavaScript has sent as files. */

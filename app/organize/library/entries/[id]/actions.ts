@@ -1,7 +1,12 @@
 'use server'
 
 import { refresh } from 'next/cache'
-import { afterConflict, afterUnpublishing, handleEditorButton, redirectAfterTextSave } from '#app/organize/text-steps'
+import {
+  afterUnpublishing,
+  handleEditorButton,
+  redirectAfterTextSave,
+  stateAfterTextConflict,
+} from '#app/organize/text-steps'
 import type { TextFormState } from '#components/editor/text-state.ts'
 import { type FormValues, formValues } from '#components/organize/form-state.ts'
 import { entryValues, libraryConflict } from '#components/resources/library-values.ts'
@@ -48,7 +53,7 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
   const answer = await refused(saved.failure)
   const theirs = saved.failure.code === 'edited-meanwhile' ? await getEntryForEditor(await currentActor(), id) : null
   if (!theirs?.ok) return answer
-  return afterConflict(
+  return stateAfterTextConflict(
     textRefOfEntry(id),
     { failure: answer.failure, values },
     entryValues(theirs.value),
