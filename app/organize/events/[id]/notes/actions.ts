@@ -4,10 +4,10 @@ import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import {
-  afterUnpublishing,
   handleEditorButton,
   redirectAfterTextSave,
   stateAfterTextConflict,
+  valuesAfterUnpublishing,
 } from '#app/organize/text-steps'
 import { runForm } from '#app/run-form'
 import type { TextFormState } from '#components/editor/text-state.ts'
@@ -90,7 +90,7 @@ async function unpublishDespiteError(
   const organizer = await getNotesForEditor(await currentActor(), eventId)
   return {
     failure: { ...failure, message },
-    values: afterUnpublishing(values, organizer.ok ? organizer.value.notes : null),
+    values: valuesAfterUnpublishing(values, organizer.ok ? organizer.value.notes : null),
   }
 }
 
