@@ -24,7 +24,7 @@ import { WalkInForm, type WalkInStart } from './walk-in-form.tsx'
 const maxShownGuests = 200
 
 /** The guest list for check-in. A check-in shows at once, and its request is retried until it is saved. */
-export function DoorList({
+export function CheckInList({
   eventId,
   guests,
   opens,

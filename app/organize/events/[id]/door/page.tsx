@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { DoorList } from '#components/events/check-in/door-list.tsx'
+import { CheckInList } from '#components/events/check-in/door-list.tsx'
 import { ScannedGuest } from '#components/events/check-in/scanned-guest.tsx'
 import { EventFrame } from '#components/events/overview/event-frame.tsx'
 import { getCheckInList } from '#lib/events/check-in/queries'
@@ -41,7 +41,7 @@ export default async function DoorPage({
           guest={guests.find(({ personId }) => personId === scanned) ?? null}
         />
       )}
-      <DoorList
+      <CheckInList
         key={String(scanned)}
         eventId={id}
         isOrganizer={mayEditEvents(actor)}
