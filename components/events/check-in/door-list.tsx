@@ -36,7 +36,7 @@ export function CheckInList({
   opens: WalkInStart | null
   isOrganizer: boolean
 }): ReactNode {
-  const { shown, waiting, signedOut, refused, tick, add } = useCheckIns(eventId, guests)
+  const { shown, waiting, signedOut, refused, setCheckedIn: tick, add } = useCheckIns(eventId, guests)
   const [typed, setTyped] = useState('')
   const found = searchCheckInList(shown, typed)
   return (

@@ -56,7 +56,7 @@ type Door = {
   signedOut: boolean
   /** Why the server rejected the last check-in, or null if it accepted it. */
   refused: string | null
-  tick: (tick: { personId: string; came: boolean }) => void
+  setCheckedIn: (tick: { personId: string; came: boolean }) => void
   /** Adds someone who came without an RSVP. Returns a temporary person id, with which the check-in can be undone. */
   add: (who: Omit<WalkInInput, 'id'>) => string
 }
@@ -141,7 +141,7 @@ export function useCheckIns(eventId: string, initialGuests: readonly CheckInGues
     waiting: ticks.length,
     signedOut,
     refused,
-    tick: ({ personId, came }) => queue({ personId: serverIds.current.get(personId) ?? personId, came }),
+    setCheckedIn: ({ personId, came }) => queue({ personId: serverIds.current.get(personId) ?? personId, came }),
     add: (who) => {
       const id = newId()
       queue({ id, ...who })
