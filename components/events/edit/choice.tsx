@@ -3,7 +3,7 @@ import { Select } from '#components/ui/field.tsx'
 import type { Fields } from './form-fields.ts'
 
 /** A select whose options are given as [value, label] pairs. */
-export function Choice({
+export function SelectField({
   options,
   ...field
 }: ReturnType<Fields['field']> & {

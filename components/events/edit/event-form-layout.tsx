@@ -8,7 +8,7 @@ import { formValues } from '#components/organize/form-state.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { SavedCoverAndVenue } from '#lib/events/form/cover-venue'
-import { Choice } from './choice.tsx'
+import { SelectField } from './choice.tsx'
 import { EventOptions } from './event-options.tsx'
 import type { Fields } from './form-fields.ts'
 import { PictureFields } from './picture-fields.tsx'
@@ -58,7 +58,7 @@ export function EventFormLayout({
         {when}
         <div className="flex flex-wrap items-start gap-4">
           <div className="min-w-0 max-sm:flex-1 sm:w-52">
-            <Choice
+            <SelectField
               {...field('mode')}
               label="Format"
               options={[

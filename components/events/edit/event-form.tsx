@@ -15,7 +15,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { SavedCoverAndVenue } from '#lib/events/form/cover-venue'
 import { describePattern } from '#lib/events/series/rules'
 import { paths } from '#lib/paths'
-import { Choice } from './choice.tsx'
+import { SelectField } from './choice.tsx'
 import { ConfirmChange, PreviewBeforeSave } from './confirm-change.tsx'
 import { EventFormLayout } from './event-form-layout.tsx'
 import { EventTimeFields } from './event-time-fields.tsx'
@@ -73,7 +73,7 @@ export function EventForm({
               </p>
             ) : (
               <div className="group/repeat grid gap-5">
-                <Choice
+                <SelectField
                   {...field('repeats')}
                   label="Repeats"
                   options={[

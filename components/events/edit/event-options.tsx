@@ -7,7 +7,7 @@ import { eventRoles, wantedFields } from '#lib/events/roles/rules'
 import { questionSlots } from '#lib/events/rules-questions'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { counted } from '#lib/wording'
-import { Choice } from './choice.tsx'
+import { SelectField } from './choice.tsx'
 import type { Fields } from './form-fields.ts'
 import { PictureFields } from './picture-fields.tsx'
 import { QuestionRows } from './question-rows.tsx'
@@ -97,7 +97,7 @@ export function EventOptions({
         open={hasError('separateSeats', 'onlineSeats', 'rsvpHours', 'approves', 'plusOnes')}
       >
         <div className="group/pools hidden gap-5 group-has-[option[value=hybrid]:checked]/event:grid">
-          <Choice
+          <SelectField
             {...field('separateSeats')}
             label="Guests in person and online"
             hint="With separate seats, guests choose how they join, and each has a waitlist."
@@ -116,12 +116,12 @@ export function EventOptions({
             />
           </div>
         </div>
-        <Choice
+        <SelectField
           {...field('rsvpHours')}
           label="RSVPs close"
           options={deadlineOptions(typed.rsvpHours).map((hours) => [hours, deadlineLabel(hours)])}
         />
-        <Choice
+        <SelectField
           {...field('approves')}
           label="New RSVPs"
           options={[

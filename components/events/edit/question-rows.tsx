@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import { questionSlots } from '#lib/events/rules-questions'
-import { Choice } from './choice.tsx'
+import { SelectField } from './choice.tsx'
 import type { Fields } from './form-fields.ts'
 
 /**
@@ -22,7 +22,7 @@ export function QuestionRows({ fields, slot = 1 }: { fields: Fields; slot?: numb
           hint={typed[`questionText${slot}`] && 'Clear it to remove it.'}
         />
         <div className="flex flex-wrap items-end gap-x-5 gap-y-2">
-          <Choice
+          <SelectField
             {...field(`questionType${slot}`)}
             label="Type"
             options={[

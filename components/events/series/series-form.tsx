@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { Choice } from '#components/events/edit/choice.tsx'
+import { SelectField } from '#components/events/edit/choice.tsx'
 import { ConfirmChange } from '#components/events/edit/confirm-change.tsx'
 import { EventFormLayout } from '#components/events/edit/event-form-layout.tsx'
 import { EventTimeFields } from '#components/events/edit/event-time-fields.tsx'
@@ -50,8 +50,8 @@ export function SeriesForm({
       when={
         <>
           <div className="grid items-start gap-4 sm:grid-cols-2">
-            <Choice {...fields.field('repeat')} label="Repeats" options={Object.entries(repeatNames)} />
-            <Choice {...fields.field('weekday')} label="Day" options={Object.entries(weekdayNames)} />
+            <SelectField {...fields.field('repeat')} label="Repeats" options={Object.entries(repeatNames)} />
+            <SelectField {...fields.field('weekday')} label="Day" options={Object.entries(weekdayNames)} />
           </div>
           <EventTimeFields field={fields.field} zones={zones} ofSeries />
         </>

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Choice } from '#components/events/edit/choice.tsx'
+import { SelectField } from '#components/events/edit/choice.tsx'
 import type { Fields } from '#components/events/edit/form-fields.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { TextInput } from '#components/ui/field.tsx'
@@ -28,7 +28,7 @@ export function SeriesOptions({ fields: { field } }: { fields: Fields }): ReactN
         inputMode="numeric"
         autoComplete="off"
       />
-      <Choice
+      <SelectField
         {...field('publishes')}
         label="New events"
         options={[
