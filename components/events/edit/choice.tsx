@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import { Select } from '#components/ui/field.tsx'
-import type { Fields } from './form-fields.ts'
+import type { EventFormFields } from './form-fields.ts'
 
 /** A select whose options are given as [value, label] pairs. */
 export function SelectField({
   options,
   ...field
-}: ReturnType<Fields['field']> & {
+}: ReturnType<EventFormFields['field']> & {
   label: string
   hint?: string
   options: readonly (readonly [string, string])[]

@@ -10,7 +10,7 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { SavedCoverAndVenue } from '#lib/events/form/cover-venue'
 import { SelectField } from './choice.tsx'
 import { EventOptions } from './event-options.tsx'
-import type { Fields } from './form-fields.ts'
+import type { EventFormFields } from './form-fields.ts'
 import { PictureFields } from './picture-fields.tsx'
 import { ShuffleCover } from './shuffle-cover.tsx'
 
@@ -28,7 +28,7 @@ export function EventFormLayout({
   options,
   children,
 }: {
-  fields: Fields
+  fields: EventFormFields
   extras: SavedCoverAndVenue
   /** The key of the unsaved draft: the signed-in person's id, and a name for this form. */
   draft: { who: string; name: string }

@@ -8,7 +8,7 @@ import { questionSlots } from '#lib/events/rules-questions'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { counted } from '#lib/wording'
 import { SelectField } from './choice.tsx'
-import type { Fields } from './form-fields.ts'
+import type { EventFormFields } from './form-fields.ts'
 import { PictureFields } from './picture-fields.tsx'
 import { QuestionRows } from './question-rows.tsx'
 
@@ -27,7 +27,7 @@ export function EventOptions({
   live,
   photo,
 }: {
-  fields: Fields
+  fields: EventFormFields
   live: FormValues
   photo: PictureView | null
 }): ReactNode {

@@ -4,7 +4,7 @@ import type { useForm } from '#components/organize/use-form.ts'
 import { questionRows } from '#lib/events/form/rules'
 
 /** The result of `useForm`, which the parts of an event or series form share. */
-export type Fields = ReturnType<typeof useForm<FormState>>
+export type EventFormFields = ReturnType<typeof useForm<FormState>>
 
 /** The values that an event or series form shows: the saved ones, overridden by the submitted ones. */
 export function eventFormValues(saved: FormValues, { values }: FormState): FormValues {

@@ -5,7 +5,7 @@ import { PictureField } from '#components/organize/picture-field.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { paths } from '#lib/paths'
 import type { PictureView } from '#lib/site/pictures/rules'
-import type { Fields } from './form-fields.ts'
+import type { EventFormFields } from './form-fields.ts'
 
 /** Fields to upload or remove a cover or a place's photo. The alt text field appears once there is a picture. */
 export function PictureFields({
@@ -15,7 +15,7 @@ export function PictureFields({
   saved,
   children,
 }: {
-  fields: Fields
+  fields: EventFormFields
   name: 'cover' | 'photo'
   label: string
   saved: PictureView | null

@@ -2,13 +2,13 @@ import type { ReactNode } from 'react'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import { questionSlots } from '#lib/events/rules-questions'
 import { SelectField } from './choice.tsx'
-import type { Fields } from './form-fields.ts'
+import type { EventFormFields } from './form-fields.ts'
 
 /**
  * Fields for the RSVP questions, starting at question number `slot`. Each blank row is a nested `<details>`, so adding
  * a question needs no JavaScript.
  */
-export function QuestionRows({ fields, slot = 1 }: { fields: Fields; slot?: number }): ReactNode {
+export function QuestionRows({ fields, slot = 1 }: { fields: EventFormFields; slot?: number }): ReactNode {
   if (slot > questionSlots.length) return null
   const { field, typed } = fields
   const { defaultValue: isRequired, ...required } = field(`questionRequired${slot}`)

@@ -5,13 +5,19 @@ import { Button } from '#components/ui/button.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 import { useHydrated } from '#components/ui/use-hydrated.ts'
 import { type CoverSpec, generatedCoverSize, generatedCoverUrl, nextCoverSeed } from '#lib/events/pictures/view'
-import type { Fields } from './form-fields.ts'
+import type { EventFormFields } from './form-fields.ts'
 
 /**
  * An event's generated cover, with a button that picks a new seed for the form to save. Without JavaScript, the button
  * is a checkbox.
  */
-export function ShuffleCover({ cover, fields: { field, typed } }: { cover: CoverSpec; fields: Fields }): ReactNode {
+export function ShuffleCover({
+  cover,
+  fields: { field, typed },
+}: {
+  cover: CoverSpec
+  fields: EventFormFields
+}): ReactNode {
   const [seed, setSeed] = useState(Number(typed.coverSeed) || null)
   const hydrated = useHydrated()
   return (

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { SelectField } from '#components/events/edit/choice.tsx'
-import type { Fields } from '#components/events/edit/form-fields.ts'
+import type { EventFormFields } from '#components/events/edit/form-fields.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { maxEventsAhead } from '#lib/events/series/rules'
@@ -9,7 +9,7 @@ import { maxEventsAhead } from '#lib/events/series/rules'
 export const seriesOptionNames = ['inviteDays', 'until', 'ahead', 'publishes']
 
 /** Fields for how a series creates and announces its events. */
-export function SeriesOptions({ fields: { field } }: { fields: Fields }): ReactNode {
+export function SeriesOptions({ fields: { field } }: { fields: EventFormFields }): ReactNode {
   return (
     <>
       <TextInput
