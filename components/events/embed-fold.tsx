@@ -5,7 +5,7 @@ import { embedSnippets } from '#lib/events/view-embed'
 import { paths } from '#lib/paths'
 
 /** The settings section with snippets for embedding the next events in other sites. */
-export function EmbedFold({ name, siteUrl }: { name: string; siteUrl: string }): ReactNode {
+export function EmbedSection({ name, siteUrl }: { name: string; siteUrl: string }): ReactNode {
   const { frame, readme } = embedSnippets(name, siteUrl)
   return (
     <CollapsibleFields title="On other sites" summary="Snippets to copy">

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
-import { EmbedFold } from '#components/events/embed-fold.tsx'
+import { EmbedSection } from '#components/events/embed-fold.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
 import { ExportFold } from '#components/export/export-fold.tsx'
 import { BackupSection } from '#components/health/backup-section.tsx'
@@ -61,7 +61,7 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
         <CollapsibleFields title="Automatic emails" summary="Reminders and the thank-you" open={done === 'reminder'}>
           <ReminderSwitches reminders={(await getReminders(actor, null)).reminders} action={remind} />
         </CollapsibleFields>
-        <EmbedFold name={site.name} siteUrl={env().siteUrl} />
+        <EmbedSection name={site.name} siteUrl={env().siteUrl} />
         <BackupSection {...backups} zone={site.timeZone} />
         <ExportFold />
       </div>
