@@ -33,7 +33,7 @@ function dotsOf(event: PreviewEvent, past: boolean): Pick<LinkPreviewContent, 'c
 }
 
 /** The text and numbers on the preview picture of an event. */
-export function eventPicture(event: PreviewEvent, site: PreviewSite, past: boolean): LinkPreviewContent {
+export function eventPreviewContent(event: PreviewEvent, site: PreviewSite, past: boolean): LinkPreviewContent {
   const start = new Date(event.startsAt)
   const day = (past ? formatDay : formatUpcomingDay)(start, event.timeZone)
   const time = event.hasTime
@@ -54,7 +54,7 @@ export function eventPicture(event: PreviewEvent, site: PreviewSite, past: boole
 export function notesPicture(event: PreviewEvent, site: PreviewSite, topics: readonly string[]): LinkPreviewContent {
   const day = formatDay(new Date(event.startsAt), event.timeZone)
   return {
-    ...eventPicture(event, site, true),
+    ...eventPreviewContent(event, site, true),
     lines: [`Notes · ${day.replace(/^\w+, /, '')}`],
     fallbackTitle: 'What we talked about',
     topics,
@@ -63,7 +63,7 @@ export function notesPicture(event: PreviewEvent, site: PreviewSite, topics: rea
 
 /** The text and numbers on the preview picture of the site, with its next event if there is one. */
 export function sitePicture(site: PreviewSite & { tagline: string }, next: PreviewEvent | null): LinkPreviewContent {
-  const nextPicture = next && eventPicture(next, site, false)
+  const nextPicture = next && eventPreviewContent(next, site, false)
   const lines = nextPicture ? [`Next: ${nextPicture.lines[0]}`, nextPicture.lines[1] ?? ''] : [site.tagline]
   return {
     ...brandingOf(site),

@@ -1,7 +1,7 @@
 import { inflateSync } from 'node:zlib'
 import sharp from 'sharp'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { eventPicture, notesPicture } from '#components/events/event-picture.ts'
+import { eventPreviewContent, notesPicture } from '#components/events/event-picture.ts'
 import { type LinkPreviewContent, LinkPreviewImage, toDrawableText } from '#components/ui/link-preview-image.tsx'
 import { drawPicture } from '#lib/images/link-preview'
 
@@ -109,7 +109,7 @@ describe('the preview of a community', () => {
   })
 
   it('keeps a light accent true', async () => {
-    const pixels = await sharp(await draw(eventPicture(event, site, false)))
+    const pixels = await sharp(await draw(eventPreviewContent(event, site, false)))
       .raw()
       .toBuffer()
     expect([...pixels.subarray(0, 3)]).toEqual([0xff, 0xdd, 0])

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { eventPicture } from '#components/events/event-picture.ts'
+import { eventPreviewContent } from '#components/events/event-picture.ts'
 import { expectedGuestsText } from '#components/events/guests/guest-counts.ts'
 import { isFull, seatsLeft, seatsPrompt, seatsTaken } from '#lib/events/seats/view'
 
@@ -23,7 +23,7 @@ it.each([
 it("invites with the seats left on an event's picture", () => {
   const event = { title: 'Chat', status: 'published', mode: 'online', timeZone: 'UTC', hasTime: true } as const
   const count = (going: number, capacity: number | null, past = false, came: number | null = null) =>
-    eventPicture(
+    eventPreviewContent(
       { ...event, startsAt: '2027-01-01T18:00:00Z', going, came, capacity },
       { name: 'Quorum', hourCycle: 'h12', accent: null, logoVersion: null },
       past,

@@ -1,5 +1,5 @@
 import { isForLinkedInPost, linkPreviewResponse } from '#app/draw-preview'
-import { eventPicture } from '#components/events/event-picture.ts'
+import { eventPreviewContent } from '#components/events/event-picture.ts'
 import { visitor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
 import { isPast } from '#lib/events/view'
@@ -16,7 +16,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     const parsed = slugParams.safeParse(await params)
     const event = parsed.success ? await getEvent(visitor, parsed.data.slug) : null
     if (!event) return pictureNotFound()
-    const facts = eventPicture(event, await getSite(visitor), isPast(event, new Date()))
+    const facts = eventPreviewContent(event, await getSite(visitor), isPast(event, new Date()))
     // A picture in a LinkedIn post is never updated, so it leaves out the number of seats.
     return await linkPreviewResponse(request, isForLinkedInPost(request) ? { ...facts, count: '' } : facts, event)
   } catch (error) {
