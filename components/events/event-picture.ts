@@ -51,7 +51,11 @@ export function eventPreviewContent(event: PreviewEvent, site: PreviewSite, past
 }
 
 /** The text and numbers on the preview picture of an event’s notes. */
-export function notesPicture(event: PreviewEvent, site: PreviewSite, topics: readonly string[]): LinkPreviewContent {
+export function notesPreviewContent(
+  event: PreviewEvent,
+  site: PreviewSite,
+  topics: readonly string[],
+): LinkPreviewContent {
   const day = formatDay(new Date(event.startsAt), event.timeZone)
   return {
     ...eventPreviewContent(event, site, true),

@@ -1,7 +1,7 @@
 import { inflateSync } from 'node:zlib'
 import sharp from 'sharp'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { eventPreviewContent, notesPicture } from '#components/events/event-picture.ts'
+import { eventPreviewContent, notesPreviewContent } from '#components/events/event-picture.ts'
 import { type LinkPreviewContent, LinkPreviewImage, toDrawableText } from '#components/ui/link-preview-image.tsx'
 import { drawPicture } from '#lib/images/link-preview'
 
@@ -91,7 +91,7 @@ describe('the preview of a community', () => {
     capacity: 9,
   } as const
   const site = { name: 'Quorum', hourCycle: 'h12', accent: '#ffdd00', logoVersion: null } as const
-  const recap = (name: string, topics: string[]) => draw(notesPicture(event, { ...site, name }, topics))
+  const recap = (name: string, topics: string[]) => draw(notesPreviewContent(event, { ...site, name }, topics))
 
   it.each([
     'Distributed Systems Coffee Cha',

@@ -1,5 +1,5 @@
 import { linkPreviewResponse } from '#app/draw-preview'
-import { notesPicture } from '#components/events/event-picture.ts'
+import { notesPreviewContent } from '#components/events/event-picture.ts'
 import { visitor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
@@ -18,7 +18,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     const notes = parsed.success ? await getNotes(visitor, parsed.data.slug) : null
     const event = notes && (await getEvent(visitor, notes.event.slug))
     if (!event) return pictureNotFound()
-    const facts = notesPicture(event, await getSite(visitor), topicTitlesOf(notes.tree))
+    const facts = notesPreviewContent(event, await getSite(visitor), topicTitlesOf(notes.tree))
     return await linkPreviewResponse(request, facts, event, notes.extras.photos[0])
   } catch (error) {
     return unexpectedErrorResponse(error)
