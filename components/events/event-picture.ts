@@ -66,7 +66,10 @@ export function notesPreviewContent(
 }
 
 /** The text and numbers on the preview picture of the site, with its next event if there is one. */
-export function sitePicture(site: PreviewSite & { tagline: string }, next: PreviewEvent | null): LinkPreviewContent {
+export function sitePreviewContent(
+  site: PreviewSite & { tagline: string },
+  next: PreviewEvent | null,
+): LinkPreviewContent {
   const nextPicture = next && eventPreviewContent(next, site, false)
   const lines = nextPicture ? [`Next: ${nextPicture.lines[0]}`, nextPicture.lines[1] ?? ''] : [site.tagline]
   return {

@@ -1,5 +1,5 @@
 import { linkPreviewResponse } from '#app/draw-preview'
-import { sitePicture } from '#components/events/event-picture.ts'
+import { sitePreviewContent } from '#components/events/event-picture.ts'
 import { visitor } from '#lib/auth/actor'
 import { getNextEvent } from '#lib/events/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
@@ -9,7 +9,7 @@ import { getSite } from '#lib/site/queries'
 export async function GET(request: Request): Promise<Response> {
   try {
     const next = await getNextEvent(visitor)
-    return await linkPreviewResponse(request, sitePicture(await getSite(visitor), next), next)
+    return await linkPreviewResponse(request, sitePreviewContent(await getSite(visitor), next), next)
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

@@ -1,5 +1,5 @@
 import { linkPreviewResponse } from '#app/draw-preview'
-import { eventPreviewContent, sitePicture } from '#components/events/event-picture.ts'
+import { eventPreviewContent, sitePreviewContent } from '#components/events/event-picture.ts'
 import { visitor } from '#lib/auth/actor'
 import { getNextEvent } from '#lib/events/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
@@ -11,7 +11,7 @@ export async function GET(request: Request): Promise<Response> {
     const [site, next] = await Promise.all([getSite(visitor), getNextEvent(visitor)])
     const answer = await linkPreviewResponse(
       request,
-      next ? eventPreviewContent(next, site, false) : sitePicture(site, null),
+      next ? eventPreviewContent(next, site, false) : sitePreviewContent(site, null),
       next,
     )
     // GitHub's image proxy asks again only if it is told `no-cache`. The ETag keeps that cheap.
