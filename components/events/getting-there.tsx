@@ -7,7 +7,7 @@ import type { PictureView } from '#lib/site/pictures/rules'
 import { UploadedPicture } from './uploaded-picture.tsx'
 
 /** An event's location beside an icon. `words` is the label, which begins with `place`. `map` adds a map link. */
-export function WhereRow({
+export function LocationRow({
   event: { mode, place },
   words,
   map,

@@ -9,7 +9,7 @@ import { seatsLeftOrEmpty } from '#lib/events/seats/view'
 import { type EventView, placeInWords } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { EventCover } from './event-cover.tsx'
-import { WhereRow } from './getting-there.tsx'
+import { LocationRow } from './getting-there.tsx'
 import { WhenRow } from './when.tsx'
 
 /**
@@ -39,7 +39,7 @@ export function NextEvent({
             <TextLink href={paths.event(event.slug)}>{event.title}</TextLink>
           </h2>
           <WhenRow event={event} readerZone={readerZone} />
-          <WhereRow event={event} words={placeInWords(event)} map={false} />
+          <LocationRow event={event} words={placeInWords(event)} map={false} />
           <div className="next-event-foot">
             <p className="people-row">
               {showsAvatars ? <Avatars names={names} total={event.going} most={3} /> : null}

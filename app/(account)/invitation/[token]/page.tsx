@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
 import { EventPeople } from '#components/events/event-people.tsx'
 import { EventPoster } from '#components/events/event-poster.tsx'
-import { WhereRow } from '#components/events/getting-there.tsx'
+import { LocationRow } from '#components/events/getting-there.tsx'
 import { HighlightsCard } from '#components/events/highlights-card.tsx'
 import { InvitationCard } from '#components/events/rsvp/invitation-card.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
@@ -59,7 +59,7 @@ export default async function InvitationPage({
         facts={
           <>
             <WhenRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
-            <WhereRow event={event} words={placeInWords(event)} map={!over} />
+            <LocationRow event={event} words={placeInWords(event)} map={!over} />
           </>
         }
         people={<EventPeople event={event} site={site} gathering={gathering} past={past} />}

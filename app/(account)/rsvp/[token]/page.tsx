@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
 import { CarryOverQuestions } from '#components/board/topics/carry-over-questions.tsx'
 import { AddToCalendar } from '#components/events/calendar/add-to-calendar.tsx'
-import { accessFacts, Directions, WhereRow } from '#components/events/getting-there.tsx'
+import { accessFacts, Directions, LocationRow } from '#components/events/getting-there.tsx'
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { RsvpLinkCard } from '#components/events/rsvp/rsvp-link-card.tsx'
 import { WhenRow } from '#components/events/when.tsx'
@@ -55,7 +55,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
     <Page width="narrow">
       <RsvpHeader kicker="Your RSVP" event={event}>
         <WhenRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
-        {confirmed ? null : <WhereRow event={event} words={placeInWords(event)} map={false} />}
+        {confirmed ? null : <LocationRow event={event} words={placeInWords(event)} map={false} />}
       </RsvpHeader>
       <RsvpLinkCard
         token={token}
@@ -86,7 +86,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
       ) : null}
       {confirmed ? (
         <div className="mt-8 grid gap-6">
-          <WhereRow
+          <LocationRow
             event={attended}
             words={placeLabelForViewer(attended, past, { state, access })}
             map={!past && event.status === 'published'}

@@ -7,7 +7,7 @@ import { CancelReason } from '#components/events/cancel-reason.tsx'
 import { EventJsonLd } from '#components/events/event-json-ld.tsx'
 import { EventPeople } from '#components/events/event-people.tsx'
 import { EventPoster } from '#components/events/event-poster.tsx'
-import { accessFacts, Directions, WhereRow } from '#components/events/getting-there.tsx'
+import { accessFacts, Directions, LocationRow } from '#components/events/getting-there.tsx'
 import { HighlightsCard } from '#components/events/highlights-card.tsx'
 import { PreviewNotice } from '#components/events/overview/preview-notice.tsx'
 import { RoleList } from '#components/events/roles/role-list.tsx'
@@ -200,7 +200,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
                 </a>
               )}
             </WhenRow>
-            <WhereRow
+            <LocationRow
               event={asAttended(event)}
               words={placeLabelForViewer(asAttended(event), past, { state: event.mine?.state, access })}
               map={!over}
