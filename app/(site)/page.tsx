@@ -3,7 +3,7 @@ import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { BoardLink } from '#components/events/board-link.tsx'
 import { CoverTint } from '#components/events/event-cover.tsx'
-import { HomeActions } from '#components/events/home-actions.tsx'
+import { NextEventButtons } from '#components/events/home-actions.tsx'
 import { LaterEvents } from '#components/events/later-events.tsx'
 import { LeanCoffeeSteps } from '#components/events/lean-coffee-steps.tsx'
 import { NextEvent, NoNextEvent } from '#components/events/next-event.tsx'
@@ -74,7 +74,7 @@ export default async function HomePage(): Promise<ReactNode> {
               {board?.stage === 'running' ? (
                 <BoardLink slug={next.slug} board={board} />
               ) : (
-                <HomeActions next={next} state={state} later={later} form={form} />
+                <NextEventButtons next={next} state={state} later={later} form={form} />
               )}
             </NextEvent>
           ) : (

@@ -13,7 +13,7 @@ export const shortEventDay = ({ startsAt, timeZone }: EventView) => formatShortD
 const rsvpFormUrl = ({ slug }: EventView) => `${paths.event(slug)}#rsvp`
 
 /** The RSVP buttons on the next event's card. They depend on the viewer’s RSVP and on free seats. */
-export function HomeActions({
+export function NextEventButtons({
   next,
   state,
   later,

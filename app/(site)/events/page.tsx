@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { BoardLink } from '#components/events/board-link.tsx'
 import { CalendarSubscription } from '#components/events/calendar/calendar-subscription.tsx'
 import { CoverTint } from '#components/events/event-cover.tsx'
-import { HomeActions } from '#components/events/home-actions.tsx'
+import { NextEventButtons } from '#components/events/home-actions.tsx'
 import { LaterEvents } from '#components/events/later-events.tsx'
 import { NextEvent, NoNextEvent } from '#components/events/next-event.tsx'
 import { PastEvents } from '#components/events/past-events.tsx'
@@ -72,7 +72,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
           {board?.stage === 'running' ? (
             <BoardLink slug={next.slug} board={board} />
           ) : (
-            <HomeActions next={next} state={next.mine?.state ?? remembered?.state} later={[]} form={false} />
+            <NextEventButtons next={next} state={next.mine?.state ?? remembered?.state} later={[]} form={false} />
           )}
         </NextEvent>
       ) : isFirstPage ? (

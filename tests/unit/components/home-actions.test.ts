@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { HomeActions } from '#components/events/home-actions.tsx'
+import { NextEventButtons } from '#components/events/home-actions.tsx'
 import type { EventPageView } from '#lib/events/view'
 
 const event = (day: number, going: number) =>
@@ -11,7 +11,7 @@ const event = (day: number, going: number) =>
   }) as EventPageView
 const offeredTo = (form: boolean, [next, ...later]: [EventPageView, ...EventPageView[]]) => {
   const props = { next, state: undefined, later, form }
-  const html = renderToStaticMarkup(createElement(HomeActions, props))
+  const html = renderToStaticMarkup(createElement(NextEventButtons, props))
   return [...html.matchAll(/href="([^"]+)"[^>]*>(Save a seat|Join the waitlist)/g)].map(
     ([, href, words]) => `${words} ${href}`,
   )
@@ -30,7 +30,7 @@ it('offers a seat where one is free, also at a later event, and says waitlist wh
 
 it('leads a visitor whose seat the browser remembers to their RSVP', () => {
   const props = { next: event(1, 1), state: 'going' as const, later: [], form: false }
-  expect(renderToStaticMarkup(createElement(HomeActions, props))).toMatch(
+  expect(renderToStaticMarkup(createElement(NextEventButtons, props))).toMatch(
     /href="\/events\/chat-1#rsvp"[^>]*>View my RSVP/,
   )
 })

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { HomeActions } from '#components/events/home-actions.tsx'
+import { NextEventButtons } from '#components/events/home-actions.tsx'
 import { RsvpCard } from '#components/events/rsvp/rsvp-card.tsx'
 import type { EventPageView } from '#lib/events/view'
 
@@ -36,7 +36,7 @@ const offers = {
   'the event page': (change: object) =>
     createElement(RsvpCard, { event: event(change), member, remembered: null, ...rest }),
   'the top of the home page': (change: object) =>
-    createElement(HomeActions, { next: event(change), state: event(change).mine?.state, later: [], form: false }),
+    createElement(NextEventButtons, { next: event(change), state: event(change).mine?.state, later: [], form: false }),
 }
 
 it.each(Object.entries(offers))('%s does not offer the waitlist to a moderator of a full event', (_where, offer) => {
