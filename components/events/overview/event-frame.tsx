@@ -6,7 +6,7 @@ import type { ManagedEvent } from '#lib/events/queries'
 import { EventStatusLine } from './event-status-line.tsx'
 
 /** The layout of an event’s pages in Organize: navigation, title and status. The overview renders its own title. */
-export function EventFrame({
+export function OrganizeEventLayout({
   event,
   room,
   edits,

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { EventOverviewCard } from '#app/organize/event-lead.tsx'
-import { EventFrame } from '#components/events/overview/event-frame.tsx'
+import { OrganizeEventLayout } from '#components/events/overview/event-frame.tsx'
 import { CancelOrDeleteEvent, EventStatusNotice } from '#components/events/overview/event-status-notice.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { PlannedOffers } from '#components/people/offers/planned-offers.tsx'
@@ -31,7 +31,7 @@ export default async function OrganizeEventPage({
   const past = event.overAt <= now
   const restoring = event.status === 'cancelled' ? await previewRequest(actor, id, { action: 'restore' }) : null
   return (
-    <EventFrame event={event} room="overview" edits={edits} now={now} done={(await searchParams).done}>
+    <OrganizeEventLayout event={event} room="overview" edits={edits} now={now} done={(await searchParams).done}>
       <EventOverviewCard event={event}>
         <h1 className="heading-tight text-lead leading-tight wrap-anywhere sm:text-title">
           <bdi>{event.title}</bdi>
@@ -62,6 +62,6 @@ export default async function OrganizeEventPage({
           remove={remove}
         />
       ) : null}
-    </EventFrame>
+    </OrganizeEventLayout>
   )
 }

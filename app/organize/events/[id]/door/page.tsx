@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { CheckInList } from '#components/events/check-in/door-list.tsx'
 import { ScannedGuest } from '#components/events/check-in/scanned-guest.tsx'
-import { EventFrame } from '#components/events/overview/event-frame.tsx'
+import { OrganizeEventLayout } from '#components/events/overview/event-frame.tsx'
 import { getCheckInList } from '#lib/events/check-in/queries'
 import { walkInsOpenAt } from '#lib/events/check-in/rules'
 import { mayEditEvents, maySeeGuests } from '#lib/events/policy'
@@ -32,7 +32,14 @@ export default async function DoorPage({
   const now = new Date()
   const opensAt = walkInsOpenAt(event.value)
   return (
-    <EventFrame event={event.value} room="door" edits={mayEditEvents(actor)} now={now} done={undefined} alone={isHost}>
+    <OrganizeEventLayout
+      event={event.value}
+      room="door"
+      edits={mayEditEvents(actor)}
+      now={now}
+      done={undefined}
+      alone={isHost}
+    >
       {scanned === undefined ? null : (
         <ScannedGuest
           action={tick}
@@ -48,6 +55,6 @@ export default async function DoorPage({
         guests={guests}
         opens={opensAt && { at: opensAt.toISOString(), now: opensAt <= now }}
       />
-    </EventFrame>
+    </OrganizeEventLayout>
   )
 }

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { EventForm } from '#components/events/edit/event-form.tsx'
 import { eventValues } from '#components/events/edit/event-values.ts'
-import { EventFrame } from '#components/events/overview/event-frame.tsx'
+import { OrganizeEventLayout } from '#components/events/overview/event-frame.tsx'
 import { zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/cover-venue'
 import { mayEditEvents } from '#lib/events/policy'
@@ -26,7 +26,7 @@ export default async function EditEventPage({
   const now = new Date()
   const place = event.mode === 'online' ? null : event.place
   return (
-    <EventFrame event={event} room="edit" edits now={now} done={(await searchParams).done}>
+    <OrganizeEventLayout event={event} room="edit" edits now={now} done={(await searchParams).done}>
       <EventForm
         who={actor.id}
         action={saveEvent}
@@ -37,7 +37,7 @@ export default async function EditEventPage({
         button="Save"
         hint={saveHint(event, event.overAt <= now)}
       />
-    </EventFrame>
+    </OrganizeEventLayout>
   )
 }
 

@@ -6,7 +6,7 @@ import { addressLines } from '#components/events/guests/guest-addresses.ts'
 import { GuestFilter } from '#components/events/guests/guest-filter.tsx'
 import { AddGuestForm, RemoveGuestForm } from '#components/events/guests/guest-forms.tsx'
 import { GuestTable } from '#components/events/guests/guest-table.tsx'
-import { EventFrame } from '#components/events/overview/event-frame.tsx'
+import { OrganizeEventLayout } from '#components/events/overview/event-frame.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { CopyBox } from '#components/organize/copy-box.tsx'
 import { Pager } from '#components/organize/pager.tsx'
@@ -54,7 +54,7 @@ export default async function GuestsPage({
   const { search: q, show, sort } = listQuery
   const href = (page: number) => paths.organizeGuests(id, { q, show, sort, page })
   return (
-    <EventFrame event={event} room="guests" edits={edits} now={now} done={asked.done}>
+    <OrganizeEventLayout event={event} room="guests" edits={edits} now={now} done={asked.done}>
       <Approvals
         event={event}
         guests={toApprove}
@@ -129,7 +129,7 @@ export default async function GuestsPage({
           <AddGuestForm action={add} eventId={id} separate={event.separateSeats} />
         </Section>
       ) : null}
-    </EventFrame>
+    </OrganizeEventLayout>
   )
 }
 

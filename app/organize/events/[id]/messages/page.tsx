@@ -5,7 +5,7 @@ import { announcementStatusText, subscriberCountText } from '#components/events/
 import { LinkedInPost } from '#components/events/messages/linkedin-post.tsx'
 import { MessageList } from '#components/events/messages/message-list.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
-import { EventFrame } from '#components/events/overview/event-frame.tsx'
+import { OrganizeEventLayout } from '#components/events/overview/event-frame.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { mailKindLabel } from '#components/organize/mail-kinds.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -41,7 +41,7 @@ export default async function MessagesPage({
   const comments = await getFeedbackComments(actor, id)
   const asked = await searchParams
   return (
-    <EventFrame event={event} room="messages" edits now={new Date()} done={asked.done}>
+    <OrganizeEventLayout event={event} room="messages" edits now={new Date()} done={asked.done}>
       {announcement ? (
         <Section title="Invitation">
           <p>
@@ -92,6 +92,6 @@ export default async function MessagesPage({
         </Section>
       ) : null}
       {post ? <LinkedInPost text={post} slug={event.slug} open={asked.post !== undefined} /> : null}
-    </EventFrame>
+    </OrganizeEventLayout>
   )
 }

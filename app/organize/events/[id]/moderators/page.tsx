@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { EventFrame } from '#components/events/overview/event-frame.tsx'
+import { OrganizeEventLayout } from '#components/events/overview/event-frame.tsx'
 import { EventRoles } from '#components/events/roles/event-roles.tsx'
 import { mayEditEvents } from '#lib/events/policy'
 import { getManagedEvent } from '#lib/events/queries'
@@ -24,8 +24,14 @@ export default async function RolesPage({
   if (!roles.ok) return refusedPage(roles.failure)
   const edits = mayEditEvents(actor)
   return (
-    <EventFrame event={event.value} room="moderators" edits={edits} now={new Date()} done={(await searchParams).done}>
+    <OrganizeEventLayout
+      event={event.value}
+      room="moderators"
+      edits={edits}
+      now={new Date()}
+      done={(await searchParams).done}
+    >
       <EventRoles eventId={id} {...roles.value} actions={edits ? { assign, remove, uninvite } : null} />
-    </EventFrame>
+    </OrganizeEventLayout>
   )
 }

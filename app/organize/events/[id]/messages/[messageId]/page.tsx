@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { stop, write } from '#app/organize/message-actions'
 import { MessageEditor } from '#components/events/messages/message-editor.tsx'
-import { EventFrame } from '#components/events/overview/event-frame.tsx'
+import { OrganizeEventLayout } from '#components/events/overview/event-frame.tsx'
 import { getMessage } from '#lib/events/messages/queries'
 import { getManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
@@ -23,8 +23,8 @@ export default async function MessagePage({
   const event = await getManagedEvent(actor, eventId)
   if (!event.ok) return refusedPage(event.failure)
   return (
-    <EventFrame event={event.value} room="messages" edits now={new Date()} done={done}>
+    <OrganizeEventLayout event={event.value} room="messages" edits now={new Date()} done={done}>
       <MessageEditor key={String(at)} id={id} message={found.value} who={actor.id} write={write} stop={stop} />
-    </EventFrame>
+    </OrganizeEventLayout>
   )
 }
