@@ -8,7 +8,7 @@ import { EventStatusLine } from './event-status-line.tsx'
 /** The layout of an event’s pages in Organize: navigation, title and status. The overview renders its own title. */
 export function OrganizeEventLayout({
   event,
-  room,
+  activePage: room,
   edits,
   now,
   done,
@@ -16,7 +16,7 @@ export function OrganizeEventLayout({
   children,
 }: {
   event: ManagedEvent
-  room: EventPageKey
+  activePage: EventPageKey
   /** Whether the viewer may edit the event. If not, the navigation offers only the pages that moderators may see. */
   edits: boolean
   now: Date

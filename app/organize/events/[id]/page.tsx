@@ -31,7 +31,7 @@ export default async function OrganizeEventPage({
   const past = event.overAt <= now
   const restoring = event.status === 'cancelled' ? await previewRequest(actor, id, { action: 'restore' }) : null
   return (
-    <OrganizeEventLayout event={event} room="overview" edits={edits} now={now} done={(await searchParams).done}>
+    <OrganizeEventLayout event={event} activePage="overview" edits={edits} now={now} done={(await searchParams).done}>
       <EventOverviewCard event={event}>
         <h1 className="heading-tight text-lead leading-tight wrap-anywhere sm:text-title">
           <bdi>{event.title}</bdi>

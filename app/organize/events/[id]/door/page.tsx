@@ -34,7 +34,7 @@ export default async function DoorPage({
   return (
     <OrganizeEventLayout
       event={event.value}
-      room="door"
+      activePage="door"
       edits={mayEditEvents(actor)}
       now={now}
       done={undefined}

@@ -26,7 +26,7 @@ export default async function EditEventPage({
   const now = new Date()
   const place = event.mode === 'online' ? null : event.place
   return (
-    <OrganizeEventLayout event={event} room="edit" edits now={now} done={(await searchParams).done}>
+    <OrganizeEventLayout event={event} activePage="edit" edits now={now} done={(await searchParams).done}>
       <EventForm
         who={actor.id}
         action={saveEvent}

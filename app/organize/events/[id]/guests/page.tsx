@@ -54,7 +54,7 @@ export default async function GuestsPage({
   const { search: q, show, sort } = listQuery
   const href = (page: number) => paths.organizeGuests(id, { q, show, sort, page })
   return (
-    <OrganizeEventLayout event={event} room="guests" edits={edits} now={now} done={asked.done}>
+    <OrganizeEventLayout event={event} activePage="guests" edits={edits} now={now} done={asked.done}>
       <Approvals
         event={event}
         guests={toApprove}

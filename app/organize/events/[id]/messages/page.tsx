@@ -41,7 +41,7 @@ export default async function MessagesPage({
   const comments = await getFeedbackComments(actor, id)
   const asked = await searchParams
   return (
-    <OrganizeEventLayout event={event} room="messages" edits now={new Date()} done={asked.done}>
+    <OrganizeEventLayout event={event} activePage="messages" edits now={new Date()} done={asked.done}>
       {announcement ? (
         <Section title="Invitation">
           <p>

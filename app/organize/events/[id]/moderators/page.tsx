@@ -26,7 +26,7 @@ export default async function RolesPage({
   return (
     <OrganizeEventLayout
       event={event.value}
-      room="moderators"
+      activePage="moderators"
       edits={edits}
       now={new Date()}
       done={(await searchParams).done}

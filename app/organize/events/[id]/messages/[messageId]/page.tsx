@@ -23,7 +23,7 @@ export default async function MessagePage({
   const event = await getManagedEvent(actor, eventId)
   if (!event.ok) return refusedPage(event.failure)
   return (
-    <OrganizeEventLayout event={event.value} room="messages" edits now={new Date()} done={done}>
+    <OrganizeEventLayout event={event.value} activePage="messages" edits now={new Date()} done={done}>
       <MessageEditor key={String(at)} id={id} message={found.value} who={actor.id} write={write} stop={stop} />
     </OrganizeEventLayout>
   )
