@@ -12,7 +12,7 @@ export function OrganizeEventLayout({
   edits,
   now,
   done,
-  alone = false,
+  hidesNav: alone = false,
   children,
 }: {
   event: ManagedEvent
@@ -23,7 +23,7 @@ export function OrganizeEventLayout({
   /** The URL's `?done=` parameter, which selects the success message to show. */
   done: string | string[] | undefined
   /** Hides the navigation, for a viewer who has access to no other page of the event. */
-  alone?: boolean
+  hidesNav?: boolean
   children: ReactNode
 }): ReactNode {
   return (

@@ -38,7 +38,7 @@ export default async function DoorPage({
       edits={mayEditEvents(actor)}
       now={now}
       done={undefined}
-      alone={isHost}
+      hidesNav={isHost}
     >
       {scanned === undefined ? null : (
         <ScannedGuest
