@@ -21,12 +21,12 @@ export function lacksJoinLink(event: Pick<ManagedEvent, 'mode' | 'joinUrl'>, pas
 export function EventStatusNotice({
   event,
   past,
-  acts,
+  actions: acts,
   restoring,
 }: {
   event: ManagedEvent
   past: boolean
-  acts: { publish: FormAction; restore: FormAction }
+  actions: { publish: FormAction; restore: FormAction }
   /** What restoring the event would do; null if it cannot be restored. */
   restoring: Confirmation | null
 }): ReactNode {

@@ -14,14 +14,14 @@ export type RoleActions = { claim: FormAction; giveBack: FormAction; showName: F
 export function RoleList({
   event,
   roles,
-  acts,
+  actions: acts,
   over,
   showsAvatars,
 }: {
   event: { id: string; slug: string }
   roles: readonly RoleView[]
   /** The server actions of the role buttons. Null for visitors, who have to sign in first. */
-  acts: RoleActions | null
+  actions: RoleActions | null
   /** Whether the event is past or canceled, so that no role can be given back. */
   over: boolean
   showsAvatars: boolean
@@ -46,7 +46,9 @@ export function RoleList({
                 </ActionForm>
               ) : null}
             </div>
-            {acts && view.mine ? <OwnRole event={event} view={view} mine={view.mine} acts={acts} over={over} /> : null}
+            {acts && view.mine ? (
+              <OwnRole event={event} view={view} mine={view.mine} actions={acts} over={over} />
+            ) : null}
           </li>
         ))}
       </ul>
@@ -86,13 +88,13 @@ function OwnRole({
   event,
   view,
   mine,
-  acts,
+  actions: acts,
   over,
 }: {
   event: { id: string; slug: string }
   view: RoleView
   mine: NonNullable<RoleView['mine']>
-  acts: RoleActions
+  actions: RoleActions
   over: boolean
 }): ReactNode {
   const fields = hiddenFieldsOf(event, view)

@@ -12,7 +12,7 @@ const shown = (change: object, past = false) => {
       event: event as unknown as ManagedEvent,
       past,
       restoring: null,
-      acts: { publish: act, restore: act },
+      actions: { publish: act, restore: act },
     }),
   )
 }

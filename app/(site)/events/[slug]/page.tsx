@@ -251,7 +251,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
             <RoleList
               event={event}
               roles={roles}
-              acts={actor.kind === 'member' && !preview ? { claim, giveBack, showName } : null}
+              actions={actor.kind === 'member' && !preview ? { claim, giveBack, showName } : null}
               over={over}
               showsAvatars={showsAvatars}
             />

@@ -41,7 +41,7 @@ export default async function OrganizeEventPage({
         <EventStatusNotice
           event={event}
           past={past}
-          acts={{ publish, restore }}
+          actions={{ publish, restore }}
           restoring={restoring?.ok ? restoring.value : null}
         />
       ) : null}
