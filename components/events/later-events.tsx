@@ -9,7 +9,7 @@ import { seatsLeftOrEmpty } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { EventCover } from './event-cover.tsx'
-import { StatusMark } from './past-events.tsx'
+import { DraftOrCanceledBadge } from './past-events.tsx'
 
 /** Upcoming events after the next one, as small cards. */
 export function LaterEvents({ events }: { events: readonly EventView[] }): ReactNode {
@@ -31,7 +31,8 @@ export function LaterEvents({ events }: { events: readonly EventView[] }): React
             />
             <div className="grid gap-1">
               <p className="fact font-semibold">
-                <time dateTime={startsAt}>{formatDayAhead(at, timeZone, now)}</time> <StatusMark status={status} />
+                <time dateTime={startsAt}>{formatDayAhead(at, timeZone, now)}</time>{' '}
+                <DraftOrCanceledBadge status={status} />
               </p>
               <h3 dir="auto" className="line-clamp-3 text-lead leading-tight wrap-anywhere">
                 <TextLink href={paths.event(slug)} className="card-link static">

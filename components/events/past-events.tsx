@@ -42,7 +42,8 @@ export function PastEvents({
                 {formatDay(new Date(startsAt), timeZone).replace(/^\w+, /, '')}
               </time>
               {came ? `${came.toLocaleString('en-US')} came${hasNotes ? ' · ' : ''}` : null}
-              {hasNotes ? <TextLink href={paths.notes(slug)}>Notes</TextLink> : null} <StatusMark status={status} />
+              {hasNotes ? <TextLink href={paths.notes(slug)}>Notes</TextLink> : null}{' '}
+              <DraftOrCanceledBadge status={status} />
             </p>
             {topic ? (
               <p className="max-sm:hidden">
@@ -58,7 +59,7 @@ export function PastEvents({
 }
 
 /** A "Draft" or "Canceled" badge for an event in a list. Renders nothing for a published event. */
-export function StatusMark({ status }: { status: EventView['status'] }): ReactNode {
+export function DraftOrCanceledBadge({ status }: { status: EventView['status'] }): ReactNode {
   if (status === 'published') return null
   return status === 'draft' ? <Badge>Draft</Badge> : <Badge tone="no">Canceled</Badge>
 }
