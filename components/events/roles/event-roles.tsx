@@ -7,7 +7,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { guestDisplayName } from '#lib/events/guests/view'
 import { openRolesPhrase, type RoleHolderView, roleNames, roleWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
-import { RoleForm } from './role-form.tsx'
+import { AssignRoleForm } from './role-form.tsx'
 
 /** Who has which role at an event, and which roles are still open. Read-only if `actions` is null. */
 export function EventRoles({
@@ -61,7 +61,7 @@ export function EventRoles({
           ) : null}
         </p>
       ) : null}
-      {actions ? <RoleForm action={actions.assign} eventId={eventId} /> : null}
+      {actions ? <AssignRoleForm action={actions.assign} eventId={eventId} /> : null}
     </div>
   )
 }

@@ -9,7 +9,7 @@ import { eventRoles } from '#lib/events/roles/rules'
 import { roleNames } from '#lib/events/roles/view'
 
 /** Gives someone a role at an event. */
-export function RoleForm({ action, eventId }: { action: FormAction; eventId: string }): ReactNode {
+export function AssignRoleForm({ action, eventId }: { action: FormAction; eventId: string }): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'role' })
   const messages = failure ? (failure.fields?.email ?? [failure.message]) : undefined
   return (
