@@ -27,7 +27,7 @@ const requestDialog = {
  * The button that cancels an RSVP. Asks for confirmation, because the seat goes to the next person at once.
  * @param props.roles - the event roles that the guest also gives up
  */
-export function LeaveButton({ state, roles }: { state: GuestState; roles: readonly EventRole[] }): ReactNode {
+export function CancelRsvpButton({ state, roles }: { state: GuestState; roles: readonly EventRole[] }): ReactNode {
   const { question, text, yes, no } =
     state === 'going' ? seatDialog : state === 'to-approve' ? requestDialog : waitlistDialog
   const rolesWarning = roles.length > 0 ? ` You also give up ${rolesPhrase(roles)}, so we can ask someone else.` : ''

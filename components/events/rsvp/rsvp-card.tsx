@@ -19,7 +19,7 @@ import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 import { AwaitingApprovalNotice, RsvpRejectedNotice } from './approval-notices.tsx'
 import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
-import { LeaveButton } from './leave-button.tsx'
+import { CancelRsvpButton } from './leave-button.tsx'
 import { ModeChoice } from './mode-choice.tsx'
 import { ResendRsvpLink } from './resend-rsvp-link.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
@@ -209,7 +209,7 @@ function MemberRsvp({
             <TextLink href={`${paths.settings()}#series`}>Change that</TextLink>
           </p>
         ) : null}
-        <LeaveButton state={mine.state} roles={roles} />
+        <CancelRsvpButton state={mine.state} roles={roles} />
       </form>
     )
   return (

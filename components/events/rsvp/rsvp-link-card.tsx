@@ -19,7 +19,7 @@ import { paths } from '#lib/paths'
 import { AwaitingApprovalNotice, RsvpRejectedNotice } from './approval-notices.tsx'
 import { ConfirmRsvp } from './confirm-rsvp.tsx'
 import { Deadline } from './deadline.tsx'
-import { LeaveButton } from './leave-button.tsx'
+import { CancelRsvpButton } from './leave-button.tsx'
 import { NameAndTopic, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
 import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
@@ -94,7 +94,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
   const asksStillComing = link.asksStillComing && done === null && !props.soon
   const leave = (
     <RsvpActionForm token={token} action="cancel">
-      <LeaveButton state={link.state} roles={link.roles} />
+      <CancelRsvpButton state={link.state} roles={link.roles} />
     </RsvpActionForm>
   )
   // A waitlisted guest who was offered a seat gets the cancel button beside Accept, as the email promises. A seated
