@@ -13,7 +13,7 @@ import { ModeChoice } from './mode-choice.tsx'
 import { PlusOnesField, plusOnesLabel } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { ShowNameCheckbox } from './show-name-checkbox.tsx'
-import { ZoneField } from './zone-field.tsx'
+import { TimeZoneField } from './zone-field.tsx'
 
 /** Explains what the Confirm button will do: save a seat, join the waitlist, or ask for approval. */
 function confirmExplanation(event: EventPageView, mode: string | null, plusOnes: number): string {
@@ -111,7 +111,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
   const shown = { ...link, ...(!isNew && { mode: null, plusOnes: 0 }), ...(losesTopic && { topic: '' }) }
   return (
     <RsvpActionForm token={token} action="confirm">
-      <ZoneField />
+      <TimeZoneField />
       <p>
         {isNew
           ? confirmExplanation(

@@ -13,7 +13,7 @@ import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
 import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
-import { ZoneField } from './zone-field.tsx'
+import { TimeZoneField } from './zone-field.tsx'
 
 /** Says whom an invitation is for, and shows its RSVP form or status. Works without JavaScript. */
 export function InvitationCard({
@@ -64,7 +64,7 @@ export function InvitationCard({
       ) : (
         <form method="post" action={paths.api.invitation(token)} className="grid gap-4">
           <FormErrors failure={draft?.failure} scope="rsvp" />
-          <ZoneField />
+          <TimeZoneField />
           {name || forwarded ? null : (
             <TextInput
               scope="rsvp"

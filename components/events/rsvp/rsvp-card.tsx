@@ -24,7 +24,7 @@ import { ModeChoice } from './mode-choice.tsx'
 import { ResendRsvpLink } from './resend-rsvp-link.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
 import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
-import { ZoneField } from './zone-field.tsx'
+import { TimeZoneField } from './zone-field.tsx'
 
 /** The server actions with which a member makes, cancels or restores an RSVP. */
 export type MemberRsvpActions = Readonly<Record<'rsvp' | 'cancel' | 'undo', (form: FormData) => Promise<void>>>
@@ -215,7 +215,7 @@ function MemberRsvp({
   return (
     <form key={JSON.stringify(draft?.values)} action={acts.rsvp} className="grid gap-4">
       <FormErrors failure={draft?.failure} scope="rsvp" />
-      <ZoneField />
+      <TimeZoneField />
       <input type="hidden" name="eventId" value={event.id} />
       <input type="hidden" name="slug" value={event.slug} />
       {mine && isEndedByOrganizer(mine.state) ? <RsvpRejectedNotice state={mine.state} /> : null}

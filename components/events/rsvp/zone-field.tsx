@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 
 /** Sends the browser’s time zone with a form, so that emails can show the guest’s own time. `ZoneScript` fills it in. */
-export function ZoneField(): ReactNode {
+export function TimeZoneField(): ReactNode {
   return <input type="hidden" name="timeZone" data-browser-zone />
 }
 
@@ -10,7 +10,7 @@ const fillZone = `addEventListener('submit', ({ target }) => {
   if (field) field.value = Intl.DateTimeFormat().resolvedOptions().timeZone
 }, true)`
 
-/** Fills in `ZoneField` on submit. It is inline, so it also works before the page’s other scripts have loaded. */
+/** Fills in `TimeZoneField` on submit. It is inline, so it also works before the page’s other scripts have loaded. */
 export function ZoneScript({ nonce }: { nonce: string }): ReactNode {
   // Browsers hide the nonce attribute, which would cause a hydration warning.
   return (
