@@ -1,7 +1,7 @@
 import type { Metadata, Viewport } from 'next'
 import { connection } from 'next/server'
 import type { ReactNode } from 'react'
-import { ZoneScript } from '#components/events/rsvp/zone-field.tsx'
+import { TimeZoneScript } from '#components/events/rsvp/zone-field.tsx'
 import { linkPreviewMetadata, titlePattern } from '#components/layout/metadata.ts'
 import { SkipLink } from '#components/layout/skip-link.tsx'
 import { BrowserTranslationGuard } from '#components/layout/translation.tsx'
@@ -80,7 +80,7 @@ export default async function RootLayout({ children }: { children: ReactNode }):
         <link rel="alternate" type="application/atom+xml" title="Events and notes" href={paths.atomFeed()} />
         <link rel="alternate" type="application/feed+json" title="Events and notes" href={paths.jsonFeed()} />
         <link rel="alternate" type="text/calendar" title="Events" href={paths.calendar()} />
-        <ZoneScript nonce={requestContext().nonce} />
+        <TimeZoneScript nonce={requestContext().nonce} />
       </head>
       <body className="flex min-h-dvh flex-col">
         <BrowserTranslationGuard />

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-/** Sends the browser’s time zone with a form, so that emails can show the guest’s own time. `ZoneScript` fills it in. */
+/** Sends the browser’s time zone with a form, so that emails can show the guest’s own time. `TimeZoneScript` fills it in. */
 export function TimeZoneField(): ReactNode {
   return <input type="hidden" name="timeZone" data-browser-zone />
 }
@@ -11,7 +11,7 @@ const fillZone = `addEventListener('submit', ({ target }) => {
 }, true)`
 
 /** Fills in `TimeZoneField` on submit. It is inline, so it also works before the page’s other scripts have loaded. */
-export function ZoneScript({ nonce }: { nonce: string }): ReactNode {
+export function TimeZoneScript({ nonce }: { nonce: string }): ReactNode {
   // Browsers hide the nonce attribute, which would cause a hydration warning.
   return (
     <script nonce={nonce} suppressHydrationWarning>
