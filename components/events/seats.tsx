@@ -8,7 +8,7 @@ import { modeNames, type Pools, type PoolView } from '#lib/events/view'
  * Shows the seats left and the length of the waitlist. With separate seats, in person and online get a line each.
  * Renders nothing if seats are unlimited. The parent must be a wrapping flex row.
  */
-export function Seats({ event }: { event: PoolView & { pools: Pools | null } }): ReactNode {
+export function SeatAvailability({ event }: { event: PoolView & { pools: Pools | null } }): ReactNode {
   const { pools } = event
   if (!pools && event.capacity === null) return null
   // Explain the waitlist only if seats are full or someone is waiting.

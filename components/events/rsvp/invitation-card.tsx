@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { BoardLink, type BoardState } from '#components/events/board-link.tsx'
-import { Seats } from '#components/events/seats.tsx'
+import { SeatAvailability } from '#components/events/seats.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextInput } from '#components/ui/field.tsx'
@@ -80,7 +80,7 @@ export function InvitationCard({
           <SeatFields event={event} draft={draft} />
           <SubmitButton wide>{rsvpButtonLabel(event)}</SubmitButton>
           <div className="flex flex-wrap justify-center gap-2 empty:hidden">
-            <Seats event={event} />
+            <SeatAvailability event={event} />
           </div>
         </form>
       )}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
-import { Seats } from '#components/events/seats.tsx'
+import { SeatAvailability } from '#components/events/seats.tsx'
 import { MailSent } from '#components/people/mail-sent.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -97,7 +97,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
           {title}
         </h2>
         {/* Moderators need no seat, so they don't see the seat count. */}
-        {upcoming && !event.moderates ? <Seats event={event} /> : null}
+        {upcoming && !event.moderates ? <SeatAvailability event={event} /> : null}
       </div>
       {canResendLink && props.sent === 'link' ? (
         <MailSent mailbox={props.mailbox} again={`${paths.event(event.slug)}#rsvp`}>
