@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
 import { OwnCalendar } from '#components/events/calendar/own-calendar.tsx'
 import { ModeratedEvents } from '#components/events/roles/moderated-events.tsx'
-import { SeriesSwitches } from '#components/events/series/series-switches.tsx'
+import { AutoRsvpSwitches } from '#components/events/series/series-switches.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { AddressForm } from '#components/people/address/address-form.tsx'
 import { PendingEmailChange } from '#components/people/address/pending-email-change.tsx'
@@ -83,7 +83,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
       ) : null}
       {series.length > 0 ? (
         <Section title="Series" id="series">
-          <SeriesSwitches series={series} action={switchRegular} />
+          <AutoRsvpSwitches series={series} action={switchRegular} />
         </Section>
       ) : null}
       {moderated.length > 0 ? (
