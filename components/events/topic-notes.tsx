@@ -10,7 +10,7 @@ export type TopicLine = { id: string; title: string; votes?: number; mine: boole
  * Topics as sticky notes, with a dot for each vote, followed by topics left over from earlier events. Like the public
  * view of a board, it shows no authors.
  */
-export function TopicNotes({
+export function TopicStickyNotes({
   topics,
   waiting,
 }: {

@@ -3,7 +3,7 @@ import { Section } from '#components/layout/page.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { counted } from '#lib/wording'
 import { BoardLink } from './board-link.tsx'
-import { type TopicLine, TopicNotes } from './topic-notes.tsx'
+import { type TopicLine, TopicStickyNotes } from './topic-notes.tsx'
 
 export type TopicsView = {
   stage: 'before' | 'running' | 'closed'
@@ -53,7 +53,7 @@ export function TopicsSoFar({
   ]
   return (
     <Section title={title}>
-      <TopicNotes topics={topics.slice(0, most)} waiting={earlier} />
+      <TopicStickyNotes topics={topics.slice(0, most)} waiting={earlier} />
       <p className="mt-5 flex flex-wrap items-center gap-x-5 gap-y-3 text-muted">
         {boardLink}
         <span className="fact">{remarks.filter(Boolean).join(' ')}</span>
