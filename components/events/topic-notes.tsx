@@ -4,7 +4,7 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { counted } from '#lib/wording'
 
 /** A topic to display. `votes` is missing while votes are secret. `mine` is true if the viewer voted for it. */
-export type TopicLine = { id: string; title: string; votes?: number; mine: boolean }
+export type DisplayedTopic = { id: string; title: string; votes?: number; mine: boolean }
 
 /**
  * Topics as sticky notes, with a dot for each vote, followed by topics left over from earlier events. Like the public
@@ -14,7 +14,7 @@ export function TopicStickyNotes({
   topics,
   waiting,
 }: {
-  topics: readonly TopicLine[]
+  topics: readonly DisplayedTopic[]
   waiting: readonly { id: string; title: string }[]
 }): ReactNode {
   return (

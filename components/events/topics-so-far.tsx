@@ -3,13 +3,13 @@ import { Section } from '#components/layout/page.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { counted } from '#lib/wording'
 import { BoardLink } from './board-link.tsx'
-import { type TopicLine, TopicStickyNotes } from './topic-notes.tsx'
+import { type DisplayedTopic, TopicStickyNotes } from './topic-notes.tsx'
 
 export type TopicsView = {
   stage: 'before' | 'running' | 'closed'
   proposing: boolean
   voting: boolean
-  topics: TopicLine[]
+  topics: DisplayedTopic[]
   /** Number of topics that are hidden until voting starts. */
   secret: number
 }
