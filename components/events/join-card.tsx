@@ -10,7 +10,7 @@ import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { AutoRefresh } from './auto-refresh.tsx'
 import { JoinDetails } from './getting-there.tsx'
-import { When } from './when.tsx'
+import { EventDateTime } from './when.tsx'
 
 /** The button to join the online meeting, or the reason why the guest can't join now. Works without JavaScript. */
 export function JoinCard({
@@ -72,7 +72,10 @@ function CannotJoinActions({ token, link, now }: { token: string; link: JoinView
         <p>
           It opens 15 minutes before the start:
           <br />
-          <When event={{ startsAt: opensAt, endsAt: opensAt, timeZone, hasTime: true }} readerZone={readerZone} />
+          <EventDateTime
+            event={{ startsAt: opensAt, endsAt: opensAt, timeZone, hasTime: true }}
+            readerZone={readerZone}
+          />
         </p>
         {hasAddress ? null : <p>An organizer still has to add the meeting. This page will lead to it.</p>}
         <AutoRefresh href={paths.join(token)} wait={Math.max(0, Date.parse(opensAt) - now.getTime())} />

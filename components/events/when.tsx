@@ -18,7 +18,7 @@ type EventTimes = { startsAt: string; endsAt: string; timeZone: string; hasTime:
  * An event’s time, in its own time zone and in the reader’s.
  * @param readerZone - the time zone in a member’s settings; by default that of the device
  */
-export function When({
+export function EventDateTime({
   event,
   past = false,
   readerZone = null,

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
-import { When } from '#components/events/when.tsx'
+import { EventDateTime } from '#components/events/when.tsx'
 import { escapeTitle, linkPreviewMetadata } from '#components/layout/metadata.ts'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { NotesAside } from '#components/notes/notes-aside.tsx'
@@ -85,7 +85,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
         <article aria-label={`Notes from ${event.title}`} className="notes [grid-area:text]">
           <NotesText {...{ tree, known }} next={status === 'published' ? next : null} />
         </article>
-        <NotesAside {...{ event, extras, hour, privacy, next }} when={<When event={event} past />} />
+        <NotesAside {...{ event, extras, hour, privacy, next }} when={<EventDateTime event={event} past />} />
       </div>
       <BacklinkSection backlinks={backlinks} path={paths.notes(event.slug)} />
     </Page>
