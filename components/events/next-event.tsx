@@ -10,7 +10,7 @@ import { type EventView, placeInWords } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { EventCover } from './event-cover.tsx'
 import { LocationRow } from './getting-there.tsx'
-import { WhenRow } from './when.tsx'
+import { DateTimeRow } from './when.tsx'
 
 /**
  * The card for the next event, at the top of the home and Events pages. `children` are its buttons. In a narrow
@@ -38,7 +38,7 @@ export function NextEvent({
           <h2 dir="auto" className="wrap-anywhere">
             <TextLink href={paths.event(event.slug)}>{event.title}</TextLink>
           </h2>
-          <WhenRow event={event} readerZone={readerZone} />
+          <DateTimeRow event={event} readerZone={readerZone} />
           <LocationRow event={event} words={placeInWords(event)} map={false} />
           <div className="next-event-foot">
             <p className="people-row">

@@ -46,7 +46,7 @@ export function EventDateTime({
 }
 
 /** An event’s date and time beside a calendar icon, with the reader’s local time below. `children` follow the time. */
-export function WhenRow({
+export function DateTimeRow({
   event,
   past = false,
   readerZone,

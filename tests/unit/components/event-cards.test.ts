@@ -6,7 +6,7 @@ import { LaterEvents } from '#components/events/later-events.tsx'
 import { NextEvent } from '#components/events/next-event.tsx'
 import { PastEvents } from '#components/events/past-events.tsx'
 import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.tsx'
-import { WhenRow } from '#components/events/when.tsx'
+import { DateTimeRow } from '#components/events/when.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { placeName, splitPlaceLabel } from '#lib/events/schema-venue'
 import { type EventView, missingNotesText } from '#lib/events/view'
@@ -96,7 +96,7 @@ it('fills free places with topics of earlier events, while the board takes them'
 
 it('writes the day above the time, also across midnight and without a time', () => {
   const when = (change: Partial<EventView>) =>
-    html(createElement(WhenRow, { event: anEvent(change), past: true, readerZone: null })).replace(/\s/g, ' ')
+    html(createElement(DateTimeRow, { event: anEvent(change), past: true, readerZone: null })).replace(/\s/g, ' ')
   expect(when({})).toMatch(/<strong>Thursday, March 14, 2024<\/strong>.*>6:00 – 7:00 PM UTC</)
   expect(when({ endsAt: '2024-03-15T01:00:00Z' })).toContain('>6:00 PM – Friday, March 15, 2024, 1:00 AM UTC<')
   expect(when({ hasTime: false })).toContain('>Time not recorded<')

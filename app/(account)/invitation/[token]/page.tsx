@@ -7,7 +7,7 @@ import { LocationRow } from '#components/events/getting-there.tsx'
 import { HighlightsCard } from '#components/events/highlights-card.tsx'
 import { InvitationCard } from '#components/events/rsvp/invitation-card.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
-import { WhenRow } from '#components/events/when.tsx'
+import { DateTimeRow } from '#components/events/when.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
 import { privacyFacts } from '#components/site/privacy-words.ts'
 import { Facts } from '#components/ui/facts.tsx'
@@ -58,7 +58,7 @@ export default async function InvitationPage({
         kicker={<p className="eyebrow">You’re invited</p>}
         facts={
           <>
-            <WhenRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
+            <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
             <LocationRow event={event} words={placeInWords(event)} map={!over} />
           </>
         }

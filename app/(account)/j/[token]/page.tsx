@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
 import { JoinCard } from '#components/events/join-card.tsx'
-import { WhenRow } from '#components/events/when.tsx'
+import { DateTimeRow } from '#components/events/when.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current-request'
@@ -26,7 +26,7 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
   return (
     <Page width="narrow">
       <PageHeader kicker="Join online" title={title} />
-      <WhenRow
+      <DateTimeRow
         event={{ startsAt, endsAt, timeZone, hasTime: true }}
         past={barrier === 'over'}
         readerZone={readerZone}

@@ -6,7 +6,7 @@ import { AddToCalendar } from '#components/events/calendar/add-to-calendar.tsx'
 import { accessFacts, Directions, LocationRow } from '#components/events/getting-there.tsx'
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { RsvpLinkCard } from '#components/events/rsvp/rsvp-link-card.tsx'
-import { WhenRow } from '#components/events/when.tsx'
+import { DateTimeRow } from '#components/events/when.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { Facts } from '#components/ui/facts.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
@@ -54,7 +54,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   return (
     <Page width="narrow">
       <RsvpHeader kicker="Your RSVP" event={event}>
-        <WhenRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
+        <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
         {confirmed ? null : <LocationRow event={event} words={placeInWords(event)} map={false} />}
       </RsvpHeader>
       <RsvpLinkCard

@@ -15,7 +15,7 @@ import { Deadline } from '#components/events/rsvp/deadline.tsx'
 import { RsvpCard, type RsvpCardProps, rsvpCardState } from '#components/events/rsvp/rsvp-card.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
-import { WhenRow } from '#components/events/when.tsx'
+import { DateTimeRow } from '#components/events/when.tsx'
 import { escapeTitle, linkPreviewMetadata } from '#components/layout/metadata.ts'
 import { Page, Section } from '#components/layout/page.tsx'
 import { SubscribeOffer } from '#components/layout/subscribe-form.tsx'
@@ -193,13 +193,13 @@ export default async function EventPage({ params, searchParams }: Props): Promis
                 {event.cancelReason ? <CancelReason text={event.cancelReason} /> : null}
               </Notice>
             ) : null}
-            <WhenRow event={event} past={past} readerZone={timeZoneOfActor(actor)}>
+            <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)}>
               {over ? null : (
                 <a href={paths.eventCalendar(event.slug)} inert={inert}>
                   Add to calendar
                 </a>
               )}
-            </WhenRow>
+            </DateTimeRow>
             <LocationRow
               event={asAttended(event)}
               words={placeLabelForViewer(asAttended(event), past, { state: event.mine?.state, access })}
