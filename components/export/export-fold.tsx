@@ -4,7 +4,7 @@ import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { paths } from '#lib/paths'
 
 /** The collapsible section of the settings page that offers the whole community as a download. */
-export function ExportFold(): ReactNode {
+export function ExportSection(): ReactNode {
   return (
     <CollapsibleFields title="Export" summary="Take everything with you">
       <p>

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
 import { EmbedSection } from '#components/events/embed-fold.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
-import { ExportFold } from '#components/export/export-fold.tsx'
+import { ExportSection } from '#components/export/export-fold.tsx'
 import { BackupSection } from '#components/health/backup-section.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
@@ -63,7 +63,7 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
         </CollapsibleFields>
         <EmbedSection name={site.name} siteUrl={env().siteUrl} />
         <BackupSection {...backups} zone={site.timeZone} />
-        <ExportFold />
+        <ExportSection />
       </div>
     </Page>
   )
