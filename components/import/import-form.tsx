@@ -7,7 +7,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import { addedInWords, type Progress, peopleCount, type Report } from '#lib/import/view'
 import type { Failure } from '#lib/result'
 import { ImportSummary } from './imported.tsx'
-import { GuessFields, ImportQuestionFields, PublishingFields } from './item-fields.tsx'
+import { GuessCorrectionFields, ImportQuestionFields, PublishingFields } from './item-fields.tsx'
 import { countSelected, NewItems, Remarks } from './item-lists.tsx'
 import { PeoplePreview } from './people-preview.tsx'
 import { encodeFiles, sendImport, type Upload } from './send-import.ts'
@@ -113,7 +113,7 @@ export function ImportForm({
               <div className="grid gap-2">
                 <NewItems report={report} skip={options.skip} onSkip={(skip) => updateOptions({ skip })} />
                 <Remarks report={report} />
-                <GuessFields {...fields} />
+                <GuessCorrectionFields {...fields} />
               </div>
               <PublishingFields {...fields} />
             </>

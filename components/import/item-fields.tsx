@@ -74,7 +74,11 @@ export function ImportQuestionFields({
 /**
  * Fields to correct what the import guessed: the kind of each text file, and whether events without a place are online.
  */
-export function GuessFields({ report: { files, added }, options: { as = [], mode }, onChange }: Props): ReactNode {
+export function GuessCorrectionFields({
+  report: { files, added },
+  options: { as = [], mode },
+  onChange,
+}: Props): ReactNode {
   if (files.length === 0 && added.event === 0) return null
   const kinds = textKinds.map((kind) => (
     <option key={kind} value={kind}>
