@@ -4,7 +4,7 @@ import { cityOf, formatDay } from '#lib/date-format'
 import { type TextKind, textKinds } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatOrigin, type Report, textKindLabels } from '#lib/import/view'
-import { FoldedList } from './item-lists.tsx'
+import { CollapsibleList } from './item-lists.tsx'
 
 type Props = { report: Report; options: ImportOptions; onChange: (part: ImportOptions) => void }
 
@@ -91,7 +91,7 @@ export function GuessCorrectionFields({
       as: [...(path ? as.filter((one) => one.path !== path) : []), ...(kind ? [{ path, kind: kind as TextKind }] : [])],
     })
   return (
-    <FoldedList title="Change a guess">
+    <CollapsibleList title="Change a guess">
       {added.event > 0 ? (
         <li>
           <Select
@@ -130,7 +130,7 @@ export function GuessCorrectionFields({
           </Select>
         </li>
       ))}
-    </FoldedList>
+    </CollapsibleList>
   )
 }
 

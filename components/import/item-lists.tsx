@@ -13,7 +13,7 @@ import {
 const ItemText = lazy(() => import('./item-text.tsx'))
 
 /** A collapsible, scrollable list. */
-export function FoldedList({
+export function CollapsibleList({
   title,
   count,
   open = false,
@@ -125,7 +125,7 @@ export function NewItems({
     const isIn = (key: string) => !skip.includes(kind) && !skip.includes(key)
     const toggle = (key: string) => onSkip([...others, ...keys.filter((one) => isIn(one) === (one === key))])
     return (
-      <FoldedList
+      <CollapsibleList
         key={kind}
         title={(chosen[kind] < all ? `${chosen[kind]} of ` : '') + itemCount(all, kind)}
         open={kinds.length === 1}
@@ -147,7 +147,7 @@ export function NewItems({
           />
         ))}
         {all > maxListedRows ? <li className="text-muted">These are the first {maxListedRows}.</li> : null}
-      </FoldedList>
+      </CollapsibleList>
     )
   })
 }
@@ -160,7 +160,7 @@ export function Remarks({ report: { items, counts, problems } }: { report: Repor
       {outcomes
         .filter((outcome) => outcome !== 'new' && counts[outcome] > 0)
         .map((outcome) => (
-          <FoldedList
+          <CollapsibleList
             key={outcome}
             title={outcomeLabels[outcome]}
             count={counts[outcome]}
@@ -174,17 +174,17 @@ export function Remarks({ report: { items, counts, problems } }: { report: Repor
                   <ItemDetails item={item} />
                 </li>
               ))}
-          </FoldedList>
+          </CollapsibleList>
         ))}
       {problems.length > 0 ? (
-        <FoldedList title="Worth a look" count={problems.length} open>
+        <CollapsibleList title="Worth a look" count={problems.length} open>
           {remarks.map(({ problem, at }) => (
             <li key={at}>
               {problem.message}
               <span className="block text-muted">{formatOrigin(problem)}</span>
             </li>
           ))}
-        </FoldedList>
+        </CollapsibleList>
       ) : null}
     </>
   )

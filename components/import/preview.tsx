@@ -10,7 +10,7 @@ import {
   outcomeLabels,
   type Report,
 } from '#lib/import/view'
-import { FoldedList } from './item-lists.tsx'
+import { CollapsibleList } from './item-lists.tsx'
 
 /**
  * Dropdowns to pick the columns with the email address, name and status. Renders nothing for a list without columns.
@@ -65,7 +65,7 @@ export function PeopleByOutcome({ report: { counts, rows, problems } }: { report
       {outcomes
         .filter((outcome) => counts[outcome] > 0)
         .map((outcome) => (
-          <FoldedList
+          <CollapsibleList
             key={outcome}
             title={outcomeLabels[outcome]}
             count={counts[outcome]}
@@ -86,7 +86,7 @@ export function PeopleByOutcome({ report: { counts, rows, problems } }: { report
             {counts[outcome] > maxListedRows ? (
               <li className="text-muted">These are the first {maxListedRows}.</li>
             ) : null}
-          </FoldedList>
+          </CollapsibleList>
         ))}
     </div>
   )
