@@ -8,7 +8,7 @@ import { addedInWords, type Progress, peopleCount, type Report } from '#lib/impo
 import type { Failure } from '#lib/result'
 import { ImportSummary } from './imported.tsx'
 import { GuessCorrectionFields, ImportQuestionFields, PublishingFields } from './item-fields.tsx'
-import { countSelected, NewItems, Remarks } from './item-lists.tsx'
+import { countSelected, NewItems, SkippedItemsAndWarnings } from './item-lists.tsx'
 import { PeoplePreview } from './people-preview.tsx'
 import { encodeFiles, sendImport, type Upload } from './send-import.ts'
 import { UploadFields } from './upload-fields.tsx'
@@ -112,7 +112,7 @@ export function ImportForm({
               <ImportQuestionFields {...fields} asked={asked} zones={zones} />
               <div className="grid gap-2">
                 <NewItems report={report} skip={options.skip} onSkip={(skip) => updateOptions({ skip })} />
-                <Remarks report={report} />
+                <SkippedItemsAndWarnings report={report} />
                 <GuessCorrectionFields {...fields} />
               </div>
               <PublishingFields {...fields} />

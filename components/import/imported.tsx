@@ -4,7 +4,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import { addedInWords, peopleCount, type Report } from '#lib/import/view'
 import { paths } from '#lib/paths'
-import { Remarks } from './item-lists.tsx'
+import { SkippedItemsAndWarnings } from './item-lists.tsx'
 import { PeopleByOutcome } from './preview.tsx'
 
 /** The summary of a finished import, with links to what it added. */
@@ -46,7 +46,7 @@ export function ImportSummary({
         <PeopleByOutcome report={report} />
       ) : (
         <div className="grid gap-2">
-          <Remarks report={report} />
+          <SkippedItemsAndWarnings report={report} />
         </div>
       )}
     </>

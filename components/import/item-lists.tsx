@@ -153,7 +153,7 @@ export function NewItems({
 }
 
 /** Lists the items that are not imported, and the warnings about what the import changed. */
-export function Remarks({ report: { items, counts, problems } }: { report: Report }): ReactNode {
+export function SkippedItemsAndWarnings({ report: { items, counts, problems } }: { report: Report }): ReactNode {
   const [rows, remarks] = [items.map((item, at) => ({ item, at })), problems.map((problem, at) => ({ problem, at }))]
   return (
     <>
