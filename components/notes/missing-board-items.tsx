@@ -38,7 +38,13 @@ const maxExpandedItems = 4
  * Lists the board's items that are missing from the saved notes, with buttons that insert them into the editor. A row
  * stays after it is inserted, so that nothing moves or loses focus.
  */
-export function MissingBoardItems({ offers, typed }: { offers: readonly MissingItem[]; typed: FormValues }): ReactNode {
+export function MissingBoardItems({
+  items: offers,
+  typed,
+}: {
+  items: readonly MissingItem[]
+  typed: FormValues
+}): ReactNode {
   const [markdown, setMarkdown] = useState(typed.markdown ?? '')
   const containerRef = useFormData<HTMLDivElement>(typed, (data) => setMarkdown(String(data.get('markdown'))))
   const text = useDeferredValue(markdown)

@@ -84,7 +84,7 @@ export function NotesForm({
             Once it closes, you’ll find its topics and notes here.
           </Notice>
         ) : null}
-        {missing.length > 0 ? <MissingBoardItems offers={missing} typed={typed} /> : null}
+        {missing.length > 0 ? <MissingBoardItems items={missing} typed={typed} /> : null}
         <div className="grid gap-1.5">
           <MarkdownEditor
             {...field('markdown')}
