@@ -9,7 +9,7 @@ import { withAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 
 /** Under the Chatham House Rule, warns about participants' names in the notes and in the photos' alt texts. */
-export function NamesNotice({
+export function ParticipantNamesWarning({
   record,
   typed,
   onRule,

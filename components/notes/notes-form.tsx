@@ -16,7 +16,7 @@ import type { NotesForEditor } from '#lib/notes/view'
 import type { TextHistory } from '#lib/site/rules-versions'
 import { BoardPrivacyFields } from './board-privacy-fields.tsx'
 import { MissingBoardItems } from './missing-board-items.tsx'
-import { NamesNotice } from './names-notice.tsx'
+import { ParticipantNamesWarning } from './names-notice.tsx'
 import { NotesReaders } from './notes-readers.tsx'
 import { notesValues } from './notes-values.ts'
 import { PhotosField } from './photos-field.tsx'
@@ -113,7 +113,7 @@ export function NotesForm({
         />
       </div>
       <div className="grid gap-5">
-        {record ? <NamesNotice {...{ record, typed }} onRule={setMarksNames} /> : null}
+        {record ? <ParticipantNamesWarning {...{ record, typed }} onRule={setMarksNames} /> : null}
         <NotesReaders {...{ isPublished, mayPublish }} eventIsDraft={record?.eventIsDraft === true} />
         <SaveAndPublishButtons isPublished={isPublished} mayPublish={mayPublish} unpublish="unpublish" />
         {children}
