@@ -12,12 +12,12 @@ import { useFormData } from './use-form-data.ts'
 export function ParticipantNamesWarning({
   record,
   typed,
-  onRule,
+  onChathamHouseChange: onRule,
 }: {
   record: BoardPrivacyInfo
   typed: FormValues
   /** Called on each form change, with the state of the Chatham House Rule checkbox. */
-  onRule: (applies: boolean) => void
+  onChathamHouseChange: (applies: boolean) => void
 }): ReactNode {
   const applies = typed.chathamHouseWas === undefined ? record.chathamHouse : typed.chathamHouse === 'on'
   const [text, setText] = useState(applies ? `${typed.markdown}\n${typed.photos}` : '')

@@ -113,7 +113,7 @@ export function NotesForm({
         />
       </div>
       <div className="grid gap-5">
-        {record ? <ParticipantNamesWarning {...{ record, typed }} onRule={setMarksNames} /> : null}
+        {record ? <ParticipantNamesWarning {...{ record, typed }} onChathamHouseChange={setMarksNames} /> : null}
         <NotesReaders {...{ isPublished, mayPublish }} eventIsDraft={record?.eventIsDraft === true} />
         <SaveAndPublishButtons isPublished={isPublished} mayPublish={mayPublish} unpublish="unpublish" />
         {children}
