@@ -36,14 +36,14 @@ export function NotesAside({
   event,
   extras,
   when,
-  hour,
+  discussedTopics: hour,
   privacy,
   next,
 }: {
   event: NotesEvent
   extras: NotesExtras
   when: ReactNode
-  hour: readonly { title: string; spentMs: number; continued: number }[] | null
+  discussedTopics: readonly { title: string; spentMs: number; continued: number }[] | null
   privacy: Privacy
   next: NextBoard | null
 }): ReactNode {

@@ -85,7 +85,10 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
         <article aria-label={`Notes from ${event.title}`} className="notes [grid-area:text]">
           <NotesText {...{ tree, known }} next={status === 'published' ? next : null} />
         </article>
-        <NotesAside {...{ event, extras, hour, privacy, next }} when={<EventDateTime event={event} past />} />
+        <NotesAside
+          {...{ event, extras, discussedTopics: hour, privacy, next }}
+          when={<EventDateTime event={event} past />}
+        />
       </div>
       <BacklinkSection backlinks={backlinks} path={paths.notes(event.slug)} />
     </Page>
