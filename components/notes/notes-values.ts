@@ -18,6 +18,6 @@ export function notesValues({ markdown, revision, extras }: NonNullable<NotesFor
 const fieldLabels = { recordingUrl: 'link to the recording', slidesUrl: 'link to the slides', came: 'number who came' }
 
 /** Merges the submitted notes form with what another editor saved in the meantime. */
-export function notesConflict(typed: FormValues, saved: FormValues): Conflict {
+export function mergeNotesEdit(typed: FormValues, saved: FormValues): Conflict {
   return mergeConcurrentEdit(fieldLabels, typed, saved)
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { stateAfterEditConflict } from '#components/events/edit/event-values.ts'
-import { notesConflict } from '#components/notes/notes-values.ts'
+import { mergeNotesEdit } from '#components/notes/notes-values.ts'
 import { serializeOpenedValues } from '#components/organize/edit-conflict.ts'
 import { libraryConflict } from '#components/resources/library-values.ts'
 import { settingsConflict } from '#components/site/settings-values.ts'
@@ -10,7 +10,7 @@ import { editedMeanwhile } from '#lib/result'
 it('names no field that only I changed', () => {
   const saved = { revision: '1', markdown: 'Tea', recordingUrl: '', came: '' }
   const mine = { ...saved, opened: serializeOpenedValues(saved), recordingUrl: 'https://example.org/video', came: '14' }
-  expect(notesConflict(mine, { ...saved, revision: '2', markdown: 'Coffee' })).toEqual({
+  expect(mergeNotesEdit(mine, { ...saved, revision: '2', markdown: 'Coffee' })).toEqual({
     fields: {},
     values: { ...mine, revision: '2', opened: serializeOpenedValues({ ...saved, revision: '2' }) },
   })
