@@ -8,7 +8,7 @@ import { TurnoutTable } from '#components/events/overview/turnout-table.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { OpenActions } from '#components/notes/open-actions.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -58,7 +58,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
   return (
     <Page>
       <OrganizeNav active="home" />
-      <DoneNotice done={listQuery.done} />
+      <SuccessNotice done={listQuery.done} />
       <PageHeader title="Organize" actions={create} />
       <GettingStarted />
       {turnout.page > 1 ? null : (

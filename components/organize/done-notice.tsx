@@ -77,7 +77,7 @@ export type Done = keyof typeof doneMessages
  * The success message that the URL's `?done=` parameter selects. On a page with the class `group/organize`, CSS hides
  * it once a later action fails.
  */
-export function DoneNotice({ done }: { done: string | string[] | undefined }): ReactNode {
+export function SuccessNotice({ done }: { done: string | string[] | undefined }): ReactNode {
   if (typeof done !== 'string' || !Object.hasOwn(doneMessages, done)) return null
   return (
     <FlashMessage

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { ResourceForm } from '#components/resources/resource-form.tsx'
 import { OwnSuggestions } from '#components/resources/suggestion-lists.tsx'
 import { LookUpNotice, UrlLookupForm } from '#components/resources/url-lookup-form.tsx'
@@ -20,7 +20,7 @@ export default async function SuggestPage({ searchParams }: PageProps<'/suggest'
   const [found, waiting] = await Promise.all([typed ? lookUpUrl(actor, typed) : null, getOwnSuggestions(actor)])
   return (
     <Page width="text" className="group/organize">
-      <DoneNotice done={done} />
+      <SuccessNotice done={done} />
       <PageHeader
         kicker={<TextLink href={paths.resources()}>Library</TextLink>}
         title="Suggest a link"

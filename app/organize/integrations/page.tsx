@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { TokenForm } from '#components/people/access-tokens/token-form.tsx'
 import { TokenTable } from '#components/people/access-tokens/token-table.tsx'
 import { DeliveryTable } from '#components/site/delivery-table.tsx'
@@ -30,7 +30,7 @@ export default async function IntegrationsPage({
   return (
     <Page className="group/organize">
       <OrganizeNav active="integrations" />
-      <DoneNotice done={(await searchParams).done} />
+      <SuccessNotice done={(await searchParams).done} />
       <PageHeader title="Integrations" lead="Connect other programs to this site." />
       <Section title="Access tokens" id="tokens">
         <p className="mb-6 max-w-[36rem]">

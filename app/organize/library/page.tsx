@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { LibraryFilter } from '#components/resources/library-filter.tsx'
 import { ItemTable } from '#components/resources/library-tables.tsx'
@@ -38,7 +38,7 @@ export default async function OrganizeLibraryPage({
   return (
     <Page className="group/organize">
       <OrganizeNav active="library" />
-      <DoneNotice done={asked.done} />
+      <SuccessNotice done={asked.done} />
       <PageHeader
         title="Library"
         actions={

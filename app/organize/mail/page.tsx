@@ -9,7 +9,7 @@ import { MailCounts } from '#components/mail/mail-counts.tsx'
 import { RetryingMailsNotice } from '#components/mail/retrying-mails-notice.tsx'
 import { SuppressedList } from '#components/mail/suppressed-list.tsx'
 import { ActionForm } from '#components/organize/action-form.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { getInboundStatus } from '#lib/mail/inbound'
@@ -38,7 +38,7 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
     <Page>
       <OrganizeNav active="mail" />
       <PageHeader title="Email" lead={mails.value.mails.length > 0 ? stopped : null} />
-      <DoneNotice done={query.done} />
+      <SuccessNotice done={query.done} />
       <RetryingMailsNotice held={held.ok ? held.value : []} tryNow={tryNow} />
       <ResendAll count={mails.value.resendable} action={allAgain} />
       <FailedMails mails={mails.value.mails} zone={zone} again={again} />

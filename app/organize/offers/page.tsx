@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { OfferFilter } from '#components/people/offers/offer-filter.tsx'
 import { NextOfferStateButton } from '#components/people/offers/offer-state.tsx'
@@ -33,7 +33,7 @@ export default async function OffersPage({ searchParams }: PageProps<'/organize/
   return (
     <Page className="group/organize">
       <OrganizeNav active="offers" />
-      <DoneNotice done={asked.done} />
+      <SuccessNotice done={asked.done} />
       <PageHeader title="Offers" lead="People who’d like to volunteer, speak, learn, or lend a room." />
       <OfferFilter listQuery={listQuery} counts={counts} now={new Date()} />
       <OfferTable

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { PeopleTable } from '#components/organize/people-table.tsx'
 import { AddOrganizer } from '#components/people/add-organizer.tsx'
@@ -30,7 +30,7 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
   return (
     <Page className="group/organize">
       <OrganizeNav active="people" />
-      <DoneNotice done={asked.done} />
+      <SuccessNotice done={asked.done} />
       <PageHeader title="People" lead="Members and subscribers. Organizers come first, then everyone by name." />
       <AddOrganizer key={String(asked.at)} action={add} />
       <PeopleSearch listQuery={listQuery} similar={people.value.similar} counts={counts} />

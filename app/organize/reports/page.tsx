@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { ReportCard } from '#components/people/reports/report-card.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
@@ -24,7 +24,7 @@ export default async function ReportsPage({ searchParams }: PageProps<'/organize
   return (
     <Page className="group/organize">
       <OrganizeNav active="reports" />
-      <DoneNotice done={asked.done} />
+      <SuccessNotice done={asked.done} />
       <PageHeader
         title="Reports"
         lead="What people reported under the code of conduct. Only organizers can read this."

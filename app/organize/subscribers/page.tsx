@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { SubscriberSearch } from '#components/people/subscriptions/subscriber-search.tsx'
 import { SubscriberTable } from '#components/people/subscriptions/subscriber-table.tsx'
@@ -31,7 +31,7 @@ export default async function SubscribersPage({
   return (
     <Page className="group/organize">
       <OrganizeNav active="subscribers" />
-      <DoneNotice done={asked.done} />
+      <SuccessNotice done={asked.done} />
       <PageHeader
         title="Mailing list"
         lead="When and where each subscriber agreed to get invitations, newest first."

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { EventNav, type EventPageKey } from '#components/layout/organize-nav.tsx'
 import { Page } from '#components/layout/page.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
 import { EventStatusLine } from './event-status-line.tsx'
 
@@ -29,7 +29,7 @@ export function OrganizeEventLayout({
   return (
     <Page className="group/organize">
       {alone ? null : <EventNav id={event.id} active={room} edits={edits} />}
-      <DoneNotice done={done} />
+      <SuccessNotice done={done} />
       {room === 'overview' ? null : (
         <header className="mb-4 grid gap-1 sm:mb-6 sm:gap-2">
           <h1 dir="auto" className="heading-tight text-title wrap-anywhere">

@@ -3,7 +3,7 @@ import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
 import { escapeTitle } from '#components/layout/metadata.ts'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { AdoptionStage } from '#components/resources/adoption-curve.tsx'
 import { ItemList } from '#components/resources/item-list.tsx'
 import { DiscussionList, TagDefinition } from '#components/resources/tag-parts.tsx'
@@ -39,7 +39,7 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
   const mayEdit = mayEditLibrary(actor)
   return (
     <Page>
-      {mayEdit ? <DoneNotice done={(await searchParams).done} /> : null}
+      {mayEdit ? <SuccessNotice done={(await searchParams).done} /> : null}
       <PageHeader
         kicker={
           <BackLink

@@ -4,7 +4,7 @@ import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { ActionForm } from '#components/organize/action-form.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { DeadLinkTable } from '#components/resources/library-tables.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -39,7 +39,7 @@ export default async function DeadLinksPage({
   return (
     <Page className="group/organize">
       <OrganizeNav active="dead-links" />
-      <DoneNotice done={asked.done} />
+      <SuccessNotice done={asked.done} />
       <PageHeader
         title="Dead links"
         lead={lead}

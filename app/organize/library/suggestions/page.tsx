@@ -4,7 +4,7 @@ import { refusedPage, requireMember } from '#app/guard'
 import { PastedLinks } from '#components/board/dialogs/pasted-links.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { NotesLinks, SuggestionList } from '#components/resources/suggestion-lists.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { getNewUrlsFromNotes } from '#lib/board/queries-links'
@@ -26,7 +26,7 @@ export default async function SuggestionsPage({
   return (
     <Page className="group/organize">
       <OrganizeNav active="suggestions" />
-      <DoneNotice done={(await searchParams).done} />
+      <SuccessNotice done={(await searchParams).done} />
       <PageHeader title="Suggestions" />
       <div>
         {waiting + imported + ofNotes.length + ofBoards.length === 0 ? (

@@ -5,7 +5,7 @@ import { stop, write } from '#app/organize/message-actions'
 import { MessageEditor } from '#components/events/messages/message-editor.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getMessage } from '#lib/events/messages/queries'
 import { paths } from '#lib/paths'
@@ -25,7 +25,7 @@ export default async function SubscriberMessagePage({
   return (
     <Page className="group/organize">
       <OrganizeNav active="subscribers" />
-      <DoneNotice done={done} />
+      <SuccessNotice done={done} />
       <PageHeader
         title="Message to subscribers"
         actions={<TextLink href={paths.organizeMessages(null)}>All messages</TextLink>}

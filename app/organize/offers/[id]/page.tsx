@@ -4,7 +4,7 @@ import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { ActionForm } from '#components/organize/action-form.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { OrganizeTime } from '#components/organize/organize-time.tsx'
 import { OfferAnswer } from '#components/people/offers/offer-answer.tsx'
 import { OfferDetails, OfferKindLabel } from '#components/people/offers/offer-details.tsx'
@@ -48,7 +48,7 @@ export default async function OrganizeOfferPage({
   return (
     <Page width="organize" className="group/organize">
       <OrganizeNav active="offers" />
-      <DoneNotice done={done} />
+      <SuccessNotice done={done} />
       <PageHeader
         kicker={<OfferKindLabel kind={offer.kind} answers={offer.answers} />}
         title={offer.name}

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { OrganizeTime } from '#components/organize/organize-time.tsx'
 import { NameForm } from '#components/organize/person-name.tsx'
 import { RoleForm } from '#components/organize/person-role.tsx'
@@ -36,7 +36,7 @@ export default async function PersonPage({
   return (
     <Page width="organize" className="group/organize">
       <OrganizeNav active="people" />
-      <DoneNotice done={(await searchParams).done} />
+      <SuccessNotice done={(await searchParams).done} />
       <PageHeader title={person.name || 'No name yet'} />
       <Facts
         items={[

@@ -9,7 +9,7 @@ import { seriesValues } from '#components/events/series/series-values.ts'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { ActionForm } from '#components/organize/action-form.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { formatDay } from '#lib/date-format'
 import { zoneOptions } from '#lib/dates'
@@ -37,7 +37,7 @@ export default async function SeriesPage({
   return (
     <Page className="group/organize">
       <OrganizeNav active="events" />
-      <DoneNotice done={done} />
+      <SuccessNotice done={done} />
       <PageHeader kicker="Series" title={seriesName(series.title)} lead={`${describePattern(pattern)}${until}.`} />
       <Section title="Upcoming dates">
         <SeriesDrafts seriesId={id} dates={series.dates} publish={publish} />

@@ -6,7 +6,7 @@ import { announcementStatusText } from '#components/events/messages/announce-wor
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getAnnouncement } from '#lib/events/announcements/queries'
 import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
@@ -29,7 +29,7 @@ export default async function AnnouncePage({
   return (
     <Page width="organize" className="group/organize">
       <OrganizeNav active="events" />
-      <DoneNotice done={(await searchParams).done} />
+      <SuccessNotice done={(await searchParams).done} />
       <PageHeader kicker="Tell subscribers" title={event.title} />
       <p className="mb-6">
         {announcementStatusText(announcement, event.timeZone)}{' '}

@@ -4,7 +4,7 @@ import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { ResetOnSave } from '#components/editor/reset-on-save.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { EntryForm } from '#components/resources/entry-form.tsx'
 import { entryValues, newEntryValues } from '#components/resources/library-values.ts'
 import { Badge } from '#components/ui/badge.tsx'
@@ -34,7 +34,7 @@ export default async function EditEntryPage({
     return (
       <Page>
         <OrganizeNav active="library" />
-        <DoneNotice done={done} />
+        <SuccessNotice done={done} />
         <PageHeader title="New page" lead="Something longer to read: study notes, a topic page, an article." />
         <ResetOnSave at={at}>
           <EntryForm
@@ -54,7 +54,7 @@ export default async function EditEntryPage({
   return (
     <Page className="group/organize">
       <OrganizeNav active="library" />
-      <DoneNotice done={done} />
+      <SuccessNotice done={done} />
       <PageHeader
         kicker="Library"
         title={title}

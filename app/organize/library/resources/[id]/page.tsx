@@ -4,7 +4,7 @@ import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { ActionForm } from '#components/organize/action-form.tsx'
-import { DoneNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { resourceValues } from '#components/resources/library-values.ts'
 import { MergeChoices } from '#components/resources/merge-choices.tsx'
 import { ResourceForm } from '#components/resources/resource-form.tsx'
@@ -39,7 +39,7 @@ export default async function EditResourcePage({
   return (
     <Page className="group/organize">
       <OrganizeNav active="library" />
-      <DoneNotice done={asked.done} />
+      <SuccessNotice done={asked.done} />
       <PageHeader
         kicker="Library"
         title={resource.value.title}
