@@ -71,7 +71,7 @@ const doneMessages = {
   member: 'They are no longer an organizer.',
 }
 
-export type Done = keyof typeof doneMessages
+export type SuccessMessageKey = keyof typeof doneMessages
 
 /**
  * The success message that the URL's `?done=` parameter selects. On a page with the class `group/organize`, CSS hides
@@ -82,7 +82,7 @@ export function SuccessNotice({ done }: { done: string | string[] | undefined })
   return (
     <FlashMessage
       key={newId()}
-      title={doneMessages[done as Done]}
+      title={doneMessages[done as SuccessMessageKey]}
       className="mb-8 group-has-[:is(.notice-error,[aria-invalid])]/organize:hidden"
     />
   )

@@ -2,7 +2,7 @@
 
 import { refresh } from 'next/cache'
 import { runForm } from '#app/run-form'
-import type { Done } from '#components/organize/done-notice.tsx'
+import type { SuccessMessageKey } from '#components/organize/done-notice.tsx'
 import { type FormState, formValues } from '#components/organize/form-state.ts'
 import type { TokenState } from '#components/people/access-tokens/token-form.tsx'
 import type { Actor } from '#lib/auth/actor'
@@ -38,7 +38,7 @@ export async function revokeToken(_before: FormState, form: FormData): Promise<F
 async function runWithId(
   form: FormData,
   command: (actor: Actor, id: string) => Promise<Result<null>>,
-  done: Done,
+  done: SuccessMessageKey,
 ): Promise<FormState> {
   return runForm(form, webhookChoice, {
     command: (actor, { id }) => command(actor, id),
