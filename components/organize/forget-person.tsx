@@ -5,7 +5,7 @@ import { ActionForm } from './action-form.tsx'
 import type { FormAction } from './form-state.ts'
 
 /** Deletes a person’s data on their request. The organizer confirms by typing the person’s email address. */
-export function ForgetPerson({ personId, forget }: { personId: string; forget: FormAction }): ReactNode {
+export function ErasePersonForm({ personId, forget }: { personId: string; forget: FormAction }): ReactNode {
   return (
     <ActionForm action={forget} fields={{ personId }} className="grid max-w-[28rem] justify-items-start gap-4">
       <p className="text-muted">

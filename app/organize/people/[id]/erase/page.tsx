@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { ForgetPerson } from '#components/organize/forget-person.tsx'
+import { ErasePersonForm } from '#components/organize/forget-person.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
@@ -31,7 +31,7 @@ export default async function ErasePage({ params }: PageProps<'/organize/people/
           <TextLink href={paths.forgetMe()}>Delete your account in Settings</TextLink>
         </Notice>
       ) : (
-        <ForgetPerson personId={id} forget={forget} />
+        <ErasePersonForm personId={id} forget={forget} />
       )}
       <p className="mt-10">
         <TextLink href={paths.organizePerson(id)}>Back to this person</TextLink>
