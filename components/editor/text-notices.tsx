@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { FormValues } from '#components/organize/form-state.ts'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -55,7 +55,7 @@ export function TextNotices({
         answer={state}
         autosave={{
           pageId: history.formId,
-          resumedAt: resumed && <OrganizeTime at={new Date(resumed.savedAt)} zone={history.timeZone} />,
+          resumedAt: resumed && <Timestamp at={new Date(resumed.savedAt)} zone={history.timeZone} />,
         }}
       />
       <div ref={answer} tabIndex={-1} className="grid scroll-mt-4 gap-5 rounded-field outline-none empty:hidden">

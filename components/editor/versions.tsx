@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import type { TextHistory, VersionItem } from '#lib/site/rules-versions'
 
@@ -8,7 +8,7 @@ export function VersionLabel({ version, zone }: { version: VersionItem; zone: st
   const { savedAt, author, isAutosave } = version
   return (
     <>
-      <OrganizeTime at={new Date(savedAt)} zone={zone} />{' '}
+      <Timestamp at={new Date(savedAt)} zone={zone} />{' '}
       <bdi className="text-fine text-muted">{isAutosave ? 'Yours, not saved' : author}</bdi>
     </>
   )

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { formatTimestamp } from '#lib/date-format'
 import type { BackupStatus } from '#lib/health/queries'
@@ -13,7 +13,7 @@ export function BackupSection({ daily, madeAt, zone }: BackupStatus & { zone: st
     >
       {madeAt ? (
         <p>
-          Last good backup: <OrganizeTime at={madeAt} zone={zone} />
+          Last good backup: <Timestamp at={madeAt} zone={zone} />
         </p>
       ) : null}
       <p className="text-muted">

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { mailKindLabel } from '#components/organize/mail-kinds.ts'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -42,7 +42,7 @@ export function FailedMails({
           <span key="to" className="wrap-anywhere">
             {mail.recipient}
           </span>,
-          mail.failedAt ? <OrganizeTime key="when" at={mail.failedAt} zone={zone} /> : null,
+          mail.failedAt ? <Timestamp key="when" at={mail.failedAt} zone={zone} /> : null,
           <span key="reason" className="wrap-anywhere">
             {mail.lastError ?? 'No reason given.'}
           </span>,

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { InboundStatus as Status } from '#lib/mail/rules-inbound'
 
@@ -34,7 +34,7 @@ export function InboundStatus({ status, zone }: { status: Status; zone: string }
         at ? (
           <p key={label}>
             <span className="block text-fine text-muted">{label}</span>
-            <OrganizeTime at={at} zone={zone} />
+            <Timestamp at={at} zone={zone} />
           </p>
         ) : null,
       )}

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import type { SuppressedRecipient } from '#lib/mail/queries'
@@ -31,7 +31,7 @@ export function SuppressedList({
             <span key="address" className="wrap-anywhere">
               {email}
             </span>,
-            <OrganizeTime key="since" at={createdAt} zone={zone} />,
+            <Timestamp key="since" at={createdAt} zone={zone} />,
             <span key="reason" className="wrap-anywhere">
               {reason}
             </span>,

@@ -6,7 +6,7 @@ import type { AuditRow, AuditSubject } from '#lib/events/schema-audit'
 import { paths } from '#lib/paths'
 import { auditActionLabel, auditActorLabel } from './audit-labels.ts'
 import { mailKindLabel } from './mail-kinds.ts'
-import { OrganizeTime } from './organize-time.tsx'
+import { Timestamp } from './organize-time.tsx'
 
 /** The audit log, newest first. `of` is the kind of subject that the rows are filtered by, or null for all. */
 export function AuditTable({
@@ -29,7 +29,7 @@ export function AuditTable({
       rows={rows.map((row) => ({
         key: row.id,
         cells: [
-          <OrganizeTime key="when" at={row.at} zone={zone} />,
+          <Timestamp key="when" at={row.at} zone={zone} />,
           <bdi key="who" className="font-semibold wrap-anywhere">
             {auditActorLabel(row)}
           </bdi>,

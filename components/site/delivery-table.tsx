@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
@@ -34,7 +34,7 @@ export function DeliveryTable({
           <span key="kind">
             <span className="font-semibold">{kindLabel(kind)}</span>
             <span className="block text-fine text-muted">
-              <OrganizeTime at={createdAt} zone={zone} />
+              <Timestamp at={createdAt} zone={zone} />
             </span>
           </span>,
           <span key="to" className="wrap-anywhere">

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { WithAvatar } from '#components/organize/with-avatar.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
@@ -89,7 +89,7 @@ export function GuestTable({
               ]
             : []),
           ...(hasPlusOnes ? [guest.plusOnes === 0 ? '' : peopleText(guest.plusOnes)] : []),
-          <OrganizeTime key="asked" at={guest.askedAt} zone={zone} />,
+          <Timestamp key="asked" at={guest.askedAt} zone={zone} />,
           !isActiveRsvp(guest.state) ? null : (
             <span key="change" className="flex flex-wrap items-center gap-3">
               {seat && isOnWaitlist(guest.state) ? (

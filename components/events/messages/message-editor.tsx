@@ -3,7 +3,7 @@ import { Section } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction, FormValues } from '#components/organize/form-state.ts'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { zoneName } from '#lib/date-format'
@@ -49,7 +49,7 @@ export function MessageEditor({
         <Notice title="This message is scheduled." className="mb-12">
           <ActionForm action={stop} fields={ids} className="grid justify-items-start gap-3">
             <p>
-              It goes out on <OrganizeTime at={saved.sendAt} zone={timeZone} /> ({zoneName(timeZone)}).
+              It goes out on <Timestamp at={saved.sendAt} zone={timeZone} /> ({zoneName(timeZone)}).
             </p>
             <SubmitButton variant="secondary">Change or stop it</SubmitButton>
           </ActionForm>

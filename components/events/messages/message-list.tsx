@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
@@ -44,7 +44,7 @@ export function MessageList({
             <Badge key="state" tone={state === 'sent' ? 'yes' : 'quiet'}>
               {messageStateLabels[state]}
             </Badge>,
-            <OrganizeTime key="when" at={at} zone={timeZone} />,
+            <Timestamp key="when" at={at} zone={timeZone} />,
             mailed > 0 ? mailed.toLocaleString('en-US') : '–',
           ],
         }))}

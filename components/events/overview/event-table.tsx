@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
@@ -85,7 +85,7 @@ function When({ event: { startsAt, timeZone, hasTime } }: { event: EventView }):
   const at = new Date(startsAt)
   return (
     <span>
-      <OrganizeTime at={at} zone={timeZone} hours={false} />
+      <Timestamp at={at} zone={timeZone} hours={false} />
       <span className="block text-fine text-muted">
         {hasTime ? (
           <TimeText write={(hourCycle) => `${formatTime(at, timeZone, hourCycle)} ${shortZoneName(timeZone)}`} />

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { StatusBadge } from '#components/events/overview/status-badge.tsx'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
@@ -40,7 +40,7 @@ export function SeriesDates({
       rows={dates.map((date) => ({
         key: date.date,
         cells: [
-          <OrganizeTime key="when" at={date.startsAt} zone={date.timeZone} />,
+          <Timestamp key="when" at={date.startsAt} zone={date.timeZone} />,
           <Name key="name" date={date} />,
           date.event ? (
             <StatusBadge

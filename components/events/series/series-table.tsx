@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { describePattern } from '#lib/events/series/rules'
@@ -21,7 +21,7 @@ export function SeriesTable({ series }: { series: readonly SeriesView[] }): Reac
         key: one.id,
         cells: [
           <Name key="name" series={one} />,
-          one.next ? <OrganizeTime key="next" at={one.next} zone={one.timeZone} /> : 'No more dates',
+          one.next ? <Timestamp key="next" at={one.next} zone={one.timeZone} /> : 'No more dates',
           one.upcoming,
         ],
       }))}

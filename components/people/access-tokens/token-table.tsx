@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
@@ -29,10 +29,10 @@ export function TokenTable({
             {name}
           </span>,
           <span key="created">
-            <OrganizeTime at={createdAt} zone={zone} />
+            <Timestamp at={createdAt} zone={zone} />
             <span className="block text-fine text-muted wrap-anywhere">by {owner}</span>
           </span>,
-          usedAt ? <OrganizeTime key="used" at={usedAt} zone={zone} /> : 'Never',
+          usedAt ? <Timestamp key="used" at={usedAt} zone={zone} /> : 'Never',
           <ActionForm key="revoke" action={revoke} fields={{ id }} className="grid justify-items-start gap-2">
             <ConfirmButton
               variant="quiet"

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import type { OfferMessage } from '#lib/people/offers/view'
 
 /**
@@ -20,7 +20,7 @@ export function OfferMessages({
       {messages.map((message) => (
         <li key={message.id} className="grid gap-2 border-line border-b pb-6">
           <p className="fact text-muted">
-            <bdi>{message.by ?? 'A deleted account'}</bdi>, <OrganizeTime at={message.at} zone={zone} />
+            <bdi>{message.by ?? 'A deleted account'}</bdi>, <Timestamp at={message.at} zone={zone} />
           </p>
           <p dir="auto" className="whitespace-pre-line wrap-anywhere">
             {message.text}

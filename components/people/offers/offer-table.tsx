@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from 'react'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -44,7 +44,7 @@ export function OfferTable({
           <bdi key="says" className="line-clamp-2 max-w-[24rem] wrap-anywhere">
             {offerSummaryOf(offer.kind, offer.answers)}
           </bdi>,
-          <OrganizeTime key="when" at={offer.confirmedAt} zone={zone} />,
+          <Timestamp key="when" at={offer.confirmedAt} zone={zone} />,
           <Fragment key="next">{next(offer)}</Fragment>,
         ],
       }))}

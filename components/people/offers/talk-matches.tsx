@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
@@ -37,7 +37,7 @@ export function TalkMatches({
             </div>
             {introducedAt ? (
               <p className="text-fine text-muted">
-                Both got an email, <OrganizeTime at={introducedAt} zone={zone} />
+                Both got an email, <Timestamp at={introducedAt} zone={zone} />
               </p>
             ) : (
               <ActionForm action={action} fields={{ ...fields, learnId: learn.id, explainId: explain.id }}>

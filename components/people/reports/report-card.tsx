@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { useForm } from '#components/organize/use-form.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -35,7 +35,7 @@ export function ReportCard({
     <Card as="article" tone={report.closedAt ? 'faded' : 'plain'} className="grid gap-4">
       <header className="flex flex-wrap items-baseline justify-between gap-x-6 gap-y-1">
         <h2 className="heading text-lead">
-          <OrganizeTime at={report.createdAt} zone={zone} />
+          <Timestamp at={report.createdAt} zone={zone} />
         </h2>
         <Badge tone={report.closedAt ? 'quiet' : 'now'}>{report.closedAt ? 'closed' : 'open'}</Badge>
       </header>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
@@ -46,7 +46,7 @@ export function SubscriberTable({
             {one.name ? <bdi className="block w-fit text-fine font-normal text-muted">{one.name}</bdi> : null}
           </span>,
           <span key="confirmed">
-            <OrganizeTime at={one.confirmedAt} zone={zone} />
+            <Timestamp at={one.confirmedAt} zone={zone} />
             {one.confirmedFrom ? (
               <span className="block text-fine text-muted wrap-anywhere">from {one.confirmedFrom}</span>
             ) : null}
@@ -60,7 +60,7 @@ export function SubscriberTable({
           ...(one.endedAt
             ? [
                 <span key="ended">
-                  <OrganizeTime at={one.endedAt} zone={zone} />
+                  <Timestamp at={one.endedAt} zone={zone} />
                   {one.undeliverable ? <span className="block text-fine text-muted">Email bounced</span> : null}
                 </span>,
               ]

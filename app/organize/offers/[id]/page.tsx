@@ -5,7 +5,7 @@ import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import { SuccessNotice } from '#components/organize/done-notice.tsx'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { OfferAnswer } from '#components/people/offers/offer-answer.tsx'
 import { OfferDetails, OfferKindLabel } from '#components/people/offers/offer-details.tsx'
 import { OfferEventForm } from '#components/people/offers/offer-event.tsx'
@@ -56,7 +56,7 @@ export default async function OrganizeOfferPage({
           <span className="flex flex-wrap items-center gap-x-4 gap-y-2 text-body">
             <OfferBadge state={offer.state} />
             <span className="wrap-anywhere">{offer.email}</span>
-            <OrganizeTime at={offer.confirmedAt} zone={zone} />
+            <Timestamp at={offer.confirmedAt} zone={zone} />
           </span>
         }
       />

@@ -4,7 +4,7 @@ import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/done-notice.tsx'
-import { OrganizeTime } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/organize-time.tsx'
 import { NameForm } from '#components/organize/person-name.tsx'
 import { RoleForm } from '#components/organize/person-role.tsx'
 import { TagsForm } from '#components/organize/person-tags.tsx'
@@ -31,8 +31,8 @@ export default async function PersonPage({
   if (!found.ok) return refusedPage(found.failure)
   const { person, onlyOrganizer, rsvps, past } = found.value
   const zone = actor.timeZone ?? (await currentSite()).timeZone
-  const since = <OrganizeTime at={person.createdAt} zone={zone} hours={false} />
-  const removed = person.removedAt ? <OrganizeTime at={person.removedAt} zone={zone} /> : null
+  const since = <Timestamp at={person.createdAt} zone={zone} hours={false} />
+  const removed = person.removedAt ? <Timestamp at={person.removedAt} zone={zone} /> : null
   return (
     <Page width="organize" className="group/organize">
       <OrganizeNav active="people" />
@@ -58,7 +58,7 @@ export default async function PersonPage({
                   <bdi>{event.title}</bdi>
                 </TextLink>
                 <span className="block text-fine text-muted">
-                  <OrganizeTime at={event.startsAt} zone={event.timeZone} hours={false} />,{' '}
+                  <Timestamp at={event.startsAt} zone={event.timeZone} hours={false} />,{' '}
                   {event.came ? 'came' : 'had a seat'}
                 </span>
               </li>
