@@ -5,7 +5,7 @@ import { ActionForm } from './action-form.tsx'
 import type { FormAction } from './form-state.ts'
 
 /** Hides an offensive name from others, or shows it again. */
-export function NameForm({
+export function HideNameForm({
   person: { id, nameHidden },
   changeName,
 }: {

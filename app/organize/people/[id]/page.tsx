@@ -5,7 +5,7 @@ import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/done-notice.tsx'
 import { Timestamp } from '#components/organize/organize-time.tsx'
-import { NameForm } from '#components/organize/person-name.tsx'
+import { HideNameForm } from '#components/organize/person-name.tsx'
 import { RoleForm } from '#components/organize/person-role.tsx'
 import { TagsForm } from '#components/organize/person-tags.tsx'
 import { BlockPersonForm } from '#components/people/block-person-form.tsx'
@@ -75,7 +75,7 @@ export default async function PersonPage({
         </Section>
       )}
       <Section title="Name">
-        <NameForm person={person} changeName={changeName} />
+        <HideNameForm person={person} changeName={changeName} />
       </Section>
       <Section title={removed ? 'Unblock' : 'Block'}>
         <BlockPersonForm
