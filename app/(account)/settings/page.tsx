@@ -5,7 +5,7 @@ import { OwnCalendar } from '#components/events/calendar/own-calendar.tsx'
 import { ModeratedEvents } from '#components/events/roles/moderated-events.tsx'
 import { AutoRsvpSwitches } from '#components/events/series/series-switches.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { AddressForm } from '#components/people/address/address-form.tsx'
+import { EmailChangeForm } from '#components/people/address/address-form.tsx'
 import { PendingEmailChange } from '#components/people/address/pending-email-change.tsx'
 import { FindableSwitch } from '#components/people/findable-switch.tsx'
 import { MyRsvps } from '#components/people/my-rsvps.tsx'
@@ -70,7 +70,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
         {waiting ? (
           <PendingEmailChange change={waiting} callOff={callOffAddress} />
         ) : (
-          <AddressForm action={askForAddress} />
+          <EmailChangeForm action={askForAddress} />
         )}
       </Section>
       <Section title="Your RSVPs" id="going">

@@ -8,7 +8,7 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
 /** Requests a change of email address. */
-export function AddressForm({ action }: { action: FormAction }): ReactNode {
+export function EmailChangeForm({ action }: { action: FormAction }): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'address' })
   return (
     <form action={submit} className="grid max-w-[28rem] gap-5">
