@@ -68,7 +68,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
       </Section>
       <Section title="Email address" id="address">
         {waiting ? (
-          <PendingEmailChange change={waiting} callOff={callOffAddress} />
+          <PendingEmailChange change={waiting} cancel={callOffAddress} />
         ) : (
           <EmailChangeForm action={askForAddress} />
         )}
