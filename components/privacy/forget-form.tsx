@@ -11,7 +11,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
  * The form that deletes an account. Asks the member to type their email address, and whether to delete their topics and
  * notes too.
  */
-export function ForgetForm({ action }: { action: FormAction }): ReactNode {
+export function DeleteAccountForm({ action }: { action: FormAction }): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'forget' })
   return (
     <form action={submit} className="grid gap-5">

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { ForgetForm } from '#components/privacy/forget-form.tsx'
+import { DeleteAccountForm } from '#components/privacy/forget-form.tsx'
 import { Prose } from '#components/privacy/privacy-text.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -48,7 +48,7 @@ export default async function DeletePage({ searchParams }: PageProps<'/settings/
           </Notice>
         ) : recent ? (
           <Card>
-            <ForgetForm action={deleteMe} />
+            <DeleteAccountForm action={deleteMe} />
           </Card>
         ) : (
           <Card>
