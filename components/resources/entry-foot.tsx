@@ -29,7 +29,7 @@ export function EntrySources({ sources }: { sources: readonly EntrySource[] }): 
 /**
  * A library page's discussion questions. If the next event’s board accepts topics, each has a link to propose it there.
  */
-export function EntryIdeas({ ideas, board }: { ideas: readonly string[]; board: string | null }): ReactNode {
+export function DiscussionQuestions({ ideas, board }: { ideas: readonly string[]; board: string | null }): ReactNode {
   if (ideas.length === 0) return null
   return (
     <Section title="Bring one to the table" aside={board ? null : 'for the next event'}>

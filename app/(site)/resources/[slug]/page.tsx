@@ -5,7 +5,7 @@ import { escapeTitle } from '#components/layout/metadata.ts'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BacklinkSection, dayInWords } from '#components/resources/backlinks.tsx'
 import { EntryContents } from '#components/resources/entry-contents.tsx'
-import { EntryIdeas, EntryNeighbours, EntrySources } from '#components/resources/entry-foot.tsx'
+import { DiscussionQuestions, EntryNeighbours, EntrySources } from '#components/resources/entry-foot.tsx'
 import { EntryText } from '#components/resources/entry-text.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
@@ -87,7 +87,7 @@ export default async function EntryPage({ params, searchParams }: Props): Promis
             <TagLinks tags={entry.tags} className="mt-6" />
           </div>
         </div>
-        <EntryIdeas ideas={ideas} board={next?.slug ?? null} />
+        <DiscussionQuestions ideas={ideas} board={next?.slug ?? null} />
       </article>
       <BacklinkSection backlinks={backlinks} path={paths.entry(entry.slug)} />
       <EntryNeighbours newer={newer} older={older} />
