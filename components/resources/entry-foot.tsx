@@ -55,7 +55,7 @@ export function DiscussionQuestions({ ideas, board }: { ideas: readonly string[]
 }
 
 /** Links to the next newer and the next older library page. */
-export function EntryNeighbours({ newer, older }: Pick<EntryView, 'newer' | 'older'>): ReactNode {
+export function AdjacentPageLinks({ newer, older }: Pick<EntryView, 'newer' | 'older'>): ReactNode {
   if (!newer && !older) return null
   return (
     <nav aria-label="More from the library" className="entry-neighbours">

@@ -5,7 +5,7 @@ import { escapeTitle } from '#components/layout/metadata.ts'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BacklinkSection, dayInWords } from '#components/resources/backlinks.tsx'
 import { EntryContents } from '#components/resources/entry-contents.tsx'
-import { DiscussionQuestions, EntryNeighbours, EntrySources } from '#components/resources/entry-foot.tsx'
+import { AdjacentPageLinks, DiscussionQuestions, EntrySources } from '#components/resources/entry-foot.tsx'
 import { EntryText } from '#components/resources/entry-text.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
@@ -90,7 +90,7 @@ export default async function EntryPage({ params, searchParams }: Props): Promis
         <DiscussionQuestions ideas={ideas} board={next?.slug ?? null} />
       </article>
       <BacklinkSection backlinks={backlinks} path={paths.entry(entry.slug)} />
-      <EntryNeighbours newer={newer} older={older} />
+      <AdjacentPageLinks newer={newer} older={older} />
       {status === 'published' ? (
         <JsonLd
           data={{
