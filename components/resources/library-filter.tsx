@@ -17,7 +17,7 @@ import type { Filter } from '#lib/search/queries'
 type Props = {
   listQuery: LibraryFilters
   /** The sort order if the URL specifies none. */
-  usualSort: LibrarySort
+  defaultSort: LibrarySort
   choices: LibraryChoices
   href: (listQuery: LibraryFilters) => string
 }
@@ -90,7 +90,7 @@ function ActiveFilters({ listQuery, choices, href }: Props): ReactNode {
   )
 }
 
-function MoreFilters({ listQuery, usualSort, choices, href }: Props): ReactNode {
+function MoreFilters({ listQuery, defaultSort: usualSort, choices, href }: Props): ReactNode {
   const { sort = usualSort } = listQuery
   const tag = listQuery.tag && tagSlug(listQuery.tag)
   // Tag counts cover the whole library, so hide them while another filter is active.

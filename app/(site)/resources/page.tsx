@@ -62,7 +62,7 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
         <EmptyState>Nothing here yet. We add what comes up at our table.</EmptyState>
       ) : (
         <div className="library">
-          <LibraryFilter {...{ listQuery, library, choices, search, href }} usualSort="recent" />
+          <LibraryFilter {...{ listQuery, library, choices, search, href }} defaultSort="recent" />
           {library.found > 0 ? (
             <section>
               <h2 className="sr-only">

@@ -52,7 +52,7 @@ export default async function OrganizeLibraryPage({
       />
       <WaitingSuggestions count={waiting} />
       {library.found > 0 || isFiltered(listQuery) ? (
-        <LibraryFilter {...{ listQuery, library, choices, search, href }} usualSort="added" />
+        <LibraryFilter {...{ listQuery, library, choices, search, href }} defaultSort="added" />
       ) : null}
       {library.found > 0 ? (
         <ItemTable items={library.items} />

@@ -52,7 +52,7 @@ describe('the filters', () => {
     linksOf(
       renderToStaticMarkup(
         <LibraryFilter
-          {...{ listQuery, search: null, usualSort: 'recent' }}
+          {...{ listQuery, search: null, defaultSort: 'recent' }}
           library={{ items: [], found: 0, kinds: [], page: 1, pages: 1 }}
           choices={{ tags: [{ key: 'raft', name: 'Raft', uses: 4 }], years: [2014] }}
           href={({ kind, ...rest }) => paths.resources(kind, rest)}
