@@ -48,6 +48,6 @@ const fieldLabels = {
 }
 
 /** Merges the submitted form of a resource or library page with what another editor saved in the meantime. */
-export function libraryConflict(typed: FormValues, saved: FormValues): Conflict {
+export function mergeLibraryEdit(typed: FormValues, saved: FormValues): Conflict {
   return mergeConcurrentEdit(fieldLabels, typed, saved)
 }

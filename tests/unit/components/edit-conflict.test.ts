@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { stateAfterEditConflict } from '#components/events/edit/event-values.ts'
 import { mergeNotesEdit } from '#components/notes/notes-values.ts'
 import { serializeOpenedValues } from '#components/organize/edit-conflict.ts'
-import { libraryConflict } from '#components/resources/library-values.ts'
+import { mergeLibraryEdit } from '#components/resources/library-values.ts'
 import { settingsConflict } from '#components/site/settings-values.ts'
 import { questionRows } from '#lib/events/form/rules'
 import { editedMeanwhile } from '#lib/result'
@@ -20,11 +20,11 @@ it('takes what only they changed, and names what both changed', () => {
   const saved = { title: 'Tea', author: 'Ana', tags: 'tea', year: '1999' }
   const mine = { ...saved, opened: serializeOpenedValues(saved), author: 'Cy', tags: 'milk', year: '2000' }
   const theirs = { title: 'Coffee', author: 'Bo', tags: 'tea', year: '2000' }
-  const { fields, values } = libraryConflict(mine, theirs)
+  const { fields, values } = mergeLibraryEdit(mine, theirs)
   expect(fields).toEqual({ author: ['The saved author is “Bo”.'] })
   expect(values).toMatchObject({ title: 'Coffee', author: 'Cy', tags: 'milk', year: '2000' })
-  expect(libraryConflict(values, { ...theirs, title: 'Cocoa' })).toMatchObject({ values: { title: 'Cocoa' } })
-  expect(libraryConflict(values, theirs).fields).toEqual({})
+  expect(mergeLibraryEdit(values, { ...theirs, title: 'Cocoa' })).toMatchObject({ values: { title: 'Cocoa' } })
+  expect(mergeLibraryEdit(values, theirs).fields).toEqual({})
 })
 
 it('counts a box that is not sent as unchecked', () => {
@@ -34,7 +34,7 @@ it('counts a box that is not sent as unchecked', () => {
 })
 
 it.each(['', '[1]', '{"title":1}', 'null'])('keeps my value and names theirs if the form started from %j', (opened) => {
-  expect(libraryConflict({ opened, title: 'Tea' }, { title: 'Coffee' })).toMatchObject({
+  expect(mergeLibraryEdit({ opened, title: 'Tea' }, { title: 'Coffee' })).toMatchObject({
     fields: { title: ['The saved title is “Coffee”.'] },
     values: { title: 'Tea' },
   })
