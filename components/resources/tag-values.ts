@@ -7,7 +7,7 @@ export function tagValues({ key, definition, source, stage, revision }: TagView)
 }
 
 /** Merges a submitted tag form with what another editor saved in the meantime. */
-export function tagConflict(typed: FormValues, saved: FormValues): Conflict {
+export function mergeTagEdit(typed: FormValues, saved: FormValues): Conflict {
   return mergeConcurrentEdit(
     { definition: 'definition', source: 'source', stage: 'place' },
     typed,
