@@ -13,7 +13,7 @@ import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { Hero } from '#components/layout/hero.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
 import { SubscribeOffer } from '#components/layout/subscribe-form.tsx'
-import { StartNotice } from '#components/sample/start-notice.tsx'
+import { SetupNeededNotice } from '#components/sample/start-notice.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
@@ -57,7 +57,7 @@ export default async function HomePage(): Promise<ReactNode> {
   const invite = <SubscribeOffer subscribed={subscribed} source="home" />
   return (
     <Page tight>
-      <StartNotice stage={site.stage} />
+      <SetupNeededNotice stage={site.stage} />
       {next ? <CoverTint event={next} /> : null}
       <Hero
         kicker={[site.frequency, zoneName(site.timeZone)].filter(Boolean).join(' · ')}

@@ -4,7 +4,7 @@ import { paths } from '#lib/paths'
 import type { SiteStage } from '#lib/site/view'
 
 /** Says that no one has set up the site yet. */
-export function StartNotice({ stage }: { stage: SiteStage }): ReactNode {
+export function SetupNeededNotice({ stage }: { stage: SiteStage }): ReactNode {
   if (stage !== 'empty') return null
   return (
     <p className="mb-6 rounded-field bg-rim-soft px-3 py-2.5 text-center max-sm:text-fine">
