@@ -3,7 +3,7 @@ import { Markdown, topHeadingLevel } from '#components/ui/markdown.tsx'
 import type { SiteText } from '#lib/site/view'
 
 /** Renders one of the site’s Markdown texts, unless it is empty. `under` is the level of the heading above it. */
-export function AboutText({ text, under = 2 }: { text: SiteText; under?: 1 | 2 }): ReactNode {
+export function SiteMarkdown({ text, under = 2 }: { text: SiteText; under?: 1 | 2 }): ReactNode {
   if (!text.markdown) return null
   return <Markdown tree={text.tree} shift={under + 1 - topHeadingLevel(text.tree)} />
 }

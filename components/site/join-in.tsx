@@ -4,13 +4,13 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { mailtoLink } from '#components/ui/mailto.ts'
 import { paths } from '#lib/paths'
 import type { SiteText } from '#lib/site/view'
-import { AboutText } from './about-text.tsx'
+import { SiteMarkdown } from './about-text.tsx'
 
 /** The call for volunteers, speakers and hosts, with links to their forms. */
 export function JoinIn({ text, contactEmail }: { text: SiteText; contactEmail: string | null }): ReactNode {
   return (
     <Section id="join-in" title="Join in">
-      <AboutText text={text} />
+      <SiteMarkdown text={text} />
       <p className="mt-6 flex flex-wrap gap-3">
         <ButtonLink href={paths.getInvolved()}>Get involved</ButtonLink>
         {contactEmail ? (

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { LeanCoffeeSteps } from '#components/events/lean-coffee-steps.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { AboutText } from '#components/site/about-text.tsx'
+import { SiteMarkdown } from '#components/site/about-text.tsx'
 import { JoinIn } from '#components/site/join-in.tsx'
 import { SiteFacts } from '#components/site/site-facts.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -43,12 +43,12 @@ export default async function AboutPage(): Promise<ReactNode> {
       />
       <div className="grid gap-x-16 gap-y-12 lg:grid-cols-[minmax(0,1fr)_20rem]">
         <div className="min-w-0">
-          <AboutText text={texts.about} under={1} />
+          <SiteMarkdown text={texts.about} under={1} />
         </div>
         <SiteFacts site={site} />
       </div>
       <Section id="format" title="How Lean Coffee works here">
-        {texts.format.markdown ? <AboutText text={texts.format} /> : <LeanCoffeeSteps />}
+        {texts.format.markdown ? <SiteMarkdown text={texts.format} /> : <LeanCoffeeSteps />}
         <ButtonLink href={paths.practiceBoard()} variant="secondary" className="mt-6">
           Try a live board
         </ButtonLink>
@@ -78,12 +78,12 @@ export default async function AboutPage(): Promise<ReactNode> {
       ) : null}
       {texts.problems.markdown ? (
         <Section id="problems" title="Problems worth a coffee">
-          <AboutText text={texts.problems} />
+          <SiteMarkdown text={texts.problems} />
         </Section>
       ) : null}
       {texts.credits.markdown ? (
         <Section id="credits" title="Who runs this">
-          <AboutText text={texts.credits} />
+          <SiteMarkdown text={texts.credits} />
         </Section>
       ) : null}
       <JoinIn text={texts.call} contactEmail={site.contactEmail} />

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { ReportForm } from '#components/people/reports/report-form.tsx'
-import { AboutText } from '#components/site/about-text.tsx'
+import { SiteMarkdown } from '#components/site/about-text.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { currentActor, currentDraft } from '#lib/auth/current-request'
@@ -27,7 +27,7 @@ export default async function ConductPage({ searchParams }: PageProps<'/conduct'
   return (
     <Page width="text">
       <PageHeader title="Code of conduct" />
-      <AboutText text={texts.conduct} under={1} />
+      <SiteMarkdown text={texts.conduct} under={1} />
       <Section id="report" title="Report something">
         {sent && !draft ? (
           <Notice tone="success" title="The organizers have your report.">

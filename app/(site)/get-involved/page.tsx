@@ -4,7 +4,7 @@ import { WantedRoles } from '#components/events/roles/wanted-roles.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { OfferCards } from '#components/people/offers/offer-cards.tsx'
 import { WantedTalks } from '#components/people/offers/wanted-talks.tsx'
-import { AboutText } from '#components/site/about-text.tsx'
+import { SiteMarkdown } from '#components/site/about-text.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { getEventsWithOpenRoles } from '#lib/events/roles/queries'
 import { paths } from '#lib/paths'
@@ -36,7 +36,7 @@ export default async function GetInvolvedPage(): Promise<ReactNode> {
       <WantedRoles events={wanted} />
       <WantedTalks topics={await getWantedTopics(actor)} />
       <div className="mt-12 sm:mt-16">
-        <AboutText text={texts.call} under={1} />
+        <SiteMarkdown text={texts.call} under={1} />
       </div>
     </Page>
   )

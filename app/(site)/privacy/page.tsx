@@ -5,7 +5,7 @@ import { BackupText } from '#components/privacy/backup-text.tsx'
 import { CookieTable, RetentionTable } from '#components/privacy/privacy-tables.tsx'
 import { Prose } from '#components/privacy/privacy-text.tsx'
 import { RetainedDataList } from '#components/privacy/retained-data-list.tsx'
-import { AboutText } from '#components/site/about-text.tsx'
+import { SiteMarkdown } from '#components/site/about-text.tsx'
 import { MailAddress } from '#components/ui/mail-address.tsx'
 import { splitEmailAddress } from '#components/ui/mailto.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -128,12 +128,12 @@ export default async function PrivacyPage(): Promise<ReactNode> {
       </Section>
       {texts.privacy.markdown ? (
         <Section title="More from the organizers">
-          <AboutText text={texts.privacy} />
+          <SiteMarkdown text={texts.privacy} />
         </Section>
       ) : null}
       <Section id="imprint" title="Who runs this site">
         {texts.imprint.markdown ? (
-          <AboutText text={texts.imprint} />
+          <SiteMarkdown text={texts.imprint} />
         ) : (
           <Prose>
             <p>
