@@ -7,7 +7,7 @@ import type { SiteText } from '#lib/site/view'
 import { SiteMarkdown } from './about-text.tsx'
 
 /** The call for volunteers, speakers and hosts, with links to their forms. */
-export function JoinIn({ text, contactEmail }: { text: SiteText; contactEmail: string | null }): ReactNode {
+export function GetInvolvedSection({ text, contactEmail }: { text: SiteText; contactEmail: string | null }): ReactNode {
   return (
     <Section id="join-in" title="Join in">
       <SiteMarkdown text={text} />

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { LeanCoffeeSteps } from '#components/events/lean-coffee-steps.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SiteMarkdown } from '#components/site/about-text.tsx'
-import { JoinIn } from '#components/site/join-in.tsx'
+import { GetInvolvedSection } from '#components/site/join-in.tsx'
 import { SiteFacts } from '#components/site/site-facts.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -86,7 +86,7 @@ export default async function AboutPage(): Promise<ReactNode> {
           <SiteMarkdown text={texts.credits} />
         </Section>
       ) : null}
-      <JoinIn text={texts.call} contactEmail={site.contactEmail} />
+      <GetInvolvedSection text={texts.call} contactEmail={site.contactEmail} />
     </Page>
   )
 }
