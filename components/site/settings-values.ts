@@ -41,7 +41,7 @@ const fieldLabels: Record<string, string> = {
 }
 
 /** Merges the submitted settings form with what another organizer saved in the meantime. */
-export function settingsConflict(typed: FormValues, saved: FormValues): Conflict {
+export function mergeSettingsEdit(typed: FormValues, saved: FormValues): Conflict {
   return mergeConcurrentEdit(fieldLabels, typed, saved, (name, value) => {
     if (name === 'hourCycle') return hourCycleLabels[value as HourCycle]
     if (name === 'admission') return `“${admissionLabels[value as Admission]}”`

@@ -3,7 +3,7 @@ import { stateAfterEditConflict } from '#components/events/edit/event-values.ts'
 import { mergeNotesEdit } from '#components/notes/notes-values.ts'
 import { serializeOpenedValues } from '#components/organize/edit-conflict.ts'
 import { mergeLibraryEdit } from '#components/resources/library-values.ts'
-import { settingsConflict } from '#components/site/settings-values.ts'
+import { mergeSettingsEdit } from '#components/site/settings-values.ts'
 import { questionRows } from '#lib/events/form/rules'
 import { editedMeanwhile } from '#lib/result'
 
@@ -29,7 +29,7 @@ it('takes what only they changed, and names what both changed', () => {
 
 it('counts a box that is not sent as unchecked', () => {
   const opened = serializeOpenedValues({ votesHidden: 'on' })
-  const { fields, values } = settingsConflict({ opened }, { votesHidden: 'on', noThumbLimit: 'on' })
+  const { fields, values } = mergeSettingsEdit({ opened }, { votesHidden: 'on', noThumbLimit: 'on' })
   expect([fields, values.votesHidden, values.noThumbLimit]).toEqual([{}, undefined, 'on'])
 })
 
