@@ -94,7 +94,7 @@ export const siteRecord = z.object({
 export type SiteRecord = z.output<typeof siteRecord>
 
 /** The record schema for each JSON file of an export: `people` describes people.json, and so on. */
-export const records = {
+export const recordSchemas = {
   texts: z.object({ key: z.enum(siteTextKeys), markdown: text, boundLinks }),
   people: z.object({
     email,
@@ -318,12 +318,12 @@ export const records = {
   pictures: z.object({ id, width: count.min(1), height: count.min(1) }),
 }
 
-export type ListName = keyof typeof records
-export type RecordOf<Name extends ListName> = z.output<(typeof records)[Name]>
+export type ListName = keyof typeof recordSchemas
+export type RecordOf<Name extends ListName> = z.output<(typeof recordSchemas)[Name]>
 export type Lists = { [Name in ListName]: RecordOf<Name>[] }
 
 /** The names of an export's JSON lists. Pictures come last, since only those that other lists use are exported. */
-export const listNames = Object.keys(records) as ListName[]
+export const listNames = Object.keys(recordSchemas) as ListName[]
 
 /** The JSON lists that exports of earlier releases lack. */
 export const optionalLists: readonly ListName[] = ['retired-emails']

@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { formerRank, mergedRank } from '#lib/resources/mentions/rules'
-import { type ListName, type RecordOf, records, type SiteRecord, siteRecord, sqlTables } from './schema.ts'
+import { type ListName, type RecordOf, recordSchemas, type SiteRecord, siteRecord, sqlTables } from './schema.ts'
 import { inBatches } from './store.ts'
 import type { PersonRow, RsvpRow } from './view-spreadsheets.ts'
 
@@ -134,7 +134,9 @@ export function listRecords<Name extends ListName>(
     ...listQueries[name].fields,
     ...(name === 'boards' && { came: `(SELECT ${came.sql} FROM "Event" e WHERE e."id" = t."id")` }),
   }
-  const columns = Object.keys(records[name].shape).map((field) => `${fields[field] ?? `t."${field}"`} AS "${field}"`)
+  const columns = Object.keys(recordSchemas[name].shape).map(
+    (field) => `${fields[field] ?? `t."${field}"`} AS "${field}"`,
+  )
   if (tree)
     columns.push(
       `CASE WHEN "${tree[0]}" ~ '<!--|\\]: ' THEN json_build_object('field', '${tree[0]}', 'tree', "${tree[1]}") END AS "shown"`,

@@ -8,7 +8,7 @@ import {
   manifestFile,
   optionalLists,
   pictureFile,
-  records,
+  recordSchemas,
   siteRecord,
 } from '#lib/export/community/schema'
 import { emailsIn, findIntegrityError, previewRowsOf } from '#lib/import/community/rules'
@@ -74,7 +74,7 @@ async function readCommunity(fileOf: (name: string) => SourceFile): Promise<Resu
     })
   const site = await readOne(fileOf('site.json'), siteRecord.nullable())
   const read = new Map<ListName, List>()
-  for (const name of listNames) read.set(name, await readList(fileOf(`${name}.json`), records[name]))
+  for (const name of listNames) read.set(name, await readList(fileOf(`${name}.json`), recordSchemas[name]))
   const lists = Object.fromEntries([...read].map(([name, list]) => [name, list.records])) as Lists
   const originOf = (name: ListName | 'site', at: number): Origin => ({
     file: fileOf(`${name}.json`).path,

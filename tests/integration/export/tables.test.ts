@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
-import { listNames, records, siteRecord, sqlTables } from '#lib/export/community/schema'
+import { listNames, recordSchemas, siteRecord, sqlTables } from '#lib/export/community/schema'
 
 // A new table or column must be added to lib/export/community/schema.ts, or be listed here. docs/export.md says what only a
 // backup holds.
@@ -41,7 +41,9 @@ const otherColumns: Record<string, string> = {
 it('exports every column, or leaves it out on purpose', async () => {
   const columns = await db().$queryRaw<{ table: string; column: string }[]>`
     SELECT table_name::text AS "table", column_name::text AS "column" FROM information_schema.columns WHERE table_schema = 'public'`
-  const fields = new Map<string, string[]>(listNames.map((name) => [sqlTables[name], Object.keys(records[name].shape)]))
+  const fields = new Map<string, string[]>(
+    listNames.map((name) => [sqlTables[name], Object.keys(recordSchemas[name].shape)]),
+  )
   fields.set('Site', Object.keys(siteRecord.shape))
   const forgotten = columns.filter(({ table, column }) => {
     const known = [...(fields.get(table) ?? []), ...words(otherColumns[table] ?? ''), 'revision', 'tree', 'personId']

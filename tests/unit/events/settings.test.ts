@@ -6,7 +6,7 @@ import { EventForm } from '#components/events/edit/event-form.tsx'
 import { readEvent } from '#lib/events/api'
 import { eventFields, maxLinksLength } from '#lib/events/schema'
 import { eventSettings, settingNames } from '#lib/events/schema-settings'
-import { records } from '#lib/export/community/schema'
+import { recordSchemas } from '#lib/export/community/schema'
 
 it('has a field in the form for each setting', () => {
   const form = createElement(EventForm, {
@@ -37,7 +37,7 @@ it('accepts in an export the longest text and the highest number that the form a
   const limits = (['title', 'summary', ...settingNames] as const).map((name) => ({
     name,
     form: limitOf(eventFields.shape[name]) ?? Infinity,
-    exported: limitOf(records.events.shape[name]) ?? Infinity,
+    exported: limitOf(recordSchemas.events.shape[name]) ?? Infinity,
   }))
   expect(limits).toContainEqual({ name: 'rsvpHours', form: 720, exported: 100_000 })
   expect(limits.filter(({ form, exported }) => form > exported)).toEqual([])
@@ -45,5 +45,5 @@ it('accepts in an export the longest text and the highest number that the form a
 
 it('accepts in an export the longest label of a link that the form accepts', () => {
   const links = eventFields.shape.links.parse(' https://example.org'.padStart(maxLinksLength, 'a'))
-  expect(records.events.shape.links.parse(links)).toEqual(links)
+  expect(recordSchemas.events.shape.links.parse(links)).toEqual(links)
 })

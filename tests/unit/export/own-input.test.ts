@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { dueDate } from '#lib/board/model/schema'
 import { eventFields } from '#lib/events/schema'
 import { recurrenceRuleOf, repeats, weekdays } from '#lib/events/series/rules'
-import { records } from '#lib/export/community/schema'
+import { recordSchemas } from '#lib/export/community/schema'
 import { renderArticle } from '#lib/markdown/article'
 import { entryBody } from '#lib/resources/schema'
 import { tagLimits, tagList, webAddress } from '#lib/text'
@@ -11,23 +11,25 @@ import { tagLimits, tagList, webAddress } from '#lib/text'
 
 it('takes the longest label of a link', () => {
   const links = eventFields.shape.links.parse(`${'a'.repeat(3900)} https://example.org`)
-  expect(records.events.shape.links.parse(links)).toEqual(links)
+  expect(recordSchemas.events.shape.links.parse(links)).toEqual(links)
 })
 
 it('takes a source that was cut at an emoji', () => {
   const sources = entryBody.shape.sources.parse(`a${'🎉'.repeat(150)}\na${'🎉'.repeat(150)} https://example.org`)
-  expect(records.pages.shape.sources.parse(sources)).toEqual(sources)
+  expect(recordSchemas.pages.shape.sources.parse(sources)).toEqual(sources)
 })
 
 it('takes any due date', () => {
-  expect(records['board-notes'].shape.due.parse(dueDate.parse('0026-11-30'))).toBe('0026-11-30')
+  expect(recordSchemas['board-notes'].shape.due.parse(dueDate.parse('0026-11-30'))).toBe('0026-11-30')
 })
 
 it('takes the rule of every series', () => {
   for (const repeat of repeats)
     for (const weekday of weekdays)
       for (const until of [null, '2999-12-31'])
-        expect(records.series.shape.rule.safeParse(recurrenceRuleOf({ repeat, weekday, until })).error).toBeUndefined()
+        expect(
+          recordSchemas.series.shape.rule.safeParse(recurrenceRuleOf({ repeat, weekday, until })).error,
+        ).toBeUndefined()
 })
 
 it('refuses a web address in the form already, if it could not be stored', () => {
