@@ -3,7 +3,7 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { formerRank, mergedRank } from '#lib/resources/mentions/rules'
 import { type ListName, type RecordOf, recordSchemas, type SiteRecord, siteRecord, sqlTables } from './schema.ts'
-import { inBatches } from './store.ts'
+import { queryInBatches } from './store.ts'
 import type { PersonRow, RsvpRow } from './view-spreadsheets.ts'
 
 /**
@@ -142,7 +142,7 @@ export function listRecords<Name extends ListName>(
       `CASE WHEN "${tree[0]}" ~ '<!--|\\]: ' THEN json_build_object('field', '${tree[0]}', 'tree', "${tree[1]}") END AS "shown"`,
     )
   const query = `SELECT ${columns.join(', ')} FROM "${sqlTables[name]}" t ${rest} ORDER BY ${order}`
-  return inBatches(tx, Prisma.raw(query), tree ? 50 : 500)
+  return queryInBatches(tx, Prisma.raw(query), tree ? 50 : 500)
 }
 
 /** The site's settings without the logo; null if there are none yet. */
@@ -159,7 +159,7 @@ export function listPeople(tx: Tx): AsyncGenerator<PersonRow[]> {
     SELECT "email", "name", "role", "tags", "createdAt", "removedAt", has_unsubscribed("email") AS "unsubscribed",
            EXISTS (SELECT FROM "SuppressedAddress" a WHERE a."email" = p."email") AS "bounced"
       FROM "Person" p ORDER BY "email" COLLATE "C"`
-  return inBatches(tx, query, 500)
+  return queryInBatches(tx, query, 500)
 }
 
 /** All RSVPs with their people and events, plus the walk-ins. */
@@ -173,5 +173,5 @@ export function listRsvps(tx: Tx): AsyncGenerator<RsvpRow[]> {
         SELECT "id", "eventId", "name", "cameAt", 'going', 0, '[]', false, NULL, NULL, NULL, NULL, NULL, NULL FROM "WalkIn"
       ) g ON g."eventId" = e."id"
      ORDER BY e."startsAt", e."id", g."createdAt", g."id"`
-  return inBatches(tx, query, 500)
+  return queryInBatches(tx, query, 500)
 }

@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { inBatches, readAll } from './store.ts'
+import { queryInBatches, readAll } from './store.ts'
 import type { EventItem, EventRow, PageItem, PageRow, ResourceRow, TagRow } from './view-pages.ts'
 
 // Each query names its columns, so that a new column never becomes public by accident.
@@ -36,7 +36,7 @@ export function listEvents(tx: Tx, shown: Visibility, came: Prisma.Sql): AsyncGe
            CASE WHEN n."eventId" IS NOT NULL THEN json_build_object('markdown', n."markdown", 'tree', n."tree") END AS "notes",
            coalesce(n."photos", '[]') AS "photos", n."recordingUrl", n."slidesUrl"
       FROM "Event" e ${which} ORDER BY e."startsAt", e."id"`
-  return inBatches(tx, query, 20)
+  return queryInBatches(tx, query, 20)
 }
 
 const pageColumns = Prisma.sql`"id", "slug", "kind", "title", "description", "author", "day"`
@@ -55,7 +55,7 @@ export function listPages(tx: Tx, shown: Visibility): AsyncGenerator<PageRow[]> 
   const query = Prisma.sql`
     SELECT ${pageColumns}, "sources", "ideas", "tags", json_build_object('markdown', "markdown", 'tree', "tree") AS "text"
       FROM "Entry" WHERE "status" = ${status} ORDER BY "id"`
-  return inBatches(tx, query, 20)
+  return queryInBatches(tx, query, 20)
 }
 
 /** All resources, by title. */

@@ -13,7 +13,7 @@ export function inSnapshot<T>(work: (tx: Tx) => Promise<T>): Promise<T> {
  * Reads a query's rows as JSON in batches, to limit memory and keep live boards responsive. The cursor has a fixed
  * name, so only one such query can run at a time in a transaction.
  */
-export async function* inBatches<Row>(tx: Tx, query: Prisma.Sql, size: number): AsyncGenerator<Row[]> {
+export async function* queryInBatches<Row>(tx: Tx, query: Prisma.Sql, size: number): AsyncGenerator<Row[]> {
   await tx.$executeRaw`DECLARE export NO SCROLL CURSOR FOR SELECT row_to_json(found) AS "row" FROM (${query}) found`
   for (;;) {
     const batch = await tx.$queryRaw<{ row: Row }[]>`FETCH ${Prisma.raw(String(size))} FROM export`
@@ -25,7 +25,7 @@ export async function* inBatches<Row>(tx: Tx, query: Prisma.Sql, size: number): 
 
 /** Reads all rows of a query into memory. Use it only for small rows. */
 export async function readAll<Row>(tx: Tx, query: Prisma.Sql): Promise<Row[]> {
-  return (await Array.fromAsync(inBatches<Row>(tx, query, 500))).flat()
+  return (await Array.fromAsync(queryInBatches<Row>(tx, query, 500))).flat()
 }
 
 /** One size of a stored picture; null if there is none. */
