@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { queryInBatches, readAll } from './store.ts'
+import { queryAllRows, queryInBatches } from './store.ts'
 import type { EventItem, EventRow, PageItem, PageRow, ResourceRow, TagRow } from './view-pages.ts'
 
 // Each query names its columns, so that a new column never becomes public by accident.
@@ -17,7 +17,7 @@ export function listEventItems(tx: Tx): Promise<EventItem[]> {
     SELECT ${eventColumns}, e."uid", e."sequence", e."updatedAt",
            EXISTS (SELECT FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published') AS "hasNotes"
       FROM "Event" e WHERE e."status" <> 'draft' ORDER BY e."startsAt" DESC, e."id"`
-  return readAll(tx, query)
+  return queryAllRows(tx, query)
 }
 
 /**
@@ -43,7 +43,7 @@ const pageColumns = Prisma.sql`"id", "slug", "kind", "title", "description", "au
 
 /** The published pages, latest first. */
 export function listPageItems(tx: Tx): Promise<PageItem[]> {
-  return readAll(
+  return queryAllRows(
     tx,
     Prisma.sql`SELECT ${pageColumns} FROM "Entry" WHERE "status" = 'published' ORDER BY "day" DESC, "id"`,
   )
@@ -62,12 +62,12 @@ export function listPages(tx: Tx, shown: Visibility): AsyncGenerator<PageRow[]> 
 export function listResources(tx: Tx): Promise<ResourceRow[]> {
   const query = Prisma.sql`
     SELECT "id", "title", "url", "kind", "author", "year", "line", "tags" FROM "Resource" ORDER BY lower("title"), "id"`
-  return readAll(tx, query)
+  return queryAllRows(tx, query)
 }
 
 /** The tags that have a definition or a stage on the technology adoption curve. */
 export function listTags(tx: Tx): Promise<TagRow[]> {
   const query = Prisma.sql`
     SELECT "name", "definition", "source", "stage" FROM "Tag" WHERE "definition" <> '' OR "stage" IS NOT NULL ORDER BY "key"`
-  return readAll(tx, query)
+  return queryAllRows(tx, query)
 }

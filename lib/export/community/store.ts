@@ -24,7 +24,7 @@ export async function* queryInBatches<Row>(tx: Tx, query: Prisma.Sql, size: numb
 }
 
 /** Reads all rows of a query into memory. Use it only for small rows. */
-export async function readAll<Row>(tx: Tx, query: Prisma.Sql): Promise<Row[]> {
+export async function queryAllRows<Row>(tx: Tx, query: Prisma.Sql): Promise<Row[]> {
   return (await Array.fromAsync(queryInBatches<Row>(tx, query, 500))).flat()
 }
 
