@@ -12,7 +12,7 @@ import { pictureFile } from './schema.ts'
 import { readPicture } from './store.ts'
 import * as store from './store-public.ts'
 import { type ExportFile, logoFile, streamBatches } from './view.ts'
-import { htmlOf, internalPathOf, type PageLayout, picturesOf } from './view-html.ts'
+import { internalPathOf, type PageLayout, picturesOf, renderPageHtml } from './view-html.ts'
 import { markdownOf } from './view-markdown.ts'
 import {
   type EventItem,
@@ -48,7 +48,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
     const files = await linkedFiles(tx, sheets, known)
     for (const sheet of sheets) {
       for (const id of pictureIdsOf(sheet)) pictures.add(id)
-      yield { path: `${sheet.path}.html`, content: htmlOf(sheet, frame, files) }
+      yield { path: `${sheet.path}.html`, content: renderPageHtml(sheet, frame, files) }
       yield { path: `${sheet.path}.md`, content: markdownOf(sheet) }
     }
   }

@@ -31,7 +31,7 @@ export function picturesOf(node: Root | RootContent): Picture[] {
 }
 
 /** Renders a page as static HTML that needs no server and no script. */
-export function htmlOf(sheet: StaticPage, frame: PageLayout, files: Context['files']): string {
+export function renderPageHtml(sheet: StaticPage, frame: PageLayout, files: Context['files']): string {
   const { title, lead, facts = [], cover } = sheet
   const up = pathToRoot(sheet)
   const link = (file: string, ...words: (string | Element | null)[]) => h('a', { href: up + file }, words)
