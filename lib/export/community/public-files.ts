@@ -26,7 +26,7 @@ import {
   staticLibraryLists,
   staticLibraryPage,
 } from './view-pages.ts'
-import { styleOf } from './view-style.ts'
+import { staticStylesheetOf } from './view-style.ts'
 
 /** The files of public/: a static site with what visitors see. */
 export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
@@ -58,7 +58,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
     yield* filesOf(batch.map((event) => staticEventPage(event, site.hourCycle)))
   for await (const batch of store.listPages(tx, 'published')) yield* filesOf(batch.map(staticLibraryPage))
   yield { path: 'calendar.ics', content: calendarOf(site.name, events) }
-  yield { path: 'style.css', content: styleOf(site.accent) }
+  yield { path: 'style.css', content: staticStylesheetOf(site.accent) }
   if (logo) yield { path: logoFile(logo.type), content: logo.bytes }
   for (const id of pictures) {
     const content = await readPicture(tx, id, 'large')

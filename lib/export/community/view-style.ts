@@ -1,7 +1,7 @@
 import { accentShades } from '#lib/site/rules-accent'
 
 /** The stylesheet of the static site, in the community's color. It loads no fonts. */
-export function styleOf(accent: string | null): string {
+export function staticStylesheetOf(accent: string | null): string {
   const { light, dark } = accentShades(accent)
   return `:root {
   color-scheme: light dark;
