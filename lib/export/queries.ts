@@ -10,7 +10,7 @@ import { toExcel } from '#lib/excel'
 import { paths } from '#lib/paths'
 import { getAllSubscribers } from '#lib/people/subscriptions/queries'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import { boardCopyOf, toCsv, toMarkdown } from './rules-board.ts'
+import { exportedBoardOf, toCsv, toMarkdown } from './rules-board.ts'
 import { toSpreadsheet } from './rules-csv.ts'
 import { type GuestColumns, type GuestList, guestTable } from './rules-guests.ts'
 import { subscribersCsv } from './rules-subscribers.ts'
@@ -25,7 +25,7 @@ export async function getBoardFile(claim: Claim, boardId: string, format: Export
   const meeting = await readMeetingOf(db(), boardId)
   if (!meeting) return fail('not-found', 'no-such-board', 'We can’t find this board.')
   const { title, date, slug } = meeting
-  const copy = boardCopyOf(board.value, { title, date, address: env().siteUrl + paths.event(slug) })
+  const copy = exportedBoardOf(board.value, { title, date, address: env().siteUrl + paths.event(slug) })
   const name = `${slug}-board.${format}`
   switch (format) {
     case 'md':

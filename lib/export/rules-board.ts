@@ -12,7 +12,7 @@ type VisibleBoard = Pick<BoardView, 'stage' | 'phase' | 'settings' | 'topics' | 
 }
 
 /** Converts a board to its export format. Hidden content is left out even for moderators, since files get shared. */
-export function boardCopyOf(seen: VisibleBoard, event: BoardCopy['event']): BoardCopy {
+export function exportedBoardOf(seen: VisibleBoard, event: BoardCopy['event']): BoardCopy {
   const names = new Map(
     seen.people.map((person) => [person.id, maskIfHidden(person, person.hidden === true, false).name]),
   )

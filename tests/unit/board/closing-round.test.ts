@@ -5,7 +5,7 @@ import { CLOSING_ROUND_MS } from '#lib/board/rules/end'
 import { diffViews } from '#lib/board/view/patch'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import { privateView, viewBoard } from '#lib/board/view/view'
-import { boardCopyOf, toCsv, toMarkdown } from '#lib/export/rules-board'
+import { exportedBoardOf, toCsv, toMarkdown } from '#lib/export/rules-board'
 import { boardCopy } from '#lib/export/schema'
 import { newId } from '#lib/ids'
 import { aBoard, act, answer, by, discussingTea, noon, site, withTopics } from './boards.ts'
@@ -130,7 +130,7 @@ it('lists the takeaways and decisions of topics in the order of discussion, with
 
 describe('a board’s export', () => {
   const event = { title: 'Coffee', date: '2026-12-10', address: 'https://example.org/events/december' }
-  const copy = (board: Board) => boardCopy.parse(boardCopyOf({ ...viewBoard(board, 'moderator'), me: null }, event))
+  const copy = (board: Board) => boardCopy.parse(exportedBoardOf({ ...viewBoard(board, 'moderator'), me: null }, event))
 
   it('has the closing round in each format, without hidden texts', () => {
     const board = say(say(closed(), 'ana', '=Brew *it*'), 'bo', 'Rude')

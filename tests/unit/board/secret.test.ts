@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import { privateView, viewBoard } from '#lib/board/view/view'
-import { boardCopyOf, toCsv, toMarkdown } from '#lib/export/rules-board'
+import { exportedBoardOf, toCsv, toMarkdown } from '#lib/export/rules-board'
 import { aBoard, act, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
 
 const others = ['public', 'participant'] as const
@@ -60,7 +60,7 @@ describe('topics that are hidden while people write', () => {
     const files = (who: 'ana' | 'mo') => {
       const moderator = who === 'mo'
       const seen = viewBoard(board, moderator ? 'moderator' : 'participant')
-      const copy = boardCopyOf({ ...seen, me: privateView(board, who, moderator) }, event)
+      const copy = exportedBoardOf({ ...seen, me: privateView(board, who, moderator) }, event)
       return [JSON.stringify(copy), toCsv(copy), toMarkdown(copy)]
     }
     for (const file of files('ana')) expect(file).toContain('Tea')
@@ -83,7 +83,7 @@ describe('authors that are hidden', () => {
 
   it('are in no file until then', () => {
     const named = (one: typeof board) =>
-      boardCopyOf({ ...viewBoard(one, 'moderator'), me: privateView(one, 'mo', true) }, event).topics.map(
+      exportedBoardOf({ ...viewBoard(one, 'moderator'), me: privateView(one, 'mo', true) }, event).topics.map(
         (topic) => topic.proposedBy,
       )
     expect(named(voting)).toEqual([null, null])
