@@ -20,7 +20,7 @@ type Slot = { planned: PlannedEvent; actual: PlannedEvent | null }
  * series, which creates the later dates.
  * @param changes - the entries that replace single dates
  */
-export async function readRepeating(
+export async function readRecurringEntry(
   main: CalendarEntry,
   changes: CalendarEntry[],
   key: string,

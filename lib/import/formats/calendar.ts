@@ -1,6 +1,6 @@
 import ical from 'ical.js'
 import { type CalendarEntry, eventBuilder, isPrivateEntry, propertyText } from '#lib/import/calendar/event'
-import { readRepeating } from '#lib/import/calendar/series'
+import { readRecurringEntry } from '#lib/import/calendar/series'
 import { CalendarZones, calendarTimesOf } from '#lib/import/calendar/times'
 import type { Item, ReaderContext } from '#lib/import/model'
 import { limits } from '#lib/import/view'
@@ -59,7 +59,7 @@ async function readSameId(
     reading.warn(line, `This event has the same UID as the one in line ${main.line}, so we left it out.`)
   const repeats = changes.length > 0 || main.event.hasProperty('rrule') || main.event.hasProperty('rdate')
   return repeats
-    ? readRepeating(main, changes, key, zones, reading)
+    ? readRecurringEntry(main, changes, key, zones, reading)
     : [eventBuilder(main, zones, reading)(main.start, key)]
 }
 
