@@ -4,7 +4,7 @@ import { modeIn } from '#lib/import/formats/location'
 import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
-import { type CallClues, type CallFinding, isCall, rememberSecrets, removeCallDetails } from './lines.ts'
+import { type CallClues, type CallFinding, isCall, rememberCallSecrets, removeCallDetails } from './lines.ts'
 import { classifyUrl } from './urls.ts'
 
 /** Removes video call details from the fields of one imported item, and collects them in `findings`. */
@@ -121,7 +121,7 @@ function moveCallToGuestFields(
     url: item.joinUrl,
     isSure: classifyUrl(item.joinUrl) === 'call',
   }
-  if (given) rememberSecrets(given, secrets)
+  if (given) rememberCallSecrets(given, secrets)
   const isOnline = (item.mode ?? mode ?? 'in-person') !== 'in-person'
   clues.hasPlace = item.place !== undefined
   clues.hasCall = Boolean(given) || isOnline

@@ -83,7 +83,7 @@ export function removeCallDetails(markdown: string, clues: CallClues): { rest: s
       if (!found.url) codeRows.add(line.row)
       known.hasCall ||= isCall(found)
       if (found.url && found.isSure) known.lacksLink = false
-      rememberSecrets(found, clues.secrets)
+      rememberCallSecrets(found, clues.secrets)
     }
     if (rows.size === 0) return { rest: markdown, findings: [] }
   }
@@ -110,7 +110,7 @@ const hostOf = (url: string) => `host:${URL.parse(url)?.hostname}`
 const codesIn = (text: string) => text.replace(/(?<=\d)[ -](?=\d{3})/g, '').match(/\b(?=[a-z]*\d)[a-z\d]{6,}\b/gi) ?? []
 
 /** Adds a call's link, host and codes to `secrets`, so that they are recognized elsewhere in the file. */
-export function rememberSecrets({ text, url, isSure }: CallFinding, secrets: Set<string>): void {
+export function rememberCallSecrets({ text, url, isSure }: CallFinding, secrets: Set<string>): void {
   if (url) secrets.add(url)
   if (url && (isSure || classifyUrl(url) === 'room')) secrets.add(hostOf(url))
   const codes = url ? (url.match(/(?<=\/)\d{7,}|(?<=pwd=)\w{6,}/g) ?? []) : codesIn(text).slice(-1)
