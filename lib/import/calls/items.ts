@@ -4,7 +4,7 @@ import { modeIn } from '#lib/import/formats/location'
 import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
-import { type CallClues, type CallFinding, isCall, rememberCallSecrets, removeCallDetails } from './lines.ts'
+import { type CallClues, type CallFinding, indicatesCall, rememberCallSecrets, removeCallDetails } from './lines.ts'
 import { classifyUrl } from './urls.ts'
 
 /** Removes video call details from the fields of one imported item, and collects them in `findings`. */
@@ -22,7 +22,7 @@ class CallExtractor {
     const most = 2 * limits.text
     const { rest, findings } = removeCallDetails(markdown.slice(0, most), { ...this.clues, ...more })
     for (const finding of findings) this.findings.push(finding)
-    this.clues.hasCall ||= findings.some(isCall)
+    this.clues.hasCall ||= findings.some(indicatesCall)
     return rest + markdown.slice(most)
   }
 
@@ -148,7 +148,7 @@ function moveCallToGuestFields(
     item.joinUrl ?? urls.find((url) => /call|room/.test(classifyUrl(url))) ?? (urls.length === 1 ? urls[0] : undefined)
   const where = place && (place === item.place || modeIn(place) !== 'online') ? place : undefined
   Object.assign(item, { title: title || 'Event without a title', summary, place: where, joinUrl })
-  if (all.some(isCall) || modeIn(place ?? '') === 'online')
+  if (all.some(indicatesCall) || modeIn(place ?? '') === 'online')
     item.mode = where || item.mode === 'hybrid' ? 'hybrid' : 'online'
   // Drop the passcode: an event without a call has no field that only its guests can see.
   else if (!isOnline) return { message: `We left out what looks like a passcode: ${quoteFindings(findings)}` }

@@ -81,7 +81,7 @@ export function removeCallDetails(markdown: string, clues: CallClues): { rest: s
       sentence.finding = found
       rows.add(line.row)
       if (!found.url) codeRows.add(line.row)
-      known.hasCall ||= isCall(found)
+      known.hasCall ||= indicatesCall(found)
       if (found.url && found.isSure) known.lacksLink = false
       rememberCallSecrets(found, clues.secrets)
     }
@@ -103,7 +103,7 @@ export function removeCallDetails(markdown: string, clues: CallClues): { rest: s
 }
 
 /** Whether a finding shows that there is a call. A password alone doesn't: it may be for the Wi-Fi. */
-export const isCall = ({ url, isSure }: CallFinding): boolean => isSure || url !== undefined
+export const indicatesCall = ({ url, isSure }: CallFinding): boolean => isSure || url !== undefined
 
 const withoutAddresses = (text: string) => text.replace(/\S+/g, (word) => (/\/|www\./.test(word) ? '' : word))
 const hostOf = (url: string) => `host:${URL.parse(url)?.hostname}`
