@@ -15,7 +15,7 @@ import { readTexts, saveLogo, saveText } from '#lib/site/store'
 import { siteTextKeys } from '#lib/site/view'
 import { writeEvents } from './events.ts'
 import { readLogoFile, writePictures } from './pictures.ts'
-import { emailsIn, peopleRemarksOf, withFreeSlugs, withoutPeople } from './rules.ts'
+import { emailsIn, peopleRemarksOf, withoutPeople, withUniqueSlugs } from './rules.ts'
 import * as store from './store.ts'
 import { renderExportedText, toRowBatches } from './texts.ts'
 import { type CommunityPlan, type ExportPlan, keyOf } from './view.ts'
@@ -194,7 +194,7 @@ async function writeLibrary(tx: Tx, lists: Lists, advance: (count: number) => vo
   // Tags come first, since a tag keeps the spelling it is first saved with.
   await fillInTagDefinitions(tx, lists.tags)
   await store.insertRows(tx, 'DeclinedAddress', lists['declined-links'])
-  const resources = withFreeSlugs(lists.resources, await store.readSlugs(tx, 'Resource'))
+  const resources = withUniqueSlugs(lists.resources, await store.readSlugs(tx, 'Resource'))
   await store.insertRows(
     tx,
     'Resource',
@@ -205,7 +205,7 @@ async function writeLibrary(tx: Tx, lists: Lists, advance: (count: number) => vo
     ...mergedKeys.map((key) => ({ key, rank: mergedRank, resourceId: id })),
   ])
   await store.insertRows(tx, 'LibraryKey', former)
-  const pages = withFreeSlugs(lists.pages, await store.readSlugs(tx, 'Entry'))
+  const pages = withUniqueSlugs(lists.pages, await store.readSlugs(tx, 'Entry'))
   const rowOf = ({ boundLinks: _links, ...page }: (typeof pages)[number]) => {
     const { tree } = renderExportedText(page.markdown, 'page')
     return { ...page, tree, words: Math.round(countWords(tree)) }

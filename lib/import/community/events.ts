@@ -6,7 +6,7 @@ import type { Lists, RecordOf } from '#lib/export/community/schema'
 import { newId, newShortCode } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { syncNotesTopics } from '#lib/notes/topics/store'
-import { withFreeSlugs } from './rules.ts'
+import { withUniqueSlugs } from './rules.ts'
 import { insertRows, readJoinCodes, readPersonIds, readSeriesIds, readSlugs } from './store.ts'
 import { renderExportedText, toRowBatches } from './texts.ts'
 
@@ -23,7 +23,7 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
     ...(!series.has(event.seriesId ?? '') && { seriesId: null, skippedFrom: null }),
     ...(event.status !== 'draft' && { skippedFrom: null }),
   })
-  for await (const rows of toRowBatches(withFreeSlugs(lists.events, taken), eventRow, advance))
+  for await (const rows of toRowBatches(withUniqueSlugs(lists.events, taken), eventRow, advance))
     await insertRows(tx, 'Event', rows)
   const former = lists.events.flatMap(({ id, formerSlugs }) => formerSlugs.map((slug) => ({ slug, eventId: id })))
   await insertRows(

@@ -141,7 +141,7 @@ export function findIntegrityError(lists: Lists): { list: ListName; at: number; 
  * Appends the start of a record's id to its slug if the slug is taken, or is `.` or `..`. Earlier releases could store
  * those two, which no browser can request.
  */
-export function withFreeSlugs<Named extends { id: string; slug: string }>(
+export function withUniqueSlugs<Named extends { id: string; slug: string }>(
   records: readonly Named[],
   taken: ReadonlySet<string>,
 ): Named[] {
