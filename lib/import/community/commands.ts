@@ -15,7 +15,7 @@ import { readTexts, saveLogo, saveText } from '#lib/site/store'
 import { siteTextKeys } from '#lib/site/view'
 import { writeEvents } from './events.ts'
 import { readLogoFile, writePictures } from './pictures.ts'
-import { emailsIn, peopleRemarksOf, withoutPeople, withUniqueSlugs } from './rules.ts'
+import { emailsIn, peopleWarningsOf, withoutPeople, withUniqueSlugs } from './rules.ts'
 import * as store from './store.ts'
 import { renderExportedText, toRowBatches } from './texts.ts'
 import { type CommunityPlan, type ExportPlan, keyOf } from './view.ts'
@@ -36,7 +36,7 @@ export async function importCommunity(
   if (!dryRun) await store.lockPeopleAgainstDeletion(tx, [...emailsIn(whole.lists)])
   const retired = await findRetiredEmails(tx, whole.lists)
   const community = { ...whole, lists: withoutPeople(whole.lists, retired) }
-  const problems = peopleRemarksOf(community.lists, retired.size, file)
+  const problems = peopleWarningsOf(community.lists, retired.size, file)
   const known = await findKnown(tx, community)
   const verdicts = wanted.map((one) =>
     one.outcome === 'new' && known.has(one.item.key) ? { ...one, outcome: 'known' as const } : one,

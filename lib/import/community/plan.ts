@@ -3,7 +3,7 @@ import { readExport } from '#lib/import/formats/quorum'
 import type { Problem, Source } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
 import { fail, ok, type Result } from '#lib/result'
-import { peopleRemarksOf } from './rules.ts'
+import { peopleWarningsOf } from './rules.ts'
 import type { ExportPlan } from './view.ts'
 
 /** Plans the import of the export in the folder `root`, with warnings for the organizer. */
@@ -27,6 +27,6 @@ export async function planExport(
   const beside = source.files.some(({ path }) => !path.startsWith(root))
     ? [{ file, line: null, message: 'We read only this export. Import the files beside it on their own.' }]
     : []
-  const exported = { community, verdicts, file, remarks: peopleRemarksOf(community.lists, 0, file) }
+  const exported = { community, verdicts, file, remarks: peopleWarningsOf(community.lists, 0, file) }
   return ok({ exported, problems: [...source.problems, ...beside] })
 }

@@ -69,7 +69,7 @@ export function withoutPeople(lists: Lists, emails: ReadonlySet<string>): Lists 
  * The preview's messages about an export's people. `retired` counts those left out because they deleted their account
  * or changed their address here.
  */
-export function peopleRemarksOf(lists: Lists, retired: number, file: string): Problem[] {
+export function peopleWarningsOf(lists: Lists, retired: number, file: string): Problem[] {
   const { size } = emailsIn(lists)
   const organizers = lists.people.filter(({ role }) => role === 'organizer').map(({ email }) => email)
   return [
