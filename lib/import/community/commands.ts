@@ -18,7 +18,7 @@ import { readLogoFile, writePictures } from './pictures.ts'
 import { emailsIn, peopleWarningsOf, withoutPeople, withUniqueSlugs } from './rules.ts'
 import * as store from './store.ts'
 import { renderExportedText, toRowBatches } from './texts.ts'
-import { type CommunityPlan, type ExportPlan, keyOf } from './view.ts'
+import { type CommunityPlan, type ExportPlan, importKeyOf } from './view.ts'
 
 type OnProgress = (progress: Progress) => void
 
@@ -76,7 +76,7 @@ async function writeCommunity(
   }
   const pictures = await writePictures(tx, community.pictures, advance)
   if (!pictures.ok) return pictures
-  if (community.site && isNew(keyOf.site)) {
+  if (community.site && isNew(importKeyOf.site)) {
     const logo = await readLogoFile(community.logo)
     if (!logo.ok) return logo
     const { logo: _file, ...settings } = community.site
@@ -109,17 +109,18 @@ async function findKnown(tx: Tx, { rows, peopleKey, lists }: CommunityPlan): Pro
   const sameAddress = await findResources(tx, lists.resources)
   const isPresent = ({ id }: { id: string }) => present.has(id)
   const found = [
-    ...lists.series.filter(isPresent).map(keyOf.series),
-    ...lists.events.filter(isPresent).map(keyOf.event),
-    ...lists.pages.filter(isPresent).map(keyOf.page),
-    ...lists.resources.filter((resource, at) => isPresent(resource) || sameAddress[at]).map(keyOf.resource),
+    ...lists.series.filter(isPresent).map(importKeyOf.series),
+    ...lists.events.filter(isPresent).map(importKeyOf.event),
+    ...lists.pages.filter(isPresent).map(importKeyOf.page),
+    ...lists.resources.filter((resource, at) => isPresent(resource) || sameAddress[at]).map(importKeyOf.resource),
   ]
   for (const key of found) known.add(key)
-  for (const topic of lists.topics) if (known.has(keyOf.event({ id: topic.eventId }))) known.add(keyOf.topic(topic))
+  for (const topic of lists.topics)
+    if (known.has(importKeyOf.event({ id: topic.eventId }))) known.add(importKeyOf.topic(topic))
   if (await store.hasNoContent(tx)) return known
   const texts = await readTexts(tx)
-  for (const text of lists.texts) if (texts[text.key].markdown !== '') known.add(keyOf.text(text))
-  return known.add(keyOf.site)
+  for (const text of lists.texts) if (texts[text.key].markdown !== '') known.add(importKeyOf.text(text))
+  return known.add(importKeyOf.site)
 }
 
 /**
@@ -128,18 +129,18 @@ async function findKnown(tx: Tx, { rows, peopleKey, lists }: CommunityPlan): Pro
  */
 function onlyNewRecords(lists: Lists, isNew: (key: string) => boolean): Lists {
   const ofNewEvents = <Row extends { eventId: string }>(rows: Row[]) =>
-    rows.filter(({ eventId: id }) => isNew(keyOf.event({ id })))
-  const hasNewTopic = (eventId: string, id: string | null) => id === null || isNew(keyOf.topic({ eventId, id }))
+    rows.filter(({ eventId: id }) => isNew(importKeyOf.event({ id })))
+  const hasNewTopic = (eventId: string, id: string | null) => id === null || isNew(importKeyOf.topic({ eventId, id }))
   const topics = ofNewEvents(lists.topics).filter(
     ({ eventId, id, mergedInto }) => hasNewTopic(eventId, id) && hasNewTopic(eventId, mergedInto),
   )
-  const topicKeys = new Set(topics.map(keyOf.topic))
+  const topicKeys = new Set(topics.map(importKeyOf.topic))
   return {
     ...lists,
-    texts: lists.texts.filter((text) => isNew(keyOf.text(text))),
-    series: lists.series.filter((series) => isNew(keyOf.series(series))),
-    regulars: lists.regulars.filter(({ seriesId: id }) => isNew(keyOf.series({ id }))),
-    events: lists.events.filter((event) => isNew(keyOf.event(event))),
+    texts: lists.texts.filter((text) => isNew(importKeyOf.text(text))),
+    series: lists.series.filter((series) => isNew(importKeyOf.series(series))),
+    regulars: lists.regulars.filter(({ seriesId: id }) => isNew(importKeyOf.series({ id }))),
+    events: lists.events.filter((event) => isNew(importKeyOf.event(event))),
     notes: ofNewEvents(lists.notes),
     rsvps: ofNewEvents(lists.rsvps),
     'walk-ins': ofNewEvents(lists['walk-ins']),
@@ -148,11 +149,11 @@ function onlyNewRecords(lists: Lists, isNew: (key: string) => boolean): Lists {
     boards: ofNewEvents(lists.boards),
     topics,
     'board-notes': ofNewEvents(lists['board-notes']).filter(
-      ({ eventId, topicId: id }) => id === null || topicKeys.has(keyOf.topic({ eventId, id })),
+      ({ eventId, topicId: id }) => id === null || topicKeys.has(importKeyOf.topic({ eventId, id })),
     ),
-    resources: lists.resources.filter((resource) => isNew(keyOf.resource(resource))),
-    pages: lists.pages.filter((page) => isNew(keyOf.page(page))),
-    tags: lists.tags.filter((tag) => isNew(keyOf.tag(tag))),
+    resources: lists.resources.filter((resource) => isNew(importKeyOf.resource(resource))),
+    pages: lists.pages.filter((page) => isNew(importKeyOf.page(page))),
+    tags: lists.tags.filter((tag) => isNew(importKeyOf.tag(tag))),
   }
 }
 

@@ -3,7 +3,7 @@ import type { ListName, Lists, RecordOf, SiteRecord } from '#lib/export/communit
 import { dayInWords } from '#lib/export/community/view-pages'
 import type { ItemKind, Origin, Problem } from '#lib/import/model'
 import { peopleCount, textLabels } from '#lib/import/view'
-import { type ExportRow, keyOf } from './view.ts'
+import { type ExportRow, importKeyOf } from './view.ts'
 
 const statusWords = { draft: 'Draft', cancelled: 'Canceled', published: null }
 
@@ -31,26 +31,35 @@ export function previewRowsOf(
       return made ? { ...made, ...originOf(name, at) } : []
     })
   return [
-    ...(site ? [{ ...row('text', keyOf.site, 'Name, logo, and settings', site.name), ...originOf('site', 0) }] : []),
-    ...rows('texts', (text) => row('text', keyOf.text(text), textLabels[text.key])),
+    ...(site
+      ? [{ ...row('text', importKeyOf.site, 'Name, logo, and settings', site.name), ...originOf('site', 0) }]
+      : []),
+    ...rows('texts', (text) => row('text', importKeyOf.text(text), textLabels[text.key])),
     ...rows('series', (series) =>
-      row('series', keyOf.series(series), series.title, describePattern(patternOf(series.rule))),
+      row('series', importKeyOf.series(series), series.title, describePattern(patternOf(series.rule))),
     ),
     ...rows('events', ({ id, title, date, status }) => {
       const hasNotes = withNotes.has(id)
       return {
-        ...row('event', keyOf.event({ id }), title, dayInWords(date), hasNotes && 'With notes', statusWords[status]),
+        ...row(
+          'event',
+          importKeyOf.event({ id }),
+          title,
+          dayInWords(date),
+          hasNotes && 'With notes',
+          statusWords[status],
+        ),
         hasNotes,
       }
     }),
     ...rows('topics', (topic) =>
-      ahead.has(topic.eventId) && topic.status === 'open' ? row('topic', keyOf.topic(topic), topic.title) : null,
+      ahead.has(topic.eventId) && topic.status === 'open' ? row('topic', importKeyOf.topic(topic), topic.title) : null,
     ),
-    ...rows('resources', (resource) => row('resource', keyOf.resource(resource), resource.title, resource.url)),
+    ...rows('resources', (resource) => row('resource', importKeyOf.resource(resource), resource.title, resource.url)),
     ...rows('pages', (page) =>
-      row('entry', keyOf.page(page), page.title, dayInWords(page.day), statusWords[page.status]),
+      row('entry', importKeyOf.page(page), page.title, dayInWords(page.day), statusWords[page.status]),
     ),
-    ...rows('tags', (tag) => row('tag', keyOf.tag(tag), tag.name)),
+    ...rows('tags', (tag) => row('tag', importKeyOf.tag(tag), tag.name)),
   ]
 }
 

@@ -27,7 +27,7 @@ export type CommunityPlan = {
 }
 
 /** Builds the key that marks an exported record as imported. Exports keep ids, so it is the same on every site. */
-export const keyOf = {
+export const importKeyOf = {
   site: 'quorum site',
   text: ({ key }: RecordOf<'texts'>): string => `quorum text ${key}`,
   series: ({ id }: { id: string }): string => `quorum series ${id}`,
