@@ -33,7 +33,7 @@ const namesTool = /google|typeform|trello|luma|lu\.ma|meetup\.com|on meetup|even
 const participationFields = /^(?:about|format|call)$/
 
 /** Reports links to a form, board or event page that this site replaces. With `replaces`, also changes them. */
-export function findOldLinks(items: readonly Item[], replaces: boolean, now: Date): Problem[] {
+export function checkOldServiceLinks(items: readonly Item[], replaces: boolean, now: Date): Problem[] {
   return items.flatMap((item) => {
     const messages =
       item.kind === 'text' && participationFields.test(item.field)

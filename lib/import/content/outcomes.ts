@@ -5,7 +5,7 @@ import { formatOrigin, kindNames } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { unpublishPrivateItems } from './drafts.ts'
 import { fitToSiteLimits } from './fit-to-limits.ts'
-import { findOldLinks } from './old-links.ts'
+import { checkOldServiceLinks } from './old-links.ts'
 import { matchMeetings, mergeEventFacts } from './same-meeting.ts'
 import { assignUniqueTitles, resolveFileLinks } from './titles.ts'
 
@@ -60,7 +60,8 @@ export async function decideOutcomes(
         ? { item, outcome: 'repeated', note: `Same as ${formatOrigin(first)}` }
         : { item, outcome: 'new', note: '' }
     })
-  for (const problem of findOldLinks([...firsts.values()], options.replaceLinks ?? false, now)) problems.push(problem)
+  for (const problem of checkOldServiceLinks([...firsts.values()], options.replaceLinks ?? false, now))
+    problems.push(problem)
   const withoutMode = [...firsts.values()]
     .filter((item) => item.kind === 'event' || item.kind === 'series')
     .filter(({ mode }) => !mode)
