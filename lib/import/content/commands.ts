@@ -21,7 +21,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { lockSite } from '#lib/site/store'
 import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSeries } from './events.ts'
 import { pictureSaver } from './pictures.ts'
-import { checkSuggestions, resourceRow, writeResources } from './resources.ts'
+import { excludeInvalidSuggestions, resourceRow, writeResources } from './resources.ts'
 import { compareTexts, writeTexts } from './texts.ts'
 import { unwrapOrAbort, type WriteContext } from './writing.ts'
 
@@ -181,7 +181,7 @@ async function compareWithSite(tx: Tx, verdicts: readonly Verdict[], problems: P
     )
     for (const [index, verdict] of batch.entries()) if (found[index]) verdict.outcome = 'known'
   }
-  checkSuggestions(newOfKind(verdicts, 'resource'))
+  excludeInvalidSuggestions(newOfKind(verdicts, 'resource'))
   return matchEventsWithSite(tx, newOfKind(verdicts, 'event'), problems)
 }
 

@@ -14,7 +14,7 @@ export function resourceRow({ title, url, type, author, year, description, tags 
 /**
  * Excludes links that would become library suggestions but lack a valid URL, since a suggestion is identified by it.
  */
-export function checkSuggestions(verdicts: readonly Verdict<PlannedResource>[]): void {
+export function excludeInvalidSuggestions(verdicts: readonly Verdict<PlannedResource>[]): void {
   const note = 'It isn’t for the public yet, and a suggestion needs a web address of up to 500 characters.'
   for (const verdict of verdicts)
     if (verdict.item.status && !urlBody.safeParse(verdict.item).success)
