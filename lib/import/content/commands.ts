@@ -22,7 +22,7 @@ import { lockSite } from '#lib/site/store'
 import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSeries } from './events.ts'
 import { pictureSaver } from './pictures.ts'
 import { excludeInvalidSuggestions, resourceRow, writeResources } from './resources.ts'
-import { compareTexts, writeTexts } from './texts.ts'
+import { skipExistingSiteTexts, writeTexts } from './texts.ts'
 import { unwrapOrAbort, type WriteContext } from './writing.ts'
 
 type ItemOf<K extends ItemKind> = Extract<Item, { kind: K }>
@@ -64,7 +64,7 @@ export async function importItems(
   const withoutBoard = board ? [] : newOfKind(verdicts, 'topic')
   for (const verdict of withoutBoard) Object.assign(verdict, { outcome: 'unusable', note: noBoard })
   if (dryRun) {
-    await compareTexts(tx, newOfKind(verdicts, 'text'), options.replaceTexts ?? false)
+    await skipExistingSiteTexts(tx, newOfKind(verdicts, 'text'), options.replaceTexts ?? false)
     return ok({ verdicts, boards, problems, withdrawn })
   }
   const [unplaced] = withoutBoard
@@ -111,7 +111,7 @@ export async function importItems(
   // Write site texts and board topics last, since the locks on the Site row and the board block other requests.
   if (newOfKind(verdicts, 'text').length > 0) {
     await lockSite(tx)
-    await compareTexts(tx, newOfKind(verdicts, 'text'), options.replaceTexts ?? false)
+    await skipExistingSiteTexts(tx, newOfKind(verdicts, 'text'), options.replaceTexts ?? false)
   }
   const keys = verdicts
     .filter(({ outcome }) => outcome === 'new' || outcome === 'known')

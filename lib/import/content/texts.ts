@@ -9,7 +9,7 @@ import { unwrapOrAbort, type WriteContext } from './writing.ts'
 const collapseSpaces = (text: string) => text.replace(/\s+/g, ' ').trim()
 
 /** Skips imported site texts where the site has its own version, unless the organizer chose to replace those. */
-export async function compareTexts(
+export async function skipExistingSiteTexts(
   tx: Tx,
   verdicts: readonly Verdict<PlannedText>[],
   replaces: boolean,
