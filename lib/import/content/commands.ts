@@ -22,7 +22,7 @@ import { lockSite } from '#lib/site/store'
 import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSeries } from './events.ts'
 import { pictureSaver } from './pictures.ts'
 import { excludeInvalidSuggestions, resourceRow, writeResources } from './resources.ts'
-import { skipExistingSiteTexts, writeTexts } from './texts.ts'
+import { skipExistingSiteTexts, writeSiteTexts } from './texts.ts'
 import { unwrapOrAbort, type WriteContext } from './writing.ts'
 
 type ItemOf<K extends ItemKind> = Extract<Item, { kind: K }>
@@ -118,7 +118,7 @@ export async function importItems(
     .map(({ item }) => importedKeyOf(item))
   const texts = newOfKind(verdicts, 'text').map(({ item }) => item)
   for (const item of texts) await savePictures(item)
-  if (texts.length > 0) await writeTexts(writing, texts)
+  if (texts.length > 0) await writeSiteTexts(writing, texts)
   await store.recordImported(tx, keys)
   if (board) {
     const topics = newOfKind(verdicts, 'topic').map(({ item: { title, details, votes } }) => ({

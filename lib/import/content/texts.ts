@@ -31,7 +31,7 @@ export async function skipExistingSiteTexts(
  * Saves site texts and settings as one new revision, so that an open settings form detects the change. The caller must
  * hold the lock on the Site row.
  */
-export async function writeTexts({ tx, now }: WriteContext, items: readonly PlannedText[]): Promise<void> {
+export async function writeSiteTexts({ tx, now }: WriteContext, items: readonly PlannedText[]): Promise<void> {
   await createSite(tx, { name: defaultSite.name, stage: 'empty' })
   const {
     stage: _stage,
