@@ -6,7 +6,7 @@ import { paths } from '#lib/paths'
 import { preparePicture } from '#lib/site/pictures/queries'
 import { maxPictureBytes } from '#lib/site/pictures/rules'
 import { createPicture } from '#lib/site/pictures/store'
-import { changeTexts } from './titles.ts'
+import { updateMarkdownFields } from './titles.ts'
 
 /** Returns a function that stores each picture in an item's texts once, and rewrites the texts to the stored URLs. */
 export function pictureSaver(tx: Tx, source: Source, problems: Problem[]): (item: Item) => Promise<void> {
@@ -28,12 +28,12 @@ export function pictureSaver(tx: Tx, source: Source, problems: Problem[]): (item
 
   return async (item) => {
     const wanted: string[] = []
-    changeTexts(item, (markdown) => {
+    updateMarkdownFields(item, (markdown) => {
       for (const [, , path = ''] of markdown.matchAll(plannedPicture)) wanted.push(path)
       return markdown
     })
     for (const path of wanted) if (!urls.has(path)) urls.set(path, await save(decode(path)))
-    changeTexts(item, (markdown) =>
+    updateMarkdownFields(item, (markdown) =>
       markdown.replace(plannedPicture, (_, alt: string, path: string) =>
         urls.get(path) ? `![${alt}](${urls.get(path)})` : '',
       ),

@@ -64,12 +64,12 @@ export async function resolveFileLinks(items: readonly Item[], isHidden: (item: 
         )
   for (const item of items) {
     await yieldIfBusy()
-    changeTexts(item, (markdown) => linked(markdown, item))
+    updateMarkdownFields(item, (markdown) => linked(markdown, item))
   }
 }
 
 /** Applies `change` to each of an item's Markdown fields that can link to files or pictures. */
-export function changeTexts(item: Item, change: (markdown: string) => string): void {
+export function updateMarkdownFields(item: Item, change: (markdown: string) => string): void {
   if (item.kind === 'entry') item.markdown = change(item.markdown)
   if (item.kind === 'text') item.text = change(item.text)
   if (item.kind !== 'event') return
