@@ -82,7 +82,7 @@ function firstMatch(forms: readonly RegExp[], line: string) {
 }
 
 /** Finds a day and month without a year, such as "March 6", and places it in `year`. */
-export function findDay(line: string, year: number): FoundDate | null {
+export function findDateWithoutYear(line: string, year: number): FoundDate | null {
   const numbers = /^(?:\p{L}+,? )?(\d\d?\/\d\d?)$/u.exec(line)?.[1]
   if (numbers) return { text: numbers, dates: findDate(`${numbers}/${year}`)?.dates ?? [] }
   const found = firstMatch(dayForms, line)

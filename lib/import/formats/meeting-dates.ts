@@ -3,7 +3,7 @@ import {
   type FoundDate,
   findDate,
   findDateInPath,
-  findDay,
+  findDateWithoutYear,
   findLabeledDate,
   findMonth,
   findTimes,
@@ -110,7 +110,7 @@ export function dateOfFile({ data, blocks, reading }: Document): DateLine | null
     firstDated([facts.date, facts.time], findLabeledDate) ??
     firstDated(opening, findDate) ??
     ofPath(findDateInPath(`${reading.root}/${reading.file}`)) ??
-    firstDated([facts.date, ...titles], (text) => (year ? findDay(text, year) : null)) ??
+    firstDated([facts.date, ...titles], (text) => (year ? findDateWithoutYear(text, year) : null)) ??
     firstDated([facts.created], findDate) ??
     firstDated([...labeled, facts.date], findMonth) ??
     ofPath(names.map((name) => monthOfName(name, year)).findLast(Boolean)) ??
@@ -124,10 +124,10 @@ type DateContext = { year?: number | undefined; date?: string | undefined }
 const halfYear = 183 * 86_400_000
 
 function findDayInContext(text: string, { year, date }: DateContext): FoundDate | null {
-  if (year || !date) return year ? findDay(text, year) : null
+  if (year || !date) return year ? findDateWithoutYear(text, year) : null
   const isNear = (written: FoundDate | null) =>
     Math.abs(Date.parse(written?.dates[0] ?? '') - Date.parse(date)) <= halfYear
-  return [0, -1, 1].map((step) => findDay(text, Number(date.slice(0, 4)) + step)).find(isNear) ?? null
+  return [0, -1, 1].map((step) => findDateWithoutYear(text, Number(date.slice(0, 4)) + step)).find(isNear) ?? null
 }
 
 /** Whether a line has nothing but a date and times. */
@@ -207,5 +207,5 @@ export async function findMeetings(document: Document): Promise<Meetings> {
 
 /** The headings with a day and month but no year. */
 export function headingsWithoutYear({ root }: Document): Section[] {
-  return sectionsIn(root).filter(({ title }) => findDay(title, 2000) && !findDate(title))
+  return sectionsIn(root).filter(({ title }) => findDateWithoutYear(title, 2000) && !findDate(title))
 }

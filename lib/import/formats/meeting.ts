@@ -6,7 +6,7 @@ import {
   type FoundDate,
   findDate,
   findDateInPath,
-  findDay,
+  findDateWithoutYear,
   findTimes,
   findYear,
   monthInWords,
@@ -304,7 +304,7 @@ export function meetingOfSection(
 export function meetingOfLine(item: Line, document: Document, community: string, year?: number): PlannedEvent | null {
   const text = trimmedTextOf(item.runs)
   const above = item.under.map(findYear).findLast(Boolean) ?? year
-  const written = findDate(text) ?? (above ? findDay(text, above) : null)
+  const written = findDate(text) ?? (above ? findDateWithoutYear(text, above) : null)
   const date = written && resolveDate(written, item.line, document.reading)
   if (!date) return null
   const { line } = item
