@@ -20,7 +20,7 @@ export class FileListing {
   /**
    * Whether a file or folder should be imported. Also records the Obsidian vaults, found by their `.obsidian` folder.
    */
-  wants(path: string): boolean {
+  shouldImport(path: string): boolean {
     const vault = /^(?!__MACOSX)(.*\/)?\.obsidian(?:\/|$)/.exec(path)
     if (vault) this.#vaults.add((vault[1] ?? '').normalize())
     return !ignoredPath.test(path)

@@ -60,7 +60,7 @@ async function listFolder(root: string, folder: string, listing: FileListing): P
   )) {
     const path = folder + entry.name
     const full = join(root, path)
-    if (!listing.wants(path)) continue
+    if (!listing.shouldImport(path)) continue
     if (entry.isSymbolicLink()) listing.skipLink(path)
     else if (entry.isDirectory()) await listFolder(root, `${path}/`, listing)
     else if (entry.isFile()) {

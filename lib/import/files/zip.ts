@@ -29,7 +29,7 @@ export async function openZip(name: string, archive: Buffer | string): Promise<S
       if (path === '[Content_Types].xml') return null
       if (yauzl.validateFileName(path))
         throw new UnreadableError(name, `“${path}” leads out of this archive. Make it again from the folder itself.`)
-      if (!listing.wants(path) || path.endsWith('/') || path === '') continue
+      if (!listing.shouldImport(path) || path.endsWith('/') || path === '') continue
       if (entry.isEncrypted())
         throw new UnreadableError(name, 'This archive has a password. Make it again without one.')
       if (((entry.externalFileAttributes >>> 16) & fileType) === symbolicLink) listing.skipLink(path)
