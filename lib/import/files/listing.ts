@@ -38,7 +38,7 @@ export class FileListing {
   }
 
   /** Reports and skips a symbolic link, which could point to any file on the server. */
-  skipLink(file: string): void {
+  skipSymlink(file: string): void {
     if (this.#problems.length >= limits.files) throw this.tooMany()
     this.#problems.push({ file, line: null, message: 'This is a symbolic link, so we left it out.' })
   }

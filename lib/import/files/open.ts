@@ -61,7 +61,7 @@ async function listFolder(root: string, folder: string, listing: FileListing): P
     const path = folder + entry.name
     const full = join(root, path)
     if (!listing.shouldImport(path)) continue
-    if (entry.isSymbolicLink()) listing.skipLink(path)
+    if (entry.isSymbolicLink()) listing.skipSymlink(path)
     else if (entry.isDirectory()) await listFolder(root, `${path}/`, listing)
     else if (entry.isFile()) {
       const { size } = await stat(full).catch(throwUnreadable(path))

@@ -32,7 +32,7 @@ export async function openZip(name: string, archive: Buffer | string): Promise<S
       if (!listing.shouldImport(path) || path.endsWith('/') || path === '') continue
       if (entry.isEncrypted())
         throw new UnreadableError(name, 'This archive has a password. Make it again without one.')
-      if (((entry.externalFileAttributes >>> 16) & fileType) === symbolicLink) listing.skipLink(path)
+      if (((entry.externalFileAttributes >>> 16) & fileType) === symbolicLink) listing.skipSymlink(path)
       else listing.add({ path, size: entry.uncompressedSize, read: () => unpack(zip, entry, path) })
     }
   } catch (error) {
