@@ -30,7 +30,7 @@ export class FileListing {
     this.#bytes += size
     if (this.#bytes > limits.unpackedBytes)
       throw this.tooLarge(`This holds more than ${megabytes(limits.unpackedBytes)}.`)
-    if (this.#files.length >= limits.files) throw this.tooMany()
+    if (this.#files.length >= limits.files) throw this.tooManyFilesError()
     const tooLarge = `This file is over ${megabytes(limits.fileBytes)}. Import the rest without it.`
     const refuse = () => Promise.reject(new UnreadableError(path, tooLarge, 'import-too-large'))
     // Normalize the path, since macOS writes accents as separate characters.
@@ -39,11 +39,11 @@ export class FileListing {
 
   /** Reports and skips a symbolic link, which could point to any file on the server. */
   skipSymlink(file: string): void {
-    if (this.#problems.length >= limits.files) throw this.tooMany()
+    if (this.#problems.length >= limits.files) throw this.tooManyFilesError()
     this.#problems.push({ file, line: null, message: 'This is a symbolic link, so we left it out.' })
   }
 
-  tooMany(): UnreadableError {
+  tooManyFilesError(): UnreadableError {
     return this.tooLarge(`This has more than ${limits.files.toLocaleString('en-US')} files.`)
   }
 
