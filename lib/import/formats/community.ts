@@ -50,7 +50,7 @@ const howOften =
   /\b(?:(?:bi-?)?(?:weekly|monthly)|quarterly|fortnightly|(?:once|twice) a (?:week|month)|every (?:\w+ )?(?:weeks?|months?|\w+day))\b/i
 
 /** Reads a community's README, or one page of its site, as site texts, resources and events. */
-export function readCommunity(document: Document, { dated, years }: Meetings): Item[] {
+export function readCommunityReadme(document: Document, { dated, years }: Meetings): Item[] {
   const { root, data, reading } = document
   const { file } = reading
   const items: Item[] = []

@@ -3,7 +3,7 @@ import { findYear } from '#lib/import/dates'
 import { baseNameOf, type Document, parseDocument, sectionsIn } from '#lib/import/markdown/document'
 import type { Item, ReaderContext, TextKind } from '#lib/import/model'
 import { textKindLabels } from '#lib/import/view'
-import { readCommunity, sitePartOf } from './community.ts'
+import { readCommunityReadme, sitePartOf } from './community.ts'
 import { isLinkList, readLinkList } from './link-list.ts'
 import { isGenericTitle, readMeeting, readMeetings } from './meeting.ts'
 import {
@@ -82,7 +82,7 @@ async function readNotes(document: Document, meetings: Meetings): Promise<Item[]
 }
 
 const readers: Record<TextKind, (document: Document, meetings: Meetings) => Item[] | Promise<Item[]>> = {
-  community: readCommunity,
+  community: readCommunityReadme,
   notes: readNotes,
   links: readLinkList,
   page: readPage,
