@@ -3,7 +3,7 @@ import type { ExportPlan } from '#lib/import/community/view'
 import { decideOutcomes, skipMatcher } from '#lib/import/content/outcomes'
 import { readContent, type SiteContext } from '#lib/import/content/read'
 import { catchUnreadable, refusalAt } from '#lib/import/files/refusal'
-import { formatOf, noExtension } from '#lib/import/formats/detect'
+import { extensionlessTextFile, formatOf } from '#lib/import/formats/detect'
 import { isLinkTable } from '#lib/import/formats/link-table'
 import { findExport } from '#lib/import/formats/quorum'
 import { decodeText } from '#lib/import/formats/text'
@@ -89,7 +89,7 @@ async function isPeopleList(
   const lines = text.split('\n').filter((line) => line.trim())
   const isAddresses =
     lines.filter((line) => /[^\s/]@\w/.test(line) && !/^\W*(?:\w+: |\[)/.test(line)).length >= lines.length / 3
-  if (noExtension.test(path) && !/^(?:#+ |[-*] |={3}|-{3})/m.test(text)) return true
-  const isPlain = /\.te?xt$/i.test(path) || noExtension.test(path)
+  if (extensionlessTextFile.test(path) && !/^(?:#+ |[-*] |={3}|-{3})/m.test(text)) return true
+  const isPlain = /\.te?xt$/i.test(path) || extensionlessTextFile.test(path)
   return isPlain ? isAddresses || consent !== undefined : isTable || !formatOf(path, text)
 }

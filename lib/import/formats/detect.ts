@@ -22,7 +22,7 @@ type Format = {
 }
 
 /** Matches a text file without an extension, except names like CNAME and Makefile, and scripts. */
-export const noExtension = /(?:^|\/)(?:README|(?![A-Z_-]+$|\w+file$)(?<!(?:^|\/)(?:bin|scripts?)\/)[^./]+)$/
+export const extensionlessTextFile = /(?:^|\/)(?:README|(?![A-Z_-]+$|\w+file$)(?<!(?:^|\/)(?:bin|scripts?)\/)[^./]+)$/
 
 const formats: readonly Format[] = [
   {
@@ -43,7 +43,7 @@ const formats: readonly Format[] = [
   },
   { extensions: htmlFile, start: htmlStart, read: readText },
   { extensions: textFile, read: readText },
-  { extensions: noExtension, read: readText },
+  { extensions: extensionlessTextFile, read: readText },
 ]
 
 /** Whether a file's extension is that of a format we can read. */
