@@ -1,7 +1,7 @@
 import { Parser } from 'htmlparser2'
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
-import { linkOf, warnOfOtherFields } from './link-fields.ts'
+import { linkOf, warnOfIgnoredFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
 
 const maxDepth = 20
@@ -78,6 +78,6 @@ export async function readLinkJson(json: unknown, { file, warn }: ReaderContext)
       warn(null, `“${title}” has no web address, so we left it out.`)
   }
   await visit(json, [], 0)
-  warnOfOtherFields(used, warn)
+  warnOfIgnoredFields(used, warn)
   return resources
 }

@@ -45,7 +45,7 @@ export function linkOf(fields: ReadonlyMap<string, unknown>): Omit<ListedLink, '
 }
 
 /** Warns about the fields that `linkOf` doesn't read. */
-export function warnOfOtherFields(names: Iterable<string>, warn: ReaderContext['warn']): void {
+export function warnOfIgnoredFields(names: Iterable<string>, warn: ReaderContext['warn']): void {
   const others = [...names].filter((name) => name && !known.has(name))
   if (others.length > 0)
     warn(null, `A resource has no place for these fields, so we left them out: ${others.slice(0, 12).join(', ')}.`)

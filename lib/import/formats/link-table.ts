@@ -1,7 +1,7 @@
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { readCsv } from './csv.ts'
-import { linkFields, linkOf, warnOfOtherFields } from './link-fields.ts'
+import { linkFields, linkOf, warnOfIgnoredFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
 import { headerSearchRows, looksLikeAddress, maxBy, type Row } from './rules.ts'
 
@@ -100,7 +100,7 @@ export async function readLinkTable(
     if (url) resources.push(resourceOf({ ...link, url, file, line }))
     else warn(line, `“${link.title || cells.find(Boolean)}” has no web address, so we left it out.`)
   }
-  warnOfOtherFields(
+  warnOfIgnoredFields(
     names.filter((_, at) => rows.some(({ cells }) => cells[at])),
     warn,
   )
