@@ -2,7 +2,7 @@ import { Parser } from 'htmlparser2'
 import { isPrivateName } from '#lib/import/content/drafts'
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
-import { linkOf } from './link-fields.ts'
+import { linkFromFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
 
 /** Matches the start of an HTML bookmarks file from a browser, a bookmark service, or Pocket. */
@@ -61,7 +61,9 @@ export async function readBookmarks(text: string, { file }: ReaderContext): Prom
   const resources: PlannedResource[] = []
   for (const { line, attributes, folders, title, note } of bookmarks) {
     await yieldIfBusy()
-    const link = linkOf(new Map(Object.entries({ ...attributes, title: title.text.trim(), note: note.text.trim() })))
+    const link = linkFromFields(
+      new Map(Object.entries({ ...attributes, title: title.text.trim(), note: note.text.trim() })),
+    )
     const status = folders.some(isPrivateName) ? 'draft' : link.status
     resources.push(resourceOf({ ...link, status, file, line, tags: [...folders, ...link.tags] }))
   }

@@ -1,7 +1,7 @@
 import { Parser } from 'htmlparser2'
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
-import { linkOf, warnOfIgnoredFields } from './link-fields.ts'
+import { linkFromFields, warnOfIgnoredFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
 
 const maxDepth = 20
@@ -63,7 +63,7 @@ export async function readLinkJson(json: unknown, { file, warn }: ReaderContext)
       return
     }
     const fields = new Map(Object.entries(value).map(([name, inner]) => [name.toLowerCase(), inner]))
-    const link = linkOf(fields)
+    const link = linkFromFields(fields)
     const { title, url } = link
     const parts = Object.entries(value).filter(([, inner]) => typeof inner === 'object')
     const before = resources.length

@@ -17,7 +17,7 @@ export const linkFields = {
 const known = new Set(Object.values(linkFields).flat())
 
 /** Builds a link from a record's fields, whose names must be in lower case. */
-export function linkOf(fields: ReadonlyMap<string, unknown>): Omit<ListedLink, 'file' | 'line'> {
+export function linkFromFields(fields: ReadonlyMap<string, unknown>): Omit<ListedLink, 'file' | 'line'> {
   const texts = (wanted: readonly string[]) =>
     wanted.flatMap((name) => fields.get(name)).filter((text): text is string => typeof text === 'string' && text !== '')
   const anyMatches = (answer: RegExp, wanted: readonly string[]) =>
@@ -44,7 +44,7 @@ export function linkOf(fields: ReadonlyMap<string, unknown>): Omit<ListedLink, '
   }
 }
 
-/** Warns about the fields that `linkOf` doesn't read. */
+/** Warns about the fields that `linkFromFields` doesn't read. */
 export function warnOfIgnoredFields(names: Iterable<string>, warn: ReaderContext['warn']): void {
   const others = [...names].filter((name) => name && !known.has(name))
   if (others.length > 0)

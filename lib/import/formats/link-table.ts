@@ -1,7 +1,7 @@
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { readCsv } from './csv.ts'
-import { linkFields, linkOf, warnOfIgnoredFields } from './link-fields.ts'
+import { linkFields, linkFromFields, warnOfIgnoredFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
 import { headerSearchRows, looksLikeAddress, maxBy, type Row } from './rules.ts'
 
@@ -95,7 +95,7 @@ export async function readLinkTable(
   const resources: PlannedResource[] = []
   for (const { line, cells } of rows) {
     await yieldIfBusy()
-    const link = linkOf(new Map(names.map((name, at) => [name, cells[at]])))
+    const link = linkFromFields(new Map(names.map((name, at) => [name, cells[at]])))
     const url = link.url?.replace(/^(?=[\w-]+(?:\.[\w-]+)+(?:\/|$))/, 'https://')
     if (url) resources.push(resourceOf({ ...link, url, file, line }))
     else warn(line, `“${link.title || cells.find(Boolean)}” has no web address, so we left it out.`)
