@@ -1,6 +1,6 @@
 import { dayOf } from '#lib/dates'
 import type { EventMode } from '#lib/events/schema'
-import { modeIn } from '#lib/import/formats/location'
+import { eventModeIn } from '#lib/import/formats/location'
 import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
@@ -146,9 +146,9 @@ function moveCallToGuestFields(
   const urls = [...new Set(all.flatMap(({ url }) => url ?? []))]
   const joinUrl =
     item.joinUrl ?? urls.find((url) => /call|room/.test(classifyUrl(url))) ?? (urls.length === 1 ? urls[0] : undefined)
-  const where = place && (place === item.place || modeIn(place) !== 'online') ? place : undefined
+  const where = place && (place === item.place || eventModeIn(place) !== 'online') ? place : undefined
   Object.assign(item, { title: title || 'Event without a title', summary, place: where, joinUrl })
-  if (all.some(indicatesCall) || modeIn(place ?? '') === 'online')
+  if (all.some(indicatesCall) || eventModeIn(place ?? '') === 'online')
     item.mode = where || item.mode === 'hybrid' ? 'hybrid' : 'online'
   // Drop the passcode: an event without a call has no field that only its guests can see.
   else if (!isOnline) return { message: `We left out what looks like a passcode: ${quoteFindings(findings)}` }

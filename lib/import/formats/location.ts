@@ -7,7 +7,7 @@ const online = /\b(?:virtual|online|remote|zoom|google meet|microsoft teams|jits
 const inPerson = /\b(?:in[ -]person|live meet|on-?site|offline|irl)\b/i
 
 /** The event mode (online, in person or hybrid) that a title or place names, if any. */
-export function modeIn(text: string): EventMode | undefined {
+export function eventModeIn(text: string): EventMode | undefined {
   if (/\bhybrid\b/i.test(text) || (online.test(text) && inPerson.test(text))) return 'hybrid'
   if (online.test(text)) return 'online'
   return inPerson.test(text) ? 'in-person' : undefined
@@ -38,6 +38,7 @@ export function locationOf(
     joinUrl,
     joinDetails: [...calls, conference].filter((url) => url && url !== joinUrl).join('\n') || undefined,
   }
-  if (place) return { summary, place, ...call, mode: joinUrl || modeIn(title) === 'hybrid' ? 'hybrid' : 'in-person' }
-  return { summary, ...call, mode: joinUrl || isCall ? 'online' : modeIn(title) }
+  if (place)
+    return { summary, place, ...call, mode: joinUrl || eventModeIn(title) === 'hybrid' ? 'hybrid' : 'in-person' }
+  return { summary, ...call, mode: joinUrl || isCall ? 'online' : eventModeIn(title) }
 }

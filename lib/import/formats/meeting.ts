@@ -29,7 +29,7 @@ import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Link, PlannedEvent } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
-import { locationOf, modeIn } from './location.ts'
+import { eventModeIn, locationOf } from './location.ts'
 import {
   type DateLine,
   dateOfFile,
@@ -228,7 +228,7 @@ function eventOf(
     hasPlaceholderTitle,
     ...when,
     ...where,
-    mode: where.mode ?? modeIn(links.map(({ label }) => label).join(' ')),
+    mode: where.mode ?? eventModeIn(links.map(({ label }) => label).join(' ')),
     links,
     status: onlyMonth && 'draft',
     notes: isSummary ? undefined : withHeadings(notes) || undefined,
@@ -294,7 +294,7 @@ export function meetingOfSection(
   })
   const [top, ...others] = document.root.children
   const ofAll = community || (others.length === 0 && top?.title) || ''
-  return { ...event, mode: event.mode ?? modeIn(ofAll), links: [...event.links, ...inHeading] }
+  return { ...event, mode: event.mode ?? eventModeIn(ofAll), links: [...event.links, ...inHeading] }
 }
 
 /**
