@@ -16,7 +16,7 @@ export function withoutLead(markdown: string, lead: string): string {
 }
 
 /** A page of the library with nothing but a title and a text. */
-export function entryOf(file: string, type: PlannedEntry['type'], title: string, markdown: string): PlannedEntry {
+export function plannedPageOf(file: string, type: PlannedEntry['type'], title: string, markdown: string): PlannedEntry {
   const blank = { description: '', aliases: [], sources: [], ideas: [], tags: [] }
   return { kind: 'entry', key: '', file, line: null, type, title, markdown, ...blank }
 }
@@ -38,7 +38,7 @@ export function readPage(document: Document): Item[] {
   const title = named ?? (inVault ? baseNameOf(file) : heading || titleOfFile(file, lead))
   const text = toSiteMarkdown(heading === title ? blocks.slice(1) : blocks, document, isNote ? 'lines' : 'article')
   const entry: PlannedEntry = {
-    ...entryOf(file, isNote ? 'study-notes' : 'article', title, ''),
+    ...plannedPageOf(file, isNote ? 'study-notes' : 'article', title, ''),
     // Generate no description for study notes, since their first lines rarely summarize them.
     description:
       takeFrontMatter(data, 'description', 'summary', 'excerpt', 'subtitle')?.text ??

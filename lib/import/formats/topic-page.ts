@@ -6,7 +6,7 @@ import { leadingSentences } from '#lib/import/sentences'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import type { ResourceKind } from '#lib/resources/view'
 import { type CurveStage, stageOrder } from '#lib/resources/view-tags'
-import { entryOf, withoutLead } from './page.ts'
+import { plannedPageOf, withoutLead } from './page.ts'
 import { resourceKindOfHeading } from './resource.ts'
 
 const curve = /^(?:(?:position|place) on the )?adoption curve\b:? ?(.*)/i
@@ -77,7 +77,7 @@ export function readTopicPage(document: Document): Item[] {
   const markdown = withoutLead([...definition.map(escapeMarkdown), ...quoted].join('\n\n'), lead)
   return [
     {
-      ...entryOf(file, 'topic', title, markdown),
+      ...plannedPageOf(file, 'topic', title, markdown),
       description: lead,
       sources: [
         ...(source ? [{ label: URL.parse(source)?.hostname ?? source, url: source }] : []),
