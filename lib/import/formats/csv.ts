@@ -2,7 +2,7 @@ import { Readable } from 'node:stream'
 import { setImmediate as pause } from 'node:timers/promises'
 import { CsvError, parse } from 'csv-parse'
 import { ok, type Result } from '#lib/result'
-import { looksLikeAddress, maxBy, maxRowsRead, type Row, tooLong, unreadable } from './rules.ts'
+import { listTooLong, looksLikeAddress, maxBy, maxRowsRead, type Row, unreadable } from './rules.ts'
 
 const chunkSize = 64 * 1024
 
@@ -42,7 +42,7 @@ export async function readCsv(text: string, isKey = looksLikeAddress): Promise<R
     if (!(error instanceof CsvError)) throw error
     if (rows.length <= maxRowsRead) return unclosedQuote(lastLine + 1)
   }
-  if (rows.length > maxRowsRead) return tooLong()
+  if (rows.length > maxRowsRead) return listTooLong()
   const broken = rows.find((row) => holdsOtherRows(row, delimiter))
   return broken ? unclosedQuote(broken.line) : ok(rows)
 }

@@ -11,7 +11,7 @@ export const headerSearchRows = 30
 export const maxRowsRead = maxRows + headerSearchRows
 
 /** The refusal of a list with too many rows. */
-export function tooLong(): ReturnType<typeof fail> {
+export function listTooLong(): ReturnType<typeof fail> {
   return fail('too-large', 'list-too-large', tooManyRows)
 }
 

@@ -1,7 +1,7 @@
 import { setImmediate as pause } from 'node:timers/promises'
 import { stripVTControlCharacters } from 'node:util'
 import { type Mailbox, readAddresses } from '#lib/import/formats/addresses'
-import { type Row, tooLong, unreadable } from '#lib/import/formats/rules'
+import { listTooLong, type Row, unreadable } from '#lib/import/formats/rules'
 import type { ImportOptions } from '#lib/import/schema'
 import { type Columns, columnKinds, maxRows } from '#lib/import/view'
 import { personName } from '#lib/people/schema'
@@ -113,7 +113,7 @@ const afterAddress = (line: string) =>
 /** Reads the people in plain lines of email addresses. */
 export async function listFromText(text: string, options: ListOptions): Promise<Result<PeopleList>> {
   // Refuse an overlong list early, by counting @ signs. Allow two per person, since a name can repeat the address.
-  if (text.split('@', 2 * maxRows + 2).length > 2 * maxRows + 1) return tooLong()
+  if (text.split('@', 2 * maxRows + 2).length > 2 * maxRows + 1) return listTooLong()
   // A line can carry a status, as in `ana@example.org (unsubscribed)`.
   const statusOf = (words: string) => statusIn(words, Boolean(options.eventId))
   const withStatus = ({ name, address }: Mailbox, remark: string): Mailbox & RowStatus => {
@@ -133,7 +133,7 @@ export async function listFromText(text: string, options: ListOptions): Promise<
 }
 
 async function entriesOf(written: readonly ListedPerson[], { eventId }: ListOptions): Promise<Result<PersonEntry[]>> {
-  if (written.length > maxRows) return tooLong()
+  if (written.length > maxRows) return listTooLong()
   const entries: PersonEntry[] = []
   const firsts = new Map<string, PersonEntry>()
   for (const one of written) {
