@@ -2,7 +2,7 @@ import { unzipSync } from 'fflate'
 import readExcelFile from 'read-excel-file/node'
 import { saveAsAdvice } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
-import { listTooLong, maxRowsRead, type Row, unreadable } from './rules.ts'
+import { listTooLong, maxRowsRead, type Row, unreadableFile } from './rules.ts'
 
 export type Sheet = { name: string; rows: Row[] }
 
@@ -17,7 +17,7 @@ export async function readExcel(bytes: Buffer): Promise<Result<Sheet[]>> {
     const sheets = await readExcelFile(bytes)
     return ok(sheets.map(({ sheet, data }) => ({ name: sheet, rows: data.flatMap(asRow) })))
   } catch {
-    return unreadable(`This file is damaged, or isn’t an Excel workbook. ${saveAsAdvice}`)
+    return unreadableFile(`This file is damaged, or isn’t an Excel workbook. ${saveAsAdvice}`)
   }
 }
 

@@ -16,7 +16,7 @@ export function listTooLong(): ReturnType<typeof fail> {
 }
 
 /** The refusal of a file that is damaged or in another format. */
-export function unreadable(message: string): ReturnType<typeof fail> {
+export function unreadableFile(message: string): ReturnType<typeof fail> {
   return fail('invalid', 'unreadable-file', message)
 }
 
