@@ -2,7 +2,7 @@ import { Readable } from 'node:stream'
 import { setImmediate as pause } from 'node:timers/promises'
 import { CsvError, parse } from 'csv-parse'
 import { ok, type Result } from '#lib/result'
-import { listTooLong, looksLikeAddress, maxBy, maxRowsRead, type Row, unreadableFile } from './rules.ts'
+import { listTooLong, looksLikeEmail, maxBy, maxRowsRead, type Row, unreadableFile } from './rules.ts'
 
 const chunkSize = 64 * 1024
 
@@ -10,7 +10,7 @@ const chunkSize = 64 * 1024
  * Parses text delimited by commas, semicolons, tabs or pipes into rows.
  * @param isKey - recognizes a cell that each row should have, such as an email address, to detect the delimiter
  */
-export async function readCsv(text: string, isKey = looksLikeAddress): Promise<Result<Row[]>> {
+export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Result<Row[]>> {
   const delimiter = delimiterOf(text.slice(0, chunkSize), isKey)
   const rows: Row[] = []
   let lastLine = 0
@@ -65,5 +65,5 @@ function holdsOtherRows({ cells }: Row, delimiter: string): boolean {
   const lines = cells.filter((cell) => cell.includes('\n')).flatMap((cell) => cell.split('\n'))
   return lines
     .map((line) => line.split(delimiter))
-    .some((parts) => parts.length >= cells.length && parts.some(looksLikeAddress))
+    .some((parts) => parts.length >= cells.length && parts.some(looksLikeEmail))
 }

@@ -3,10 +3,10 @@ import { yieldIfBusy } from '#lib/import/yielding'
 import { readCsv } from './csv.ts'
 import { linkFields, linkFromFields, warnOfIgnoredFields } from './link-fields.ts'
 import { resourceOf } from './resource.ts'
-import { headerSearchRows, looksLikeAddress, maxBy, type Row } from './rules.ts'
+import { headerSearchRows, looksLikeEmail, maxBy, type Row } from './rules.ts'
 
 const isUrl = (cell = '') => /^(?:https?:\/\/|www\.)[^\s"]+$/i.test(cell)
-const hasEmail = ({ cells }: Row) => cells.some((cell) => looksLikeAddress(cell) && !isUrl(cell))
+const hasEmail = ({ cells }: Row) => cells.some((cell) => looksLikeEmail(cell) && !isUrl(cell))
 
 /** Matches headers of a member list, which can have profile URLs and no email addresses. */
 const peopleHeader =

@@ -21,7 +21,7 @@ export function unreadableFile(message: string): ReturnType<typeof fail> {
 }
 
 /** Whether a cell looks like one email address, alone or after a name. Enough to find the column, not to validate. */
-export function looksLikeAddress(cell: string): boolean {
+export function looksLikeEmail(cell: string): boolean {
   const address = cell.endsWith('>') ? cell.slice(cell.indexOf('<') + 1, -1) : cell
   return /^[^\s@,;|/]+@[^\s@,;|]+$/.test(address)
 }

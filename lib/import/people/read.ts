@@ -1,6 +1,6 @@
 import { readCsv } from '#lib/import/formats/csv'
 import { readExcel, type Sheet } from '#lib/import/formats/excel'
-import { looksLikeAddress, maxBy, unreadableFile } from '#lib/import/formats/rules'
+import { looksLikeEmail, maxBy, unreadableFile } from '#lib/import/formats/rules'
 import { decodeText } from '#lib/import/formats/text'
 import { otherFormat, saveAsAdvice } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
@@ -29,7 +29,7 @@ export async function readPeople(bytes: Buffer, options: ListOptions = {}): Prom
 async function fromWorkbook(bytes: Buffer, options: ListOptions): Promise<Result<PeopleFile>> {
   const sheets = await readExcel(bytes)
   if (!sheets.ok) return sheets
-  const addressesIn = ({ rows }: Sheet) => rows.filter(({ cells }) => cells.some(looksLikeAddress)).length
+  const addressesIn = ({ rows }: Sheet) => rows.filter(({ cells }) => cells.some(looksLikeEmail)).length
   const chosen = maxBy(sheets.value, addressesIn)
   const warnings = sheets.value
     .filter((sheet) => sheet !== chosen && addressesIn(sheet) > 0)

@@ -1,4 +1,4 @@
-import { headerSearchRows, looksLikeAddress, maxBy, type Row } from '#lib/import/formats/rules'
+import { headerSearchRows, looksLikeEmail, maxBy, type Row } from '#lib/import/formats/rules'
 import type { Columns } from '#lib/import/view'
 import { lettersOf, normalizedWords, readHeader, statusIn } from './rules-words.ts'
 
@@ -26,7 +26,7 @@ const mentionsEmail = (header: string) =>
   !/@|\w\.\w/.test(header) && emailWords.some((word) => lettersOf(header).includes(word))
 
 const widthOf = ({ cells }: Row) => cells.filter(Boolean).length
-const hasAddress = ({ cells }: Row) => cells.some(looksLikeAddress)
+const hasAddress = ({ cells }: Row) => cells.some(looksLikeEmail)
 
 /** Finds the header row, which may be below a title row; undefined if there is none. */
 export function findHeader(rows: readonly Row[]): Row | undefined {
@@ -46,9 +46,9 @@ export function findHeader(rows: readonly Row[]): Row | undefined {
 /** Whether rows without a header are a table, with the addresses in one column and something else beside them. */
 export function isTable(rows: readonly Row[]): boolean {
   const data = rows.filter(hasAddress)
-  const places = new Set(data.map(({ cells }) => cells.findIndex(looksLikeAddress)))
+  const places = new Set(data.map(({ cells }) => cells.findIndex(looksLikeEmail)))
   const cells = data.flatMap((row) => row.cells.filter(Boolean))
-  const addresses = cells.filter(looksLikeAddress)
+  const addresses = cells.filter(looksLikeEmail)
   if (addresses.length === 0 || addresses.some((cell) => cell.includes('<'))) return false
   // Even one cell beside an address makes it a table, since that cell may say that the person opted out.
   const hasRemark = addresses.length === data.length && cells.length > addresses.length
