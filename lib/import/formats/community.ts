@@ -1,6 +1,6 @@
 import type { List, RootContent } from 'mdast'
 import { findDate } from '#lib/import/dates'
-import { fileAt, toSiteMarkdown } from '#lib/import/markdown/convert'
+import { linkedFileOf, toSiteMarkdown } from '#lib/import/markdown/convert'
 import { baseNameOf, type Document, lineOf, type Section, textOf } from '#lib/import/markdown/document'
 import { takeFrontMatter } from '#lib/import/markdown/front-matter'
 import { hasLink, isInternalLinkLine, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
@@ -76,7 +76,7 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
     if (lines.length > 0 && lines.every(isInternalLinkLine)) {
       const missing = lines
         .flatMap(({ runs }) => runs)
-        .filter(({ target }) => target && !target.startsWith('#') && !fileAt(target, document))
+        .filter(({ target }) => target && !target.startsWith('#') && !linkedFileOf(target, document))
       if (missing[0])
         reading.warn(
           lineOf(block),

@@ -99,7 +99,7 @@ function decoded(target: string): string {
 }
 
 /** The path of the imported file that a link's target names; null if there is none. */
-export function fileAt(target: string, { reading }: { reading: ReaderContext }): string | null {
+export function linkedFileOf(target: string, { reading }: { reading: ReaderContext }): string | null {
   return /^[a-z]+:/i.test(target) ? null : reading.find(decoded(target))
 }
 
@@ -115,7 +115,7 @@ const isPage = (file: string) => textFile.test(file) || htmlFile.test(file)
 
 function linkOf(link: Link, line: number, context: Context): RootContent[] {
   const { url: target, children } = link
-  const [file, url, words] = [fileAt(target, context), externalUrlOf(target), textOf(link)]
+  const [file, url, words] = [linkedFileOf(target, context), externalUrlOf(target), textOf(link)]
   if (children.length === 0) {
     if (url) context.reading.warn(line, `The link to ${url} has no words, so we left it out.`)
     return []
@@ -133,7 +133,7 @@ function linkOf(link: Link, line: number, context: Context): RootContent[] {
 
 function pictureOf({ url: target, alt }: Image, line: number, context: Context): RootContent[] {
   const { warn } = context.reading
-  const [file, url, words] = [fileAt(target, context), externalUrlOf(target), (alt ?? '').replace(/[[\]\n]/g, '')]
+  const [file, url, words] = [linkedFileOf(target, context), externalUrlOf(target), (alt ?? '').replace(/[[\]\n]/g, '')]
   if (file && pictureFile.test(file)) {
     const path = encodeURIComponent(file).replaceAll(')', '%29').replaceAll('(', '%28')
     return [{ type: 'image', alt: words, url: `import:${path}` }]
