@@ -1,5 +1,5 @@
 import { unescape as decode } from 'node:querystring'
-import { plannedPicture } from '#lib/import/markdown/convert'
+import { picturePlaceholder } from '#lib/import/markdown/convert'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { siteTextKind } from '#lib/site/view'
 import { clipped } from '#lib/text'
@@ -17,7 +17,7 @@ export function textLister(): (item: Item) => ReportText[] {
     textsOf(item).flatMap(([label, written, kind = 'text']) => {
       if (!written) return []
       const markdown = written.replace(
-        plannedPicture,
+        picturePlaceholder,
         (_, _alt, path: string) => `*Picture: ${escapeMarkdown(decode(path))}*`,
       )
       left -= markdown.length

@@ -1,6 +1,6 @@
 import { unescape as decode } from 'node:querystring'
 import type { Tx } from '#lib/db/client'
-import { plannedPicture } from '#lib/import/markdown/convert'
+import { picturePlaceholder } from '#lib/import/markdown/convert'
 import type { Item, Problem, Source } from '#lib/import/model'
 import { paths } from '#lib/paths'
 import { preparePicture } from '#lib/site/pictures/queries'
@@ -29,12 +29,12 @@ export function pictureSaver(tx: Tx, source: Source, problems: Problem[]): (item
   return async (item) => {
     const wanted: string[] = []
     updateMarkdownFields(item, (markdown) => {
-      for (const [, , path = ''] of markdown.matchAll(plannedPicture)) wanted.push(path)
+      for (const [, , path = ''] of markdown.matchAll(picturePlaceholder)) wanted.push(path)
       return markdown
     })
     for (const path of wanted) if (!urls.has(path)) urls.set(path, await save(decode(path)))
     updateMarkdownFields(item, (markdown) =>
-      markdown.replace(plannedPicture, (_, alt: string, path: string) =>
+      markdown.replace(picturePlaceholder, (_, alt: string, path: string) =>
         urls.get(path) ? `![${alt}](${urls.get(path)})` : '',
       ),
     )

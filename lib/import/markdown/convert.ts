@@ -23,7 +23,7 @@ export const textFile = /\.(?:md|markdown|mdown|mdx|txt|text)$/i
 const badge = /shields\.io|badge|travis-ci|creativecommons\.org|licensebuttons/i
 
 /** Matches the placeholder for an imported picture, which is replaced once the picture is stored. */
-export const plannedPicture = /!\[([^\]\n]*)\]\(import:([^)\s]+)\)/g
+export const picturePlaceholder = /!\[([^\]\n]*)\]\(import:([^)\s]+)\)/g
 
 /**
  * Converts parsed blocks to the site's Markdown dialect. Headings begin at level 2. A link to another file becomes
