@@ -6,7 +6,7 @@ import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { mapOutsideCode, toStandardMarkdown, withoutTemplateTags } from './dialects.ts'
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
-import { withoutHidden } from './hidden.ts'
+import { removeHiddenContent } from './hidden.ts'
 import { lineOf, textOf } from './nodes.ts'
 import { asCodeBlock, labelOf, type Piece, parseHtml, parseMarkdown } from './parse.ts'
 
@@ -89,7 +89,7 @@ export function parseField(text: string, reading: ReaderContext): RootContent[] 
 }
 
 function stripHiddenComments(text: string, { warn }: ReaderContext, isHtml: boolean): string {
-  const { shown, lines } = withoutHidden(text, isHtml)
+  const { shown, lines } = removeHiddenContent(text, isHtml)
   if (lines[0]) warn(lines[0], `We left out a hidden comment${lines[1] ? `, and ${lines.length - 1} more` : ''}.`)
   // Replace no-break spaces, which break Markdown after # and -. Drop a single trailing space, which has no effect.
   return shown.replaceAll('\u00A0', ' ').replace(/(?<=\S)[ \t]$/gm, '')

@@ -20,7 +20,7 @@ const openers = [hiddenElement.source, ...comments.map(([opens], at) => `(?<kind
  * preserved. This runs before parsing, since comments can span blocks.
  * @param isHtml - if true, backticks don't mark code
  */
-export function withoutHidden(text: string, isHtml: boolean): { shown: string; lines: number[] } {
+export function removeHiddenContent(text: string, isHtml: boolean): { shown: string; lines: number[] } {
   const next = new RegExp(isHtml ? openers : `${codePattern}|${openers}`, 'gim')
   const neverClosed = new Set<RegExp>()
   const lines: number[] = []
