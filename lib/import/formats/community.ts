@@ -3,7 +3,7 @@ import { findDate } from '#lib/import/dates'
 import { linkedFileOf, toSiteMarkdown } from '#lib/import/markdown/convert'
 import { baseNameOf, type Document, lineOf, type Section, textOf } from '#lib/import/markdown/document'
 import { takeFrontMatter } from '#lib/import/markdown/front-matter'
-import { hasLink, isInternalLinkLine, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
+import { hasLink, isInternalLinkLine, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Item, PlannedText } from '#lib/import/model'
 import { textLabels } from '#lib/import/view'
 import { meetingOfLine, meetingOfSection } from './meeting.ts'
@@ -94,7 +94,8 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
     if (part === 'problems' || part === 'resources') {
       const type = part === 'problems' ? 'problem' : resourceKindOfHeading(section.title)
       const listed = lines.filter((line) => type || hasLink(line))
-      for (const line of listed) items.push(resourceIn(line, document, { tags: [], type, inText: part === 'problems' }))
+      for (const line of listed)
+        items.push(resourceOfLine(line, document, { tags: [], type, inText: part === 'problems' }))
       return part === 'resources' && listed.length === lines.length ? [] : [block]
     }
     if (block.type !== 'list' || !listsTopics(block, before ? textOf(before) : section.title)) return [block]

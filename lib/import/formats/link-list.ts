@@ -1,5 +1,5 @@
 import { type Document, type Section, sectionsIn } from '#lib/import/markdown/document'
-import { hasLink, isInternalLinkLine, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
+import { hasLink, isInternalLinkLine, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
 import type { PlannedResource } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { resourceKindOfHeading } from './resource.ts'
@@ -46,7 +46,7 @@ export async function readLinkList(document: Document): Promise<PlannedResource[
         if (isEntry && !hasLink(line) && first?.url === '')
           warn(line.line, `“${first.text}” has no web address, so we left it out.`)
         else if (isEntry && (hasLink(line) || resourceKindOfHeading(heading) === 'book'))
-          resources.push(resourceIn(line, document, { tags }))
+          resources.push(resourceOfLine(line, document, { tags }))
         else prose.push(line.line)
       }
     }

@@ -4,7 +4,7 @@ import { toSiteMarkdown } from '#lib/import/markdown/convert'
 import { coverOf } from '#lib/import/markdown/cover'
 import { baseNameOf, type Document, textOf } from '#lib/import/markdown/document'
 import { type FrontMatter, takeFrontMatter, unusedFrontMatterList } from '#lib/import/markdown/front-matter'
-import { hasLink, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
+import { hasLink, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Item, PlannedEntry } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
 import { clipped } from '#lib/text'
@@ -53,7 +53,10 @@ export function readPage(document: Document): Item[] {
     .filter(Boolean)
     .join('\n\n')
   const lines = isNote && !inVault ? blocks.flatMap((block) => linesIn(block, document)) : []
-  return [entry, ...lines.filter(hasLink).map((line) => resourceIn(line, document, { tags: entry.tags, inText: true }))]
+  return [
+    entry,
+    ...lines.filter(hasLink).map((line) => resourceOfLine(line, document, { tags: entry.tags, inText: true })),
+  ]
 }
 
 const withoutWikiMarks = (text: string) => text.replace(/!?\[\[(?:[^[\]|]*\|)?([^[\]]*)\]\]/g, '$1')

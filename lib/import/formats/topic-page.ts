@@ -1,6 +1,6 @@
 import { baseNameOf, type Document, lineOf, textOf } from '#lib/import/markdown/document'
 import { takeFrontMatter } from '#lib/import/markdown/front-matter'
-import { type Line, linesIn, resourceIn, trimmedTextOf } from '#lib/import/markdown/links'
+import { type Line, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Item, PlannedResource } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
 import { escapeMarkdown } from '#lib/markdown/escape'
@@ -56,7 +56,7 @@ export function readTopicPage(document: Document): Item[] {
       if (url && /^source\b/i.test(text)) source = url
       else definition.push(whole)
     } else if (part !== 'interview' || url || !/[.?]$/.test(whole) || interviews.length === 0) {
-      const resource = resourceIn(line, document, { tags: [title], type: part })
+      const resource = resourceOfLine(line, document, { tags: [title], type: part })
       resources.push(resource)
       if (part === 'interview') interviews.push({ resource, title: resource.title, text: [] })
     } else

@@ -86,7 +86,11 @@ type LineContext = {
 }
 
 /** Builds the resource that a line describes. Without a link, the line's text is the title. */
-export function resourceIn(line: Line, { reading }: Document, { tags, type, inText }: LineContext): PlannedResource {
+export function resourceOfLine(
+  line: Line,
+  { reading }: Document,
+  { tags, type, inText }: LineContext,
+): PlannedResource {
   const { title, description, url, isAround } = partsOf(line, type)
   const common = { file: reading.file, line: line.line, type, title, url, tags: [...tags, ...line.under] }
   if (inText) {
