@@ -4,7 +4,7 @@ import { limits } from '#lib/import/view'
 import { linkTargetToUrl } from '#lib/markdown/links'
 import { findUrls } from '#lib/markdown/urls'
 import { baseNameOf, htmlFile, parseField } from './document.ts'
-import { holdsInline, joinTexts, lineOf, textNode, textOf, withChildren } from './nodes.ts'
+import { hasInlineChildren, joinTexts, lineOf, textNode, textOf, withChildren } from './nodes.ts'
 import { writeBlock } from './write.ts'
 
 /**
@@ -69,7 +69,7 @@ function rewriteNode(node: RootContent, context: Context, outerLine: number): Ro
   const all = isWrapped ? joinWrappedLines(node.children) : node.children
   const children = joinTexts(all.flatMap((child) => rewriteNode(child, inner, line)))
   if (node.type === 'link') return linkOf(withChildren(node, children), line, context)
-  if (!holdsInline(node)) return [withChildren(node, children)]
+  if (!hasInlineChildren(node)) return [withChildren(node, children)]
   const words = trimmed(children)
   return words.length > 0 || node.type === 'tableCell' ? [withChildren(node, words)] : []
 }

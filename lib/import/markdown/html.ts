@@ -4,7 +4,7 @@ import type { RootContent } from 'mdast'
 import rehypeParse from 'rehype-parse'
 import rehypeRemark from 'rehype-remark'
 import { unified } from 'unified'
-import { holdsInline, joinTexts, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
+import { hasInlineChildren, joinTexts, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
 
 const blockTags =
   `address article aside blockquote center dd details div dl dt fieldset figcaption figure footer form h1 h2 h3 h4 h5 h6
@@ -93,7 +93,7 @@ function convert(html: string, processor: typeof converter): RootContent[] | nul
   const { children } = processor.runSync(tree)
   for (const node of children.flatMap(nodesIn)) {
     if (node.type === 'paragraph' && summaries.has(node.position?.start.offset ?? -1)) node.data = { isSummary: true }
-    if (holdsInline(node) && 'children' in node) Object.assign(node, { children: flattenToInline(node.children) })
+    if (hasInlineChildren(node) && 'children' in node) Object.assign(node, { children: flattenToInline(node.children) })
   }
   return children
 }

@@ -36,7 +36,7 @@ export const lineOf = (node: Nodes): number => node.position?.start.line ?? 1
 export const withChildren = <T extends Parent>(node: T, children: readonly RootContent[]): T => ({ ...node, children })
 
 /** Whether a node's children are inline content rather than blocks. */
-export const holdsInline = ({ type }: Nodes): boolean =>
+export const hasInlineChildren = ({ type }: Nodes): boolean =>
   /^(?:paragraph|heading|tableCell|strong|emphasis|delete|link|linkReference)$/.test(type)
 
 /** Merges adjacent text nodes, and drops empty ones. */

@@ -5,7 +5,7 @@ import { unified } from 'unified'
 import type { ReaderContext } from '#lib/import/model'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, leadingTagOf } from './html.ts'
-import { holdsInline, joinTexts, lineOf, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
+import { hasInlineChildren, joinTexts, lineOf, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
 
 /** A chunk of a text, with the number of its first line. */
 export type Piece = { text: string; line: number }
@@ -99,7 +99,7 @@ function blocksOf(nodes: readonly RootContent[], text: string, context: Context)
       if (number >= 0) node.data = { number }
     }
     if (!('children' in node)) return [node]
-    if (!holdsInline(node)) return [withChildren(node, blocksOf(node.children, text, context))]
+    if (!hasInlineChildren(node)) return [withChildren(node, blocksOf(node.children, text, context))]
     const words = resolveInline(node.children, text, context)
     if (node.type !== 'paragraph') return [withChildren(node, flattenToInline(words))]
     // Inline HTML can produce lists and other blocks, so split the paragraph around them.
@@ -182,7 +182,7 @@ function cleanUpNode(node: RootContent): RootContent[] {
   }
   children = joinTexts(children)
   const isKept = /^(?:tableCell|tableRow|link)$/.test(node.type)
-  if (!holdsInline(node)) {
+  if (!hasInlineChildren(node)) {
     const isEmpty = node.type === 'table' && !children.flatMap(nodesIn).some((one) => 'value' in one || 'url' in one)
     return isKept || (children.length > 0 && !isEmpty) ? [withChildren(node, children)] : []
   }
