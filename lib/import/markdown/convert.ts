@@ -4,7 +4,7 @@ import { limits } from '#lib/import/view'
 import { linkTargetToUrl } from '#lib/markdown/links'
 import { findUrls } from '#lib/markdown/urls'
 import { baseNameOf, htmlFile, parseField } from './document.ts'
-import { hasInlineChildren, joinTexts, lineOf, textNode, textOf, withChildren } from './nodes.ts'
+import { hasInlineChildren, lineOf, mergeTextNodes, textNode, textOf, withChildren } from './nodes.ts'
 import { writeBlock } from './write.ts'
 
 /**
@@ -67,7 +67,7 @@ function rewriteNode(node: RootContent, context: Context, outerLine: number): Ro
   const isWrapped = node.type === 'paragraph' && context.style === 'text'
   const inner = node.type === 'link' ? { ...context, inLink: true } : context
   const all = isWrapped ? joinWrappedLines(node.children) : node.children
-  const children = joinTexts(all.flatMap((child) => rewriteNode(child, inner, line)))
+  const children = mergeTextNodes(all.flatMap((child) => rewriteNode(child, inner, line)))
   if (node.type === 'link') return linkOf(withChildren(node, children), line, context)
   if (!hasInlineChildren(node)) return [withChildren(node, children)]
   const words = trimmed(children)

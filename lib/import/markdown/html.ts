@@ -4,7 +4,7 @@ import type { RootContent } from 'mdast'
 import rehypeParse from 'rehype-parse'
 import rehypeRemark from 'rehype-remark'
 import { unified } from 'unified'
-import { hasInlineChildren, joinTexts, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
+import { hasInlineChildren, mergeTextNodes, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
 
 const blockTags =
   `address article aside blockquote center dd details div dl dt fieldset figcaption figure footer form h1 h2 h3 h4 h5 h6
@@ -58,7 +58,7 @@ export function convertInlineHtml(nodes: readonly RootContent[]): RootContent[] 
   const fill = (node: RootContent): RootContent[] => {
     if (node.type === 'text') return filled(node.value)
     if ('value' in node) return [{ ...node, value: filled(node.value).map(textOf).join('') }]
-    return ['children' in node ? withChildren(node, joinTexts(node.children.flatMap(fill))) : node]
+    return ['children' in node ? withChildren(node, mergeTextNodes(node.children.flatMap(fill))) : node]
   }
   const converted = convert(`<span>\uFDD2${html.join('')}\uFDD2</span>`, converter)
   if (!converted) return nodes.map(asText)
@@ -67,7 +67,7 @@ export function convertInlineHtml(nodes: readonly RootContent[]): RootContent[] 
     node.position = undefined
     if ('value' in node) node.value = node.value.replaceAll('\uFDD2', '')
   }
-  return joinTexts(converted.flatMap(fill))
+  return mergeTextNodes(converted.flatMap(fill))
 }
 
 /** Flattens blocks to inline nodes separated by line breaks, for a parent that can't hold blocks. */

@@ -40,7 +40,7 @@ export const hasInlineChildren = ({ type }: Nodes): boolean =>
   /^(?:paragraph|heading|tableCell|strong|emphasis|delete|link|linkReference)$/.test(type)
 
 /** Merges adjacent text nodes, and drops empty ones. */
-export function joinTexts(nodes: readonly RootContent[]): RootContent[] {
+export function mergeTextNodes(nodes: readonly RootContent[]): RootContent[] {
   const joined: RootContent[] = []
   for (const node of nodes) {
     const last = joined.at(-1)

@@ -5,7 +5,7 @@ import { unified } from 'unified'
 import type { ReaderContext } from '#lib/import/model'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, leadingTagOf } from './html.ts'
-import { hasInlineChildren, joinTexts, lineOf, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
+import { hasInlineChildren, lineOf, mergeTextNodes, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
 
 /** A chunk of a text, with the number of its first line. */
 export type Piece = { text: string; line: number }
@@ -153,7 +153,7 @@ function resolveInline(nodes: readonly RootContent[], text: string, context: Con
       'children' in node ? withChildren(node, flattenToInline(resolveInline(node.children, text, context))) : node,
     ]
   })
-  return joinTexts(convertInlineHtml(words))
+  return mergeTextNodes(convertInlineHtml(words))
 }
 
 /** Repairs a bare URL, in which the parser keeps backslash escapes and drops trailing underscores. */
@@ -167,7 +167,7 @@ function repairBareUrl(link: Link, next: RootContent | undefined): Link {
 /** Removes empty nodes, links within links, and spaces around line breaks. */
 function cleanUpNode(node: RootContent): RootContent[] {
   if (!('children' in node)) return [node]
-  let children = joinTexts(node.children.flatMap(cleanUpNode))
+  let children = mergeTextNodes(node.children.flatMap(cleanUpNode))
   if (node.type === 'link')
     children = children.flatMap((child): RootContent[] => (child.type === 'link' ? child.children : [child]))
   if (node.type === 'heading' || node.type === 'tableCell')
@@ -180,7 +180,7 @@ function cleanUpNode(node: RootContent): RootContent[] {
     if (children[at - 1]?.type === 'break') child.value = child.value.trimStart()
     if (children[at + 1]?.type === 'break') child.value = child.value.trimEnd()
   }
-  children = joinTexts(children)
+  children = mergeTextNodes(children)
   const isKept = /^(?:tableCell|tableRow|link)$/.test(node.type)
   if (!hasInlineChildren(node)) {
     const isEmpty = node.type === 'table' && !children.flatMap(nodesIn).some((one) => 'value' in one || 'url' in one)
