@@ -8,7 +8,7 @@ import { mapOutsideCode, toStandardMarkdown, withoutTemplateTags } from './diale
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
 import { removeHiddenContent } from './hidden.ts'
 import { lineOf, textOf } from './nodes.ts'
-import { asCodeBlock, labelOf, type Piece, parseHtml, parseMarkdown } from './parse.ts'
+import { asCodeBlock, labelOf, parseHtml, parseMarkdown, type TextChunk } from './parse.ts'
 
 export { lineOf, nodesIn, textOf } from './nodes.ts'
 
@@ -121,7 +121,7 @@ function blocksOfPage(html: string, reading: ReaderContext): RootContent[] {
  * Returns a test for whether the next chunk of a file must be parsed in full. A text far over the length limit is
  * refused anyway, so after that only its links matter, until a heading or date starts another text.
  */
-function pieceFilter(partOf: (title: string) => string | undefined): (piece: Piece) => boolean {
+function pieceFilter(partOf: (title: string) => string | undefined): (piece: TextChunk) => boolean {
   let [length, inList] = [0, false]
   return ({ text }) => {
     const wasInList = inList
@@ -146,7 +146,7 @@ function isMostlyLinks(text: string): boolean {
 }
 
 /** Reduces a chunk of text to its lines with links, their continuation lines, and the headings above them. */
-function onlyLinkLines({ text, line }: Piece): Piece {
+function onlyLinkLines({ text, line }: TextChunk): TextChunk {
   const lines = text.split('\n')
   const hasLinks = linkLine.test(text)
   const lastHeading = lines.findLastIndex((one) => one.startsWith('#'))
@@ -160,7 +160,7 @@ function onlyLinkLines({ text, line }: Piece): Piece {
 }
 
 /** Splits a text into chunks before a heading, bullet or paragraph, but never inside code. */
-function* splitIntoPieces(body: string): Generator<Piece> {
+function* splitIntoPieces(body: string): Generator<TextChunk> {
   let [start, startLine, offset, fence, wasEmpty, inPre] = [0, 1, 0, '', false, false]
   for (const [at, line] of body.split('\n').entries()) {
     const beginsBlock = wasEmpty ? /^(?!\s)/.test(line) : /^(?:#+|[*+-]|\d+\.)\s/.test(line)

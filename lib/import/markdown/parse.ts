@@ -8,7 +8,7 @@ import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, leadingTagOf
 import { hasInlineChildren, lineOf, mergeTextNodes, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
 
 /** A chunk of a text, with the number of its first line. */
-export type Piece = { text: string; line: number }
+export type TextChunk = { text: string; line: number }
 
 /** `urls` maps reference labels to URLs. `depth` is how deeply this Markdown is nested within HTML. */
 type Context = { urls: ReadonlyMap<string, string>; warn: ReaderContext['warn']; depth?: number }
@@ -25,11 +25,11 @@ const longestPiece = 40_000
 export const labelOf = (text: string): string => text.trim().replace(/\s+/g, ' ').toLowerCase()
 
 /** Wraps a chunk of text in a code block, as the fallback when it is not parsed. */
-export function asCodeBlock({ text, line }: Piece): RootContent {
+export function asCodeBlock({ text, line }: TextChunk): RootContent {
   return { type: 'code', value: text.trimEnd(), position: { start: { line, column: 1 }, end: { line, column: 1 } } }
 }
 
-function tooNested(piece: Piece, { warn }: Context): RootContent[] {
+function tooNested(piece: TextChunk, { warn }: Context): RootContent[] {
   warn(piece.line, 'The text from here on has a paragraph, table, or list that’s too long or too nested to read.')
   return [asCodeBlock(piece)]
 }
@@ -46,13 +46,13 @@ function withFileLines(blocks: RootContent[], first: number): RootContent[] {
 }
 
 /** Parses HTML into Markdown blocks. */
-export function parseHtml(piece: Piece, context: Context): RootContent[] {
+export function parseHtml(piece: TextChunk, context: Context): RootContent[] {
   const blocks = blocksOfHtml(piece.text)
   return blocks ? withFileLines(blocks, piece.line).flatMap(cleanUpNode) : tooNested(piece, context)
 }
 
 /** Parses Markdown into blocks that have no HTML and no references. */
-export function parseMarkdown(piece: Piece, context: Context): RootContent[] {
+export function parseMarkdown(piece: TextChunk, context: Context): RootContent[] {
   const { text, line } = piece
   if (text.length > longestPiece || isTooSlowToParse(text)) return tooNested(piece, context)
   // Append dummy link definitions, since the parser treats `[label]` as a link only if the same chunk defines it.
@@ -118,7 +118,7 @@ function blocksOf(nodes: readonly RootContent[], text: string, context: Context)
 const wrappers =
   /^(?:[ \t]*(?:<\/?(?:aside|div|center|details|section|br|hr|img)\b[^<>]*>[ \t]*|<summary>.*<\/summary>){1,9}\n)+(?=[ \t]{0,3}[^<\s])/i
 
-function htmlBlock({ text, line }: Piece, context: Context): RootContent[] {
+function htmlBlock({ text, line }: TextChunk, context: Context): RootContent[] {
   const { depth = 0 } = context
   const inner = { ...context, depth: depth + 1 }
   if (!leadingTagOf(text))
