@@ -8,7 +8,7 @@ import { mapOutsideCode, toStandardMarkdown, withoutTemplateTags } from './diale
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
 import { removeHiddenContent } from './hidden.ts'
 import { lineOf, textOf } from './nodes.ts'
-import { asCodeBlock, labelOf, parseHtml, parseMarkdown, type TextChunk } from './parse.ts'
+import { asCodeBlock, normalizeLinkLabel, parseHtml, parseMarkdown, type TextChunk } from './parse.ts'
 
 export { lineOf, nodesIn, textOf } from './nodes.ts'
 
@@ -99,7 +99,7 @@ function withoutDefinitions(text: string, urls: Map<string, string>): string {
   return mapOutsideCode(text, (part) =>
     // Add quotes to unquoted `href` values: browsers accept those, but the Markdown parser doesn't.
     part.replace(/(?<=<a href=)https?:[^\s"<>]+/gi, '"$&"').replace(definition, (_, label: string, url: string) => {
-      urls.set(labelOf(label), url.replace(/\\(?=\W|_)/g, ''))
+      urls.set(normalizeLinkLabel(label), url.replace(/\\(?=\W|_)/g, ''))
       return ''
     }),
   )

@@ -22,7 +22,7 @@ const parser = unified()
 const longestPiece = 40_000
 
 /** Normalizes the label of a reference link for lookup. */
-export const labelOf = (text: string): string => text.trim().replace(/\s+/g, ' ').toLowerCase()
+export const normalizeLinkLabel = (text: string): string => text.trim().replace(/\s+/g, ' ').toLowerCase()
 
 /** Wraps a chunk of text in a code block, as the fallback when it is not parsed. */
 export function asCodeBlock({ text, line }: TextChunk): RootContent {
@@ -56,7 +56,7 @@ export function parseMarkdown(piece: TextChunk, context: Context): RootContent[]
   const { text, line } = piece
   if (text.length > longestPiece || isTooSlowToParse(text)) return tooNested(piece, context)
   // Append dummy link definitions, since the parser treats `[label]` as a link only if the same chunk defines it.
-  const labels = [...text.matchAll(/\[([^[\]\n]{1,200})\]/g)].map(([, label = '']) => labelOf(label))
+  const labels = [...text.matchAll(/\[([^[\]\n]{1,200})\]/g)].map(([, label = '']) => normalizeLinkLabel(label))
   const placeholders = [...new Set(labels)]
     .filter((label) => context.urls.has(label))
     .map((label) => `\n\n[${label}]: #`)
@@ -135,7 +135,7 @@ function htmlBlock({ text, line }: TextChunk, context: Context): RootContent[] {
 function resolveInline(nodes: readonly RootContent[], text: string, context: Context): RootContent[] {
   const words = nodes.flatMap((node, at): RootContent[] => {
     if (node.type === 'linkReference' || node.type === 'imageReference') {
-      const [url, { position }] = [context.urls.get(labelOf(node.identifier)), node]
+      const [url, { position }] = [context.urls.get(normalizeLinkLabel(node.identifier)), node]
       if (url === undefined) return [textNode(sourceOf(node, text))]
       if (node.type === 'imageReference') return [{ type: 'image', url, alt: node.alt, position }]
       return resolveInline(
