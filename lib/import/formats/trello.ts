@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/convert'
 import { textNode } from '#lib/import/markdown/nodes'
-import { writeBlock } from '#lib/import/markdown/write'
+import { blockToMarkdown } from '#lib/import/markdown/write'
 import type { PlannedTopic, ReaderContext } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { escapeMarkdown } from '#lib/markdown/escape'
@@ -38,7 +38,7 @@ const board = z.object({
 
 const inOrder = <T extends { pos: number }>(all: readonly T[]) => all.toSorted((a, b) => a.pos - b.pos)
 const linkTo = (words: string, url: string) =>
-  writeBlock({ type: 'paragraph', children: [{ type: 'link', url, children: [textNode(words)] }] })
+  blockToMarkdown({ type: 'paragraph', children: [{ type: 'link', url, children: [textNode(words)] }] })
 
 /**
  * The cards of a Trello board as topics, in the board's order; null for other JSON. Checklists, comments, attachments and labels

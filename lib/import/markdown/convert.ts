@@ -5,7 +5,7 @@ import { linkTargetToUrl } from '#lib/markdown/links'
 import { findUrls } from '#lib/markdown/urls'
 import { baseNameOf, htmlFile, parseField } from './document.ts'
 import { hasInlineChildren, lineOf, mergeTextNodes, textNode, textOf, withChildren } from './nodes.ts'
-import { writeBlock } from './write.ts'
+import { blockToMarkdown } from './write.ts'
 
 /**
  * How to convert line breaks.
@@ -42,7 +42,7 @@ export function toSiteMarkdown(
   for (const [at, block] of blocks.entries()) {
     const before = blocks[at - 1]
     const leveled = block.type === 'heading' ? { ...block, depth: Math.min(6, block.depth - top + 2) as 2 } : block
-    const text = rewriteNode(leveled, { reading, style }, 1).map(writeBlock).join('\n\n')
+    const text = rewriteNode(leveled, { reading, style }, 1).map(blockToMarkdown).join('\n\n')
     // Rejoin a long list that was parsed in pieces.
     const goesOn = block.type === 'list' && before?.type === 'list' && before.ordered === block.ordered
     if (text.trim()) markdown += (goesOn ? '\n' : '\n\n') + text

@@ -30,7 +30,7 @@ const writer = unified()
   .freeze()
 
 /** Writes a block as Markdown with as few escapes as possible, so that it is easy to edit. */
-export function writeBlock(block: RootContent): string {
+export function blockToMarkdown(block: RootContent): string {
   return dropNeedlessEscapes(writer.stringify({ type: 'root', children: [block] }).trimEnd())
 }
 
