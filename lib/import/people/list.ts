@@ -26,7 +26,7 @@ const defaultStatus: RowStatus = { status: 'yes', note: '' }
 const maxColumns = 500
 
 /** Reads the people in a table. Columns that the organizer chose override the guessed ones. */
-export async function listFromTable(all: readonly Row[], options: ListOptions): Promise<Result<PeopleList>> {
+export async function peopleFromTable(all: readonly Row[], options: ListOptions): Promise<Result<PeopleList>> {
   const header = findHeader(all)
   const below = header ? all.slice(all.indexOf(header) + 1) : all
   const width = all.reduce((most, { cells }) => Math.max(most, cells.findLastIndex(Boolean) + 1), 0)

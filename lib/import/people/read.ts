@@ -4,7 +4,7 @@ import { looksLikeEmail, maxBy, unreadableFile } from '#lib/import/formats/rules
 import { decodeText } from '#lib/import/formats/text'
 import { otherFormat, saveAsAdvice } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
-import { type ListOptions, listFromTable, listFromText, type PeopleList } from './list.ts'
+import { type ListOptions, listFromText, type PeopleList, peopleFromTable } from './list.ts'
 import { undecidedInWords } from './rules.ts'
 import { findHeader, isTable } from './rules-columns.ts'
 
@@ -34,7 +34,7 @@ async function fromWorkbook(bytes: Buffer, options: ListOptions): Promise<Result
   const warnings = sheets.value
     .filter((sheet) => sheet !== chosen && addressesIn(sheet) > 0)
     .map((sheet) => `We read only the sheet “${chosen?.name}”. To import “${sheet.name}”, save it as its own file.`)
-  const people = await listFromTable(chosen?.rows ?? [], options)
+  const people = await peopleFromTable(chosen?.rows ?? [], options)
   return people.ok ? ok({ people: people.value, warnings }) : people
 }
 
@@ -59,6 +59,6 @@ async function fromText(bytes: Buffer, options: ListOptions): Promise<Result<Peo
       .split('\n')
       .fill('', 0, header?.line ?? 0)
       .join('\n')
-  const people = await (hasColumns ? listFromTable(rows.value, options) : listFromText(belowHeader(), options))
+  const people = await (hasColumns ? peopleFromTable(rows.value, options) : listFromText(belowHeader(), options))
   return people.ok ? ok({ people: people.value, warnings: [] }) : people
 }
