@@ -111,7 +111,7 @@ const afterAddress = (line: string) =>
     .trim()
 
 /** Reads the people in plain lines of email addresses. */
-export async function listFromText(text: string, options: ListOptions): Promise<Result<PeopleList>> {
+export async function peopleFromText(text: string, options: ListOptions): Promise<Result<PeopleList>> {
   // Refuse an overlong list early, by counting @ signs. Allow two per person, since a name can repeat the address.
   if (text.split('@', 2 * maxRows + 2).length > 2 * maxRows + 1) return listTooLong()
   // A line can carry a status, as in `ana@example.org (unsubscribed)`.

@@ -4,7 +4,7 @@ import { looksLikeEmail, maxBy, unreadableFile } from '#lib/import/formats/rules
 import { decodeText } from '#lib/import/formats/text'
 import { otherFormat, saveAsAdvice } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
-import { type ListOptions, listFromText, type PeopleList, peopleFromTable } from './list.ts'
+import { type ListOptions, type PeopleList, peopleFromTable, peopleFromText } from './list.ts'
 import { undecidedInWords } from './rules.ts'
 import { findHeader, isTable } from './rules-columns.ts'
 
@@ -59,6 +59,6 @@ async function fromText(bytes: Buffer, options: ListOptions): Promise<Result<Peo
       .split('\n')
       .fill('', 0, header?.line ?? 0)
       .join('\n')
-  const people = await (hasColumns ? peopleFromTable(rows.value, options) : listFromText(belowHeader(), options))
+  const people = await (hasColumns ? peopleFromTable(rows.value, options) : peopleFromText(belowHeader(), options))
   return people.ok ? ok({ people: people.value, warnings: [] }) : people
 }
