@@ -1,6 +1,6 @@
 import { headerSearchRows, looksLikeEmail, maxBy, type Row } from '#lib/import/formats/rules'
 import type { Columns } from '#lib/import/view'
-import { lettersOf, normalizedWords, readHeader, statusIn } from './rules-words.ts'
+import { columnRulesOf, lettersOf, normalizedWords, statusIn } from './rules-words.ts'
 
 const emailWords = normalizedWords(
   'mail, correo, courriel, e-post, sähköposti, почт, пошт, メール, 邮箱, 邮件, 郵件, 이메일, بريد, ईमेल',
@@ -67,8 +67,8 @@ export function guessColumns(headers: readonly string[], rows: readonly Row[], w
   const email = maxBy(all, (column) => count(column, (cell) => /[^\s/]@\S/.test(cell)) * weight(column)) ?? 0
   const namesStatus = (column: number) => count(column, (cell) => statusIn(cell, true) !== undefined) > 0
   const status =
-    titled('status').find((column) => namesStatus(column) || readHeader(headers[column - 1] ?? '', true).yes) ??
-    all.find((column) => readHeader(headers[column - 1] ?? '', true).isStatus && count(column, Boolean) > 0) ??
+    titled('status').find((column) => namesStatus(column) || columnRulesOf(headers[column - 1] ?? '', true).yes) ??
+    all.find((column) => columnRulesOf(headers[column - 1] ?? '', true).isStatus && count(column, Boolean) > 0) ??
     0
   const [[name = 0], [first = 0], [last = 0]] = [titled('name'), titled('firstName'), titled('lastName')]
   const mostly = (column: number, pattern: RegExp) => count(column, (cell) => pattern.test(cell)) > rows.length / 2

@@ -158,7 +158,7 @@ export function findOptOutWords(cell: string, forGuests: boolean): string | unde
  * Derives from a header how to interpret its cells. A yes or no gets a meaning only if every word of the header is
  * known.
  */
-export function readHeader(header: string, forGuests: boolean): ColumnRules {
+export function columnRulesOf(header: string, forGuests: boolean): ColumnRules {
   const all = wordsOf(header)
   const namesCode = isCode(all.at(-1) ?? '') && all.at(-2) !== 'yes'
   if (namesCode || misleading.includes(all.join(''))) return { asks: 'never' }
@@ -189,6 +189,6 @@ export function readHeader(header: string, forGuests: boolean): ColumnRules {
 
 /** Like `columnRulesOf`, for the column that the organizer chose as the status column. */
 export function readAsStatus(header: string, forGuests: boolean): ColumnRules {
-  const usual = readHeader(header, forGuests)
-  return usual.asks === 'always' || usual.inverts ? { ...usual, asks: 'always' } : readHeader('status', forGuests)
+  const usual = columnRulesOf(header, forGuests)
+  return usual.asks === 'always' || usual.inverts ? { ...usual, asks: 'always' } : columnRulesOf('status', forGuests)
 }
