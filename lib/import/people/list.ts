@@ -10,7 +10,7 @@ import { emailAddress, prose } from '#lib/text'
 import type { PersonEntry } from './rules.ts'
 import { findHeader, guessColumns } from './rules-columns.ts'
 import { type ColumnStatuses, readStatuses, takesPrecedence, valueKeyOf } from './rules-statuses.ts'
-import { columnRulesOf, readAsStatus, statusIn } from './rules-words.ts'
+import { columnRulesOf, statusColumnRulesOf, statusIn } from './rules-words.ts'
 import type { StatusColumn } from './view.ts'
 
 /** The people in a file, before they are compared with the site. */
@@ -81,7 +81,7 @@ async function readStatusColumns(
     const isChosen = column === columns?.status
     if (unread.includes(column) && !isChosen && decisions.length === 0) continue
     await pause()
-    const reading = (isChosen ? readAsStatus : columnRulesOf)(title, Boolean(eventId))
+    const reading = (isChosen ? statusColumnRulesOf : columnRulesOf)(title, Boolean(eventId))
     const cells = rows.map((row) => row.cells[at] ?? '')
     const read = readStatuses(cells, reading, decisions, Boolean(eventId))
     if (!read) continue

@@ -188,7 +188,7 @@ export function columnRulesOf(header: string, forGuests: boolean): ColumnRules {
 }
 
 /** Like `columnRulesOf`, for the column that the organizer chose as the status column. */
-export function readAsStatus(header: string, forGuests: boolean): ColumnRules {
+export function statusColumnRulesOf(header: string, forGuests: boolean): ColumnRules {
   const usual = columnRulesOf(header, forGuests)
   return usual.asks === 'always' || usual.inverts ? { ...usual, asks: 'always' } : columnRulesOf('status', forGuests)
 }
