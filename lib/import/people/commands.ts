@@ -6,7 +6,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import type { Progress } from '#lib/import/view'
 import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { fail, ok, type Result } from '#lib/result'
-import { assignSeats, classifyEntry, type ImportTarget, type PersonEntry } from './rules.ts'
+import { assignSeats, decidePersonOutcome, type ImportTarget, type PersonEntry } from './rules.ts'
 import * as store from './store.ts'
 
 const isNew = ({ outcome }: PersonEntry) => outcome === 'new'
@@ -27,7 +27,9 @@ export async function importPeople(
   const standings = await store.readSkipReasons(tx, emails, eventId, consent === 'ask')
   for (const { email } of await store.findRetired(tx, await store.withoutAccount(tx, emails)))
     if (!standings.has(email)) standings.set(email, 'retired')
-  const checked = listed.map((entry) => classifyEntry(entry, standings.get(entry.email), target, consent === 'ask'))
+  const checked = listed.map((entry) =>
+    decidePersonOutcome(entry, standings.get(entry.email), target, consent === 'ask'),
+  )
   const entries = free === undefined ? checked : assignSeats(checked, free)
   const added = dryRun ? [] : entries.filter(isNew)
   for (let at = 0; at < added.length; at += mailBatchSize) {

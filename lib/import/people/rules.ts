@@ -45,7 +45,7 @@ export function checkConsent({ consent, source, message }: ImportOptions): Resul
  * Decides whether a person is imported, from their status in the file and any reason the site has to skip them.
  * @param asks - whether the import asks people to confirm
  */
-export function classifyEntry(
+export function decidePersonOutcome(
   entry: PersonEntry,
   standing: SkipReason | undefined,
   target: ImportTarget,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import writeExcelFile from 'write-excel-file/node'
 import { newId } from '#lib/ids'
 import { readPeople } from '#lib/import/people/read'
-import { classifyEntry } from '#lib/import/people/rules'
+import { decidePersonOutcome } from '#lib/import/people/rules'
 import type { ImportOptions } from '#lib/import/schema'
 import { readFiles } from '#tests/support/imports'
 
@@ -19,7 +19,7 @@ async function statuses(content: string | Buffer, options: ImportOptions = {}): 
   if (!read.ok) throw new Error(read.failure.message)
   return read.value.people.entries
     .filter(({ outcome }) => outcome === 'new')
-    .map((entry) => classifyEntry(entry, undefined, options.eventId ? 'guests' : 'subscribers'))
+    .map((entry) => decidePersonOutcome(entry, undefined, options.eventId ? 'guests' : 'subscribers'))
     .map(({ outcome, status }) => (outcome === 'new' ? 'in' : status === 'unknown' ? '?' : 'out'))
     .join(' ')
 }
