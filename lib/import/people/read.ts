@@ -5,7 +5,7 @@ import { decodeText } from '#lib/import/formats/text'
 import { otherFormat, saveAsAdvice } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { type ListOptions, type PeopleList, peopleFromTable, peopleFromText } from './list.ts'
-import { undecidedInWords } from './rules.ts'
+import { undecidedStatusWarning } from './rules.ts'
 import { findHeader, isTable } from './rules-columns.ts'
 
 /** The people in a file. `warnings` are about the whole file. */
@@ -18,7 +18,7 @@ export async function readPeople(bytes: Buffer, options: ListOptions = {}): Prom
   if (!read.ok) return read
   const { people, warnings } = read.value
   const { entries } = people
-  const undecided = undecidedInWords(entries, people.statusColumns)
+  const undecided = undecidedStatusWarning(entries, people.statusColumns)
   if (options.columns?.email !== undefined || entries.some(({ email }) => email))
     return ok({ people, warnings: undecided ? [...warnings, undecided] : warnings })
   const typo = entries.find(({ hasTypo }) => hasTypo)

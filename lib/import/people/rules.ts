@@ -67,7 +67,10 @@ export function countUndecided(entries: readonly PersonEntry[]): number {
 }
 
 /** The warning that people are left out until the organizer says what their status values mean. Null if no one is. */
-export function undecidedInWords(entries: readonly PersonEntry[], columns: readonly StatusColumn[]): string | null {
+export function undecidedStatusWarning(
+  entries: readonly PersonEntry[],
+  columns: readonly StatusColumn[],
+): string | null {
   const count = countUndecided(entries)
   if (count === 0) return null
   const places = columns.flatMap(({ column, header, values }) => {
