@@ -15,7 +15,10 @@ export async function withoutAccount(tx: Tx, emails: string[]): Promise<string[]
 }
 
 /** Finds the email addresses whose owner deleted their account or changed address. `hash` is in hex. */
-export function findRetired(tx: Tx, emails: string[]): Promise<{ email: string; hash: string; retiredAt: Date }[]> {
+export function findRetiredAddresses(
+  tx: Tx,
+  emails: string[],
+): Promise<{ email: string; hash: string; retiredAt: Date }[]> {
   // Addresses are stored as keyed hashes, so try every key: this site's, and that of each imported export.
   return tx.$queryRaw`
     SELECT a."email", encode(r."hash", 'hex') AS "hash", r."retiredAt"
