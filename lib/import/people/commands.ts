@@ -25,7 +25,7 @@ export async function importPeople(
   if (!destination.ok) return destination
   const { target, free, mode } = destination.value
   const standings = await store.readSkipReasons(tx, emails, eventId, consent === 'ask')
-  for (const { email } of await store.findRetiredAddresses(tx, await store.withoutAccount(tx, emails)))
+  for (const { email } of await store.findRetiredAddresses(tx, await store.emailsWithoutAccount(tx, emails)))
     if (!standings.has(email)) standings.set(email, 'retired')
   const checked = listed.map((entry) =>
     decidePersonOutcome(entry, standings.get(entry.email), target, consent === 'ask'),

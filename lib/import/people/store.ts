@@ -8,7 +8,7 @@ export async function lockPeople(tx: Tx, emails: string[]): Promise<void> {
 }
 
 /** Filters email addresses to those without an account. */
-export async function withoutAccount(tx: Tx, emails: string[]): Promise<string[]> {
+export async function emailsWithoutAccount(tx: Tx, emails: string[]): Promise<string[]> {
   const rows = await tx.$queryRaw<{ email: string }[]>`
     SELECT unnest(${emails}::text[]) AS "email" EXCEPT SELECT "email" FROM "Person"`
   return rows.map(({ email }) => email)
