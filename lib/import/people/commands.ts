@@ -73,7 +73,7 @@ async function writeBatch(tx: Tx, people: PersonEntry[], options: ImportOptions,
   const { eventId = null, consent, source = '', message = '' } = options
   if (consent === 'agreed')
     return eventId ? store.addGuests(tx, people, source, eventId, mode) : store.addSubscribers(tx, people, source)
-  const requests = await store.addRequests(tx, people, source, eventId, mode)
+  const requests = await store.addConfirmationRequests(tx, people, source, eventId, mode)
   const kind = eventId ? 'guest-asked' : 'subscriber-asked'
   await enqueueMails(
     tx,

@@ -92,7 +92,7 @@ export async function addGuests(
 }
 
 /** Saves unconfirmed RSVPs for the event, or without `eventId` unconfirmed subscriptions, for people to confirm. */
-export async function addRequests(
+export async function addConfirmationRequests(
   tx: Tx,
   people: readonly PersonEntry[],
   source: string,
