@@ -11,7 +11,7 @@ const maxCharacters = 2_000_000
 const excerptLength = 600
 
 /** Returns a function that lists an item's texts for the preview. All its calls share one report's character budget. */
-export function textLister(): (item: Item) => ReportText[] {
+export function createPreviewTextLister(): (item: Item) => ReportText[] {
   let left = maxCharacters
   return (item) =>
     textsOf(item).flatMap(([label, written, kind = 'text']) => {

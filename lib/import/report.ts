@@ -7,7 +7,7 @@ import { dateInWords } from './dates.ts'
 import type { Item, ItemKind, Problem, Verdict } from './model.ts'
 import { outcomes } from './model.ts'
 import type { Plan } from './plan.ts'
-import { textLister } from './report-texts.ts'
+import { createPreviewTextLister } from './report-texts.ts'
 import { itemKinds, maxListedRows, type Report, type ReportItem } from './view.ts'
 
 const maxProblems = 1000
@@ -34,7 +34,7 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
   const file = plan.source.files[0]?.path ?? ''
   const applicable = plan.problems.filter((problem) => !compared.withdrawn?.has(problem))
   const problems = [...applicable, ...(compared.problems ?? plan.exported?.remarks ?? [])]
-  const textsOf = textLister()
+  const textsOf = createPreviewTextLister()
   const more = problems.length - maxProblems
   return {
     found: {
@@ -79,7 +79,10 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
   }
 }
 
-function rowOf({ item, outcome, note }: Verdict<Item | ExportRow>, textsOf: ReturnType<typeof textLister>): ReportItem {
+function rowOf(
+  { item, outcome, note }: Verdict<Item | ExportRow>,
+  textsOf: ReturnType<typeof createPreviewTextLister>,
+): ReportItem {
   const { key, kind, title, file, line } = item
   const detail = 'detail' in item ? item.detail : detailsOf(item).filter(Boolean).join(' · ')
   const texts = outcome === 'new' && !('detail' in item) && { texts: textsOf(item) }
