@@ -9,7 +9,7 @@ export async function beginImport(tx: Tx): Promise<void> {
 }
 
 /** Filters keys to those that were imported before. */
-export async function readImported(tx: Tx, keys: readonly string[]): Promise<Set<string>> {
+export async function findImportedKeys(tx: Tx, keys: readonly string[]): Promise<Set<string>> {
   const hashes = keys.map(hashOf)
   const rows = await tx.$queryRaw<
     { key: string }[]

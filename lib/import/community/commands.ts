@@ -3,7 +3,7 @@ import type { Lists } from '#lib/export/community/schema'
 import { newId } from '#lib/ids'
 import type { Problem } from '#lib/import/model'
 import { findRetiredAddresses, readSkipReasons } from '#lib/import/people/store'
-import { readImported, recordImported } from '#lib/import/store'
+import { findImportedKeys, recordImported } from '#lib/import/store'
 import type { Progress } from '#lib/import/view'
 import { formerRank, mergedRank } from '#lib/resources/mentions/rules'
 import { upsertBindings } from '#lib/resources/mentions/store'
@@ -104,7 +104,7 @@ async function writeCommunity(
  * library, the keys of its settings and non-empty texts are included, so that those are not replaced.
  */
 async function findKnown(tx: Tx, { rows, peopleKey, lists }: CommunityPlan): Promise<Set<string>> {
-  const known = await readImported(tx, [peopleKey, ...rows.map(({ key }) => key)])
+  const known = await findImportedKeys(tx, [peopleKey, ...rows.map(({ key }) => key)])
   const present = await store.findExistingIds(tx, lists)
   const sameAddress = await findResources(tx, lists.resources)
   const isPresent = ({ id }: { id: string }) => present.has(id)

@@ -144,7 +144,7 @@ function remarksOnUnusedCalls({ verdicts, problems }: Plan, places: EventTargets
 
 /** Marks items as `known` if they were imported before or the site has them. Returns where each event is saved. */
 async function compareWithSite(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]): Promise<EventTargets> {
-  const imported = await store.readImported(
+  const imported = await store.findImportedKeys(
     tx,
     verdicts.map(({ item }) => importedKeyOf(item)),
   )
