@@ -19,7 +19,7 @@ export async function findImportedKeys(tx: Tx, keys: readonly string[]): Promise
 }
 
 /** Remembers that these keys were imported. Idempotent. */
-export async function recordImported(tx: Tx, keys: readonly string[]): Promise<void> {
+export async function recordImportedKeys(tx: Tx, keys: readonly string[]): Promise<void> {
   await tx.$executeRaw`INSERT INTO "ImportedItem" ("key") SELECT unnest(${keys.map(hashOf)}::text[]) ON CONFLICT DO NOTHING`
 }
 

@@ -3,7 +3,7 @@ import type { Lists } from '#lib/export/community/schema'
 import { newId } from '#lib/ids'
 import type { Problem } from '#lib/import/model'
 import { findRetiredAddresses, readSkipReasons } from '#lib/import/people/store'
-import { findImportedKeys, recordImported } from '#lib/import/store'
+import { findImportedKeys, recordImportedKeys } from '#lib/import/store'
 import type { Progress } from '#lib/import/view'
 import { formerRank, mergedRank } from '#lib/resources/mentions/rules'
 import { upsertBindings } from '#lib/resources/mentions/store'
@@ -47,7 +47,7 @@ export async function importCommunity(
   if (dryRun || added.length === 0) return ok({ verdicts, problems })
   const written = await writeCommunity(tx, community, isNew, onProgress)
   if (!written.ok) return written
-  await recordImported(tx, added)
+  await recordImportedKeys(tx, added)
   return ok({ verdicts, problems })
 }
 

@@ -119,7 +119,7 @@ export async function importItems(
   const texts = newOfKind(verdicts, 'text').map(({ item }) => item)
   for (const item of texts) await savePictures(item)
   if (texts.length > 0) await writeSiteTexts(writing, texts)
-  await store.recordImported(tx, keys)
+  await store.recordImportedKeys(tx, keys)
   if (board) {
     const topics = newOfKind(verdicts, 'topic').map(({ item: { title, details, votes } }) => ({
       title,
