@@ -52,7 +52,7 @@ export function listBoards(tx: Tx, eventId: string | null): Promise<{ id: string
 }
 
 /** The titles of all series and all pages. */
-export async function listTitles(tx: Tx) {
+export async function listSeriesAndPageTitles(tx: Tx) {
   return {
     series: await tx.series.findMany({ select: { title: true, rule: true, startTime: true } }),
     entries: await tx.entry.findMany({ select: { title: true, kind: true, day: true } }),

@@ -148,7 +148,7 @@ async function compareWithSite(tx: Tx, verdicts: readonly Verdict[], problems: P
     tx,
     verdicts.map(({ item }) => importedKeyOf(item)),
   )
-  const { series, entries } = await store.listTitles(tx)
+  const { series, entries } = await store.listSeriesAndPageTitles(tx)
   for (const verdict of verdicts)
     if (verdict.outcome === 'new' && imported.has(importedKeyOf(verdict.item))) verdict.outcome = 'known'
   for (const verdict of newOfKind(verdicts, 'series')) {
