@@ -34,7 +34,7 @@ export const limits = {
 } as const
 
 /** How many upcoming events an imported series keeps scheduled. */
-export const seriesAhead = 3
+export const seriesEventsAhead = 3
 
 export const textKindLabels: Record<TextKind, string> = {
   community: 'About the community',

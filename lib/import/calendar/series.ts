@@ -3,7 +3,7 @@ import { dayOf } from '#lib/dates'
 import { addDays } from '#lib/events/series/rules-days'
 import { dateInWords } from '#lib/import/dates'
 import type { Item, PlannedEvent, PlannedSeries, ReaderContext } from '#lib/import/model'
-import { seriesAhead } from '#lib/import/view'
+import { seriesEventsAhead } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { type CalendarEntry, eventBuilder, propertyText } from './event.ts'
 import { expandRecurrence, findSeriesPattern } from './recurrence.ts'
@@ -86,7 +86,7 @@ export async function readRecurringEntry(
       reading.warn(line, `A series can’t repeat like “${title}”, so we made events up to ${dateInWords(horizon)}.`)
     return [...slots.flatMap(({ actual }) => actual ?? []), ...unmatchedChanges]
   }
-  const later = new Set(upcoming.filter(({ planned, actual }) => actual === planned).slice(seriesAhead))
+  const later = new Set(upcoming.filter(({ planned, actual }) => actual === planned).slice(seriesEventsAhead))
   const events = slots
     .filter((slot) => !later.has(slot))
     .flatMap(({ planned, actual }) => (actual ? { ...actual, series: { key: series.key, date: planned.date } } : []))

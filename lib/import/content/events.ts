@@ -10,7 +10,7 @@ import { countOpenNotesRequests } from '#lib/events/store-feedback'
 import { newId } from '#lib/ids'
 import type { PlannedEvent, PlannedSeries, Problem, Verdict } from '#lib/import/model'
 import { type KnownEvent, listEventsOn } from '#lib/import/store'
-import { seriesAhead } from '#lib/import/view'
+import { seriesEventsAhead } from '#lib/import/view'
 import { renderMarkdown } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
 import { checkMayPublish } from '#lib/notes/rules'
@@ -132,7 +132,7 @@ export async function writeSeries(
       rule: recurrenceRuleOf(series.pattern),
       firstDate: from,
       fromDate: from,
-      ahead: seriesAhead,
+      ahead: seriesEventsAhead,
       inviteDays: null,
     },
     ...mergeSettings({ mode, joinDetails }),
