@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { ErrorSummary } from '#components/organize/error-summary.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { ImportOptions } from '#lib/import/schema'
-import { addedInWords, type Progress, peopleCount, type Report } from '#lib/import/view'
+import { formatAddedCounts, type Progress, peopleCount, type Report } from '#lib/import/view'
 import type { Failure } from '#lib/result'
 import { ImportSummary } from './imported.tsx'
 import { GuessCorrectionFields, ImportQuestionFields, PublishingFields } from './item-fields.tsx'
@@ -92,7 +92,7 @@ export function ImportForm({
     const isPeople = report.items.length === 0
     const hasNew = isPeople
       ? report.counts.new > 0
-      : addedInWords(countSelected(report, options.skip)) !== '' || report.isExport
+      : formatAddedCounts(countSelected(report, options.skip)) !== '' || report.isExport
     const board = report.boards[0] && { eventId: options.eventId ?? report.boards[0].id }
     return (
       <form
@@ -103,7 +103,7 @@ export function ImportForm({
       >
         <fieldset disabled={busy === 'import'} className="grid min-w-0 gap-6">
           <h2 ref={focus} tabIndex={-1} className="heading text-lead outline-none">
-            We found {isPeople ? peopleCount(report.found.people) : addedInWords(report.added) || 'nothing new'}
+            We found {isPeople ? peopleCount(report.found.people) : formatAddedCounts(report.added) || 'nothing new'}
           </h2>
           {isPeople ? (
             <PeoplePreview {...fields} errors={failure?.fields} separateSeats={separateSeats} onText={updateOptions} />

@@ -1,9 +1,9 @@
 import { outcomes } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
 import {
-  addedInWords,
   columnKinds,
   columnLabels,
+  formatAddedCounts,
   formatOrigin,
   itemCount,
   itemKinds,
@@ -36,7 +36,7 @@ export function formatReport(report: Report, options: ImportOptions, usesSite: b
 
 function summaryLine({ counts, added }: Report, { consent }: ImportOptions, isPeople: boolean): string {
   if (isPeople && consent === 'ask') return `The site emails your request to ${peopleCount(counts.new)} while it runs.`
-  return `Imported ${isPeople ? peopleCount(counts.new) : addedInWords(added) || 'nothing new'}. No email was sent.`
+  return `Imported ${isPeople ? peopleCount(counts.new) : formatAddedCounts(added) || 'nothing new'}. No email was sent.`
 }
 
 function peopleLines({ found, problems, headers, columns, statusColumns, undecided, rows }: Report): string[] {

@@ -119,7 +119,7 @@ export function itemCount(count: number, kind: ItemKind): string {
 }
 
 /** Formats counts like "3 events, 1 page, and 12 resources"; empty if all are zero. */
-export function addedInWords(added: Report['added']): string {
+export function formatAddedCounts(added: Report['added']): string {
   return withAnd(itemKinds.filter((kind) => added[kind] > 0).map((kind) => itemCount(added[kind], kind)))
 }
 
