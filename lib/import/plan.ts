@@ -12,7 +12,7 @@ import { readPeople } from '#lib/import/people/read'
 import { ok, type Result } from '#lib/result'
 import type { Problem, Question, Source, SourceFile, Verdict } from './model.ts'
 import type { ImportOptions } from './schema.ts'
-import { otherFormat, type Progress, type Report } from './view.ts'
+import { type Progress, type Report, unsupportedFormatMessage } from './view.ts'
 
 /** What the files contain: a list of people, a site's export, or items. It is built without the database. */
 export type Plan = {
@@ -40,7 +40,7 @@ export function readPlan(
       return read.ok ? ok({ ...blank, ...read.value }) : read
     }
     if (source.files.some(({ path }) => officePart.test(path)))
-      return refusalAt({ file: source.name ?? '', line: null, message: otherFormat })
+      return refusalAt({ file: source.name ?? '', line: null, message: unsupportedFormatMessage })
     const [only] = source.files.length === 1 ? source.files : []
     if (only && (await isPeopleList(only, source, options))) {
       const read = await readPeople(await only.read(), options)

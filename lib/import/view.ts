@@ -12,7 +12,7 @@ export const tooManyRows = 'This list has more than 50,000 rows. Split it, and i
 export const tooManyBytes =
   'This file is over 20 MB. Take out what you don’t need, or split it. Import a larger ZIP, such as an export, on the command line.'
 export const saveAsAdvice = 'Save a list of people or links as CSV in UTF-8, and a text as Markdown or plain text.'
-export const otherFormat = `We can’t read this kind of file. ${saveAsAdvice}`
+export const unsupportedFormatMessage = `We can’t read this kind of file. ${saveAsAdvice}`
 
 /** The limits of one import. */
 export const limits = {

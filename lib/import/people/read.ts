@@ -2,7 +2,7 @@ import { readCsv } from '#lib/import/formats/csv'
 import { readExcel, type Sheet } from '#lib/import/formats/excel'
 import { looksLikeEmail, maxBy, unreadableFile } from '#lib/import/formats/rules'
 import { decodeText } from '#lib/import/formats/text'
-import { otherFormat, saveAsAdvice } from '#lib/import/view'
+import { saveAsAdvice, unsupportedFormatMessage } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { type ListOptions, type PeopleList, peopleFromTable, peopleFromText } from './list.ts'
 import { undecidedStatusWarning } from './rules.ts'
@@ -49,7 +49,7 @@ async function fromText(bytes: Buffer, options: ListOptions): Promise<Result<Peo
     return unreadableFile(`This is an old Excel file or Word file, or it has a password. ${saveAsAdvice}`)
   const text = decodeText(bytes)
   if (text === null) return unreadableFile(`This file has bytes that aren’t text. ${saveAsAdvice}`)
-  if (otherFormatStart.test(text.trimStart())) return unreadableFile(otherFormat)
+  if (otherFormatStart.test(text.trimStart())) return unreadableFile(unsupportedFormatMessage)
   const rows = await readCsv(text)
   if (!rows.ok) return rows
   const header = findHeader(rows.value)
