@@ -15,7 +15,7 @@ import { type Comparison, reportOf } from './report.ts'
 import type { ImportOptions } from './schema.ts'
 import { beginImport } from './store.ts'
 import { formatOrigin, type Progress, type Report } from './view.ts'
-import { untilAborted } from './yielding.ts'
+import { runAbortablePreview } from './yielding.ts'
 
 type OnProgress = (progress: Progress) => void
 
@@ -38,7 +38,7 @@ export async function importFile(
     const source = await openUpload(file.name, file.bytes)
     return source.ok ? importSource(actor, source.value, options, onProgress) : source
   }
-  return options.dryRun && clientLeft ? untilAborted(clientLeft, work) : work()
+  return options.dryRun && clientLeft ? runAbortablePreview(clientLeft, work) : work()
 }
 
 /**

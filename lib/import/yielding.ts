@@ -13,7 +13,7 @@ const signals = new AsyncLocalStorage<AbortSignal>()
 
 /**
  * Yields to the event loop if an import has been busy for a while, so that live boards stay responsive. Throws if
- * `untilAborted` has canceled the import.
+ * `runAbortablePreview` has canceled the import.
  */
 export async function yieldIfBusy(): Promise<void> {
   signals.getStore()?.throwIfAborted()
@@ -23,7 +23,7 @@ export async function yieldIfBusy(): Promise<void> {
 }
 
 /** Runs an import preview that `signal` can cancel. Once aborted, `work` stops at its next `yieldIfBusy`. */
-export async function untilAborted<T>(signal: AbortSignal, work: () => Promise<Result<T>>): Promise<Result<T>> {
+export async function runAbortablePreview<T>(signal: AbortSignal, work: () => Promise<Result<T>>): Promise<Result<T>> {
   try {
     return await signals.run(signal, work)
   } catch (error) {
