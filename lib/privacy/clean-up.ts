@@ -3,7 +3,7 @@ import { transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { deleteUnusedPictures } from '#lib/site/pictures/store'
 import type { RetentionRule } from './rules-retention.ts'
-import { retention } from './rules-retention.ts'
+import { retentionRules } from './rules-retention.ts'
 
 /** Rows deleted per transaction, to keep each transaction short even after a long time without cleanup. */
 const batchSize = 5_000
@@ -15,7 +15,7 @@ const batchSize = 5_000
  */
 export async function cleanUp(): Promise<void> {
   const errors: unknown[] = []
-  for (const rule of retention) await deleteAllExpired(rule).catch((error: unknown) => errors.push(error))
+  for (const rule of retentionRules) await deleteAllExpired(rule).catch((error: unknown) => errors.push(error))
   await transaction(deleteUnusedPictures).catch((error: unknown) => errors.push(error))
   if (errors.length > 0) throw errors[0]
 }

@@ -24,7 +24,7 @@ const day = 86_400
 const year = 365 * day
 
 /** All retention periods, the shortest first. */
-export const retention: readonly RetentionRule[] = [
+export const retentionRules: readonly RetentionRule[] = [
   {
     what: 'What you typed into a form that we couldn’t accept',
     why: 'so you don’t have to type it again. Only your own browser gets it back. If your browser blocks cookies, the page it’s sent to does.',

@@ -14,7 +14,7 @@ import { env } from '#lib/env'
 import { getBackupStatus } from '#lib/health/queries'
 import { paths } from '#lib/paths'
 import { afterDeletion, storedUntilDeletion } from '#lib/privacy/rules-after-deletion'
-import { retention } from '#lib/privacy/rules-retention'
+import { retentionRules } from '#lib/privacy/rules-retention'
 import { cookies } from '#lib/privacy/view'
 import { getLinkedSiteTexts } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/current'
@@ -62,7 +62,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
         </Prose>
       </Section>
       <Section title="What we delete automatically">
-        <RetentionTable kept={retention} />
+        <RetentionTable kept={retentionRules} />
         <p className="mt-4 text-fine text-muted">We delete expired data once an hour.</p>
       </Section>
       <Section title="What stays until you delete it">

@@ -7,7 +7,7 @@ import { newId } from '#lib/ids'
 import { requestSignIn } from '#lib/people/commands'
 import { createSession } from '#lib/people/store'
 import { cleanUp } from '#lib/privacy/clean-up'
-import { formatRetention, keptBackups, retention } from '#lib/privacy/rules-retention'
+import { formatRetention, keptBackups, retentionRules } from '#lib/privacy/rules-retention'
 import { anEvent, aPerson, fromNow } from '#tests/support/factories'
 
 afterAll(closeRateLimiters)
@@ -89,7 +89,7 @@ const count = async (table: string) => {
 }
 
 describe('deletes expired data only', () => {
-  const plain = retention.filter(({ table, only }) => table !== 'RsvpRequest' && !only?.includes('At" IS NULL'))
+  const plain = retentionRules.filter(({ table, only }) => table !== 'RsvpRequest' && !only?.includes('At" IS NULL'))
   it.each(plain.map((kept) => [kept.what, kept] as const))('%s', async (_what, { table, seconds }) => {
     const make = makers[table]
     if (!make) throw new Error(`No factory for ${table}.`)
@@ -154,14 +154,14 @@ describe('deletes expired data only', () => {
 })
 
 describe('the table matches the code', () => {
-  const secondsOf = (table: string) => retention.find((kept) => kept.table === table)?.seconds ?? 0
+  const secondsOf = (table: string) => retentionRules.find((kept) => kept.table === table)?.seconds ?? 0
   const near = (at: Date | undefined, seconds: number) =>
     expect(Math.abs((at?.getTime() ?? 0) - fromNow(seconds * 1000).getTime())).toBeLessThan(minutes(1))
 
   it('for backups', () => expect(keptBackups).toBe(saved.backupsToKeep))
 
   it('for changes of address, which outlast delivery records by the day for confirmation', () => {
-    const agreed = retention.find(({ table, only }) => table === 'AddressChange' && !only?.includes('IS NULL'))
+    const agreed = retentionRules.find(({ table, only }) => table === 'AddressChange' && !only?.includes('IS NULL'))
     expect(agreed?.seconds).toBe(secondsOf('OutgoingMail') + 86_400)
   })
 

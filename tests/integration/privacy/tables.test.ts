@@ -7,7 +7,7 @@ import { requestSubscription, switchSubscription } from '#lib/people/subscriptio
 import { forgetMe } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { afterDeletion, storedUntilDeletion } from '#lib/privacy/rules-after-deletion'
-import { retention } from '#lib/privacy/rules-retention'
+import { retentionRules } from '#lib/privacy/rules-retention'
 import { changeAddress } from '#tests/support/change-address'
 import { databaseUrl } from '#tests/support/database'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -101,7 +101,7 @@ it('counts every table that refers to a person as personal', async () => {
 })
 
 it('describes every stored column about a person on the privacy page', async () => {
-  const tables = [...retention.flatMap(({ table, dependents = [] }) => [table, ...dependents]), ...staying]
+  const tables = [...retentionRules.flatMap(({ table, dependents = [] }) => [table, ...dependents]), ...staying]
   const said = new Set([
     ...storedUntilDeletion.flatMap((each) => each.columns),
     ...tables.map((table) => `${table}.*`),
