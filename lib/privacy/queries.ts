@@ -5,7 +5,7 @@ import { guestState } from '#lib/events/guests/rules'
 import { findUnsubscribedAt } from '#lib/people/subscriptions/store'
 import { ok, type Result, signInFirst } from '#lib/result'
 import { getSite } from '#lib/site/queries'
-import { isRecent, titleFor } from './rules.ts'
+import { isRecentSignIn, titleFor } from './rules.ts'
 import * as store from './store-download.ts'
 import { addressesOf, countOrganizers, readSessionStart } from './store-forget.ts'
 
@@ -118,5 +118,5 @@ export async function getDeletionStatus(
   const began = await readSessionStart(db(), actor.sessionId)
   const last = actor.role === 'organizer' && (await countOrganizers(db())) === 1
   const isContact = (await getSite(actor)).contactEmail === actor.email
-  return { recent: began !== null && isRecent(began, new Date()), lastOrganizer: last, isContact }
+  return { recent: began !== null && isRecentSignIn(began, new Date()), lastOrganizer: last, isContact }
 }

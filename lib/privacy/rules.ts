@@ -7,7 +7,7 @@ import { fail } from '#lib/result'
 export const recentMinutes = 15
 
 /** Whether the person signed in recently. An older session could be an unattended browser. */
-export function isRecent(signedInAt: Date, now: Date): boolean {
+export function isRecentSignIn(signedInAt: Date, now: Date): boolean {
   return now.getTime() - signedInAt.getTime() < recentMinutes * 60_000
 }
 
