@@ -4,11 +4,11 @@ import { SECRET_TEXT } from '#lib/board/view/secret'
 import { fail } from '#lib/result'
 
 /** How long after signing in a person may delete their account without signing in again. */
-export const recentMinutes = 15
+export const recentSignInMinutes = 15
 
 /** Whether the person signed in recently. An older session could be an unattended browser. */
 export function isRecentSignIn(signedInAt: Date, now: Date): boolean {
-  return now.getTime() - signedInAt.getTime() < recentMinutes * 60_000
+  return now.getTime() - signedInAt.getTime() < recentSignInMinutes * 60_000
 }
 
 /** The refusal for a session that is too old to delete the account. */
