@@ -43,7 +43,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
       ...profile
     } = person
     const addresses = await addressesOf(tx, actor.id, person.email)
-    const byAddress = await store.readByAddress(tx, person.email, addresses)
+    const byAddress = await store.readRowsByEmail(tx, person.email, addresses)
     const {
       requests,
       signIns,

@@ -36,7 +36,7 @@ export async function readPerson(tx: Tx, personId: string) {
  * The requests, emails, reports and offers stored under any of a person's email addresses. The subscription is read
  * only for the current address.
  */
-export async function readByAddress(tx: Tx, current: string, addresses: readonly string[]) {
+export async function readRowsByEmail(tx: Tx, current: string, addresses: readonly string[]) {
   const email = { in: [...addresses] }
   const byTime = { orderBy: { createdAt: 'asc' } } as const
   const requests = await tx.rsvpRequest.findMany({
