@@ -59,7 +59,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
     const records = await store.readBoardRecords(tx, actor.id)
     const titleOf = visibleTopicTitleFor(actor.id)
     const carried = boards.flatMap(({ topics }) => topics.flatMap(({ carriedBoardId }) => carriedBoardId ?? []))
-    const meetings = await store.readMeetings(tx, carried)
+    const meetings = await store.readEventsById(tx, carried)
     const at = (await clockTimestamp(tx)).toISOString()
     return ok({
       about: `Everything ${community} keeps about you, as of ${at}.`,

@@ -153,7 +153,7 @@ export async function readBoards(tx: Tx, personId: string) {
 }
 
 /** Events by id. A board has the same id as its event. */
-export async function readMeetings(tx: Tx, ids: readonly string[]) {
+export async function readEventsById(tx: Tx, ids: readonly string[]) {
   const rows = await tx.event.findMany({ where: { id: { in: [...ids] } }, select: { id: true, ...event.select } })
   return new Map(rows.map(({ id, ...meeting }) => [id, meeting]))
 }
