@@ -26,7 +26,7 @@ export async function ensureGuests(tx: Tx): Promise<Member[]> {
 const guestsByMonth = [4, 6, 9, 10, 13, 16, 17, 19, 23, 26, 28, 32]
 
 /** The guests of the nth month: its first-timers and some returning guests. The earliest guests return most often. */
-export function guestsOf(all: readonly Member[], nth: number): Member[] {
+export function guestsOfMonth(all: readonly Member[], nth: number): Member[] {
   const before = nth === 0 ? 0 : (guestsByMonth[nth - 1] ?? all.length)
   const returns = (at: number) => (at < 6 ? (at + nth) % 4 > 0 : (at * 7 + nth * 3) % 5 === 0)
   return all.slice(0, guestsByMonth[nth]).filter((_, at) => at >= before || returns(at))
@@ -46,7 +46,7 @@ export function attendanceOf(
   members: readonly Member[],
   all: readonly Member[],
 ) {
-  const invited = guestsOf(all, nth)
+  const invited = guestsOfMonth(all, nth)
   const weekBefore = new Date(event.startsAt.getTime() - 7 * 86_400_000)
   return [...invited, ...members].map((person, at) => {
     const seat = rsvpRowOf(event.id, person, at, weekBefore)

@@ -12,7 +12,7 @@ import { readSite } from '#lib/site/store'
 import { meetings } from '#prisma/seed/meetings'
 import { cafe, sampleEventNotice } from '#prisma/seed/site'
 import { topics } from '#prisma/seed/topics'
-import { ensureGuests, guestsOf, rsvpRowOf } from './guests.ts'
+import { ensureGuests, guestsOfMonth, rsvpRowOf } from './guests.ts'
 import { type Member, runAs } from './simulated-board.ts'
 import * as store from './store.ts'
 
@@ -56,7 +56,7 @@ export async function ensureNextMeeting(now: Date = new Date()): Promise<void> {
       await store.moveToPlace(tx, added[0].id, cafe.place)
     if (next.board?.version) return
     const guests = await ensureGuests(tx)
-    const going = guestsOf(guests, meetings.length)
+    const going = guestsOfMonth(guests, meetings.length)
     await addGuests(tx, next, going)
     for (const [at, event] of added.entries()) await addGuests(tx, event, guests.slice(at, 6 - 2 * at))
     await runOnBoard(tx, next.id, [], (batch) => fillBoard(batch, going))
