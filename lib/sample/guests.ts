@@ -41,7 +41,7 @@ export function rsvpRowOf(eventId: string, { id: personId }: Member, at: number,
 const ratings = [5, 4, 5, null, 4, 5, 3, null, 5, 4, 4]
 
 /** The RSVPs of the nth past event, with check-ins and ratings. `members` always attend. */
-export function attendanceOf(
+export function pastRsvpsOf(
   { nth, ...event }: { id: string; nth: number; startsAt: Date; endsAt: Date; mode: string },
   members: readonly Member[],
   all: readonly Member[],

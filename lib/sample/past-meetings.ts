@@ -10,7 +10,7 @@ import { people } from '#prisma/seed/people'
 import { resources } from '#prisma/seed/resources'
 import { cafe, sampleEventNotice } from '#prisma/seed/site'
 import type { SeedDiscussion, SeedMeeting } from '#prisma/seed/types'
-import { attendanceOf, ensureGuests } from './guests.ts'
+import { ensureGuests, pastRsvpsOf } from './guests.ts'
 import { loadEvents, loadNotes } from './past-event.ts'
 import { type Member, SimulatedBoard } from './simulated-board.ts'
 import * as store from './store.ts'
@@ -40,7 +40,7 @@ export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
     tx,
     dated.map((meeting, nth) => ({ ...eventOf(meeting), meeting, nth })),
   )
-  await tx.rsvp.createMany({ data: events.flatMap((event) => attendanceOf(event, members, guests)) })
+  await tx.rsvp.createMany({ data: events.flatMap((event) => pastRsvpsOf(event, members, guests)) })
   const noted = []
   let left: TopicRef | null = null
   for (const [at, event] of events.entries()) {
