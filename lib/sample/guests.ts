@@ -14,7 +14,7 @@ const guests = guestNames.map((name) => ({
 }))
 
 /** The sample's guests, in the order in which they first came. Creates them if the site has none. */
-export async function ensureGuests(tx: Tx): Promise<Member[]> {
+export async function ensureSampleGuests(tx: Tx): Promise<Member[]> {
   const emails = guests.map(({ email }) => email)
   const found = await store.findPeople(tx, emails)
   if (found.length > 0) return found

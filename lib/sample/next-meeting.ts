@@ -12,7 +12,7 @@ import { readSite } from '#lib/site/store'
 import { meetings } from '#prisma/seed/meetings'
 import { cafe, sampleEventNotice } from '#prisma/seed/site'
 import { topics } from '#prisma/seed/topics'
-import { ensureGuests, guestsOfMonth, rsvpRowOf } from './guests.ts'
+import { ensureSampleGuests, guestsOfMonth, rsvpRowOf } from './guests.ts'
 import { type Member, runAs } from './simulated-board.ts'
 import * as store from './store.ts'
 
@@ -55,7 +55,7 @@ export async function ensureNextMeeting(now: Date = new Date()): Promise<void> {
     if (added[0] && [next, ...later].every(({ mode }) => mode === 'online'))
       await store.moveToPlace(tx, added[0].id, cafe.place)
     if (next.board?.version) return
-    const guests = await ensureGuests(tx)
+    const guests = await ensureSampleGuests(tx)
     const going = guestsOfMonth(guests, meetings.length)
     await addGuests(tx, next, going)
     for (const [at, event] of added.entries()) await addGuests(tx, event, guests.slice(at, 6 - 2 * at))

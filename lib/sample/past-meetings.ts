@@ -10,7 +10,7 @@ import { people } from '#prisma/seed/people'
 import { resources } from '#prisma/seed/resources'
 import { cafe, sampleEventNotice } from '#prisma/seed/site'
 import type { SeedDiscussion, SeedMeeting } from '#prisma/seed/types'
-import { ensureGuests, pastRsvpsOf } from './guests.ts'
+import { ensureSampleGuests, pastRsvpsOf } from './guests.ts'
 import { loadEvents, loadNotes } from './past-event.ts'
 import { type Member, SimulatedBoard } from './simulated-board.ts'
 import * as store from './store.ts'
@@ -31,7 +31,7 @@ export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
   const emails = people.map(({ email }) => email)
   const [moderator, ...others] = await store.findPeople(tx, emails)
   if (!moderator) return
-  const guests = await ensureGuests(tx)
+  const guests = await ensureSampleGuests(tx)
   const dated = meetings
     .map((meeting) => ({ ...meeting, date: lastSecondThursday(meeting.month, dayOf(now, timeZone)) }))
     .toSorted((one, other) => one.date.localeCompare(other.date))
