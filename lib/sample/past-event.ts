@@ -15,7 +15,7 @@ type Seed = Omit<SeedEvent, 'notes'>
 type Times = { id: string; startsAt: Date; endsAt: Date }
 
 /** Creates the past events that don’t exist yet, and returns them in order. */
-export async function loadEvents<S extends Seed>(tx: Tx, seeds: readonly S[]): Promise<(S & Times)[]> {
+export async function seedPastEvents<S extends Seed>(tx: Tx, seeds: readonly S[]): Promise<(S & Times)[]> {
   await lockSlugs(tx)
   const taken = await readTakenSlugs(tx)
   const events = seeds.filter(({ slug }) => !taken.has(slug)).map((seed) => ({ ...seed, ...timesOf(seed) }))

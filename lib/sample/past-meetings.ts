@@ -11,7 +11,7 @@ import { resources } from '#prisma/seed/resources'
 import { cafe, sampleEventNotice } from '#prisma/seed/site'
 import type { SeedDiscussion, SeedMeeting } from '#prisma/seed/types'
 import { ensureSampleGuests, pastRsvpsOf } from './guests.ts'
-import { loadEvents, loadNotes } from './past-event.ts'
+import { loadNotes, seedPastEvents } from './past-event.ts'
 import { type Member, SimulatedBoard } from './simulated-board.ts'
 import * as store from './store.ts'
 
@@ -36,7 +36,7 @@ export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
     .map((meeting) => ({ ...meeting, date: lastSecondThursday(meeting.month, dayOf(now, timeZone)) }))
     .toSorted((one, other) => one.date.localeCompare(other.date))
   const members: [Member, ...Member[]] = [moderator, ...others]
-  const events = await loadEvents(
+  const events = await seedPastEvents(
     tx,
     dated.map((meeting, nth) => ({ ...eventOf(meeting), meeting, nth })),
   )
