@@ -41,7 +41,7 @@ function rowOf(event: Seed & Times): CompleteEvent {
 }
 
 /** Publishes the notes of newly created events, dated at each event's end. */
-export async function loadNotes(tx: Tx, events: readonly (Times & { notes: string | null })[]): Promise<void> {
+export async function seedNotes(tx: Tx, events: readonly (Times & { notes: string | null })[]): Promise<void> {
   await upsertManyNotes(
     tx,
     events.flatMap(({ id, endsAt, notes }) =>

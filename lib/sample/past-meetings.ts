@@ -11,7 +11,7 @@ import { resources } from '#prisma/seed/resources'
 import { cafe, sampleEventNotice } from '#prisma/seed/site'
 import type { SeedDiscussion, SeedMeeting } from '#prisma/seed/types'
 import { ensureSampleGuests, pastRsvpsOf } from './guests.ts'
-import { loadNotes, seedPastEvents } from './past-event.ts'
+import { seedNotes, seedPastEvents } from './past-event.ts'
 import { type Member, SimulatedBoard } from './simulated-board.ts'
 import * as store from './store.ts'
 
@@ -54,7 +54,7 @@ export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
     const draft = draftMarkdown((await readBoardNotes(tx, event.id))?.topics ?? [], fullDraft, meeting.closing)
     noted.push({ ...event, notes: polishDraft(draft, nth < dated.length - eventsWithOpenAction) })
   }
-  await loadNotes(tx, noted)
+  await seedNotes(tx, noted)
 }
 
 /** The most recent date before `today` that is the second Thursday of `month` (1 to 12). */

@@ -15,7 +15,7 @@ import { cafe, site as sampleSite } from '#prisma/seed/site'
 import { adoptionCurve, definitions, tagsOf } from '#prisma/seed/tags'
 import { unwrapLines } from '#prisma/seed/unwrap-lines'
 import { createEmptySite, renderTexts } from './empty-site.ts'
-import { loadNotes, seedPastEvents } from './past-event.ts'
+import { seedNotes, seedPastEvents } from './past-event.ts'
 import { loadPastMeetings } from './past-meetings.ts'
 import * as store from './store.ts'
 
@@ -54,7 +54,7 @@ async function loadSample(tx: Tx, now: Date): Promise<void> {
     stageOrder.flatMap((stage) => adoptionCurve[stage].map((name) => ({ name, stage }))),
   )
   await tx.venue.createMany({ data: [cafe], skipDuplicates: true })
-  await loadNotes(tx, await seedPastEvents(tx, events))
+  await seedNotes(tx, await seedPastEvents(tx, events))
   await loadPastMeetings(tx, now)
 }
 
