@@ -27,7 +27,7 @@ const minutes = [18, 15, 13]
  * Creates the made-up events of the past year, each with guests, a closed board and published notes. Skips those whose
  * slug exists, even with another date.
  */
-export async function loadPastMeetings(tx: Tx, now: Date): Promise<void> {
+export async function seedPastMeetings(tx: Tx, now: Date): Promise<void> {
   const emails = people.map(({ email }) => email)
   const [moderator, ...others] = await store.findPeople(tx, emails)
   if (!moderator) return

@@ -16,7 +16,7 @@ import { adoptionCurve, definitions, tagsOf } from '#prisma/seed/tags'
 import { unwrapLines } from '#prisma/seed/unwrap-lines'
 import { createEmptySite, renderTexts } from './empty-site.ts'
 import { seedNotes, seedPastEvents } from './past-event.ts'
-import { loadPastMeetings } from './past-meetings.ts'
+import { seedPastMeetings } from './past-meetings.ts'
 import * as store from './store.ts'
 
 /**
@@ -55,7 +55,7 @@ async function loadSample(tx: Tx, now: Date): Promise<void> {
   )
   await tx.venue.createMany({ data: [cafe], skipDuplicates: true })
   await seedNotes(tx, await seedPastEvents(tx, events))
-  await loadPastMeetings(tx, now)
+  await seedPastMeetings(tx, now)
 }
 
 /** Creates a community from a name: the default format, no people, no events. Throws if a community exists. */
