@@ -17,7 +17,7 @@ await runCommand(async (lifecycle) => {
   }
   await lifecycle.open(ensurePrismaClient)
   await openDatabase(lifecycle)
-  const { seedEmpty, seedSample } = await import('#lib/sample/seed')
+  const { seedEmptySite: seedEmpty, seedSample } = await import('#lib/sample/seed')
   await lifecycle.open(() => (name === undefined ? seedSample() : seedEmpty(name)))
   printStep(name === undefined ? 'sample community is loaded' : `${name} is ready, without events or people`)
 })

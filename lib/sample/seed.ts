@@ -59,7 +59,7 @@ async function loadSample(tx: Tx, now: Date): Promise<void> {
 }
 
 /** Creates a community from a name: the default format, no people, no events. Throws if a community exists. */
-export async function seedEmpty(name: string): Promise<void> {
+export async function seedEmptySite(name: string): Promise<void> {
   await transaction(async (tx) => {
     if (!(await createEmptySite(tx, name))) {
       const there = await readSite(tx)

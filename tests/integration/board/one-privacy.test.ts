@@ -13,7 +13,7 @@ import { extendAllSeries } from '#lib/events/series/commands-occurrences'
 import { newId } from '#lib/ids'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { notify } from '#lib/realtime/port'
-import { seedEmpty } from '#lib/sample/seed'
+import { seedEmptySite } from '#lib/sample/seed'
 import { accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
 import { actorOf } from '#tests/support/closed-meeting'
 import { anEvent, day, fromNow, hour } from '#tests/support/factories'
@@ -157,7 +157,7 @@ describe('a copy', () => {
   const organizer = async () => actorOf(await aMember('Olga', 'organizer'), 'organizer')
 
   it('keeps the privacy, also when the site’s defaults are saved again', async () => {
-    await seedEmpty('Tea')
+    await seedEmptySite('Tea')
     await db().site.updateMany({ data: { chathamHouse: false, notesHidden: false } })
     const original = await anEvent(privately)
     const times = { date: '2099-01-05', startTime: '18:00', endTime: '19:00', timeZone: 'UTC' }

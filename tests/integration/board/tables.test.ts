@@ -16,7 +16,7 @@ import { env } from '#lib/env'
 import { importFile } from '#lib/import/commands'
 import { draftMarkdown } from '#lib/notes/rules'
 import { readBoardNotes } from '#lib/notes/store'
-import { seedEmpty } from '#lib/sample/seed'
+import { seedEmptySite } from '#lib/sample/seed'
 import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
 import { exported } from '#tests/support/community'
 import { resetDatabase } from '#tests/support/database'
@@ -150,10 +150,10 @@ it('exports the table of each topic, and no seat', async () => {
   const { boardId, mo, naps, bo } = await aSplitRoom()
   accepted(await run(bo, boardId, { type: 'start-topic', topicId: naps, table: 2 }))
   accepted(await run(mo, boardId, { type: 'set-phase', phase: 'closed' }))
-  await seedEmpty('Coffee Club')
+  await seedEmptySite('Coffee Club')
   const files = await exported()
   await resetDatabase()
-  await seedEmpty('A new site')
+  await seedEmptySite('A new site')
   const bytes = Buffer.from(zipSync(Object.fromEntries(files)))
   valued(await importFile(null, { name: 'export.zip', bytes }, {}))
   expect(await db().topic.findFirst({ where: { id: naps } })).toMatchObject({ title: 'Naps', table: 2 })

@@ -19,7 +19,7 @@ import { importFile } from '#lib/import/commands'
 import { getNotes } from '#lib/notes/queries'
 import { forgetPerson } from '#lib/privacy/commands'
 import { getBrokenLinks, getResourcePage, getWikiLinkPath } from '#lib/resources/mentions/queries'
-import { seedEmpty } from '#lib/sample/seed'
+import { seedEmptySite } from '#lib/sample/seed'
 import { findEverywhere } from '#lib/search/queries'
 import { workers } from '#lib/wire'
 import { run, stranger } from '#tests/support/board'
@@ -156,7 +156,7 @@ it('ends open links in a restore, and still deletes a former address with its pe
 const exportOf = (release: string) => readFileSync(`tests/fixtures/releases/${release}.export.zip`)
 
 async function importExport(release: string) {
-  await seedEmpty('A new site')
+  await seedEmptySite('A new site')
   valued(await importFile(null, { name: 'export.zip', bytes: exportOf(release) }, {}))
   return { organizer: await aMember('Otto', 'organizer') }
 }

@@ -8,7 +8,7 @@ import { getAllGuests } from '#lib/events/guests/queries'
 import { listGuestsToApprove } from '#lib/events/guests/store'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/commands'
-import { seedEmpty } from '#lib/sample/seed'
+import { seedEmptySite } from '#lib/sample/seed'
 import { run, stranger } from '#tests/support/board'
 import { asText, exported } from '#tests/support/community'
 import { resetDatabase } from '#tests/support/database'
@@ -22,7 +22,7 @@ const privacyOf = ({ id }: { id: string }) => getPrivacy(visitor, id)
 const setDefaults = (data: typeof strict) => db().site.updateMany({ data })
 
 it('keeps the rule and the readers of an event whose board no one opened', async () => {
-  await seedEmpty('Tea Chat')
+  await seedEmptySite('Tea Chat')
   const announcedBefore = await anEvent()
   await setDefaults(strict)
   const events = [announcedBefore, await anEvent()]
@@ -35,7 +35,7 @@ it('keeps the rule and the readers of an event whose board no one opened', async
 })
 
 it('keeps the promise of a published or canceled event, while a draft follows the defaults', async () => {
-  await seedEmpty('Tea Chat')
+  await seedEmptySite('Tea Chat')
   await setDefaults(strict)
   const events = [await anEvent(), await anEvent({ status: 'cancelled' }), await anEvent({ status: 'draft' })]
   await setDefaults(open)
@@ -43,7 +43,7 @@ it('keeps the promise of a published or canceled event, while a draft follows th
 })
 
 it('applies the default rule to a past event that moves ahead, unless it has a board', async () => {
-  await seedEmpty('Tea Chat')
+  await seedEmptySite('Tea Chat')
   const [moved, opened] = [await anEvent(past()), await anEvent(past())]
   valued(await getBoard(stranger, opened.id))
   await setDefaults(strict)
@@ -63,19 +63,19 @@ it('stores a change of the board’s settings on the event, and its undo', async
 })
 
 it('keeps each event’s privacy through an export and its import', async () => {
-  await seedEmpty('Tea Chat')
+  await seedEmptySite('Tea Chat')
   const [withoutBoard, withBoard] = [await anEvent({ ...past(), ...strict }), await anEvent()]
   valued(await getBoard(stranger, withBoard.id))
   await setDefaults(strict)
   const bytes = Buffer.from(zipSync(Object.fromEntries(await exported())))
   await resetDatabase()
-  await seedEmpty('A new site')
+  await seedEmptySite('A new site')
   valued(await importFile(null, { name: 'export.zip', bytes }, {}))
   expect([await privacyOf(withoutBoard), await privacyOf(withBoard)]).toEqual([strict, open])
 })
 
 it.each([true, false])('lists a held topic beside its guest only without the rule (rule: %s)', async (chathamHouse) => {
-  await seedEmpty('Tea Chat')
+  await seedEmptySite('Tea Chat')
   const { id: eventId } = await anEvent({ approves: true, chathamHouse })
   const waiting = {
     status: 'waitlisted' as const,

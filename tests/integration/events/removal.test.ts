@@ -15,7 +15,7 @@ import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import { getManagedSeries, previewSeriesEdit, previewSeriesEnd } from '#lib/events/series/queries'
 import { getToDos } from '#lib/events/to-do'
 import { importFile } from '#lib/import/commands'
-import { seedEmpty } from '#lib/sample/seed'
+import { seedEmptySite } from '#lib/sample/seed'
 import { aGuest, aTopic } from '#tests/support/board'
 import { exported } from '#tests/support/community'
 import { resetDatabase } from '#tests/support/database'
@@ -154,7 +154,7 @@ it('keeps a skipped event through an export and its import', async () => {
   valued(await skipSeriesDate(olga, id, february))
   const bytes = Buffer.from(zipSync(Object.fromEntries(await exported())))
   await resetDatabase()
-  await seedEmpty('A new site')
+  await seedEmptySite('A new site')
   valued(await importFile(null, { name: 'export.zip', bytes }, {}))
   expect(await read(second)).toMatchObject({ status: 'draft' })
   valued(await restoreSeriesDate(await aMember('Otto', 'organizer'), id, february))

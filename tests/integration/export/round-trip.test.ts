@@ -7,7 +7,7 @@ import { listNames } from '#lib/export/community/schema'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/commands'
 import type { ImportOptions } from '#lib/import/schema'
-import { seedEmpty, seedSample } from '#lib/sample/seed'
+import { seedEmptySite, seedSample } from '#lib/sample/seed'
 import { workers } from '#lib/wire'
 import { accepted, aGuest, run } from '#tests/support/board'
 import { aCommunity, asText, exported, type Files } from '#tests/support/community'
@@ -26,7 +26,7 @@ function tryImport(files: Files, options: ImportOptions = {}) {
 async function movedOut(): Promise<Files> {
   const files = await exported()
   await resetDatabase()
-  await seedEmpty('A new site')
+  await seedEmptySite('A new site')
   return files
 }
 

@@ -8,7 +8,7 @@ import { importFile } from '#lib/import/commands'
 import type { ImportOptions } from '#lib/import/schema'
 import { removeSubscriber, switchSubscription } from '#lib/people/subscriptions/commands'
 import { forgetMe, forgetPerson } from '#lib/privacy/commands'
-import { seedEmpty } from '#lib/sample/seed'
+import { seedEmptySite } from '#lib/sample/seed'
 import { changeAddress } from '#tests/support/change-address'
 import { exported, type Files } from '#tests/support/community'
 import { resetDatabase } from '#tests/support/database'
@@ -62,7 +62,7 @@ it('lets them subscribe by themselves', async () => {
 })
 
 it('leaves them out of an earlier export, with their roles and RSVPs', async () => {
-  await seedEmpty('Tea Club')
+  await seedEmptySite('Tea Club')
   const olga = await aMember('Olga', 'organizer')
   const [ana, bo, cy] = [await aMember('Ana', 'organizer'), await aMember('Bo', 'organizer'), await aMember('Cy')]
   const event = await anEvent()
@@ -88,7 +88,7 @@ it('leaves them out of an earlier export, with their roles and RSVPs', async () 
 })
 
 it('keeps them out after a move to another site, except those who had come back', async () => {
-  await seedEmpty('Tea Club')
+  await seedEmptySite('Tea Club')
   await leave(await aMember('Ana'))
   await leave(await aMember('Bo'))
   const [bo, event] = [await aMember('Bo'), await anEvent()]
@@ -96,7 +96,7 @@ it('keeps them out after a move to another site, except those who had come back'
   const files = await exported()
   expect([...files.values()].join()).not.toContain('ana@')
   await resetDatabase()
-  await seedEmpty('A new site')
+  await seedEmptySite('A new site')
   await leave(await aMember('Cy'))
   await importExport(files, { skip: [`quorum event ${event.id}`] })
   await importExport(files)

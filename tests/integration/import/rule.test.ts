@@ -4,7 +4,7 @@ import { db, transaction } from '#lib/db/client'
 import { importFile } from '#lib/import/commands'
 import { mustRender } from '#lib/markdown/render'
 import { draftFromBoard, publishNotes, upsertManyNotes } from '#lib/notes/commands'
-import { seedEmpty } from '#lib/sample/seed'
+import { seedEmptySite } from '#lib/sample/seed'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
 import { exported } from '#tests/support/community'
 import { resetDatabase } from '#tests/support/database'
@@ -46,7 +46,7 @@ it('keeps them as a draft if that event has notes already, so that they come wit
 })
 
 it('keeps them as a draft if the rule is the site’s default', async () => {
-  await seedEmpty('A new site')
+  await seedEmptySite('A new site')
   await db().site.updateMany({ data: { chathamHouse: true } })
   expect(await imported()).toEqual(held('Chatham House Rule'))
   expect(await db().event.findMany()).toMatchObject([{ status: 'published' }])
@@ -59,7 +59,7 @@ it('keeps them as a draft if the event’s board has private notes', async () =>
 })
 
 it('publishes them if the event’s board is not under the rule and has no notes, whatever the site’s default', async () => {
-  await seedEmpty('A new site')
+  await seedEmptySite('A new site')
   await aMeeting()
   await db().site.updateMany({ data: { chathamHouse: true, notesHidden: true } })
   expect(await imported()).toEqual({ preview: [], report: [], status: 'published' })
@@ -74,14 +74,14 @@ it('publishes neither empty notes nor notes under the rule, whoever puts them', 
 })
 
 it('brings back published notes under the rule from a site’s own export', async () => {
-  await seedEmpty('The old site')
+  await seedEmptySite('The old site')
   const { eventId, organizer } = await aClosedMeeting()
   await draftFromBoard(eventId)
   await db().site.updateMany({ data: { chathamHouse: true } })
   valued(await publishNotes(organizer, eventId, { markdown, revision: 0, board: { chathamHouse: true } }))
   const bytes = Buffer.from(zipSync(Object.fromEntries(await exported())))
   await resetDatabase()
-  await seedEmpty('A new site')
+  await seedEmptySite('A new site')
   valued(await importFile(null, { name: 'export.zip', bytes }, {}))
   const notes = await db().notes.findMany({ include: { event: true } })
   expect(notes).toMatchObject([{ status: 'published', event: { chathamHouse: true } }])

@@ -21,7 +21,7 @@ import {
 } from '#lib/resources/mentions/queries'
 import { getResources } from '#lib/resources/queries-library'
 import { resourceBody } from '#lib/resources/schema'
-import { seedEmpty } from '#lib/sample/seed'
+import { seedEmptySite } from '#lib/sample/seed'
 import { exported } from '#tests/support/community'
 import { resetDatabase } from '#tests/support/database'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -140,7 +140,7 @@ describe('a bound link', () => {
   })
 
   it('survives an export and its import', async () => {
-    await seedEmpty('Tea')
+    await seedEmptySite('Tea')
     const march = await notesOn('2026-03-12', '## Rafr\n\nLogs')
     const april = await notesOn('2026-04-09', '[[Rafr]] [[Chat of 2026-03-12]]')
     await rewrite(march, '## Raft\n\nLogs')
@@ -150,7 +150,7 @@ describe('a bound link', () => {
     const page = [...files].find(([path]) => /^public\/events\/.*2026-04-09.*html$/.test(path))?.[1]
     expect(String(page)).toMatch(/2026-03-12[^"]*\.html">Rafr</)
     await resetDatabase()
-    await seedEmpty('A new site')
+    await seedEmptySite('A new site')
     valued(await importFile(null, { name: 'export.zip', bytes: Buffer.from(zipSync(Object.fromEntries(files))) }, {}))
     expect(await hrefs(april)).toEqual(['/notes/2026-03-12/raft', '/notes/2026-03-12'])
     expect(await getWikiLinkPath(visitor, '/notes/2026-03-12/rafr')).toBe('/notes/2026-03-12/raft')

@@ -15,7 +15,7 @@ import { listEntries } from '#lib/resources/queries'
 import { getResources } from '#lib/resources/queries-library'
 import { ensureNextMeeting } from '#lib/sample/next-meeting'
 import { hasNoCommunity } from '#lib/sample/queries'
-import { seedEmpty, seedSample } from '#lib/sample/seed'
+import { seedEmptySite, seedSample } from '#lib/sample/seed'
 import { findEverywhere } from '#lib/search/queries'
 import { getSite, getSiteTexts } from '#lib/site/queries'
 import { entries } from '#prisma/seed/entries'
@@ -266,12 +266,12 @@ it('gives the next month guests and topics on a site of an earlier release, with
 })
 
 it("creates a community from its name once, without the sample's events", async () => {
-  await seedEmpty('Tea Chat')
+  await seedEmptySite('Tea Chat')
   await ensureNextMeeting(now)
   expect(await getSite(visitor)).toMatchObject({ name: 'Tea Chat', board: { votesEach: 3 } })
   expect((await getSiteTexts(visitor)).format.markdown).toContain('Lean Coffee')
   expect([await db().event.count(), await db().person.count(), await db().resource.count()]).toEqual([0, 0, 0])
-  await expect(seedEmpty('Other')).rejects.toThrow('There is a community here already: Tea Chat.')
+  await expect(seedEmptySite('Other')).rejects.toThrow('There is a community here already: Tea Chat.')
   expect((await getSite(visitor)).name).toBe('Tea Chat')
 })
 

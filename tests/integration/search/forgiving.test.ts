@@ -5,7 +5,7 @@ import { newId } from '#lib/ids'
 import { mustRender } from '#lib/markdown/render'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { fillInTagDefinitions } from '#lib/resources/tags'
-import { seedEmpty } from '#lib/sample/seed'
+import { seedEmptySite } from '#lib/sample/seed'
 import { filterList, findEverywhere, findWiderSearch } from '#lib/search/queries'
 import { searchAnswer } from '#lib/search/schema'
 import { saveText } from '#lib/site/store'
@@ -142,7 +142,7 @@ it('finds neither a topic nor a resource by words that a moderator has hidden si
 })
 
 it('finds the site’s own pages as organizers write them, but not in the library’s list', async () => {
-  await seedEmpty('Tea Chat')
+  await seedEmptySite('Tea Chat')
   await saveText(db(), 'problems', mustRender('The Byzantine generals may lie.'))
   expect((await find('Byzantine generals kind:page')).results).toMatchObject([
     { kind: 'page', href: '/about#problems' },
