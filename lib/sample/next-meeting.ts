@@ -13,7 +13,7 @@ import { meetings } from '#prisma/seed/meetings'
 import { cafe, sampleEventNotice } from '#prisma/seed/site'
 import { topics } from '#prisma/seed/topics'
 import { ensureSampleGuests, guestsOfMonth, rsvpRowOf } from './guests.ts'
-import { type Member, runAs } from './simulated-board.ts'
+import { type Member, runCommandAs } from './simulated-board.ts'
 import * as store from './store.ts'
 
 const timeZone = 'America/Los_Angeles'
@@ -105,11 +105,11 @@ async function startSeries(tx: Tx, soonest: Date): Promise<Series> {
 function fillBoard(batch: CommandBatch, members: readonly Member[]): void {
   const ids = topics.map((topic, at) => {
     const member = members[at % members.length]
-    return member && runAs(batch, member, { type: 'propose', ...topic })
+    return member && runCommandAs(batch, member, { type: 'propose', ...topic })
   })
   const { votesEach } = batch.board.settings
   if (!batch.board.voting) return
   for (const [at, member] of members.entries())
     for (const topic of earlyVotes[at]?.slice(0, votesEach) ?? [])
-      runAs(batch, member, { type: 'vote', topicId: ids[topic] })
+      runCommandAs(batch, member, { type: 'vote', topicId: ids[topic] })
 }

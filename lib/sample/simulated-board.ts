@@ -11,7 +11,7 @@ import { newId } from '#lib/ids'
 export type Member = { id: string; name: string; moderates?: boolean }
 
 /** Sends a regular board command as a sample person, and returns its id. Throws if the board refuses it. */
-export function runAs(
+export function runCommandAs(
   batch: CommandBatch,
   { id: personId, name, moderates = false }: Member,
   command: object,
@@ -58,11 +58,11 @@ export class SimulatedBoard {
     this.#now += minutes * 60_000
   }
 
-  /** Runs a command like `runAs`, at the simulated time. */
+  /** Runs a command like `runCommandAs`, at the simulated time. */
   run(member: Member, command: object): string {
     const batch = new CommandBatch(this.#id, { board: this.#board, status: 'published', now: this.#now }, new Map())
     batch.setSources(this.#sources)
-    const id = runAs(batch, member, command)
+    const id = runCommandAs(batch, member, command)
     this.#board = batch.board
     this.#entries.push(...batch.entries)
     return id
