@@ -53,7 +53,7 @@ export async function ensureNextMeeting(now: Date = new Date()): Promise<void> {
     if (!next) return
     const added = later.filter(({ id }) => made.includes(id))
     if (added[0] && [next, ...later].every(({ mode }) => mode === 'online'))
-      await store.moveToPlace(tx, added[0].id, cafe.place)
+      await store.makeEventInPerson(tx, added[0].id, cafe.place)
     if (next.board?.version) return
     const guests = await ensureSampleGuests(tx)
     const going = guestsOfMonth(guests, meetings.length)

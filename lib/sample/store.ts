@@ -41,7 +41,7 @@ export async function listUpcoming(tx: Tx, seriesId: string, now: Date) {
 }
 
 /** Turns a newly created event of an online series into an in-person event at `place`. */
-export async function moveToPlace(tx: Tx, id: string, place: string): Promise<void> {
+export async function makeEventInPerson(tx: Tx, id: string, place: string): Promise<void> {
   const data = { mode: 'in-person', place, joinUrl: null, ownFields: ['mode', 'place'] }
   await tx.event.update({ where: { id }, data })
 }
