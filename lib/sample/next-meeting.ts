@@ -49,7 +49,7 @@ export async function ensureNextMeeting(now: Date = new Date()): Promise<void> {
       existing ?? (await startSeries(tx, new Date(now.getTime() + noticeMs))),
       now,
     )
-    const [next, ...later] = await store.listUpcoming(tx, seriesId, now)
+    const [next, ...later] = await store.listUpcomingSeriesEvents(tx, seriesId, now)
     if (!next) return
     const added = later.filter(({ id }) => made.includes(id))
     if (added[0] && [next, ...later].every(({ mode }) => mode === 'online'))

@@ -32,7 +32,7 @@ export async function countMeetings(tx: Tx, title: string): Promise<number> {
 }
 
 /** The published events of a series that have not started, in order. */
-export async function listUpcoming(tx: Tx, seriesId: string, now: Date) {
+export async function listUpcomingSeriesEvents(tx: Tx, seriesId: string, now: Date) {
   return tx.event.findMany({
     where: { seriesId, status: 'published', startsAt: { gt: now } },
     include: { board: { select: { version: true } } },
