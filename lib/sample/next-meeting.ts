@@ -43,7 +43,7 @@ export async function ensureNextMeeting(now: Date = new Date()): Promise<void> {
     await store.lockSite(tx)
     if ((await readSite(tx))?.stage !== 'sample') return
     const existing = (await lockSeriesAndEvents(tx, seriesId))?.series
-    if (!existing && (await store.isMeetingAhead(tx, now))) return
+    if (!existing && (await store.hasUpcomingEvent(tx, now))) return
     const made = await createMissingSeriesEvents(
       tx,
       existing ?? (await startSeries(tx, new Date(now.getTime() + noticeMs))),

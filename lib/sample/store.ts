@@ -22,7 +22,7 @@ export async function lockSite(tx: Tx): Promise<void> {
 }
 
 /** Whether a published event is upcoming or in progress. */
-export async function isMeetingAhead(tx: Tx, now: Date): Promise<boolean> {
+export async function hasUpcomingEvent(tx: Tx, now: Date): Promise<boolean> {
   return (await tx.event.count({ where: { status: 'published', overAt: { gt: now } } })) > 0
 }
 
