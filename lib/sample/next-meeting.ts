@@ -79,7 +79,7 @@ async function addGuests(tx: Tx, event: Event, guests: readonly Member[]): Promi
 /** Creates the sample's monthly series. Its first event is the earliest second Thursday that starts after `soonest`. */
 async function startSeries(tx: Tx, soonest: Date): Promise<Series> {
   const title = 'Distributed Systems Chat #'
-  const number = String((await store.countMeetings(tx, title)) + 1).padStart(2, '0')
+  const number = String((await store.countEventsByTitle(tx, title)) + 1).padStart(2, '0')
   const when = { rule: 'FREQ=MONTHLY;BYDAY=2TH', startTime: '18:00', endTime: '19:00', timeZone }
   const firstDate = dayOf(soonest, timeZone)
   const [first] = upcomingDays({ ...when, firstDate }, soonest)

@@ -27,7 +27,7 @@ export async function hasUpcomingEvent(tx: Tx, now: Date): Promise<boolean> {
 }
 
 /** The number of past and future events whose title begins like this, without drafts. */
-export async function countMeetings(tx: Tx, title: string): Promise<number> {
+export async function countEventsByTitle(tx: Tx, title: string): Promise<number> {
   return tx.event.count({ where: { status: { not: 'draft' }, title: { startsWith: title } } })
 }
 
