@@ -34,7 +34,7 @@ export type Welcome = {
  * Returns the data for the setup form, or a refusal if the actor may not set up a community here.
  * @param local - whether this is local mode on the site’s own machine, where anyone can sign in as the organizer
  */
-export async function getWelcome(actor: Actor, local: boolean, tx: Tx = db()): Promise<Result<Welcome>> {
+export async function getSetupFormData(actor: Actor, local: boolean, tx: Tx = db()): Promise<Result<Welcome>> {
   const { stage = 'empty', name = '' } = (await readSite(tx)) ?? {}
   if (stage === 'sample' && local) return ok({ organizer: null, backupFolder: backupService().folder, name: '' })
   if (stage !== 'empty')
@@ -52,7 +52,7 @@ export async function startCommunity(
   input: NewCommunity & { logo: Bytes },
   { local, userAgent }: { local: boolean; userAgent: string },
 ): Promise<Result<{ sessionId: string | null }>> {
-  const welcome = await getWelcome(actor, local)
+  const welcome = await getSetupFormData(actor, local)
   if (!welcome.ok) return welcome
   const { organizer, backupFolder } = welcome.value
   const { name, ownName, timeZone, notesHidden } = input
@@ -66,7 +66,7 @@ export async function startCommunity(
 
   return transaction(async (tx) => {
     await lockFirstOrganizer(tx)
-    const still = await getWelcome(actor, local, tx)
+    const still = await getSetupFormData(actor, local, tx)
     if (!still.ok) return still
     // Keep `logoVersion` and `revision` rising: browsers cache a logo by version, and open forms submit a revision.
     const { logoVersion = 0, revision = 0 } = (await tx.site.findFirst()) ?? {}

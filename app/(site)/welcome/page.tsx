@@ -8,14 +8,14 @@ import { currentActor } from '#lib/auth/current-request'
 import { zoneOptions } from '#lib/dates'
 import { localOnly } from '#lib/http/local'
 import { paths } from '#lib/paths'
-import { getWelcome } from '#lib/sample/welcome'
+import { getSetupFormData } from '#lib/sample/welcome'
 import { start } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Start your community', robots: { index: false } }
 
 export default async function WelcomePage(): Promise<ReactNode> {
   const actor = await currentActor()
-  const welcome = await getWelcome(actor, localOnly().ok)
+  const welcome = await getSetupFormData(actor, localOnly().ok)
   if (!welcome.ok) {
     if (welcome.failure.code === 'already-started') redirect(paths.organize())
     await requireMember(paths.welcome())

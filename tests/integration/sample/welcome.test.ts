@@ -13,7 +13,7 @@ import { sendTestMail } from '#lib/mail/commands'
 import { getFirstSteps, hideFirstSteps } from '#lib/sample/first-steps'
 import { ensureNextMeeting } from '#lib/sample/next-meeting'
 import { seedEmptySite, seedSample } from '#lib/sample/seed'
-import { getWelcome, startCommunity } from '#lib/sample/welcome'
+import { getSetupFormData, startCommunity } from '#lib/sample/welcome'
 import { getSite, getSiteTexts } from '#lib/site/queries'
 import { databaseUrl } from '#tests/support/database'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
@@ -61,7 +61,7 @@ it('makes the founder’s address the contact if they agree', async () => {
 
 it('makes one first organizer of a local site that has only a name', async () => {
   await seedEmptySite('Tea')
-  expect(valued(await getWelcome(visitor, true))).toEqual({ name: 'Tea', organizer: null, backupFolder: null })
+  expect(valued(await getSetupFormData(visitor, true))).toEqual({ name: 'Tea', organizer: null, backupFolder: null })
   const both = await Promise.all([start(visitor, true), start(visitor, true, { email: 'other@example.org' })])
   expect(both.map(codeOf).toSorted()).toEqual(['already-started', 'ok'])
   expect([await db().person.count({ where: { role: 'organizer' } }), await db().session.count()]).toEqual([1, 1])
