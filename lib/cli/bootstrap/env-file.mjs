@@ -34,7 +34,7 @@ export function decodeFile(bytes) {
  * Returns warnings about lines that are probably mistakes. They never quote a value, which may be a secret.
  * @type {(text: string, settings: readonly string[]) => string[]}
  */
-export function warningsOf(text, settings) {
+export function envFileWarningsOf(text, settings) {
   return readEntries(text).flatMap((entry) => {
     const warning =
       settings.includes(entry.name) && entry.value !== null ? valueWarning(entry) : nameWarning(entry, settings)

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import process from 'node:process'
 import { environmentNames, settingProblemsOf } from '../../env-rules.mjs'
-import { commentWarning, decodeFile, readEnvironmentText, warningsOf } from './env-file.mjs'
+import { commentWarning, decodeFile, envFileWarningsOf, readEnvironmentText } from './env-file.mjs'
 
 /** @typedef {Record<string, string | undefined>} Env */
 /** @typedef {(message: string) => void} Warn */
@@ -105,7 +105,7 @@ function readSettings(file) {
 function readEnvFileOption(file, warn) {
   const text = readText(file)
   if (text.includes('\0') || text.startsWith('{\\rtf')) throw new SettingsError(`Save ${file} as plain text in UTF-8.`)
-  const warnings = warningsOf(text, environmentNames)
+  const warnings = envFileWarningsOf(text, environmentNames)
   for (const warning of warnings) warn(`Warning: ${file}, ${warning}`)
   const settings = pickSettings(readEnvironmentText(text))
   if (warnings.length > 0 && Object.keys(settings).length === 0)
