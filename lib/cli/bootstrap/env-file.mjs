@@ -46,14 +46,14 @@ export function envFileWarningsOf(text, settings) {
  * The warning for a value that is followed by a comment.
  * @type {(name: string) => string}
  */
-export function commentWarning(name) {
+export function trailingCommentWarning(name) {
   return `the # and the text after it are part of ${name}, as in systemd. Put comments on their own lines.`
 }
 
 /** @type {(entry: Assignment) => string | null} */
 function valueWarning({ name, value, commented }) {
   if (newline.test(value)) return `${name} continues on the next line. Is a closing quote missing?`
-  if (commented) return commentWarning(name)
+  if (commented) return trailingCommentWarning(name)
   if (/^[“”„‘’`]/.test(value)) return `the quotes are part of ${name}. Use straight quotes (") or none.`
   if (value.includes('\uFFFD')) return `${name} has a character that cannot be read. Save the file as UTF-8.`
   return null

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import process from 'node:process'
 import { environmentNames, settingProblemsOf } from '../../env-rules.mjs'
-import { commentWarning, decodeFile, envFileWarningsOf, readEnvironmentText } from './env-file.mjs'
+import { decodeFile, envFileWarningsOf, readEnvironmentText, trailingCommentWarning } from './env-file.mjs'
 
 /** @typedef {Record<string, string | undefined>} Env */
 /** @typedef {(message: string) => void} Warn */
@@ -45,7 +45,7 @@ export function resolveSettings(command, args, env, place) {
     if (!file) warnAboutDotEnv(command, resolved, place, warn)
     // systemd and Docker treat a trailing comment in their environment file as part of the value.
     for (const name of environmentNames)
-      if (/#\s|\s#[a-z]/i.test(env[name] ?? '')) warn(`Warning: ${commentWarning(name)}`)
+      if (/#\s|\s#[a-z]/i.test(env[name] ?? '')) warn(`Warning: ${trailingCommentWarning(name)}`)
     const problems = settingProblemsOf(resolved)
     if (problems.length > 0)
       throw new SettingsError(
