@@ -36,7 +36,7 @@ export function backupFolder(mode: 'local' | 'production'): string {
 export const isDataPersistent: boolean = !inContainer || Boolean(process.env.QUORUM_VOLUME)
 
 /** Whether no command has used this data folder yet. */
-export function isNewFolder(folder: string): boolean {
+export function isNewDataFolder(folder: string): boolean {
   return !existsSync(join(folder, 'id'))
 }
 

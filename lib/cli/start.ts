@@ -9,7 +9,7 @@ import { upgrade } from '#lib/cli/serve/upgrade'
 import { binariesFor } from '#lib/db/embedded/launch'
 import { isSignatureAlive } from '#lib/db/embedded/processes'
 import { checkMigratable } from '#lib/db/migrate/migrate'
-import { dataFolder, isNewFolder } from './data-folder.ts'
+import { dataFolder, isNewDataFolder } from './data-folder.ts'
 import { runCommand } from './steps.ts'
 
 // npm start: installs, builds and runs a site on a machine that has only Node. If a site with the same data folder and
@@ -35,7 +35,7 @@ await runCommand(async (lifecycle) => {
   const build = await lifecycle.open(ensureBuild)
   if (upgrades) return upgrade(lifecycle, given, site, build)
   enableBuildCompileCache(versionFolder(build))
-  const isNew = isNewFolder(dataFolder(given.mode))
+  const isNew = isNewDataFolder(dataFolder(given.mode))
   const opened = await openDatabase(lifecycle)
   const env = await lifecycle.open(() => adoptSharedInstanceId(opened, isNew))
   await lifecycle.open(() => ensureInitialData(env))
