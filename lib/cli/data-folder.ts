@@ -41,7 +41,7 @@ export function isNewDataFolder(folder: string): boolean {
 }
 
 /** The data folder's id (part of cookie names) and the default secret key of the site. Both are generated once. */
-export function identityOf(folder: string): { instance: string; secret: string } {
+export function dataFolderIdentityOf(folder: string): { instance: string; secret: string } {
   mkdirSync(folder, { recursive: true })
   return {
     instance: readOrCreate(join(folder, 'id'), () => randomBytes(4).toString('hex'), 0o644),

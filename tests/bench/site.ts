@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { identityOf, root } from '#lib/cli/data-folder'
+import { dataFolderIdentityOf, root } from '#lib/cli/data-folder'
 import { pidOf } from '#lib/cli/serve/running'
 import { startEmbedded } from '#lib/db/embedded/start'
 import type { Bench } from '#tests/bench/bench'
@@ -46,7 +46,7 @@ export async function openSite(
   )
   const port = await freePort()
   const outside = via ? { DATABASE_URL: await via(database.url), DIRECT_URL: database.url } : {}
-  const identity = identityOf(folder)
+  const identity = dataFolderIdentityOf(folder)
   const key = { NEXTAUTH_SECRET: identity.secret }
   const env = {
     ...(clone ? shellEnv() : process.env),

@@ -1,4 +1,4 @@
-import { identityOf } from '#lib/cli/data-folder'
+import { dataFolderIdentityOf } from '#lib/cli/data-folder'
 import type { Lifecycle } from '#lib/cli/lifecycle'
 import { disconnect } from '#lib/db/client'
 import { readEnv, setEnv } from '#lib/env'
@@ -55,7 +55,7 @@ export async function openSite(stops: Lifecycle, keep: boolean): Promise<Site> {
 
 /** Lets this process read the database and sign cookies with the site's key. */
 function lookIntoDatabase(folder: string, databaseUrl: string): void {
-  const read = readEnv({}, { ...identityOf(folder), databaseUrl })
+  const read = readEnv({}, { ...dataFolderIdentityOf(folder), databaseUrl })
   if (!read.ok) throw new Error(read.problems.join('\n'))
   setEnv(read.env)
 }

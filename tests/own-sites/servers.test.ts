@@ -4,7 +4,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { APIRequestContext } from '@playwright/test'
 import { encode } from 'next-auth/jwt'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { identityOf } from '#lib/cli/data-folder'
+import { dataFolderIdentityOf } from '#lib/cli/data-folder'
 import { newClient } from '#lib/db/connection'
 import { applyMigrations, migrateQueue } from '#lib/db/migrate/migrate'
 import { migrationNames } from '#lib/db/migrate/migrations'
@@ -48,7 +48,7 @@ async function signInUnderEarlierRelease(): Promise<string> {
   const [personId, sid] = [newId(), newId()]
   await rows(...insertion('Person', { id: personId, email: 'olga@example.org', name: 'Olga', role: 'organizer' }))
   await rows(...insertion('Session', { id: sid, personId, userAgent: '', expiresAt: new Date(Date.now() + 3_600_000) }))
-  const name = `__Host-quorum-${identityOf(site.servers[1].folder).instance}-session`
+  const name = `__Host-quorum-${dataFolderIdentityOf(site.servers[1].folder).instance}-session`
   return `${name}=${await encode({ token: { sid }, secret: siteKey, salt: name, maxAge: 3_600 })}`
 }
 

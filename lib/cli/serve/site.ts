@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { backupFolder, commandLine, dataFolder, identityOf, isDataPersistent } from '#lib/cli/data-folder'
+import { backupFolder, commandLine, dataFolder, dataFolderIdentityOf, isDataPersistent } from '#lib/cli/data-folder'
 import type { Lifecycle } from '#lib/cli/lifecycle'
 import { Refusal } from '#lib/cli/refusal'
 import { printStep } from '#lib/cli/steps'
@@ -56,7 +56,7 @@ export async function checkPort(env: Env): Promise<void> {
 /** Starts or reuses the data folder's database, or uses the external one, and calls `setEnv`. Does not migrate. */
 export async function connectDatabase(lifecycle: Lifecycle): Promise<Env> {
   const folder = dataFolder(modeOf(process.env))
-  const identity = identityOf(folder)
+  const identity = dataFolderIdentityOf(folder)
   const embedded = process.env.DATABASE_URL
     ? null
     : await lifecycle.open(

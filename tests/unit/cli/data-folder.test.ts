@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, truncateSync 
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { identityOf } from '#lib/cli/data-folder'
+import { dataFolderIdentityOf } from '#lib/cli/data-folder'
 
 function emptyFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-data-'))
@@ -14,20 +14,20 @@ it('creates a random site key once, readable only by its owner', () => {
   const [one, other] = [join(emptyFolder(), 'local'), emptyFolder()]
   const umask = process.umask(0)
   onTestFinished(() => void process.umask(umask))
-  const made = identityOf(one)
+  const made = dataFolderIdentityOf(one)
   expect(made.secret).toMatch(/^[\w-]{43}$/)
   expect(statSync(join(one, 'secret')).mode & 0o777).toBe(0o600)
   expect(readFileSync(join(one, 'secret'), 'utf8')).toBe(made.secret)
-  expect(identityOf(one)).toEqual(made)
-  expect(identityOf(other)).not.toMatchObject({ secret: made.secret })
+  expect(dataFolderIdentityOf(one)).toEqual(made)
+  expect(dataFolderIdentityOf(other)).not.toMatchObject({ secret: made.secret })
   expect(readdirSync(one).toSorted()).toEqual(['id', 'secret'])
 })
 
 it('replaces an empty key file, as a power failure can leave it', () => {
   const folder = emptyFolder()
-  const { secret } = identityOf(folder)
+  const { secret } = dataFolderIdentityOf(folder)
   truncateSync(join(folder, 'secret'))
-  const made = identityOf(folder)
+  const made = dataFolderIdentityOf(folder)
   expect(made.secret).toMatch(/^[\w-]{43}$/)
   expect(made.secret).not.toBe(secret)
   expect(statSync(join(folder, 'secret')).mode & 0o777).toBe(0o600)
