@@ -19,7 +19,7 @@ export const optionHints = {
   timeZone: 'Add it, as in --time-zone Europe/Berlin.',
 }
 
-export const meansAdvice =
+export const meansOptionHint =
   'Say what a value means with --means COLUMN:VALUE=yes or =no. --means COLUMN=yes accepts all unknown values of a column.'
 
 /** Formats an import's report as text for the terminal. */
@@ -55,7 +55,7 @@ function peopleLines({ found, problems, headers, columns, statusColumns, undecid
       .filter(({ outcome }) => outcome === 'repeated' || outcome === 'excluded')
       .map(({ line, email, note }) => `Line ${line}: ${email}: ${note}`),
     ...problems.map(({ line, message }) => (line === null ? message : `Line ${line}: ${message}`)),
-    ...(undecided > 0 ? [meansAdvice] : []),
+    ...(undecided > 0 ? [meansOptionHint] : []),
   ]
 }
 

@@ -10,7 +10,7 @@ import { type ImportOptions, importOptions } from '#lib/import/schema'
 import { columnKinds, type Progress, type Report } from '#lib/import/view'
 import { ok, type Result } from '#lib/result'
 import { commandLine, home, root } from './data-folder.ts'
-import { formatReport, meansAdvice, optionHints } from './import-report.ts'
+import { formatReport, meansOptionHint, optionHints } from './import-report.ts'
 import type { Lifecycle } from './lifecycle.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
@@ -96,7 +96,7 @@ function optionsOf(values: ReturnType<typeof readArguments>['values']): ImportOp
 
 function parseMeansOption(flag: string): object {
   const [, column, value, means] = /^(\d+)(?::(.*))?=([^=]*)$/s.exec(flag) ?? []
-  if (!column) throw new Refusal(`We can’t read --means ${flag}. ${meansAdvice}`)
+  if (!column) throw new Refusal(`We can’t read --means ${flag}. ${meansOptionHint}`)
   return { column: Number(column), value, means }
 }
 
