@@ -36,7 +36,7 @@ export function archiveOf(files: Files): Buffer {
 }
 
 /** Writes the files of an archive into a folder. */
-export function unpack(archive: Buffer, to: string): void {
+export function unpackArchive(archive: Buffer, to: string): void {
   const all = brotliDecompressSync(archive)
   let at = all.indexOf('\n') + 1
   const list = JSON.parse(all.toString('utf8', 0, at)) as [path: string, length: number][]

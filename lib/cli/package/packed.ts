@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { root } from '#lib/cli/data-folder'
-import { unpack } from './archive.ts'
+import { unpackArchive } from './archive.ts'
 
 /** The metadata that `npm pack` writes into the package. */
 export type PackageMetadata = {
@@ -28,7 +28,7 @@ export function readPackageMetadata(): PackageMetadata | null {
 
 /** Extracts the site from the package in `from` into the folder `to`, and recreates its symlinks. */
 export function unpackSite(from: string, { links }: PackageMetadata, to: string): void {
-  unpack(readFileSync(join(from, archiveFile)), to)
+  unpackArchive(readFileSync(join(from, archiveFile)), to)
   for (const [path, target] of Object.entries(links)) {
     mkdirSync(dirname(join(to, path)), { recursive: true })
     symlinkSync(target, join(to, path), 'junction')
