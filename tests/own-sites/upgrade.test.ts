@@ -4,7 +4,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { currentBuild } from '#lib/cli/serve/build'
+import { currentBuildFolder } from '#lib/cli/serve/build'
 import { untilAnswers } from '#tests/support/answers'
 import { runningClone } from '#tests/support/running-clone'
 
@@ -81,7 +81,7 @@ const change = (path: string, how: (text: string) => string) => {
 
 test('npm start again: keeps the site if nothing changed or the build fails', async () => {
   const first = clone.noted()
-  expect(first?.build).toBe(currentBuild())
+  expect(first?.build).toBe(currentBuildFolder())
   const same = await startAgain()
   expect(same).toMatchObject({ code: 0, said: expect.stringContaining('nothing has changed since') })
   expect(new Set(same.answers)).toEqual(new Set(['200']))

@@ -4,7 +4,7 @@ import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
-import { currentBuild } from '#lib/cli/serve/build'
+import { currentBuildFolder } from '#lib/cli/serve/build'
 import { shellEnv } from '#tests/bench/clone'
 import { untilAnswers } from '#tests/support/answers'
 import { freePort } from '#tests/support/ports'
@@ -19,7 +19,7 @@ export type Packed = { tarball: string; files: string[] }
 
 /** Packs a folder or a git URL. A site takes over our build of the same sources. */
 export async function pack(what: string, to: string): Promise<Packed> {
-  const env = { ...shellEnv(), QUORUM_BUILDS: resolve(currentBuild(), '..') }
+  const env = { ...shellEnv(), QUORUM_BUILDS: resolve(currentBuildFolder(), '..') }
   const options = ['--json', '--pack-destination', to, '--prefer-offline', '--allow-git=all']
   const { stdout } = await run('npm', ['pack', what, ...options], { cwd: to, env, maxBuffer: 1e8 })
   // The JSON follows the output of our scripts. It is an array, or from npm 12 on an object by package name.

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { cpSync, mkdirSync, readdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
-import { currentBuild, isBuildOutput } from '#lib/cli/serve/build'
+import { currentBuildFolder, isBuildOutput } from '#lib/cli/serve/build'
 import { copyFiles, shellEnv } from '#tests/bench/clone'
 import { freePort } from '#tests/support/ports'
 
@@ -22,7 +22,7 @@ export type RunningClone = {
 /** Creates one on a free port, with this clone's packages and build. */
 export async function runningClone(): Promise<RunningClone> {
   const folder = await copyFiles()
-  const build = currentBuild()
+  const build = currentBuildFolder()
   cpSync(build, join(folder, build), { recursive: true, verbatimSymlinks: true, filter: isBuildOutput })
   linkPackages(folder)
   const port = await freePort()

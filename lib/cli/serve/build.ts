@@ -37,7 +37,7 @@ export async function ensurePrismaClient(): Promise<void> {
 }
 
 /** The folder for the build of the current sources, relative to the repository. It may not exist yet. */
-export function currentBuild(): string {
+export function currentBuildFolder(): string {
   return join(BUILDS, currentHash().slice(0, 16))
 }
 
@@ -48,7 +48,7 @@ export function currentBuild(): string {
 export async function ensureBuild(): Promise<string> {
   const packed = readPackageMetadata()
   if (packed) return packed.build
-  const build = currentBuild()
+  const build = currentBuildFolder()
   await withBuildLock('build', async () => {
     const hash = currentHash()
     copyExistingBuild(build, hash)

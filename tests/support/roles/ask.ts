@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { currentBuild } from '#lib/cli/serve/build'
+import { currentBuildFolder } from '#lib/cli/serve/build'
 import type { World } from '#tests/support/roles/world'
 
 /** Whether an answer has the code of a refusal. */
@@ -27,7 +27,7 @@ type Manifest = { node: Record<string, { filename?: string; exportedName?: strin
 /** The ids of all server actions in the build, by file under app/ and name. */
 export function actionIds(): ReadonlyMap<string, string> {
   const manifest = JSON.parse(
-    readFileSync(join(currentBuild(), 'server/server-reference-manifest.json'), 'utf8'),
+    readFileSync(join(currentBuildFolder(), 'server/server-reference-manifest.json'), 'utf8'),
   ) as Manifest
   return new Map(
     Object.entries(manifest.node).map(([id, { filename = '', exportedName = '' }]) => [
@@ -41,7 +41,9 @@ export function actionIds(): ReadonlyMap<string, string> {
  * Every page and route in the build, by its file under app/ without extension. Excludes Next's own, such as `_not-found`.
  */
 export function builtAddresses(): string[] {
-  const manifest = JSON.parse(readFileSync(join(currentBuild(), 'app-path-routes-manifest.json'), 'utf8')) as object
+  const manifest = JSON.parse(
+    readFileSync(join(currentBuildFolder(), 'app-path-routes-manifest.json'), 'utf8'),
+  ) as object
   return Object.keys(manifest)
     .map((file) => file.slice(1))
     .filter((file) => !file.startsWith('_'))
