@@ -21,11 +21,11 @@ import { takeOver } from './upgrade.ts'
 const CLOSE_MS = 7_000
 
 /** What to serve: a build, optionally as the successor of a running site (`after`), or the sources in development. */
-export type Serving = Served | 'dev'
+export type ServeTarget = Served | 'dev'
 type Served = { build: string; after: RunningSite | null }
 
 /** Starts server and worker in this process, prints the site's URL, and runs until stopped. */
-export async function serve(lifecycle: Lifecycle, env: Env, serving: Serving): Promise<never> {
+export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget): Promise<never> {
   const dev = serving === 'dev'
   // We handle signals ourselves: Next's handler would exit while jobs and streams are active.
   Object.assign(process.env, {
