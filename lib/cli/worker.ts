@@ -1,5 +1,5 @@
 import { ensurePrismaClient } from '#lib/cli/serve/build'
-import { openWorker, startHealthChecks } from '#lib/cli/serve/serve'
+import { startHealthChecks, startJobWorker } from '#lib/cli/serve/serve'
 import { checkEnvironment, openDatabase } from '#lib/cli/serve/site'
 import { printStep, runCommand } from './steps.ts'
 
@@ -10,7 +10,7 @@ await runCommand(async (lifecycle) => {
   await lifecycle.open(ensurePrismaClient)
   await openDatabase(lifecycle)
   await startHealthChecks(lifecycle, { hasWorker: true })
-  await lifecycle.open(openWorker, (worker) => worker.stop(), 7_000)
+  await lifecycle.open(startJobWorker, (worker) => worker.stop(), 7_000)
   printStep('worker runs')
   await lifecycle.untilStopped()
 })

@@ -40,7 +40,7 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
   measureProcess()
   measureRequests()
   const open = async () => {
-    const worker = env.worker === 'inside' ? await openWorker() : undefined
+    const worker = env.worker === 'inside' ? await startJobWorker() : undefined
     try {
       const { after } = dev ? { after: null } : serving
       const server = await startServer({
@@ -113,7 +113,7 @@ export async function startHealthChecks(lifecycle: Lifecycle, options: { hasWork
 }
 
 /** Starts the job worker with the task handlers of all domains, after retrying waiting emails. */
-export async function openWorker(): Promise<{ stop(): Promise<void> }> {
+export async function startJobWorker(): Promise<{ stop(): Promise<void> }> {
   const [{ startWorker }, { workers }, { closeTransport }, { retryWaitingMails }] = await Promise.all([
     import('#lib/jobs/worker'),
     import('#lib/wire'),

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
-import { openWorker } from '#lib/cli/serve/serve'
+import { startJobWorker } from '#lib/cli/serve/serve'
 import { db, transaction } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { enqueueJob } from '#lib/jobs/queue'
@@ -25,7 +25,7 @@ afterEach(async () => {
 })
 
 async function aWorker() {
-  const worker = await openWorker()
+  const worker = await startJobWorker()
   onTestFinished(() => worker.stop())
 }
 
