@@ -15,7 +15,7 @@ import { containerBanner, startupBanner } from './banner.ts'
 import { deleteOldBuilds, markBuildInUse } from './builds.ts'
 import { keepHeapSmall } from './heap.ts'
 import { type RunningSite, registerRunningSite } from './running.ts'
-import { takeOver } from './upgrade.ts'
+import { stopOldVersion } from './upgrade.ts'
 
 /** The time limit for closing server and worker. A shutdown has ten seconds, of which the database needs little. */
 const CLOSE_MS = 7_000
@@ -48,7 +48,7 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
         port: env.port,
         host: env.host,
         ...(!dev && { builds: dirname(versionFolder(serving.build)) }),
-        ...(after && { takesOver: () => takeOver(after) }),
+        ...(after && { takesOver: () => stopOldVersion(after) }),
       })
       // Retries the waiting emails a second time: until now, the old version's worker could try them with its old
       // settings.

@@ -71,7 +71,7 @@ async function waitForNewVersion(
 }
 
 /** Stops the old version once the new one is loaded. The old one stops listening, then finishes its requests. */
-export function takeOver(site: RunningSite): void {
+export function stopOldVersion(site: RunningSite): void {
   printStep('ready; the old version is finishing its open requests')
   process.kill(pidOf(site.signature), 'SIGTERM')
 }
