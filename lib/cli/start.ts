@@ -5,7 +5,7 @@ import { adoptSharedInstanceId } from '#lib/cli/serve/instance'
 import { findRunningSite, pidOf } from '#lib/cli/serve/running'
 import { serve, versionFolder } from '#lib/cli/serve/serve'
 import { checkEnvironment, checkPort, openDatabase } from '#lib/cli/serve/site'
-import { upgrade } from '#lib/cli/serve/upgrade'
+import { upgradeRunningSite } from '#lib/cli/serve/upgrade'
 import { binariesFor } from '#lib/db/embedded/launch'
 import { isSignatureAlive } from '#lib/db/embedded/processes'
 import { checkMigratable } from '#lib/db/migrate/migrate'
@@ -33,7 +33,7 @@ await runCommand(async (lifecycle) => {
   else binariesFor(dataFolder(given.mode)).catch(() => {})
   await lifecycle.open(ensurePrismaClient)
   const build = await lifecycle.open(ensureBuild)
-  if (upgrades) return upgrade(lifecycle, given, site, build)
+  if (upgrades) return upgradeRunningSite(lifecycle, given, site, build)
   enableBuildCompileCache(versionFolder(build))
   const isNew = isNewDataFolder(dataFolder(given.mode))
   const opened = await openDatabase(lifecycle)

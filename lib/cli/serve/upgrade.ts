@@ -19,7 +19,12 @@ const START_TIMEOUT_MS = 90_000
  * Upgrades a running site to a finished build: migrates the database, then has the supervisor start the new version.
  * The old version serves until the new one responds, and continues if anything fails.
  */
-export async function upgrade(lifecycle: Lifecycle, env: Env, site: RunningSite, build: string): Promise<void> {
+export async function upgradeRunningSite(
+  lifecycle: Lifecycle,
+  env: Env,
+  site: RunningSite,
+  build: string,
+): Promise<void> {
   if (site.build === build) {
     printStep('the site is already running, and nothing has changed since')
     console.log(siteLinks(env))
