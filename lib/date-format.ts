@@ -147,7 +147,7 @@ export function showsSameTime(at: Date, timeZone: string, other: string): boolea
  * An event's time for a reader in another zone: "Your time: Friday, December 11, 3:00 – 4:00 AM (Berlin)". Null if clocks
  * there show the same time as at the event. `start` and `end` are ISO instants.
  */
-export function timeForReader(
+export function formatViewerTime(
   start: string,
   end: string,
   eventZone: string,

@@ -6,10 +6,10 @@ import { TimeText } from '#components/ui/time-text.tsx'
 import {
   formatEventTime,
   formatRange,
+  formatViewerTime,
   type HourCycle,
   isFarAhead,
   showsSameTime,
-  timeForReader,
 } from '#lib/date-format'
 
 type EventTimes = { startsAt: string; endsAt: string; timeZone: string; hasTime: boolean }
@@ -85,7 +85,7 @@ function ReaderTime({ event, zone }: { event: EventTimes; zone: string | null })
   const { startsAt, endsAt, timeZone } = event
   if (zone)
     return (
-      <TimeText write={(hourCycle) => timeForReader(startsAt, endsAt, timeZone, zone, hourCycle) ?? sameTimeText} />
+      <TimeText write={(hourCycle) => formatViewerTime(startsAt, endsAt, timeZone, zone, hourCycle) ?? sameTimeText} />
     )
   const [start, end] = [new Date(startsAt), new Date(endsAt)]
   return (

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useSyncExternalStore } from 'react'
-import { timeForReader } from '#lib/date-format'
+import { formatViewerTime } from '#lib/date-format'
 import { useHourCycle } from './hour-cycle.tsx'
 import { sameTimeText } from './local-time-text.ts'
 
@@ -34,5 +34,5 @@ export function LocalTime({
   const hourCycle = useHourCycle()
   const reader = useDeviceZone()
   if (reader === null) return children
-  return timeForReader(start, end, zone, reader, hourCycle) ?? sameTimeText
+  return formatViewerTime(start, end, zone, reader, hourCycle) ?? sameTimeText
 }

@@ -1,5 +1,5 @@
 import { visitor } from '#lib/auth/actor'
-import { dateTileOf, formatEventTime, timeForReader } from '#lib/date-format'
+import { dateTileOf, formatEventTime, formatViewerTime } from '#lib/date-format'
 import { db, type Tx } from '#lib/db/client'
 import { env } from '#lib/env'
 import { mailCover } from '#lib/events/pictures/mail'
@@ -64,7 +64,7 @@ export async function eventCard(
   const when = formatEventTime(times, site.hourCycle, isOver(event))
   const theirs =
     readerZone && event.startTime
-      ? timeForReader(
+      ? formatViewerTime(
           event.startsAt.toISOString(),
           event.endsAt.toISOString(),
           event.timeZone,
