@@ -73,7 +73,7 @@ export function dayOf(at: Date, timeZone: string): string {
 }
 
 /** An ISO instant as the time in a zone, with its offset: 2027-01-14T18:00:00-08:00. */
-export function withOffset(instant: string, timeZone: string): string {
+export function formatWithOffset(instant: string, timeZone: string): string {
   return Temporal.Instant.from(instant).toString({ timeZone })
 }
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { JsonLd } from '#components/ui/json-ld.tsx'
-import { dayOf, withOffset } from '#lib/dates'
+import { dayOf, formatWithOffset } from '#lib/dates'
 import { describeEvent, type EventPageView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
@@ -41,9 +41,9 @@ export function EventJsonLd({
     image: event.cover ? [new URL(event.cover.url, url).href, picture] : picture,
     // The date in the event’s time zone. In UTC it can be the day before.
     startDate: event.hasTime
-      ? withOffset(event.startsAt, event.timeZone)
+      ? formatWithOffset(event.startsAt, event.timeZone)
       : dayOf(new Date(event.startsAt), event.timeZone),
-    ...(event.hasTime && { endDate: withOffset(event.endsAt, event.timeZone) }),
+    ...(event.hasTime && { endDate: formatWithOffset(event.endsAt, event.timeZone) }),
     eventStatus: `https://schema.org/${event.status === 'cancelled' ? 'EventCancelled' : 'EventScheduled'}`,
     eventAttendanceMode: attendanceModes[event.mode],
     location: [...place, ...online],
