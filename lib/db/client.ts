@@ -67,7 +67,7 @@ export async function disconnect(): Promise<void> {
 }
 
 /** Whether a write failed on a unique constraint. */
-export function isDuplicate(error: unknown): boolean {
+export function isUniqueViolation(error: unknown): boolean {
   return (error as { code?: string }).code === 'P2002' || sqlState(error) === '23505'
 }
 

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
-import { clockTimestamp, isDuplicate, type Tx, transaction } from '#lib/db/client'
+import { clockTimestamp, isUniqueViolation, type Tx, transaction } from '#lib/db/client'
 import type { AddressChange } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
@@ -80,7 +80,7 @@ export async function answerAddressChange(act: { token: string; action: 'confirm
     return await transaction(work)
   } catch (error) {
     // Someone took the address in the meantime. The retry detects that and returns an error.
-    if (isDuplicate(error)) return transaction(work)
+    if (isUniqueViolation(error)) return transaction(work)
     throw error
   }
 }
