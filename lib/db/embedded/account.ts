@@ -17,9 +17,9 @@ export function serviceUser(): Owner {
 }
 
 /** Whether the account can enter `path` and all its parent folders. */
-export function canReach(path: string, account: Owner): boolean {
+export function canEnterFolder(path: string, account: Owner): boolean {
   const here = realpathSync(path)
   const { mode, uid, gid } = statSync(here)
   const bit = uid === account.uid ? 0o100 : gid === account.gid ? 0o010 : 0o001
-  return (mode & bit) !== 0 && (dirname(here) === here || canReach(dirname(here), account))
+  return (mode & bit) !== 0 && (dirname(here) === here || canEnterFolder(dirname(here), account))
 }

@@ -2,7 +2,7 @@ import { type ChildProcess, type IOType, spawn, spawnSync } from 'node:child_pro
 import { closeSync, existsSync, openSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { findProgram } from '../../programs/install.mjs'
-import { canReach, type Owner, serviceUser } from './account.ts'
+import { canEnterFolder, type Owner, serviceUser } from './account.ts'
 import { type Binaries, findBinaries, versionOf } from './binaries.ts'
 import { copyPrograms } from './copy.ts'
 import { EmbeddedError } from './error.ts'
@@ -39,8 +39,8 @@ export async function chooseLaunchConfig(dataDir: string, copies = '/var/lib'): 
   if (process.platform !== 'linux') throw new EmbeddedError('PostgreSQL does not run as root. Start without sudo.')
   const account = serviceUser()
   const asAccount = { ...direct, files: account, runAs: account }
-  const reachesPrograms = canReach(dirname(binaries.postgres), account)
-  if (reachesPrograms && canReach(home, account)) return asAccount
+  const reachesPrograms = canEnterFolder(dirname(binaries.postgres), account)
+  if (reachesPrograms && canEnterFolder(home, account)) return asAccount
   if (home === dataDir && namespacesWork(binaries)) return { ...direct, prefix: UNSHARE, files: { uid: 0, gid: 0 } }
   return reachesPrograms ? asAccount : { ...asAccount, binaries: await copyForAllAccounts(binaries, copies) }
 }
@@ -95,7 +95,7 @@ export function launch(
 ): ChildProcess {
   const opened: number[] = []
   const reach = (path: string) => {
-    if (!launchConfig.runAs || canReach(dirname(path), launchConfig.runAs)) return path
+    if (!launchConfig.runAs || canEnterFolder(dirname(path), launchConfig.runAs)) return path
     opened.push(openSync(path, 'r'))
     return `/proc/self/fd/${2 + opened.length}`
   }

@@ -3,7 +3,7 @@ import { chmod, chown, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/pr
 import { tmpdir } from 'node:os'
 import { basename, delimiter, join } from 'node:path'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { canReach } from '#lib/db/embedded/account'
+import { canEnterFolder } from '#lib/db/embedded/account'
 import { findBinaries } from '#lib/db/embedded/binaries'
 import { copyPrograms } from '#lib/db/embedded/copy'
 import { chooseLaunchConfig } from '#lib/db/embedded/launch'
@@ -19,7 +19,7 @@ const isRoot = process.getuid?.() === 0
 const nobody = { uid: 65534, gid: 65534 }
 const namespaces =
   isRoot && spawnSync('unshare', ['--user', '--map-user=1000', '--map-group=1000', 'true']).status === 0
-const open = canReach(import.meta.dirname, nobody)
+const open = canEnterFolder(import.meta.dirname, nobody)
 
 /** Creates a folder with these permissions, optionally for another account. */
 async function makeFolder(mode: number, owner?: typeof nobody): Promise<string> {
