@@ -50,7 +50,7 @@ export function binariesIn(folder: string): Binaries {
 }
 
 /** The server's version, such as "18.4". Empty if the program can't run on this machine. */
-export function versionOf({ postgres }: Binaries): string {
+export function postgresVersionOf({ postgres }: Binaries): string {
   return /\d+(?:\.\d+)?/.exec(spawnSync(postgres, ['--version'], { encoding: 'utf8' }).stdout ?? '')?.[0] ?? ''
 }
 
@@ -61,6 +61,6 @@ function installedServers(folders: string[]): { binaries: Binaries; major: numbe
     .filter(({ postgres }) => existsSync(postgres))
     .map(({ postgres }) => binariesIn(dirname(realpathSync(postgres))))
     .filter(({ initdb }) => existsSync(initdb))
-    .map((binaries) => ({ binaries, major: Math.trunc(Number(versionOf(binaries))) }))
+    .map((binaries) => ({ binaries, major: Math.trunc(Number(postgresVersionOf(binaries))) }))
     .sort((left, right) => right.major - left.major)
 }

@@ -3,7 +3,7 @@ import { closeSync, existsSync, openSync, readFileSync, statSync } from 'node:fs
 import { dirname, join } from 'node:path'
 import { findProgram } from '../../programs/install.mjs'
 import { canEnterFolder, type Owner, serviceUser } from './account.ts'
-import { type Binaries, findBinaries, versionOf } from './binaries.ts'
+import { type Binaries, findBinaries, postgresVersionOf } from './binaries.ts'
 import { copyPrograms } from './copy.ts'
 import { EmbeddedError } from './error.ts'
 
@@ -67,9 +67,11 @@ async function copyForAllAccounts(binaries: Binaries, copies: string): Promise<B
   const problem = `PostgreSQL does not run as root, and no other account can reach ${binaries.postgres}.`
   const advice = 'Start as a normal user, or set DATABASE_URL.'
   if (binaries.postgres !== findProgram('postgresql')) throw new EmbeddedError(`${problem} ${advice}`)
-  return copyPrograms(binaries, join(copies, `quorum-postgresql-${versionOf(binaries)}`)).catch((error: Error) => {
-    throw new EmbeddedError(`${problem} Copying it failed: ${error.message}. ${advice}`)
-  })
+  return copyPrograms(binaries, join(copies, `quorum-postgresql-${postgresVersionOf(binaries)}`)).catch(
+    (error: Error) => {
+      throw new EmbeddedError(`${problem} Copying it failed: ${error.message}. ${advice}`)
+    },
+  )
 }
 
 function namespacesWork(binaries: Binaries): boolean {

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { existsSync, readFileSync } from 'node:fs'
 import { mkdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
-import { versionOf } from './binaries.ts'
+import { postgresVersionOf } from './binaries.ts'
 import { clusterFolderOf, ensureCluster, passwordOf } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
 import { chooseLaunchConfig, type LaunchConfig } from './launch.ts'
@@ -66,7 +66,7 @@ export async function startEmbedded(dataDir: string, options: EmbeddedOptions = 
         return stopped
       }
       const url = `postgresql://postgres:${password}@127.0.0.1:${port}/postgres`
-      return { url, port, pid, version: versionOf(launchConfig.binaries), reused: running !== undefined, stop }
+      return { url, port, pid, version: postgresVersionOf(launchConfig.binaries), reused: running !== undefined, stop }
     })
   } catch (error) {
     const { code, path } = error as NodeJS.ErrnoException
