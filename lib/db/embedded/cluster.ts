@@ -14,7 +14,7 @@ export function clusterFolderOf(launchConfig: LaunchConfig): string {
  * The database password, generated once and readable only by us. It is needed because every account of this machine can
  * connect to 127.0.0.1.
  */
-export async function passwordOf(dataDir: string): Promise<string> {
+export async function ensureDatabasePassword(dataDir: string): Promise<string> {
   const file = join(dataDir, 'postgres-password')
   if (!existsSync(file)) {
     // Written atomically, so that a process that is killed here does not leave an empty password file.

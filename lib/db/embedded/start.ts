@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { mkdir } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { postgresVersionOf } from './binaries.ts'
-import { clusterFolderOf, ensureCluster, passwordOf } from './cluster.ts'
+import { clusterFolderOf, ensureCluster, ensureDatabasePassword } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
 import { chooseLaunchConfig, type LaunchConfig } from './launch.ts'
 import { withLock } from './lock.ts'
@@ -49,7 +49,7 @@ export async function startEmbedded(dataDir: string, options: EmbeddedOptions = 
   try {
     return await withLock(lock, async () => {
       const launchConfig = await chooseLaunchConfig(folder, options.copies)
-      const password = await passwordOf(folder)
+      const password = await ensureDatabasePassword(folder)
       assertNoOrphanedServer(launchConfig)
       await ensureCluster(launchConfig, password)
       const running = await joinRunning(launchConfig, password)

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { Client } from 'pg'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
-import { ensureCluster, passwordOf } from '#lib/db/embedded/cluster'
+import { ensureCluster, ensureDatabasePassword } from '#lib/db/embedded/cluster'
 import { chooseLaunchConfig } from '#lib/db/embedded/launch'
 import { acceptsConnections, startPostmaster, stopPostmaster } from '#lib/db/embedded/postmaster'
 import { isAlive } from '#lib/db/embedded/processes'
@@ -108,7 +108,7 @@ it('requires a password, readable only by this account', async () => {
 it('starts and stops through pg_ctl, as on Windows', async () => {
   await (await start()).stop()
   const way = { ...(await chooseLaunchConfig(folder)), byPgCtl: true }
-  const password = await passwordOf(folder)
+  const password = await ensureDatabasePassword(folder)
   const { pid, port } = await startPostmaster(way, folder, password, false)
   onTestFinished(() => stopPostmaster(pid))
   expect(await acceptsConnections(port, password)).toBe(true)
@@ -130,7 +130,7 @@ it('opens a database that an earlier release moved, and does not replace a missi
   await ask(first, 'CREATE TABLE moved AS SELECT 7 AS number')
   await first.stop()
   const data = fakePrograms({})
-  await writeFile(join(data, 'postgres-password'), await passwordOf(folder))
+  await writeFile(join(data, 'postgres-password'), await ensureDatabasePassword(folder))
   await writeFile(join(data, 'postgres-elsewhere'), `${folder}-gone\n`)
   await expect(startEmbedded(data)).rejects.toThrow(`${folder}-gone is missing`)
   await writeFile(join(data, 'postgres-elsewhere'), `${folder}\n`)
