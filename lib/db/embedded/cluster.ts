@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { chown, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { EmbeddedError } from './error.ts'
-import { type LaunchConfig, launch, setOwner } from './launch.ts'
+import { type LaunchConfig, setOwner, spawnPostgresProgram } from './launch.ts'
 
 /** PostgreSQL's own data folder. */
 export function clusterFolderOf(launchConfig: LaunchConfig): string {
@@ -60,7 +60,7 @@ function localeOptions(): string[] {
 
 function initdb(launchConfig: LaunchConfig, folder: string, passwordFile: string): Promise<void> {
   const args = ['--no-sync', ...localeOptions(), '--encoding=UTF8', '--username=postgres', '--auth=scram-sha-256']
-  const child = launch(
+  const child = spawnPostgresProgram(
     launchConfig,
     (reach) => [launchConfig.binaries.initdb, ...args, `--pwfile=${reach(passwordFile)}`, `--pgdata=${reach(folder)}`],
     { output: ['ignore', 'pipe'] },

@@ -28,7 +28,7 @@ const UNSHARE = ['unshare', '--user', '--map-user=1000', '--map-group=1000']
  * Chooses how to run PostgreSQL for a data folder. A normal user runs it directly. Root runs it as the system's
  * `postgres` or `nobody`. If that account cannot enter the data folder or the programs' folder, root uses a user
  * namespace. Without namespaces, the programs are copied into `copies`, and the data folder is passed as a file
- * descriptor (see `launch`).
+ * descriptor (see `spawnPostgresProgram`).
  */
 export async function chooseLaunchConfig(dataDir: string, copies = '/var/lib'): Promise<LaunchConfig> {
   const binaries = await binariesFor(dataDir)
@@ -90,7 +90,7 @@ export function setOwner(launchConfig: LaunchConfig, folder: string): void {
  * parent folders, `reach` opens the path and returns it as an inherited /proc/self/fd/N, so that no folder permissions
  * need to change.
  */
-export function launch(
+export function spawnPostgresProgram(
   launchConfig: LaunchConfig,
   command: (reach: (path: string) => string) => string[],
   { output = ['ignore', 'ignore'], detached = false }: { output?: (IOType | number)[]; detached?: boolean } = {},

@@ -6,7 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { Client } from 'pg'
 import { clusterFolderOf } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
-import { type LaunchConfig, launch } from './launch.ts'
+import { type LaunchConfig, spawnPostgresProgram } from './launch.ts'
 import { choosePort } from './port.ts'
 import { folderSetting, isAlive, postmastersStartedOn, processesIn } from './processes.ts'
 
@@ -66,7 +66,7 @@ export async function stopPostmaster(pid: number, launchConfig?: LaunchConfig): 
   for (const signal of ['INT', 'QUIT']) {
     if (!isAlive(pid)) return
     if (launchConfig?.byPgCtl) {
-      const kill = launch(launchConfig, () => [launchConfig.binaries.pgCtl, 'kill', signal, String(pid)])
+      const kill = spawnPostgresProgram(launchConfig, () => [launchConfig.binaries.pgCtl, 'kill', signal, String(pid)])
       await once(kill, 'exit')
     } else process.kill(pid, `SIG${signal}`)
     if (await waitUntil(() => !isAlive(pid), STOP_MS)) return
@@ -121,7 +121,7 @@ async function tryStart(
   const command = launchConfig.byPgCtl
     ? [launchConfig.binaries.pgCtl, 'start', '--silent', '-o', args.join(' ')]
     : [launchConfig.binaries.postgres, ...args, '-c', folderSetting(cluster)]
-  const child = launch(launchConfig, (reach) => [...command, '-D', reach(cluster)], {
+  const child = spawnPostgresProgram(launchConfig, (reach) => [...command, '-D', reach(cluster)], {
     output: [log, log],
     detached: true,
   })
