@@ -8,7 +8,7 @@ import { DatabaseError } from '#lib/db/errors'
 export type Script = readonly [name: string, sql: string]
 
 /** The files of prisma/sql in alphabetical order: the database's functions and triggers. */
-export async function readDefinitions(): Promise<Script[]> {
+export async function readSqlDefinitions(): Promise<Script[]> {
   const root = join(import.meta.dirname, '../../..')
   const names = (await Array.fromAsync(glob('prisma/sql/*.sql', { cwd: root }))).sort()
   return Promise.all(names.map(async (name) => [name, await readFile(join(root, name), 'utf8')] as const))

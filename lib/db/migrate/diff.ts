@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { buildMigration, readDefinitions } from './definitions.ts'
+import { buildMigration, readSqlDefinitions } from './definitions.ts'
 import { applyMigrations } from './migrate.ts'
 import { migrationsFolder, readMigrations, readSchema } from './migrations.ts'
 import { emptySchemaFilter, withSchemaEngine } from './schema-engine.ts'
@@ -21,7 +21,7 @@ export async function diffSchema(scratchUrl: string): Promise<string | null> {
       filters: { ...emptySchemaFilter, externalTables: ['public._prisma_migrations'] },
     }),
   )
-  return (await buildMigration(scratchUrl, await readDefinitions(), exitCode === 0 ? '' : (stdout ?? ''))) || null
+  return (await buildMigration(scratchUrl, await readSqlDefinitions(), exitCode === 0 ? '' : (stdout ?? ''))) || null
 }
 
 /** Writes a new migration, dated after the last one. Returns its folder's name. */

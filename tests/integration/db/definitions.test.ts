@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
-import { buildMigration, readDefinitions, type Script } from '#lib/db/migrate/definitions'
+import { buildMigration, readSqlDefinitions, type Script } from '#lib/db/migrate/definitions'
 import { diffSchema } from '#lib/db/migrate/diff'
 import { indexedAs, itemKinds } from '#lib/search/rules-kinds'
 import { databaseUrl } from '#tests/support/database'
 import { emptyDatabase } from '#tests/support/other-database'
 import { rowsOf } from '#tests/support/rows'
 
-const files = await readDefinitions()
+const files = await readSqlDefinitions()
 const firstLines = (migration: string) => migration.match(/^(?:CREATE|DROP|ALTER) .*/gm) ?? []
 
 it('has migrations for all of prisma/schema and prisma/sql, and for nothing else', async () => {
