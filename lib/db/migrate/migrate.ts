@@ -3,7 +3,7 @@ import { Logger, runMigrations } from 'graphile-worker'
 import type { Client } from 'pg'
 import { defaultTimeZone, newClient, newPool } from '#lib/db/connection'
 import { DatabaseError } from '#lib/db/errors'
-import { migrationNames, readScript } from './migrations.ts'
+import { migrationNames, readMigrationSql } from './migrations.ts'
 import { assertNoTransactionPooler, assertPrivileges, warnOfPublicTables } from './preconditions.ts'
 
 /** If two processes start at once, this advisory lock lets one migrate while the other waits. */
@@ -113,7 +113,7 @@ export async function applyMigrations(databaseUrl: string, only?: readonly strin
     await client.query(createHistory)
     const done = await appliedMigrations(client)
     const names = (await migrationNames()).filter((name) => !done.includes(name) && (only?.includes(name) ?? true))
-    for (const name of names) await applyMigration(client, name, await readScript(name))
+    for (const name of names) await applyMigration(client, name, await readMigrationSql(name))
     return names
   } finally {
     await client.end()

@@ -14,7 +14,7 @@ export async function migrationNames(): Promise<string[]> {
 }
 
 /** The SQL of a migration. */
-export function readScript(name: string): Promise<string> {
+export function readMigrationSql(name: string): Promise<string> {
   return readFile(join(migrationsFolder, name, 'migration.sql'), 'utf8')
 }
 
@@ -31,7 +31,7 @@ export async function readMigrations(): Promise<MigrationList> {
 }
 
 async function readMigration(path: string): Promise<MigrationList['migrationDirectories'][number]> {
-  const value = await readScript(path)
+  const value = await readMigrationSql(path)
   return { path, migrationFile: { path: 'migration.sql', content: { tag: 'ok', value } } }
 }
 

@@ -6,7 +6,7 @@ import { getTopicsOf } from '#lib/board/queries'
 import { getEarlierTopics } from '#lib/board/queries-carry'
 import { readBoard } from '#lib/board/store/read'
 import { db, transaction } from '#lib/db/client'
-import { migrationNames, readScript } from '#lib/db/migrate/migrations'
+import { migrationNames, readMigrationSql } from '#lib/db/migrate/migrations'
 import { getFrequentTopics } from '#lib/notes/queries-similar'
 import { getTopic } from '#lib/notes/topics/queries'
 import { findEverywhere } from '#lib/search/queries'
@@ -75,7 +75,7 @@ it('migrates stored topics by the log, and by their texts if they have no log', 
   const readLog = () => db().boardCommand.findMany({ where: { boardId }, orderBy: { version: 'asc' } })
   expect(JSON.stringify(await readLog())).not.toContain('takenBack')
 
-  const script = await readScript((await migrationNames()).find((name) => name.endsWith('_taken_back')) ?? '')
+  const script = await readMigrationSql((await migrationNames()).find((name) => name.endsWith('_taken_back')) ?? '')
   await rowsOf(databaseUrl, script.slice(script.indexOf('UPDATE "BoardCommand"')))
   const takenBack = await db().topic.findMany({ where: { takenBack: true } })
   expect(new Set(takenBack.map(({ id }) => id))).toEqual(new Set([hers, bare]))
