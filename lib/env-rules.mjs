@@ -67,7 +67,7 @@ const rules = {
   TRUST_PROXY: (text) =>
     text.split(',').every(isNetwork) ? null : 'must list addresses or networks, such as 127.0.0.1, 10.0.0.0/8',
   WEBHOOK_HOSTS: (text) =>
-    text.split(',').every(readHost)
+    text.split(',').every(normalizeHost)
       ? null
       : 'must list hosts, each with or without a port, such as chat:8065, 10.0.0.7, [::1]',
   GITHUB_CLIENT_ID: checkCredential,
@@ -116,7 +116,7 @@ export function settingProblemsOf(source) {
  * Normalizes a host with an optional port, as URL parsing does. Returns null if the text is not a host.
  * @type {(text: string) => string | null}
  */
-export function readHost(text) {
+export function normalizeHost(text) {
   const [whole, port] = /^(?:[\w.-]+|\[[\da-f:.]+\])(?::(\d+))?$/i.exec(text.trim()) ?? []
   const url = whole ? parseUrl(`http://${whole}`) : null
   return url && url.hostname + (port ? `:${Number(port)}` : '')

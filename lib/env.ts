@@ -1,5 +1,5 @@
 import { isIP } from 'node:net'
-import { readHost, settingProblemsOf } from './env-rules.mjs'
+import { normalizeHost, settingProblemsOf } from './env-rules.mjs'
 
 export { environmentNames } from './env-rules.mjs'
 
@@ -96,7 +96,7 @@ export function readEnv(
         .split(',')
         .map((text) => text.trim())
         .filter(Boolean),
-      webhookHosts: (given('WEBHOOK_HOSTS') ?? '').split(',').flatMap((text) => readHost(text) ?? []),
+      webhookHosts: (given('WEBHOOK_HOSTS') ?? '').split(',').flatMap((text) => normalizeHost(text) ?? []),
       worker: given('WORKER') === 'apart' ? 'apart' : 'inside',
       backups: given('BACKUPS') === 'off' ? 'off' : 'daily',
       data: defaults?.data ?? null,
