@@ -17,7 +17,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { mayEditEvents } from '#lib/events/policy'
 import { getManagedEvent, getNextEvent } from '#lib/events/queries'
 import { getToDos } from '#lib/events/to-do'
-import { getProblems } from '#lib/health/queries'
+import { getHealthProblems } from '#lib/health/queries'
 import { getOpenActions } from '#lib/notes/actions'
 import { getTurnout } from '#lib/notes/turnout'
 import { paths } from '#lib/paths'
@@ -44,7 +44,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
     )
   const [next, problems, toDos, suggestions, actions, turnout] = await Promise.all([
     getNextEvent(actor).then(async (view) => view && { view, event: await getManagedEvent(actor, view.id) }),
-    getProblems(actor),
+    getHealthProblems(actor),
     getToDos(actor),
     countWaitingSuggestions(actor),
     getOpenActions(actor),

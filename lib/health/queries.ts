@@ -79,7 +79,7 @@ export async function readHealth(timeoutMs = 2_000, now = new Date()): Promise<H
 }
 
 /** The failed health checks. Empty unless the actor is an organizer. */
-export async function getProblems(actor: Actor): Promise<Problem[]> {
+export async function getHealthProblems(actor: Actor): Promise<Problem[]> {
   return isOrganizer(actor) ? (await readHealth(longHealthTimeoutMs)).problems : []
 }
 

@@ -17,7 +17,7 @@ import { subscriberFooter } from '#lib/events/mail-parts'
 import { alertOrganizers } from '#lib/health/alerts'
 import { backUpIfDue } from '#lib/health/daily-backup'
 import { startHealthMonitor } from '#lib/health/monitor'
-import { getBackupStatus, getProblems, readHealth } from '#lib/health/queries'
+import { getBackupStatus, getHealthProblems, readHealth } from '#lib/health/queries'
 import { renderMetrics } from '#lib/health/scrape'
 import { livenessLockNamespace } from '#lib/jobs/liveness'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -126,9 +126,9 @@ describe('the daily backup', () => {
   it('reports a failure to organizers and metrics, and is tried again after five minutes', async () => {
     const repair = blockFolder()
     await backUp(0)
-    const problems = await getProblems(await aMember('Olga', 'organizer'))
+    const problems = await getHealthProblems(await aMember('Olga', 'organizer'))
     expect(renderToStaticMarkup(createElement(ProblemList, { problems }))).toContain(`${backups()} is not a folder`)
-    expect(await getProblems(await aMember('Ana'))).toEqual([])
+    expect(await getHealthProblems(await aMember('Ana'))).toEqual([])
     expect((await renderMetrics()).text).toMatch(/\{check="mail"\} 0\n.*\{check="backup"\} 1\n[\s\S]*_free_bytes \d+\n/)
     repair()
     await backUp(4)
