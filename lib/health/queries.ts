@@ -56,7 +56,7 @@ export async function readHealthFacts(timeoutMs: number, now: Date): Promise<Rea
     embedded: data?.embedded ?? false,
     database: queue ? (write ?? 'read-only') : 'down',
     jobs: queue ? { worker: isWorkerActive(queue) ? 'up' : 'down', oldest: queue.oldest } : null,
-    refusals: refusals ?? [],
+    mailFailures: refusals ?? [],
     backup: data && backups === 'daily' ? backup : null,
   }
   return { facts, queue, backup }

@@ -40,7 +40,7 @@ export type HealthFacts = {
   database: 'up' | 'disk-full' | 'read-only' | 'down'
   /** `oldest` is the longest wait of a due job, in seconds. */
   jobs: { worker: 'up' | 'down'; oldest: number } | null
-  refusals: readonly MailFailureGroup[]
+  mailFailures: readonly MailFailureGroup[]
   /** Null if the state of backups could not be read, or if they are turned off. */
   backup: BackupFacts | null
 }
@@ -119,13 +119,13 @@ function checkJobs({ jobs }: HealthFacts): Finding {
 function checkMail(facts: HealthFacts): Finding {
   const outage = findMailOutage(facts)
   if (!outage) return null
-  const waiting = facts.refusals.reduce((sum, { count }) => sum + count, 0)
+  const waiting = facts.mailFailures.reduce((sum, { count }) => sum + count, 0)
   const what = isBroadcast(outage) ? 'Email to subscribers' : 'Email'
   return { title: `${what} isn’t going out (${counted(waiting, 'email')} waiting)`, advice: outage.reason }
 }
 
 /** The group of failed emails that shows a lasting outage of the main mail server, or else of the broadcast server. */
-function findMailOutage({ refusals, now }: HealthFacts): MailFailureGroup | undefined {
+function findMailOutage({ mailFailures: refusals, now }: HealthFacts): MailFailureGroup | undefined {
   const longAgo = (at: Date | null) => at === null || now.getTime() - at.getTime() >= maxWaitMs
   const serious = refusals.filter(
     ({ cause, command, since, recipients }) =>

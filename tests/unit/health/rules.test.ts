@@ -17,7 +17,7 @@ const healthy: HealthFacts = {
   embedded: true,
   database: 'up',
   jobs: { worker: 'up', oldest: 0 },
-  refusals: [],
+  mailFailures: [],
   backup,
 }
 const disk = (free: number, total: number) => ({ disk: { folder: '/data', free, total } })
@@ -53,12 +53,12 @@ it('reports the server for subscribers while other email goes out, and the main 
   const failure = { cause: 'password', command: 'AUTH PLAIN', count: 2, since: hoursAgo(1), recipients: 0 } as const
   const main: MailFailureGroup = { ...failure, setting: 'MAIL_URL', reason: 'One.', lastSentAt: now }
   const broadcast: MailFailureGroup = { ...main, setting: 'MAIL_BROADCAST_URL', reason: 'Other.' }
-  expect(said({ refusals: [main] })).toEqual([])
-  expect(said({ refusals: [broadcast] })).toEqual([
+  expect(said({ mailFailures: [main] })).toEqual([])
+  expect(said({ mailFailures: [broadcast] })).toEqual([
     `mail: Email to subscribers isn’t going out (2 emails waiting). ${broadcast.reason}`,
   ])
   const both = [broadcast, main].map((refusal) => ({ ...refusal, lastSentAt: hoursAgo(2) }))
-  expect(said({ refusals: both })).toEqual([`mail: Email isn’t going out (4 emails waiting). ${main.reason}`])
+  expect(said({ mailFailures: both })).toEqual([`mail: Email isn’t going out (4 emails waiting). ${main.reason}`])
 })
 
 it.each<[string, Partial<BackupFacts>, boolean]>([
