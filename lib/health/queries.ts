@@ -6,7 +6,7 @@ import { watchEventLoopLoad } from '#lib/db/retrying-pool'
 import { env } from '#lib/env'
 import { isStopping } from '#lib/http/server/stopping'
 import { countOpenStreams } from '#lib/realtime/streams'
-import { type BackupFacts, backsUpDaily, findProblems, type HealthFacts, type Problem } from './rules.ts'
+import { type BackupFacts, findProblems, type HealthFacts, hasWorkingDailyBackups, type Problem } from './rules.ts'
 import { type QueueRow, readBackupState, readMailFailureGroups, readQueueStats } from './store.ts'
 
 /** The site's health, for monitoring. Ages are in seconds; queue counts exclude jobs scheduled for later. */
@@ -90,7 +90,7 @@ export type BackupStatus = { daily: boolean; madeAt: Date | null }
 export async function getBackupStatus(actor: Actor, now = new Date()): Promise<BackupStatus> {
   const backup = await readBackupFacts()
   return {
-    daily: env().backups === 'daily' && backsUpDaily({ backup, now, uptime: process.uptime() }),
+    daily: env().backups === 'daily' && hasWorkingDailyBackups({ backup, now, uptime: process.uptime() }),
     madeAt: isOrganizer(actor) ? backup.madeAt : null,
   }
 }

@@ -67,7 +67,7 @@ export function findProblems(facts: HealthFacts): Problem[] {
 }
 
 /** Whether daily backups work, including those that a separate worker saves on a volume that this server lacks. */
-export function backsUpDaily(facts: Pick<HealthFacts, 'now' | 'uptime' | 'backup'>): boolean {
+export function hasWorkingDailyBackups(facts: Pick<HealthFacts, 'now' | 'uptime' | 'backup'>): boolean {
   return facts.backup !== null && (facts.backup.onVolume || facts.backup.byWorker) && checkBackup(facts) === null
 }
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import {
   type BackupFacts,
-  backsUpDaily,
   findProblems,
   type HealthFacts,
+  hasWorkingDailyBackups,
   type MailFailureGroup,
 } from '#lib/health/rules'
 
@@ -69,5 +69,5 @@ it.each<[string, Partial<BackupFacts>, boolean]>([
   ['they fail', { error: 'No room.' }, false],
   ['they have stopped', { madeAt: hoursAgo(30) }, false],
 ])('knows whether backups are daily if %s', (_name, change, daily) => {
-  expect(backsUpDaily({ ...healthy, backup: { ...backup, ...change } })).toBe(daily)
+  expect(hasWorkingDailyBackups({ ...healthy, backup: { ...backup, ...change } })).toBe(daily)
 })
