@@ -11,7 +11,7 @@ const hashOf = (value: string) => createHash('sha256').update(value).digest('bas
  * Identifies the browser by its cookie, or creates a new identity. Form drafts and sign-in codes only work in the same
  * browser.
  */
-export function browserOf(header: string | null): Browser {
+export function identifyBrowser(header: string | null): Browser {
   const known = readCookie(header, name)
   if (known && /^[\w-]{20,64}$/.test(known)) return { hash: hashOf(known), cookie: null }
   const value = randomBytes(18).toString('base64url')
@@ -20,6 +20,6 @@ export function browserOf(header: string | null): Browser {
 
 /** The hash of the browser's identity cookie. Null if it has none. */
 export function browserHashOf(header: string | null): string | null {
-  const browser = browserOf(header)
+  const browser = identifyBrowser(header)
   return browser.cookie === null ? browser.hash : null
 }

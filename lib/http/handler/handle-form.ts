@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import type { Actor } from '#lib/auth/actor'
 import { actorOf } from '#lib/auth/session'
-import { type Browser, browserOf } from '#lib/http/browser'
+import { type Browser, identifyBrowser } from '#lib/http/browser'
 import { requestContext } from '#lib/http/context'
 import { limitDrafts } from '#lib/http/limits'
 import { externalRedirectPage, rateLimitPage, withErrorPage } from '#lib/http/server/plain-pages'
@@ -124,7 +124,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
 
   const answer = async (request: Request, params: SchemaOutput<P>, kind: 'json' | 'form', data: unknown) => {
     const cookie = request.headers.get('cookie')
-    const browser = browserOf(cookie)
+    const browser = identifyBrowser(cookie)
     const body = parseOptional(spec.body, data)
     const { address } = requestContext()
     const done = body.ok

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest'
-import { browserHashOf, browserOf } from '#lib/http/browser'
+import { browserHashOf, identifyBrowser } from '#lib/http/browser'
 import { cookieName, readCookie, setCookie } from '#lib/http/cookies'
 import { useEnv } from '#tests/support/env'
 
@@ -31,12 +31,12 @@ it.each([null, '', 'quorum-test0000-session', 'xquorum-test0000-session=1', 'quo
 )
 
 it('identifies browsers by a value that is stored only as a hash', () => {
-  const fresh = browserOf(null)
+  const fresh = identifyBrowser(null)
   expect(fresh.cookie).toMatch(/Max-Age=31536000/)
-  const again = browserOf(pair(fresh.cookie ?? ''))
+  const again = identifyBrowser(pair(fresh.cookie ?? ''))
   expect(again).toEqual({ hash: fresh.hash, cookie: null })
   expect(fresh.cookie).not.toContain(fresh.hash)
-  expect(browserOf(null).hash).not.toBe(fresh.hash)
+  expect(identifyBrowser(null).hash).not.toBe(fresh.hash)
   expect(browserHashOf(null)).toBeNull()
   expect(browserHashOf('quorum-test0000-browser=short')).toBeNull()
 })

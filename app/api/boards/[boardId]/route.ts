@@ -1,7 +1,7 @@
 import { readBoard } from '#lib/board/api'
 import { claimOf, clearGuestCookie } from '#lib/board/identity'
 import { getBoard } from '#lib/board/queries'
-import { browserOf } from '#lib/http/browser'
+import { identifyBrowser } from '#lib/http/browser'
 import { handle } from '#lib/http/handler/handle'
 
 /** The board's current state, with only what the caller may see. */
@@ -11,7 +11,7 @@ export const GET = handle(readBoard, async ({ request, params: { boardId } }) =>
   const board = await getBoard(claim, boardId)
   if (!board.ok) return board
   const headers = new Headers({ 'cache-control': 'no-store' })
-  const { cookie } = browserOf(cookies)
+  const { cookie } = identifyBrowser(cookies)
   if (cookie) headers.append('set-cookie', cookie)
   if (claim.guest !== null && board.value.me?.guest === false) headers.append('set-cookie', clearGuestCookie(boardId))
   return Response.json(board.value, { headers })

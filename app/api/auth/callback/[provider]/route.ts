@@ -3,7 +3,7 @@ import { clearPendingSignInCookie, findProvider, finishOAuth, type PendingSignIn
 import { sessionCookie } from '#lib/auth/session'
 import type { SignInProvider } from '#lib/env'
 import { acceptModeratorInvitations } from '#lib/events/moderators'
-import { browserOf } from '#lib/http/browser'
+import { identifyBrowser } from '#lib/http/browser'
 import { saveRejectedForm } from '#lib/http/handler/drafts'
 import { handle } from '#lib/http/handler/handle'
 import { redirectToForm, reply } from '#lib/http/handler/handle-form'
@@ -29,7 +29,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   const provider = findProvider(params.provider)
   if (!provider) return fail('not-found', 'not-found', 'This site doesn’t offer that way to sign in.')
   const cookies = request.headers.get('cookie')
-  const browser = browserOf(cookies)
+  const browser = identifyBrowser(cookies)
   const pending = pendingSignIn(cookies)
   const to = returnPath.parse(pending?.returnTo)
 

@@ -2,7 +2,7 @@ import { watchBoard } from '#lib/board/api'
 import { claimOf } from '#lib/board/identity'
 import { openBoardStream } from '#lib/board/stream'
 import { parseStreamPosition } from '#lib/board/view/stream-position'
-import { browserOf } from '#lib/http/browser'
+import { identifyBrowser } from '#lib/http/browser'
 import { connectionOf } from '#lib/http/connection'
 import { requestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
@@ -22,7 +22,7 @@ export const GET = handle(watchBoard, async ({ request, params, query, address }
   })
   // Sets the browser's cookie now, so that a guest can be recognized if the response to joining is lost (see
   // joinBoard).
-  const { cookie } = browserOf(cookies)
+  const { cookie } = identifyBrowser(cookies)
   if (cookie) headers.append('set-cookie', cookie)
   if (request.method === 'HEAD') return new Response(null, { headers })
   const stream = await openBoardStream({
