@@ -52,7 +52,12 @@ const textValues = (data: unknown): Record<string, string> =>
   )
 
 /** A redirect to `to`, or a JSON response, with these Set-Cookie lines. */
-export function reply(status: number, cookies: (string | null)[], to: string | null, json?: unknown): Response {
+export function redirectOrJsonResponse(
+  status: number,
+  cookies: (string | null)[],
+  to: string | null,
+  json?: unknown,
+): Response {
   const headers = new Headers({ 'cache-control': 'no-store' })
   for (const cookie of cookies) if (cookie) headers.append('set-cookie', cookie)
   if (to !== null) {
@@ -94,7 +99,7 @@ export async function redirectToForm<P extends Schema, B extends z.ZodType>(
   const draft = await saveRejectedForm(browser.hash, spec.name, { values: draftValues, failure }, cookieless)
   url.searchParams.set('draft', draft)
   if (failure.retryAfter !== undefined) return rateLimitPage(failure, back(), browser.cookie)
-  return reply(303, [browser.cookie], back())
+  return redirectOrJsonResponse(303, [browser.cookie], back())
 }
 
 /**
@@ -136,8 +141,8 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
         : redirectToForm(spec, params, data, browser, done.failure, cookie === null)
     const { to, status = 200, json, cookies: own = [] } = done.value
     const cookies = browser.cookie ? [browser.cookie, ...own] : own
-    if (kind === 'json') return reply(status, cookies, null, json)
-    return to.startsWith('/') ? reply(303, cookies, to) : externalRedirectPage(to, cookies)
+    if (kind === 'json') return redirectOrJsonResponse(status, cookies, null, json)
+    return to.startsWith('/') ? redirectOrJsonResponse(303, cookies, to) : externalRedirectPage(to, cookies)
   }
 
   const route = async (request: Request, context: { params: Promise<unknown> }) => {

@@ -6,7 +6,7 @@ import { acceptModeratorInvitations } from '#lib/events/moderators'
 import { identifyBrowser } from '#lib/http/browser'
 import { saveRejectedForm } from '#lib/http/handler/drafts'
 import { handle } from '#lib/http/handler/handle'
-import { redirectToForm, reply } from '#lib/http/handler/handle-form'
+import { redirectOrJsonResponse, redirectToForm } from '#lib/http/handler/handle-form'
 import { limitProviders } from '#lib/http/limits'
 import { log } from '#lib/log'
 import { paths } from '#lib/paths'
@@ -60,11 +60,15 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   if ('link' in done.value) {
     const values = { name: checked.value.name ?? '' }
     const draft = await saveRejectedForm(browser.hash, 'provider-name', { values, failure: nameNeeded().failure })
-    return reply(303, [clearPendingSignInCookie()], `${done.value.link}?draft=${draft}`)
+    return redirectOrJsonResponse(303, [clearPendingSignInCookie()], `${done.value.link}?draft=${draft}`)
   }
   const { sessionId, email, to: next } = done.value
   await acceptModeratorInvitations(email)
-  return reply(303, [clearPendingSignInCookie(), await sessionCookie(sessionId), knownBrowserCookie(email)], next)
+  return redirectOrJsonResponse(
+    303,
+    [clearPendingSignInCookie(), await sessionCookie(sessionId), knownBrowserCookie(email)],
+    next,
+  )
 })
 
 /** The person's profile from the provider, or an error. */
