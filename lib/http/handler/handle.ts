@@ -21,7 +21,7 @@ type Schema = z.ZodType | undefined
 export type SchemaOutput<S extends Schema> = S extends z.ZodType ? z.output<S> : undefined
 
 /** What a handler gets: the actor, and validated parameters, query and body. */
-export type Call<P extends Schema, Q extends Schema, B extends Schema> = {
+export type ApiCall<P extends Schema, Q extends Schema, B extends Schema> = {
   actor: Actor
   request: Request
   address: string
@@ -76,7 +76,7 @@ async function callerOf({ identify, byToken }: Pick<Operation, 'identify' | 'byT
 
 async function handleRequest<P extends Schema, Q extends Schema, B extends Schema>(
   spec: Pick<Operation<P, Q, B>, 'params' | 'query' | 'body' | 'identify' | 'byToken' | 'maxBytes' | 'status'>,
-  work: (call: Call<P, Q, B>) => Promise<Result<unknown> | Response>,
+  work: (call: ApiCall<P, Q, B>) => Promise<Result<unknown> | Response>,
   request: Request,
   given: Promise<unknown>,
 ): Promise<Response> {
@@ -129,7 +129,7 @@ export function unexpectedErrorResponse(error: unknown): Response {
  */
 export function handle<P extends Schema = undefined, Q extends Schema = undefined, B extends Schema = undefined>(
   operation: Operation<P, Q, B> | null,
-  work: (call: Call<P, Q, B>) => Promise<Result<unknown> | Response>,
+  work: (call: ApiCall<P, Q, B>) => Promise<Result<unknown> | Response>,
 ): Handler {
   if (operation?.form) throw new Error(`${operation.path} accepts forms: use handleForm.`)
   const spec = operation ?? { identify: false }
