@@ -1,6 +1,6 @@
 import { sameBytes, sign } from '#lib/auth/key'
 import { env } from '#lib/env'
-import { problem } from '#lib/http/handler/problem'
+import { problemResponse } from '#lib/http/handler/problem'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
 
@@ -52,7 +52,7 @@ export async function handleInbound<T>(
   const body = await readInbound(request)
   const received = body.ok ? await receive(body.value) : body
   if (received.ok) return ok({ done: received.value })
-  const refusal = problem(received.failure)
+  const refusal = problemResponse(received.failure)
   // Amazon SNS sends its password only after a 401 with a WWW-Authenticate header.
   if (refusal.status === 401) refusal.headers.set('www-authenticate', 'Basic realm="Inbound email"')
   return refusal

@@ -11,7 +11,7 @@ import { saveRejectedForm } from './drafts.ts'
 import { fieldNames } from './fields.ts'
 import { checkOrigin, checkParams, parseOptional, type SchemaOutput, unexpectedErrorResponse } from './handle.ts'
 import type { Handler, Operation } from './operation.ts'
-import { problem } from './problem.ts'
+import { problemResponse } from './problem.ts'
 
 type Schema = z.ZodType | undefined
 
@@ -137,7 +137,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
       : body
     if (!done.ok)
       return kind === 'json'
-        ? problem(done.failure)
+        ? problemResponse(done.failure)
         : redirectToForm(spec, params, data, browser, done.failure, cookie === null)
     const { to, status = 200, json, cookies: own = [] } = done.value
     const cookies = browser.cookie ? [browser.cookie, ...own] : own
@@ -147,7 +147,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
 
   const route = async (request: Request, context: { params: Promise<unknown> }) => {
     const sent = await read(request, context.params)
-    if (!sent.ok) return withErrorPage(request, problem(sent.failure))
+    if (!sent.ok) return withErrorPage(request, problemResponse(sent.failure))
     const { params, kind, data } = sent.value
     const again = { action: new URL(request.url).pathname, values: textValues(data) }
     return withErrorPage(request, await answer(request, params, kind, data).catch(unexpectedErrorResponse), again)

@@ -13,7 +13,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { bodyKind, readBody } from './body.ts'
 import type { Handler, Operation } from './operation.ts'
 import { parse } from './parse.ts'
-import { problem, problemText, problemType } from './problem.ts'
+import { problemResponse, problemText, problemType } from './problem.ts'
 
 type Schema = z.ZodType | undefined
 
@@ -81,16 +81,16 @@ async function handleRequest<P extends Schema, Q extends Schema, B extends Schem
   given: Promise<unknown>,
 ): Promise<Response> {
   const origin = checkOrigin(request)
-  if (!origin.ok) return problem(origin.failure)
+  if (!origin.ok) return problemResponse(origin.failure)
   const params = await checkParams(spec.params as P, given)
-  if (!params.ok) return problem(params.failure)
+  if (!params.ok) return problemResponse(params.failure)
   const url = new URL(request.url)
   const query = parseOptional(spec.query as Q, Object.fromEntries(url.searchParams))
-  if (!query.ok) return problem(query.failure)
+  if (!query.ok) return problemResponse(query.failure)
   const body = await checkBody(request, spec.body as B, spec.maxBytes)
-  if (!body.ok) return problem(body.failure)
+  if (!body.ok) return problemResponse(body.failure)
   const caller = await callerOf(spec, request)
-  if (!caller.ok) return problem(caller.failure)
+  if (!caller.ok) return problemResponse(caller.failure)
   const { address } = requestContext()
   const done = await work({
     actor: caller.value,
@@ -101,7 +101,7 @@ async function handleRequest<P extends Schema, Q extends Schema, B extends Schem
     body: body.value,
   })
   if (done instanceof Response) return done
-  if (!done.ok) return problem(done.failure)
+  if (!done.ok) return problemResponse(done.failure)
   return Response.json(done.value, { status: spec.status ?? 200, headers: { 'cache-control': 'no-store' } })
 }
 
@@ -109,7 +109,7 @@ async function handleRequest<P extends Schema, Q extends Schema, B extends Schem
 export function unexpectedErrorResponse(error: unknown): Response {
   log().error({ err: error }, 'a route failed')
   if (isOutage(error))
-    return problem({
+    return problemResponse({
       kind: 'overloaded',
       code: 'unavailable',
       message: outageMessage(error),

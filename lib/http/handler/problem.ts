@@ -20,7 +20,7 @@ export function problemText(
 }
 
 /** The `application/problem+json` response for a failure, with its stable `code` (rule 10) and any field errors. */
-export function problem(failure: Failure): Response {
+export function problemResponse(failure: Failure): Response {
   const status = statusOf(failure)
   const headers = new Headers({ 'content-type': problemType, 'cache-control': 'no-store' })
   if (failure.retryAfter !== undefined) headers.set('retry-after', String(Math.ceil(failure.retryAfter)))

@@ -1,6 +1,6 @@
 import type { Result } from '#lib/result'
 import { unexpectedErrorResponse } from './handle.ts'
-import { problem } from './problem.ts'
+import { problemResponse } from './problem.ts'
 
 /**
  * Streams one JSON value per line: any number of `{"progress"}`, then `{"result"}` or `{"problem"}`. A failure before
@@ -29,7 +29,7 @@ export function withProgress(
       send({ problem: await refusal.json() })
     }
     work((progress) => send({ progress }))
-      .then((done) => (done.ok ? send({ result: done.value }) : refuse(problem(done.failure))))
+      .then((done) => (done.ok ? send({ result: done.value }) : refuse(problemResponse(done.failure))))
       .catch((error) => refuse(unexpectedErrorResponse(error)))
       .then(() => writer.close())
       .catch(clientLeft)

@@ -1,9 +1,15 @@
 import { expect, it } from 'vitest'
-import { problem } from '#lib/http/handler/problem'
+import { problemResponse } from '#lib/http/handler/problem'
 
 it('has the message in detail, and in title for programs that read only that', async () => {
   const fields = { email: ['Not that one.'] }
-  const answer = problem({ kind: 'limited', code: 'too-many', message: 'Please wait.', retryAfter: 1.2, fields })
+  const answer = problemResponse({
+    kind: 'limited',
+    code: 'too-many',
+    message: 'Please wait.',
+    retryAfter: 1.2,
+    fields,
+  })
   expect(answer.headers.get('content-type')).toBe('application/problem+json')
   expect(answer.headers.get('retry-after')).toBe('2')
   expect(await answer.json()).toEqual({
