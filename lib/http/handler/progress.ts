@@ -6,7 +6,7 @@ import { problemResponse } from './problem.ts'
  * Streams one JSON value per line: any number of `{"progress"}`, then `{"result"}` or `{"problem"}`. A failure before
  * the first progress line gets a normal error response with its status. The work continues if the client disconnects.
  */
-export function withProgress(
+export function streamProgressResponse(
   work: (report: (progress: object) => void) => Promise<Result<unknown>>,
 ): Promise<Response> {
   const { readable, writable } = new TextEncoderStream()

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { withProgress } from '#lib/http/handler/progress'
+import { streamProgressResponse } from '#lib/http/handler/progress'
 import { ok, organizersOnly, type Result } from '#lib/result'
 
 it.each([
@@ -7,7 +7,7 @@ it.each([
   [organizersOnly('import'), { problem: { code: 'organizers-only' } }],
 ])('sends progress while the work runs, then its end', async (end, line) => {
   const work = Promise.withResolvers<Result<number>>()
-  const response = await withProgress((report) => {
+  const response = await streamProgressResponse((report) => {
     report({ done: 1 })
     return work.promise
   })
@@ -19,6 +19,6 @@ it.each([
 })
 
 it('keeps the status of a refusal before any progress', async () => {
-  const response = await withProgress(async () => organizersOnly('import'))
+  const response = await streamProgressResponse(async () => organizersOnly('import'))
   expect([response.status, await response.json()]).toMatchObject([403, { code: 'organizers-only' }])
 })

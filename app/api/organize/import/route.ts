@@ -2,7 +2,7 @@ import { finished } from 'node:stream'
 import { isOrganizer } from '#lib/auth/actor'
 import { requestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
-import { withProgress } from '#lib/http/handler/progress'
+import { streamProgressResponse } from '#lib/http/handler/progress'
 import { runForActor } from '#lib/http/run-action'
 import { runImport } from '#lib/import/api'
 import { importFile } from '#lib/import/commands'
@@ -20,5 +20,5 @@ export const POST = handle(runImport, ({ actor, request, body: { text = '', file
     runForActor(actor, (organizer) =>
       importFile(organizer, { name: fileName, bytes }, options, onProgress, clientLeft.signal),
     )
-  return request.headers.get('accept') === progressType ? withProgress(run) : run()
+  return request.headers.get('accept') === progressType ? streamProgressResponse(run) : run()
 })
