@@ -45,7 +45,7 @@ async function readInbound(request: Request): Promise<Result<InboundBody>> {
 }
 
 /** Authenticates a request to the webhook for inbound email, and passes its body to `receive`. */
-export async function handleInbound<T>(
+export async function handleInboundEmail<T>(
   request: Request,
   receive: (body: InboundBody) => Promise<Result<T>>,
 ): Promise<Result<{ done: T }> | Response> {

@@ -1,7 +1,7 @@
 import { receiveMail } from '#lib/events/rsvp/commands-inbound'
 import { handle } from '#lib/http/handler/handle'
-import { handleInbound } from '#lib/http/inbound'
+import { handleInboundEmail } from '#lib/http/inbound'
 import { receiveInbound } from '#lib/mail/api'
 
 /** The mail provider's webhook for incoming email: replies to calendar invitations, and bounces. */
-export const POST = handle(receiveInbound, ({ request }) => handleInbound(request, receiveMail))
+export const POST = handle(receiveInbound, ({ request }) => handleInboundEmail(request, receiveMail))

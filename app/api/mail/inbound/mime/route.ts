@@ -1,7 +1,7 @@
 import { receiveMail } from '#lib/events/rsvp/commands-inbound'
 import { handle } from '#lib/http/handler/handle'
-import { handleInbound } from '#lib/http/inbound'
+import { handleInboundEmail } from '#lib/http/inbound'
 import { receiveInboundMime } from '#lib/mail/api'
 
 /** The inbound hook for Mailgun, which posts the raw message only to an address that ends in "mime". */
-export const POST = handle(receiveInboundMime, ({ request }) => handleInbound(request, receiveMail))
+export const POST = handle(receiveInboundMime, ({ request }) => handleInboundEmail(request, receiveMail))
