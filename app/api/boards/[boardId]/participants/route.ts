@@ -5,7 +5,7 @@ import { claimOf, guestCookie } from '#lib/board/identity'
 import { linkRememberedSeat } from '#lib/events/announcements/invitation'
 import { browserHashOf } from '#lib/http/browser'
 import { handle } from '#lib/http/handler/handle'
-import { countWrongCode, limitCodes, limitGuests, limitJoin } from '#lib/http/limits'
+import { countWrongCode, limitGuests, limitJoin, limitJoinCodeAttempts } from '#lib/http/limits'
 import { ok } from '#lib/result'
 
 /** Joins a board, as a guest with a name and a cookie, or as the signed-in member. */
@@ -21,7 +21,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
     // After too many wrong join codes, the code is ignored. Existing participants, and boards that need no code, are
     // not affected.
     const { code, ...name } = body
-    const codes = code === undefined ? ok(null) : await limitCodes(boardId, address)
+    const codes = code === undefined ? ok(null) : await limitJoinCodeAttempts(boardId, address)
     const claim = await claimOf(cookies, boardId)
     const joined = await joinBoard(claim, boardId, codes.ok ? body : name, browserHashOf(cookies))
     if (!joined.ok) {
