@@ -131,7 +131,7 @@ export async function limitJoinCodeAttempts(boardId: string, address: string): P
 }
 
 /** Counts a wrong join code for this board and IP address. */
-export async function countWrongCode(boardId: string, address: string): Promise<void> {
+export async function countWrongJoinCode(boardId: string, address: string): Promise<void> {
   await limiters().of.codes.penalty(wrongCodesKeyOf(boardId, address))
 }
 

@@ -5,7 +5,7 @@ import { claimOf, guestCookie } from '#lib/board/identity'
 import { linkRememberedSeat } from '#lib/events/announcements/invitation'
 import { browserHashOf } from '#lib/http/browser'
 import { handle } from '#lib/http/handler/handle'
-import { countWrongCode, limitGuests, limitJoin, limitJoinCodeAttempts } from '#lib/http/limits'
+import { countWrongJoinCode, limitGuests, limitJoin, limitJoinCodeAttempts } from '#lib/http/limits'
 import { ok } from '#lib/result'
 
 /** Joins a board, as a guest with a name and a cookie, or as the signed-in member. */
@@ -25,7 +25,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
     const claim = await claimOf(cookies, boardId)
     const joined = await joinBoard(claim, boardId, codes.ok ? body : name, browserHashOf(cookies))
     if (!joined.ok) {
-      if (joined.failure.code === 'wrong-code') await countWrongCode(boardId, address)
+      if (joined.failure.code === 'wrong-code') await countWrongJoinCode(boardId, address)
       return joined.failure.code === 'code-needed' && !codes.ok ? codes : joined
     }
     const { guest, joined: isNew, ...answer } = joined.value
