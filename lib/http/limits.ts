@@ -95,7 +95,7 @@ function consumeById(limit: Limit, id: string): Promise<Result<null>> {
 }
 
 /** Limits forms that send email, per client address. */
-export function limitMail(address: string): Promise<Result<null>> {
+export function limitEmailRequests(address: string): Promise<Result<null>> {
   return consumeByAddress('mail', address)
 }
 

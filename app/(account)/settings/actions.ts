@@ -13,7 +13,7 @@ import { regularSwitch } from '#lib/events/series/schema'
 import { requestContext } from '#lib/http/context'
 import { cookieName } from '#lib/http/cookies'
 import { parse } from '#lib/http/handler/parse'
-import { limitMail } from '#lib/http/limits'
+import { limitEmailRequests } from '#lib/http/limits'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { cancelAddressChange, requestAddressChange } from '#lib/people/address'
@@ -45,7 +45,7 @@ export async function askForAddress(_before: FormState, form: FormData): Promise
   const values = formValues(form)
   const input = parse(addressBody, values)
   if (!input.ok) return { failure: input.failure, values }
-  const limited = await limitMail(requestContext().address)
+  const limited = await limitEmailRequests(requestContext().address)
   if (!limited.ok) return { failure: limited.failure, values }
   const done = await runAction((actor) => requestAddressChange(actor, input.value))
   if (!done.ok) return { failure: done.failure, values }

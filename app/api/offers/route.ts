@@ -1,5 +1,5 @@
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitMail } from '#lib/http/limits'
+import { limitEmailRequests } from '#lib/http/limits'
 import { paths } from '#lib/paths'
 import { offerSomething } from '#lib/people/api'
 import { sendOffer } from '#lib/people/offers/commands'
@@ -18,7 +18,7 @@ export const POST = handleForm(
     long: ['help', 'about', 'links', 'accessibility'],
   },
   async ({ actor, body, address }) => {
-    const limited = await limitMail(address)
+    const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited
     const sent = await sendOffer(actor, body)
     if (!sent.ok) return sent

@@ -1,6 +1,6 @@
 import { hasSignedInBefore } from '#lib/auth/known-browser'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitMail } from '#lib/http/limits'
+import { limitEmailRequests } from '#lib/http/limits'
 import { paths } from '#lib/paths'
 import { askForSignIn } from '#lib/people/api'
 import { requestSignIn } from '#lib/people/commands'
@@ -11,7 +11,7 @@ export const POST = handleForm(
   askForSignIn,
   { name: 'sign-in', back: (_params, { to }) => paths.signIn(to) },
   async ({ body, browser, address, request }) => {
-    const limited = await limitMail(address)
+    const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited
     const done = await requestSignIn(body, browser.hash, hasSignedInBefore(request.headers.get('cookie'), body.email))
     if (!done.ok) return done

@@ -2,7 +2,7 @@ import { exportSubscribers } from '#lib/export/api'
 import { getSubscribersFile } from '#lib/export/queries'
 import { handle } from '#lib/http/handler/handle'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitDataExports, limitMail } from '#lib/http/limits'
+import { limitDataExports, limitEmailRequests } from '#lib/http/limits'
 import { paths } from '#lib/paths'
 import { subscribe } from '#lib/people/api'
 import { requestSubscription } from '#lib/people/subscriptions/commands'
@@ -16,7 +16,7 @@ export const POST = handleForm(
   subscribe,
   { name: 'subscribe', back: () => paths.subscribe() },
   async ({ body, address }) => {
-    const limited = await limitMail(address)
+    const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited
     const done = await requestSubscription(body)
     return done.ok ? ok({ to: paths.subscribe('sent'), status: 202, json: {} }) : done

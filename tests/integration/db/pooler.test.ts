@@ -8,7 +8,7 @@ import { prepared } from '#lib/db/prepared'
 import { env, setEnv } from '#lib/env'
 import { getEvent } from '#lib/events/queries'
 import { requestRsvp } from '#lib/events/rsvp/commands'
-import { closeRateLimiters, limitMail } from '#lib/http/limits'
+import { closeRateLimiters, limitEmailRequests } from '#lib/http/limits'
 import { databaseUrl } from '#tests/support/database'
 import { anEvent, valued } from '#tests/support/factories'
 import { needs } from '#tests/support/needs'
@@ -43,7 +43,7 @@ describe('behind a pooler', needs('PgBouncer', program), () => {
     const people = Array.from({ length: 61 }, (_, index) => `guest-${index}`)
     await Promise.all(
       people.map(async (name) => {
-        valued(await limitMail('203.0.113.9'))
+        valued(await limitEmailRequests('203.0.113.9'))
         valued(await requestRsvp(slug, { name, email: `${name}@example.org` }))
       }),
     )

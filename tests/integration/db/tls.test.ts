@@ -10,7 +10,7 @@ import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable } from '#lib/db/migrate/preconditions'
 import { env, setEnv } from '#lib/env'
-import { closeRateLimiters, limitMail } from '#lib/http/limits'
+import { closeRateLimiters, limitEmailRequests } from '#lib/http/limits'
 import { startWorker } from '#lib/jobs/worker'
 import { listener } from '#lib/realtime/listener'
 import { workers } from '#lib/wire'
@@ -55,7 +55,7 @@ describe('with a private certificate', () => {
     await new Promise<void>((listening) =>
       listener().add('quorum_test', { onNotification: () => undefined, onGap: listening }),
     )
-    expect(await limitMail('203.0.113.9')).toMatchObject({ ok: true })
+    expect(await limitEmailRequests('203.0.113.9')).toMatchObject({ ok: true })
     await boardDb().$queryRaw`SELECT 1`
     const open = await db().$queryRaw<{ name: string; ssl: boolean }[]>`
       SELECT DISTINCT application_name AS name, ssl FROM pg_stat_ssl JOIN pg_stat_activity USING (pid)

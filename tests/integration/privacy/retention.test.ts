@@ -2,7 +2,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import * as saved from '#lib/db/backup/file'
 import { db, transaction } from '#lib/db/client'
 import { saveRejectedForm } from '#lib/http/handler/drafts'
-import { closeRateLimiters, limitDrafts, limitJoin, limitMail, limitReports } from '#lib/http/limits'
+import { closeRateLimiters, limitDrafts, limitEmailRequests, limitJoin, limitReports } from '#lib/http/limits'
 import { newId } from '#lib/ids'
 import { requestSignIn } from '#lib/people/commands'
 import { createSession } from '#lib/people/store'
@@ -174,7 +174,7 @@ describe('the table matches the code', () => {
   })
 
   it('for IP addresses: they are never stored, and no count lasts more than a day', async () => {
-    for (const address of ['203.0.113.7', '2001:db8:1:2:3:4:5:6']) await limitMail(address)
+    for (const address of ['203.0.113.7', '2001:db8:1:2:3:4:5:6']) await limitEmailRequests(address)
     const rows = await db().rateLimit.findMany()
     expect(rows).toHaveLength(2)
     for (const { key, expire } of rows) {
@@ -184,7 +184,7 @@ describe('the table matches the code', () => {
   })
 
   it('for reports: their keys match no other form of the same client', async () => {
-    for (const limit of [limitReports, limitJoin, limitMail, limitDrafts]) await limit('203.0.113.7')
+    for (const limit of [limitReports, limitJoin, limitEmailRequests, limitDrafts]) await limit('203.0.113.7')
     const marks = (await db().rateLimit.findMany()).map(({ key }) => key.split(':').at(-1))
     expect(new Set(marks).size).toBe(4)
   })

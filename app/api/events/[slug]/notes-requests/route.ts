@@ -1,5 +1,5 @@
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitMail } from '#lib/http/limits'
+import { limitEmailRequests } from '#lib/http/limits'
 import { askForNotes } from '#lib/notes/api-requests'
 import { requestNotes } from '#lib/notes/requests'
 import { paths } from '#lib/paths'
@@ -13,7 +13,7 @@ export const POST = handleForm(
   askForNotes,
   { name: 'notes-request', back: ({ slug }) => paths.askForNotes(slug) },
   async ({ params, body, address }) => {
-    const limited = await limitMail(address)
+    const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited
     const done = await requestNotes(params.slug, body)
     return done.ok ? ok({ to: paths.askForNotes(params.slug, 'sent'), status: 202, json: {} }) : done

@@ -2,7 +2,7 @@ import { askForSeat } from '#lib/events/api'
 import { requestRsvp } from '#lib/events/rsvp/commands'
 import { answers } from '#lib/events/schema'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitMail } from '#lib/http/limits'
+import { limitEmailRequests } from '#lib/http/limits'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
@@ -14,7 +14,7 @@ export const POST = handleForm(
   askForSeat,
   { name: 'rsvp', back: ({ slug }) => paths.event(slug), long: ['topic', ...Object.keys(answers)] },
   async ({ actor, params, body, address }) => {
-    const limited = await limitMail(address)
+    const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited
     const done = await requestRsvp(params.slug, body)
     // A member who uses this form is signing up someone else, so the confirmation is worded differently.

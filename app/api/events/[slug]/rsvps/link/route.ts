@@ -1,7 +1,7 @@
 import { askForLink } from '#lib/events/api'
 import { resendRsvpLink } from '#lib/events/rsvp/resend-link'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitMail } from '#lib/http/limits'
+import { limitEmailRequests } from '#lib/http/limits'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
@@ -10,7 +10,7 @@ export const POST = handleForm(
   askForLink,
   { name: 'rsvp-again', back: ({ slug }) => `${paths.event(slug)}#rsvp` },
   async ({ params, body, address }) => {
-    const limited = await limitMail(address)
+    const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited
     const done = await resendRsvpLink(params.slug, body.email)
     return done.ok ? ok({ to: `${paths.linkSent(params.slug)}#rsvp`, status: 202, json: {} }) : done
