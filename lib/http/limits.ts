@@ -100,7 +100,7 @@ export function limitEmailRequests(address: string): Promise<Result<null>> {
 }
 
 /** Limits joining boards, per client address. */
-export function limitJoin(address: string): Promise<Result<null>> {
+export function limitBoardJoins(address: string): Promise<Result<null>> {
   return consumeByAddress('join', address)
 }
 
