@@ -108,7 +108,7 @@ export function limitBoardJoins(address: string): Promise<Result<null>> {
  * Limits guests on one board per client address, so that no address can fill a board. Returns a function that releases
  * the place if the guest does not join after all.
  */
-export async function limitGuests(boardId: string, address: string): Promise<Result<() => Promise<void>>> {
+export async function limitGuestsPerNetwork(boardId: string, address: string): Promise<Result<() => Promise<void>>> {
   const key = counterKeyOf('guests-address', `${boardId} ${rateLimitKeyOf(address)}`)
   const free = async () => {
     await limiters().of.guests.reward(key)

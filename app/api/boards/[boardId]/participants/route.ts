@@ -5,7 +5,7 @@ import { claimOf, guestCookie } from '#lib/board/identity'
 import { linkRememberedSeat } from '#lib/events/announcements/invitation'
 import { browserHashOf } from '#lib/http/browser'
 import { handle } from '#lib/http/handler/handle'
-import { countWrongJoinCode, limitBoardJoins, limitGuests, limitJoinCodeAttempts } from '#lib/http/limits'
+import { countWrongJoinCode, limitBoardJoins, limitGuestsPerNetwork, limitJoinCodeAttempts } from '#lib/http/limits'
 import { ok } from '#lib/result'
 
 /** Joins a board, as a guest with a name and a cookie, or as the signed-in member. */
@@ -14,7 +14,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
   // The rate limit applies to members too, since their cookie may belong to an ended session.
   const limited = await limitBoardJoins(address)
   if (!limited.ok) return limited
-  const guests = (await actorOf(cookies)).kind === 'visitor' ? await limitGuests(boardId, address) : null
+  const guests = (await actorOf(cookies)).kind === 'visitor' ? await limitGuestsPerNetwork(boardId, address) : null
   if (guests && !guests.ok) return guests
   let came = false
   try {
