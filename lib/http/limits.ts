@@ -141,7 +141,7 @@ export function limitReports(address: string): Promise<Result<null>> {
 }
 
 /** Limits requests to a sign-in provider, per client address. */
-export function limitProviders(address: string): Promise<Result<null>> {
+export function limitProviderSignIns(address: string): Promise<Result<null>> {
   return consumeByAddress('provider', address)
 }
 

@@ -7,7 +7,7 @@ import { identifyBrowser } from '#lib/http/browser'
 import { saveRejectedForm } from '#lib/http/handler/drafts'
 import { handle } from '#lib/http/handler/handle'
 import { redirectOrJsonResponse, redirectToForm } from '#lib/http/handler/handle-form'
-import { limitProviders } from '#lib/http/limits'
+import { limitProviderSignIns } from '#lib/http/limits'
 import { log } from '#lib/log'
 import { paths } from '#lib/paths'
 import { finishProviderSignIn } from '#lib/people/api'
@@ -43,7 +43,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
 
   // The request that starts a sign-in sets the browser's cookie. If it is missing now, the browser blocks cookies.
   if (browser.cookie) return refuse(cookiesNeeded().failure)
-  const limited = await limitProviders(address)
+  const limited = await limitProviderSignIns(address)
   const answered = limited.ok ? await readProviderProfile(provider, query, pending) : limited
   if (!answered.ok) return refuse(answered.failure)
   const checked = checkProfile(answered.value, provider.name)

@@ -1,6 +1,6 @@
 import { findProvider, startOAuth } from '#lib/auth/oauth'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitProviders } from '#lib/http/limits'
+import { limitProviderSignIns } from '#lib/http/limits'
 import { paths } from '#lib/paths'
 import { startProviderSignIn } from '#lib/people/api'
 import { providerDown } from '#lib/people/rules-providers'
@@ -13,7 +13,7 @@ export const POST = handleForm(
   async ({ params, body, address }) => {
     const provider = findProvider(params.provider)
     if (!provider) return fail('not-found', 'not-found', 'This site doesn’t offer that way to sign in.')
-    const limited = await limitProviders(address)
+    const limited = await limitProviderSignIns(address)
     if (!limited.ok) return limited
     const started = await startOAuth(provider, body.to)
     if (!started) return providerDown(provider.name)
