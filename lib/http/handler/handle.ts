@@ -5,7 +5,7 @@ import { actorOf } from '#lib/auth/session'
 import { isOutage, outageMessage } from '#lib/db/outage'
 import { env } from '#lib/env'
 import { requestContext } from '#lib/http/context'
-import { limitToken } from '#lib/http/limits'
+import { limitTokenRequests } from '#lib/http/limits'
 import { isOwnRequest, ownOrigins } from '#lib/http/origin'
 import { withErrorPage } from '#lib/http/server/plain-pages'
 import { log } from '#lib/log'
@@ -70,7 +70,7 @@ async function callerOf({ identify, byToken }: Pick<Operation, 'identify' | 'byT
   const actor = await actorOfToken(token)
   if (actor?.kind !== 'member')
     return fail('unauthenticated', 'bad-token', 'This access token doesn’t work. It may have been revoked.')
-  const limited = await limitToken(actor.sessionId)
+  const limited = await limitTokenRequests(actor.sessionId)
   return limited.ok ? ok(actor) : limited
 }
 
