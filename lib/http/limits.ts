@@ -171,7 +171,7 @@ export function limitDataExports(personId: string): Promise<Result<null>> {
 }
 
 /** Limits how many pages of other sites we fetch, per person. */
-export function limitFetches(personId: string): Promise<Result<null>> {
+export function limitExternalFetches(personId: string): Promise<Result<null>> {
   return consumeById('fetch', personId)
 }
 

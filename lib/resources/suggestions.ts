@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db, type Tx, transaction } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
 import { type FetchLimits, fetchExternalPage } from '#lib/http/fetch-external'
-import { limitFetches } from '#lib/http/limits'
+import { limitExternalFetches } from '#lib/http/limits'
 import { isId, newId } from '#lib/ids'
 import { lockPerson } from '#lib/people/store'
 import { findResourceByUrl, listLinksNotInLibrary } from '#lib/resources/mentions/store'
@@ -73,7 +73,7 @@ export async function lookUpUrl(actor: Actor, typed: string, reach?: Partial<Fet
     const values = { url, title, kind, line, author: author ?? '', year: String(year ?? ''), tags: tags.join(', ') }
     return ok({ is: 'new', values, read: true })
   }
-  const facts = (await limitFetches(actor.id)).ok ? await fetchPageMetadata(url, reach) : emptyMetadata
+  const facts = (await limitExternalFetches(actor.id)).ok ? await fetchPageMetadata(url, reach) : emptyMetadata
   return ok({ is: 'new', values: { url, kind: guessKind(url, facts.title), ...facts }, read: facts.title !== '' })
 }
 

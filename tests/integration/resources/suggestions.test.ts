@@ -1,7 +1,7 @@
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { closeRateLimiters, limitFetches } from '#lib/http/limits'
+import { closeRateLimiters, limitExternalFetches } from '#lib/http/limits'
 import { forgetMe } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { addResource, declineUrl } from '#lib/resources/commands-resources'
@@ -50,7 +50,7 @@ describe('looking up an address', () => {
     const empty = { is: 'new', read: false, values: { title: '' } }
     expect(valued(await lookUpUrl(mia, missing.url, onlyLoopback))).toMatchObject(empty)
     expect(valued(await lookUpUrl(mia, blog.url))).toMatchObject(empty)
-    while ((await limitFetches(mia.id)).ok);
+    while ((await limitExternalFetches(mia.id)).ok);
     expect(valued(await lookUpUrl(mia, blog.url, onlyLoopback))).toMatchObject(empty)
     expect(blog.asked).toEqual([])
   })
