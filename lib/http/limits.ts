@@ -146,7 +146,7 @@ export function limitProviderSignIns(address: string): Promise<Result<null>> {
 }
 
 /** Limits stored drafts of refused forms, per client address. */
-export function limitDrafts(address: string): Promise<Result<null>> {
+export function limitFormDrafts(address: string): Promise<Result<null>> {
   return consumeByAddress('draft', address)
 }
 

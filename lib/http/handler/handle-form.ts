@@ -3,7 +3,7 @@ import type { Actor } from '#lib/auth/actor'
 import { actorOf } from '#lib/auth/session'
 import { type Browser, identifyBrowser } from '#lib/http/browser'
 import { requestContext } from '#lib/http/context'
-import { limitDrafts } from '#lib/http/limits'
+import { limitFormDrafts } from '#lib/http/limits'
 import { externalRedirectPage, rateLimitPage, withErrorPage } from '#lib/http/server/plain-pages'
 import { type Failure, fail, ok, type Result } from '#lib/result'
 import { bodyKind, readBody } from './body.ts'
@@ -89,7 +89,7 @@ export async function redirectToForm<P extends Schema, B extends z.ZodType>(
   )
   const url = new URL(spec.back(params, short), 'http://here')
   const back = () => `${url.pathname}${url.search}${url.hash}`
-  const limited = await limitDrafts(requestContext().address)
+  const limited = await limitFormDrafts(requestContext().address)
   if (!limited.ok) return rateLimitPage(limited.failure, back(), null)
   const draftValues = Object.fromEntries(
     Object.entries(values)
