@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { localOnly } from '#lib/http/local'
+import { requireLocalRequest } from '#lib/http/local'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import { isSample } from '#lib/site/queries'
@@ -11,7 +11,7 @@ export async function SampleNotice(): Promise<ReactNode> {
   return (
     <aside aria-label="Sample" className="bg-surface/60 px-3 py-1.5 text-center text-fine">
       This is a sample<span className="max-sm:hidden"> community, with made-up guests and monthly events</span>.{' '}
-      {localOnly().ok ? <TextLink href={paths.welcome()}>Start your own community</TextLink> : null}
+      {requireLocalRequest().ok ? <TextLink href={paths.welcome()}>Start your own community</TextLink> : null}
     </aside>
   )
 }

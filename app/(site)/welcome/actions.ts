@@ -8,7 +8,7 @@ import { sessionToken } from '#lib/auth/session'
 import { sessionSeconds } from '#lib/auth/session-length'
 import { cookieName } from '#lib/http/cookies'
 import { parse } from '#lib/http/handler/parse'
-import { localOnly } from '#lib/http/local'
+import { requireLocalRequest } from '#lib/http/local'
 import { runActionWithFile } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { newCommunity } from '#lib/sample/schema'
@@ -18,7 +18,7 @@ import { readUpload } from '#lib/site/pictures/queries'
 /** Creates the community, signs in its first organizer if needed, and redirects to the Organize pages. */
 export async function start(_before: FormState, form: FormData): Promise<FormState> {
   const values = formValues(form)
-  const client = { local: localOnly().ok, userAgent: (await headers()).get('user-agent') ?? '' }
+  const client = { local: requireLocalRequest().ok, userAgent: (await headers()).get('user-agent') ?? '' }
   const started = await runActionWithFile(async (actor) => {
     const input = parse(newCommunity, values)
     return input.ok ? startCommunity(actor, { ...input.value, logo: await readUpload(form, 'logo') }, client) : input

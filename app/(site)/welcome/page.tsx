@@ -6,7 +6,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { WelcomeForm } from '#components/sample/welcome-form.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { zoneOptions } from '#lib/dates'
-import { localOnly } from '#lib/http/local'
+import { requireLocalRequest } from '#lib/http/local'
 import { paths } from '#lib/paths'
 import { getSetupFormData } from '#lib/sample/welcome'
 import { start } from './actions.ts'
@@ -15,7 +15,7 @@ export const metadata: Metadata = { title: 'Start your community', robots: { ind
 
 export default async function WelcomePage(): Promise<ReactNode> {
   const actor = await currentActor()
-  const welcome = await getSetupFormData(actor, localOnly().ok)
+  const welcome = await getSetupFormData(actor, requireLocalRequest().ok)
   if (!welcome.ok) {
     if (welcome.failure.code === 'already-started') redirect(paths.organize())
     await requireMember(paths.welcome())

@@ -1,10 +1,10 @@
-import { localOnly } from '#lib/http/local'
+import { requireLocalRequest } from '#lib/http/local'
 
 const notFound = () => new Response(null, { status: 404 })
 
 /** The baseline of `npm run bench`: a route handler that returns the JSON it receives. */
 export async function POST(request: Request): Promise<Response> {
-  if (!localOnly().ok) return notFound()
+  if (!requireLocalRequest().ok) return notFound()
   try {
     return Response.json(await request.json())
   } catch {
@@ -14,5 +14,5 @@ export async function POST(request: Request): Promise<Response> {
 
 /** Without a GET handler, Next would answer 405 even in production, where the route must not exist. */
 export function GET(): Response {
-  return localOnly().ok ? new Response(null, { status: 405, headers: { allow: 'POST' } }) : notFound()
+  return requireLocalRequest().ok ? new Response(null, { status: 405, headers: { allow: 'POST' } }) : notFound()
 }

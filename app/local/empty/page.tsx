@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import { setStatus } from '#lib/http/context'
-import { localOnly } from '#lib/http/local'
+import { requireLocalRequest } from '#lib/http/local'
 
 /** The baseline of `npm run bench`: a page with nothing but the site's layout. */
 export default function EmptyPage(): ReactNode {
-  if (!localOnly().ok) setStatus(404)
+  if (!requireLocalRequest().ok) setStatus(404)
   return <p>Empty.</p>
 }

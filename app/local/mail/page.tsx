@@ -5,7 +5,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { LocalMailbox } from '#components/mail/local-mailbox.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { markTokenPage } from '#lib/http/context'
-import { localOnly } from '#lib/http/local'
+import { requireLocalRequest } from '#lib/http/local'
 import { getLocalMailPage } from '#lib/mail/queries'
 import { paths } from '#lib/paths'
 import { pageNumber } from '#lib/text'
@@ -14,7 +14,7 @@ export const metadata: Metadata = { title: 'Mailbox' }
 
 /** The local mailbox: all emails that the site would have sent. Only in local mode, and on the same machine. */
 export default async function LocalMailPage({ searchParams }: PageProps<'/local/mail'>): Promise<ReactNode> {
-  if (!localOnly().ok) return notFoundPage()
+  if (!requireLocalRequest().ok) return notFoundPage()
   markTokenPage()
   const asked = await searchParams
   const { mails, page, pages } = await getLocalMailPage(pageNumber.parse(asked.page))

@@ -1,10 +1,10 @@
 import { handle } from '#lib/http/handler/handle'
-import { localOnly } from '#lib/http/local'
+import { requireLocalRequest } from '#lib/http/local'
 import { readLocalMail } from '#lib/mail/api'
 import { getLocalMail } from '#lib/mail/queries'
 
 /** The emails that the site would have sent, newest first. Only in local mode. */
 export const GET = handle(readLocalMail, async ({ query }) => {
-  const local = localOnly()
+  const local = requireLocalRequest()
   return local.ok ? Response.json(await getLocalMail(query.to), { headers: { 'cache-control': 'no-store' } }) : local
 })

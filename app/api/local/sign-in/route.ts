@@ -1,6 +1,6 @@
 import { sessionCookie } from '#lib/auth/session'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { localOnly } from '#lib/http/local'
+import { requireLocalRequest } from '#lib/http/local'
 import { paths } from '#lib/paths'
 import { signInHere } from '#lib/people/api'
 import { signInLocally } from '#lib/people/commands'
@@ -11,7 +11,7 @@ export const POST = handleForm(
   signInHere,
   { name: 'local-sign-in', back: () => paths.home() },
   async ({ body, request }) => {
-    const local = localOnly()
+    const local = requireLocalRequest()
     if (!local.ok) return local
     const done = await signInLocally(body.role, request.headers.get('user-agent') ?? '')
     if (!done.ok) return done

@@ -6,7 +6,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { markTokenPage } from '#lib/http/context'
-import { localOnly } from '#lib/http/local'
+import { requireLocalRequest } from '#lib/http/local'
 import { paths } from '#lib/paths'
 import { getLocalPerson } from '#lib/people/queries'
 import { currentSite } from '#lib/site/current'
@@ -16,7 +16,7 @@ export const metadata: Metadata = { title: 'Sign in' }
 /** The page behind the sign-in links that `npm start` prints. Only in local mode, and only from localhost. */
 export default async function LocalSignInPage({ params }: PageProps<'/local/sign-in/[role]'>): Promise<ReactNode> {
   const { role } = await params
-  if (!localOnly().ok || (role !== 'organizer' && role !== 'member')) return notFoundPage()
+  if (!requireLocalRequest().ok || (role !== 'organizer' && role !== 'member')) return notFoundPage()
   const person = await getLocalPerson(role)
   const site = await currentSite()
   if (!person && role === 'organizer' && site.stage === 'empty') redirect(paths.welcome())
