@@ -15,7 +15,7 @@ const shared = globalThis as { __quorumLookups?: Lookups }
  * Rate-limits search-as-you-type requests. Counts in this process's memory, which is cheaper than a database write.
  * @param who - the participant, from a signed cookie; null before joining
  */
-export async function limitLookups(who: string | null, address: string): Promise<Result<null>> {
+export async function limitTypeaheadRequests(who: string | null, address: string): Promise<Result<null>> {
   shared.__quorumLookups ??= { person: new RateLimiterMemory(person), perAddress: new RateLimiterMemory(perAddress) }
   try {
     await shared.__quorumLookups.perAddress.consume(rateLimitKeyOf(address))

@@ -10,7 +10,7 @@ import { EmptyState } from '#components/ui/empty.tsx'
 import type { Actor } from '#lib/auth/actor'
 import { currentActor } from '#lib/auth/current-request'
 import { requestContext } from '#lib/http/context'
-import { limitLookups } from '#lib/http/lookups'
+import { limitTypeaheadRequests } from '#lib/http/lookups'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getLibrary, getLibraryChoices } from '#lib/resources/queries-library'
@@ -92,7 +92,7 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
 /** Searches the library. Has the same rate limit as the search page. */
 async function searchFor(actor: Actor, typed: string): Promise<Filter | null> {
   if (typed.trim() === '') return null
-  const limited = await limitLookups(actor.kind === 'member' ? actor.id : null, requestContext().address)
+  const limited = await limitTypeaheadRequests(actor.kind === 'member' ? actor.id : null, requestContext().address)
   if (!limited.ok) return { ids: new Set(), similar: false, problem: limited.failure.message }
   return filterList(actor, typed, ['resource', 'page'])
 }

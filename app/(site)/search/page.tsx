@@ -8,7 +8,7 @@ import { EmptyState } from '#components/ui/empty.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { requestContext } from '#lib/http/context'
-import { limitLookups } from '#lib/http/lookups'
+import { limitTypeaheadRequests } from '#lib/http/lookups'
 import { paths } from '#lib/paths'
 import { findEverywhere } from '#lib/search/queries'
 import { searchQuery } from '#lib/search/schema'
@@ -59,6 +59,6 @@ export default async function SearchPage({ searchParams }: PageProps<'/search'>)
 
 async function find(typed: string, page: number) {
   const actor = await currentActor()
-  const limited = await limitLookups(actor.kind === 'member' ? actor.id : null, requestContext().address)
+  const limited = await limitTypeaheadRequests(actor.kind === 'member' ? actor.id : null, requestContext().address)
   return limited.ok ? findEverywhere(actor, typed, page) : limited
 }

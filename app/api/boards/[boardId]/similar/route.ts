@@ -1,12 +1,12 @@
 import { claimOf } from '#lib/board/identity'
 import { handle } from '#lib/http/handler/handle'
-import { limitLookups } from '#lib/http/lookups'
+import { limitTypeaheadRequests } from '#lib/http/lookups'
 import { findSimilarTopics } from '#lib/notes/api'
 import { getSimilarTopics } from '#lib/notes/queries-similar'
 
 /** Topics and notes similar to a topic that someone is typing. */
 export const GET = handle(findSimilarTopics, async ({ actor, request, address, params: { boardId }, query }) => {
   const { sessionId, guest } = await claimOf(request.headers.get('cookie'), boardId)
-  const limited = await limitLookups(sessionId ?? guest, address)
+  const limited = await limitTypeaheadRequests(sessionId ?? guest, address)
   return limited.ok ? getSimilarTopics(actor, boardId, query.q) : limited
 })
