@@ -6,7 +6,7 @@ export type HeaderOf = (name: string) => string | null
  * Sec-Fetch-Site; a request with neither comes from a program, which has no cookies to abuse.
  * @param ownOrigins - the site's own origins
  */
-export function isOwnRequest(header: HeaderOf, ownOrigins: readonly string[]): boolean {
+export function passesOriginCheck(header: HeaderOf, ownOrigins: readonly string[]): boolean {
   const origin = header('origin')
   const site = header('sec-fetch-site')
   if (origin !== null && origin !== 'null') return ownOrigins.includes(origin)

@@ -6,7 +6,7 @@ import { isOutage, outageMessage } from '#lib/db/outage'
 import { env } from '#lib/env'
 import { requestContext } from '#lib/http/context'
 import { limitTokenRequests } from '#lib/http/limits'
-import { isOwnRequest, ownOrigins } from '#lib/http/origin'
+import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
 import { withErrorPage } from '#lib/http/server/plain-pages'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
@@ -34,7 +34,7 @@ export type ApiCall<P extends Schema, Q extends Schema, B extends Schema> = {
 export function checkOrigin(request: Request): Result<null> {
   if (request.method === 'GET' || request.method === 'HEAD') return ok(null)
   const header = (name: string) => request.headers.get(name)
-  if (isOwnRequest(header, ownOrigins(env().mode, env().siteUrl, header('host')))) return ok(null)
+  if (passesOriginCheck(header, ownOrigins(env().mode, env().siteUrl, header('host')))) return ok(null)
   return fail('forbidden', 'foreign-origin', 'This request came from another site, so we didn’t act on it.')
 }
 

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http'
 import { posix } from 'node:path'
 import type { Env } from '#lib/env'
-import { isOwnRequest, ownOrigins } from '#lib/http/origin'
+import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
 import { headerOf, isApi, isMultipart, pathOf } from '#lib/http/request'
 import { guardLocal, guardUrl, type Verdict } from './guard.ts'
 
@@ -81,7 +81,7 @@ function checkApiRequest(request: RequestHead, path: string): Verdict {
 
 function checkActionRequest(request: RequestHead, path: string, { mode, siteUrl }: RequestCheckSettings): Verdict {
   const header = (name: string) => headerOf(request, name)
-  if (!isOwnRequest(header, ownOrigins(mode, siteUrl, header('host'))))
+  if (!passesOriginCheck(header, ownOrigins(mode, siteUrl, header('host'))))
     return {
       status: 403,
       code: 'foreign-origin',

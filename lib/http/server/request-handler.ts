@@ -4,7 +4,7 @@ import { env } from '#lib/env'
 import { type RequestContext, withContext } from '#lib/http/context'
 import { allowsAnyOrigin, contentSecurityPolicy, embedPolicy, resourcePolicy, securityHeaders } from '#lib/http/headers'
 import { internalClientAddress, markInternal, thisMachine } from '#lib/http/internal-request'
-import { isOwnRequest, ownOrigins } from '#lib/http/origin'
+import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
 import { headerOf, isApi, pathOf } from '#lib/http/request'
 import { correctStatus } from '#lib/http/status'
 import { paths } from '#lib/paths'
@@ -97,7 +97,7 @@ function allowAnyOrigin(
 ): void {
   const header = (name: string) => headerOf(request, name)
   response.setHeader('Access-Control-Allow-Origin', '*')
-  if (!isOwnRequest(header, ownOrigins(mode, siteUrl, header('host')))) delete request.headers.cookie
+  if (!passesOriginCheck(header, ownOrigins(mode, siteUrl, header('host')))) delete request.headers.cookie
 }
 
 /**

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { isOwnRequest, ownOrigins } from '#lib/http/origin'
+import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
 
 const site = 'https://meet.example.org'
 const check = (origin: string | null, fetchSite: string | null) => {
   const headers: Record<string, string | null> = { origin, 'sec-fetch-site': fetchSite }
-  return isOwnRequest((name) => headers[name] ?? null, [site])
+  return passesOriginCheck((name) => headers[name] ?? null, [site])
 }
 
 it.each<[string | null, string | null, boolean]>([
