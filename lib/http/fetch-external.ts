@@ -1,7 +1,7 @@
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
 import { type Resolve, resolveHost } from './dns.ts'
-import { guardedLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-address.ts'
+import { addressCheckingLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-address.ts'
 
 /** The limits on redirects and header bytes, as in browsers. Node's default for headers is only 16 KB. */
 const [maxRedirects, maxHeaderSize] = [20, 262_144]
@@ -98,7 +98,7 @@ function sendRequest(
   const always = { accept: 'text/html, */*;q=0.5', 'accept-encoding': 'identity', 'user-agent': 'Quorum (library)' }
   const headers = { ...always, ...(cookie && { cookie }) }
   // Without the shared agent, so that no connection or proxy of another request is used.
-  const options = { headers, agent: false, signal, maxHeaderSize, lookup: guardedLookup(allows, resolve) }
+  const options = { headers, agent: false, signal, maxHeaderSize, lookup: addressCheckingLookup(allows, resolve) }
   return new Promise((answered, failed) => client.get(target, options, answered).on('error', failed))
 }
 

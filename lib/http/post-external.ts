@@ -1,7 +1,7 @@
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
 import { resolveHost, resolveInternalHost } from './dns.ts'
-import { guardedLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-address.ts'
+import { addressCheckingLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-address.ts'
 
 /** The timeout for the whole request, in ms. */
 const timeoutMs = 15_000
@@ -22,7 +22,9 @@ export async function postExternal(
 ): Promise<{ status: number; text: string; retryAfter: string }> {
   const target = new URL(url)
   if (!isOwn && isPrivateHost(target.hostname)) throw notPublicError()
-  const lookup = isOwn ? guardedLookup(() => true, resolveInternalHost) : guardedLookup(isPublicAddress, resolveHost)
+  const lookup = isOwn
+    ? addressCheckingLookup(() => true, resolveInternalHost)
+    : addressCheckingLookup(isPublicAddress, resolveHost)
   const client = target.protocol === 'https:' ? https : http
   // Uses a new HTTP agent, so that this request shares no connection or proxy with other requests.
   const agent = new client.Agent({ keepAlive: false })

@@ -47,7 +47,7 @@ export function notPublicError(): Error {
  * A `lookup` for Node's HTTP client that fails unless all of the host's IP addresses are allowed. The client connects
  * to the addresses that were checked, which prevents DNS rebinding. Node doesn't call it if the host is an IP address.
  */
-export function guardedLookup(allows: (address: string) => boolean, resolve: Resolve): LookupFunction {
+export function addressCheckingLookup(allows: (address: string) => boolean, resolve: Resolve): LookupFunction {
   return (hostname, options, callback) => {
     resolve(hostname).then(
       (found) => {

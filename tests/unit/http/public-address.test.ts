@@ -1,6 +1,6 @@
 import type { LookupAddress } from 'node:dns'
 import { expect, it } from 'vitest'
-import { guardedLookup, isPrivateHost, isPublicAddress } from '#lib/http/public-address'
+import { addressCheckingLookup, isPrivateHost, isPublicAddress } from '#lib/http/public-address'
 
 it.each([
   ...['0.0.0.0', '10.1.2.3', '100.64.0.1', '127.0.0.1', '127.8.8.8', '169.254.169.254', '172.16.0.1', '172.31.255.255'],
@@ -33,7 +33,7 @@ function lookUp(addresses: string[], all = true): Promise<unknown> {
   const found = addresses.map((address): LookupAddress => ({ address, family: address.includes(':') ? 6 : 4 }))
   const resolve = async () => found
   return new Promise((done, fail) =>
-    guardedLookup(isPublicAddress, resolve)('hooks.example.org', { all }, (error, address) =>
+    addressCheckingLookup(isPublicAddress, resolve)('hooks.example.org', { all }, (error, address) =>
       error ? fail(error) : done(address),
     ),
   )
