@@ -6,7 +6,7 @@ export function pathOf(url: string): string {
 }
 
 /** Whether a URL's path is /api or below it. */
-export function isApi(url: string): boolean {
+export function isApiUrl(url: string): boolean {
   const path = pathOf(url)
   return path === '/api' || path.startsWith('/api/')
 }

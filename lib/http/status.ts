@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { outagePage } from '#lib/http/server/outage-page'
 import { errorBodyFor } from '#lib/http/server/plain-pages'
 import type { RequestContext } from './context.ts'
-import { isApi, isMultipart } from './request.ts'
+import { isApiUrl, isMultipart } from './request.ts'
 
 /** The Retry-After during an outage, in seconds. */
 export const outageRetrySeconds = 5
@@ -24,7 +24,7 @@ const isInNextFormat = (request: IncomingMessage) =>
  */
 export function correctStatus(request: IncomingMessage, response: ServerResponse, context: RequestContext): void {
   const decodes = isInNextFormat(request)
-  const api = isApi(request.url ?? '/')
+  const api = isApiUrl(request.url ?? '/')
   let malformed = false
   let status = 200
   Object.defineProperty(response, 'statusCode', {

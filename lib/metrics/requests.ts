@@ -1,7 +1,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { internalClientAddress } from '#lib/http/internal-request'
-import { isApi, pathOf } from '#lib/http/request'
+import { isApiUrl, pathOf } from '#lib/http/request'
 import { meters } from './meters.ts'
 
 /** The diagnostics channel on which Node publishes each request, before the server's listeners see it. */
@@ -25,7 +25,7 @@ function measure(message: unknown): void {
 function kindOf({ method, url = '/' }: IncomingMessage): 'stream' | 'command' | 'api' | 'static' | 'form' | 'page' {
   const [, onBoard] = /^\/api\/boards\/[^/]+\/(stream|commands)$/.exec(pathOf(url)) ?? []
   if (onBoard) return onBoard === 'stream' ? 'stream' : 'command'
-  if (isApi(url)) return 'api'
+  if (isApiUrl(url)) return 'api'
   if (url.startsWith('/_next/')) return 'static'
   return method === 'POST' ? 'form' : 'page'
 }

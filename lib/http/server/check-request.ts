@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http'
 import { posix } from 'node:path'
 import type { Env } from '#lib/env'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
-import { headerOf, isApi, isMultipart, pathOf } from '#lib/http/request'
+import { headerOf, isApiUrl, isMultipart, pathOf } from '#lib/http/request'
 import { guardLocal, guardUrl, type Verdict } from './guard.ts'
 
 /** The site's settings that the checks need. `files` are the paths of the files in `public/`. */
@@ -41,7 +41,7 @@ export function checkRequest(request: RequestHead, url: string, site: RequestChe
   if (method !== 'POST') return pass
   // Handlers under /api check origin and size themselves (lib/http/handler/handle.ts); pages and server actions are
   // checked here.
-  return isApi(url) ? checkApiRequest(request, path) : checkActionRequest(request, path, site)
+  return isApiUrl(url) ? checkApiRequest(request, path) : checkActionRequest(request, path, site)
 }
 
 /**

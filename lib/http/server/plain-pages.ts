@@ -3,7 +3,7 @@ import { escapeHtml } from '#lib/html'
 import { currentContext } from '#lib/http/context'
 import { problemText, problemType, statusOf } from '#lib/http/handler/problem'
 import type { HeaderOf } from '#lib/http/origin'
-import { headerOf, isApi } from '#lib/http/request'
+import { headerOf, isApiUrl } from '#lib/http/request'
 import type { Failure } from '#lib/result'
 
 const describeWait = (seconds: number) =>
@@ -114,6 +114,6 @@ export function errorBodyFor(
 ): { type: string; body: string } {
   if (wantsPage(request.method, (name) => headerOf(request, name)))
     return { type: htmlType, body: refusalHtml(message, request.method) }
-  if (isApi(request.url ?? '/')) return { type: problemType, body: problemText(status, { code, message }) }
+  if (isApiUrl(request.url ?? '/')) return { type: problemType, body: problemText(status, { code, message }) }
   return { type: 'text/plain; charset=utf-8', body: `${message}\n` }
 }

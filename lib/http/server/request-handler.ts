@@ -5,7 +5,7 @@ import { type RequestContext, withContext } from '#lib/http/context'
 import { allowsAnyOrigin, contentSecurityPolicy, embedPolicy, resourcePolicy, securityHeaders } from '#lib/http/headers'
 import { internalClientAddress, markInternal, thisMachine } from '#lib/http/internal-request'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
-import { headerOf, isApi, pathOf } from '#lib/http/request'
+import { headerOf, isApiUrl, pathOf } from '#lib/http/request'
 import { correctStatus } from '#lib/http/status'
 import { paths } from '#lib/paths'
 import { clientAddress, isThisMachine, isTrusted, trustedProxies } from './address.ts'
@@ -70,7 +70,7 @@ export function makeRequestHandler(
       response.setHeader('Content-Security-Policy', policy)
       bufferPage(response)
       // Without a user agent, Next would move the metadata out of the head, whatever next.config.ts says.
-      if (request.method === 'GET' && !isApi(url)) request.headers['user-agent'] ||= 'unknown'
+      if (request.method === 'GET' && !isApiUrl(url)) request.headers['user-agent'] ||= 'unknown'
     }
     if (pathOf(url) === paths.embed()) {
       response.setHeader('Content-Security-Policy', embedPolicy)
@@ -78,7 +78,7 @@ export function makeRequestHandler(
     }
     const begin = () => withContext(context, () => handler(request, response).catch(() => void response.destroy()))
     // Only page requests wait in the render queue. An internal request belongs to a page that already has a slot.
-    if (!page || isApi(url) || internalAddress !== null) return void begin()
+    if (!page || isApiUrl(url) || internalAddress !== null) return void begin()
     const render = () => renderQueue.enqueue({ request, response, begin })
     if (cache)
       cache.answer(request, context).then(
@@ -109,7 +109,7 @@ function normalizeHeaders(request: IncomingMessage, site: RequestCheckSettings, 
   for (const name of Object.keys(headers))
     if (name.startsWith('x-forwarded-') || name === 'forwarded') delete headers[name]
   if (site.mode === 'production') headers.host = new URL(site.siteUrl).host
-  if (headers.origin !== undefined && !isApi(request.url ?? '/'))
+  if (headers.origin !== undefined && !isApiUrl(request.url ?? '/'))
     headers.origin = site.mode === 'production' ? site.siteUrl : `http://${headers.host}`
   markInternal(request, address)
 }
