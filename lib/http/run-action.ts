@@ -21,7 +21,7 @@ export async function runActionWithFile<T>(command: (actor: Actor) => Promise<Re
 }
 
 /** Like `runAction`, for API routes, which have already identified the actor. */
-export async function runForActor<T>(actor: Actor, command: (actor: Actor) => Promise<Result<T>>): Promise<Result<T>> {
+export async function runActionAs<T>(actor: Actor, command: (actor: Actor) => Promise<Result<T>>): Promise<Result<T>> {
   return runRateLimited(limitServerActions, command, actor)
 }
 

@@ -2,12 +2,12 @@ import { createSeries, listAllSeries } from '#lib/events/api'
 import * as commands from '#lib/events/series/commands'
 import { getSeriesList } from '#lib/events/series/queries'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 
 /** All series, for organizers. */
 export const GET = handle(listAllSeries, ({ actor }) => getSeriesList(actor))
 
 /** Creates a series with its first events. */
 export const POST = handle(createSeries, ({ actor, body: { copyOf, ...series } }) =>
-  runForActor(actor, (organizer) => commands.createSeries(organizer, series, copyOf)),
+  runActionAs(actor, (organizer) => commands.createSeries(organizer, series, copyOf)),
 )

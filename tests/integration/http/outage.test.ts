@@ -4,7 +4,7 @@ import { visitor } from '#lib/auth/actor'
 import { boardDb, db, type Tx, transaction } from '#lib/db/client'
 import { type RequestContext, withContext } from '#lib/http/context'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 import { outagePage } from '#lib/http/server/outage-page'
 import { newId } from '#lib/ids'
 import { allowOutageLog } from '#tests/support/strict-log'
@@ -31,7 +31,7 @@ it('says that the disk is full: in a form, in the API, and on a page', async () 
     transaction((tx) => tx.$queryRaw<never>`DO 'BEGIN RAISE EXCEPTION USING ERRCODE = ''53100''; END'`)
   const context: RequestContext = { response: {} as ServerResponse, address: '', loopback: false, nonce: '' }
   const said = { code: 'unavailable', message: expect.stringContaining('disk is full') }
-  expect(await withContext(context, () => runForActor(visitor, write))).toMatchObject({ failure: said })
+  expect(await withContext(context, () => runActionAs(visitor, write))).toMatchObject({ failure: said })
   const answer = await write().catch(unexpectedErrorResponse)
   expect([answer.status, await answer.json()]).toMatchObject([503, { code: said.code, detail: said.message }])
   expect(outagePage('', context.diskFull)).toContain('disk is full')

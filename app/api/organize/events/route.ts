@@ -1,12 +1,12 @@
 import { createEvent } from '#lib/events/api-organizers'
 import * as commands from '#lib/events/commands'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 import { getSite } from '#lib/site/queries'
 
 /** Creates an event as a draft. */
 export const POST = handle(createEvent, ({ actor, body: { copyOf, ...event } }) =>
-  runForActor(actor, async (organizer) =>
+  runActionAs(actor, async (organizer) =>
     commands.createEvent(
       organizer,
       { ...event, timeZone: event.timeZone ?? (await getSite(organizer)).timeZone },

@@ -3,7 +3,7 @@ import { isOrganizer } from '#lib/auth/actor'
 import { requestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
 import { streamProgressResponse } from '#lib/http/handler/progress'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 import { runImport } from '#lib/import/api'
 import { importFile } from '#lib/import/commands'
 import { type Progress, progressType } from '#lib/import/view'
@@ -17,7 +17,7 @@ export const POST = handle(runImport, ({ actor, request, body: { text = '', file
   if (isOrganizer(actor)) response.setTimeout(0)
   const bytes = file ? Buffer.from(file, 'base64') : Buffer.from(text)
   const run = (onProgress?: (progress: Progress) => void) =>
-    runForActor(actor, (organizer) =>
+    runActionAs(actor, (organizer) =>
       importFile(organizer, { name: fileName, bytes }, options, onProgress, clientLeft.signal),
     )
   return request.headers.get('accept') === progressType ? streamProgressResponse(run) : run()

@@ -1,9 +1,9 @@
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 import { createResource } from '#lib/resources/api'
 import { addResource } from '#lib/resources/commands-resources'
 
 /** Adds a resource. */
 export const POST = handle(createResource, ({ actor, body }) =>
-  runForActor(actor, (organizer) => addResource(organizer, body)),
+  runActionAs(actor, (organizer) => addResource(organizer, body)),
 )

@@ -1,5 +1,5 @@
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 import { changeSubscribers, listSubscribers } from '#lib/people/api-subscribers'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { getSubscribers } from '#lib/people/subscriptions/queries'
@@ -9,5 +9,5 @@ export const GET = handle(listSubscribers, ({ actor, query }) => getSubscribers(
 
 /** Removes a subscriber. */
 export const POST = handle(changeSubscribers, ({ actor, body }) =>
-  runForActor(actor, (organizer) => removeSubscriber(organizer, body.id)),
+  runActionAs(actor, (organizer) => removeSubscriber(organizer, body.id)),
 )

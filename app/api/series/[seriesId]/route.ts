@@ -2,7 +2,7 @@ import { editSeries, readSeries } from '#lib/events/api'
 import * as commands from '#lib/events/series/commands'
 import { getEditableSeries } from '#lib/events/series/queries'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 
 /** A series with its upcoming dates, for organizers. */
 export const GET = handle(readSeries, ({ actor, params }) => getEditableSeries(actor, params.seriesId))
@@ -11,7 +11,7 @@ export const GET = handle(readSeries, ({ actor, params }) => getEditableSeries(a
 export const POST = handle(
   editSeries,
   ({ actor, params, body: { revision, emailGuests, emailInvited, note, samePlace, ...series } }) =>
-    runForActor(actor, (organizer) =>
+    runActionAs(actor, (organizer) =>
       commands.editSeries(organizer, params.seriesId, revision, series, { emailGuests, emailInvited, note, samePlace }),
     ),
 )

@@ -1,9 +1,9 @@
 import { previewSeries } from '#lib/events/api'
 import { previewSeriesEdit } from '#lib/events/series/queries'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 
 /** Previews the effects of saving a series. */
 export const POST = handle(previewSeries, ({ actor, body: { id = null, ...series } }) =>
-  runForActor(actor, (organizer) => previewSeriesEdit(organizer, id, series)),
+  runActionAs(actor, (organizer) => previewSeriesEdit(organizer, id, series)),
 )

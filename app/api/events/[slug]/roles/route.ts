@@ -6,7 +6,7 @@ import { getEventRoles } from '#lib/events/roles/queries'
 import type { OwnRoleAction } from '#lib/events/roles/schema'
 import { noSuchEvent } from '#lib/events/rules'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 import { ok, type Result } from '#lib/result'
 
 /** The roles at an event: those that are open, and those that are taken. */
@@ -23,5 +23,5 @@ function runRoleAction(actor: Actor, eventId: string, input: OwnRoleAction): Pro
 /** Lets the signed-in member claim a role, give it up, or choose whether the event's page shows their name. */
 export const POST = handle(changeOwnRole, async ({ actor, params, body }) => {
   const event = await getEvent(actor, params.slug)
-  return event ? runForActor(actor, (member) => runRoleAction(member, event.id, body)) : noSuchEvent()
+  return event ? runActionAs(actor, (member) => runRoleAction(member, event.id, body)) : noSuchEvent()
 })

@@ -2,7 +2,7 @@ import { editEvent, readWrittenEvent } from '#lib/events/api-organizers'
 import * as commands from '#lib/events/commands'
 import { getEditableEvent } from '#lib/events/queries-organizers'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 
 /** An event with all its editable fields, for organizers. */
 export const GET = handle(readWrittenEvent, ({ actor, params }) => getEditableEvent(actor, params.eventId))
@@ -11,7 +11,7 @@ export const GET = handle(readWrittenEvent, ({ actor, params }) => getEditableEv
 export const POST = handle(
   editEvent,
   ({ actor, params, body: { revision, emailGuests, emailInvited, note, samePlace, ...event } }) =>
-    runForActor(actor, (organizer) =>
+    runActionAs(actor, (organizer) =>
       commands.editEvent(organizer, params.eventId, revision, event, { emailGuests, emailInvited, note, samePlace }),
     ),
 )

@@ -1,9 +1,9 @@
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 import { editResource } from '#lib/resources/api'
 import * as commands from '#lib/resources/commands-resources'
 
 /** Replaces the fields of a resource. */
 export const POST = handle(editResource, ({ actor, params, body: { revision, ...resource } }) =>
-  runForActor(actor, (organizer) => commands.editResource(organizer, params.resourceId, resource, revision)),
+  runActionAs(actor, (organizer) => commands.editResource(organizer, params.resourceId, resource, revision)),
 )

@@ -1,9 +1,9 @@
 import { changeSeriesCover } from '#lib/events/pictures/api'
 import { runCoverAction } from '#lib/events/pictures/commands'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 
 /** Saves or removes the cover picture of a series. */
 export const POST = handle(changeSeriesCover, ({ actor, params, body }) =>
-  runForActor(actor, (organizer) => runCoverAction(organizer, { of: 'series', id: params.seriesId }, body)),
+  runActionAs(actor, (organizer) => runCoverAction(organizer, { of: 'series', id: params.seriesId }, body)),
 )

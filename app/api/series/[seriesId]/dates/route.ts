@@ -1,10 +1,10 @@
 import { changeSeriesDate } from '#lib/events/api'
 import { restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 
 /** Skips a date of a series, or restores it. */
 export const POST = handle(changeSeriesDate, ({ actor, params, body: { date, action } }) => {
   const command = action === 'skip' ? skipSeriesDate : restoreSeriesDate
-  return runForActor(actor, (organizer) => command(organizer, params.seriesId, date))
+  return runActionAs(actor, (organizer) => command(organizer, params.seriesId, date))
 })

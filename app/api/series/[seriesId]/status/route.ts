@@ -1,11 +1,11 @@
 import { changeSeriesStatus } from '#lib/events/api'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 
 /** Ends or deletes a series. */
 export const POST = handle(changeSeriesStatus, ({ actor, params: { seriesId }, body }) =>
-  runForActor(actor, (organizer) =>
+  runActionAs(actor, (organizer) =>
     body.action === 'end' ? endSeries(organizer, seriesId, body) : deleteSeries(organizer, seriesId),
   ),
 )

@@ -2,7 +2,7 @@ import { readAnnouncement, sendAnnouncement } from '#lib/events/announcements/ap
 import { announceEvent } from '#lib/events/announcements/commands'
 import { getAnnouncement } from '#lib/events/announcements/queries'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
 import { ok } from '#lib/result'
 
@@ -16,5 +16,5 @@ export const GET = handle(readAnnouncement, async ({ actor, params }) => {
 
 /** Announces an event to subscribers. */
 export const POST = handle(sendAnnouncement, ({ actor, params, body }) =>
-  runForActor(actor, (organizer) => announceEvent(organizer, params.eventId, body)),
+  runActionAs(actor, (organizer) => announceEvent(organizer, params.eventId, body)),
 )

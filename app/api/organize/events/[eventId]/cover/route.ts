@@ -1,11 +1,11 @@
 import { changeEventCover } from '#lib/events/pictures/api'
 import { runCoverAction, shuffleCover } from '#lib/events/pictures/commands'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 
 /** Saves, removes or shuffles the cover of an event. */
 export const POST = handle(changeEventCover, ({ actor, params, body }) =>
-  runForActor(actor, (organizer) =>
+  runActionAs(actor, (organizer) =>
     body.action === 'shuffle'
       ? shuffleCover(organizer, params.eventId)
       : runCoverAction(organizer, { of: 'event', id: params.eventId }, body),

@@ -2,14 +2,14 @@ import { changeEventGuests, listEventGuests } from '#lib/events/api-organizers'
 import { addGuest, approveGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
 import { getGuestList } from '#lib/events/queries-organizers'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 
 /** The guest list. Organizers get it with email addresses, the event's moderators without. */
 export const GET = handle(listEventGuests, ({ actor, params }) => getGuestList(actor, params.eventId))
 
 /** Adds, approves, seats or removes a guest. */
 export const POST = handle(changeEventGuests, ({ actor, params: { eventId }, body }) =>
-  runForActor(actor, (organizer) =>
+  runActionAs(actor, (organizer) =>
     body.action === 'add'
       ? addGuest(organizer, eventId, body)
       : body.action === 'approve'

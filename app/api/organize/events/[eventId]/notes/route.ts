@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 import { changeNotes, readNotes } from '#lib/notes/api-organizers'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { getNotesForEditor } from '#lib/notes/queries'
@@ -25,5 +25,5 @@ function runNotesAction(actor: Actor, eventId: string, input: NotesAction): Prom
 
 /** Creates, saves, publishes or unpublishes an event's notes. */
 export const POST = handle(changeNotes, ({ actor, params, body }) =>
-  runForActor(actor, (editor) => runNotesAction(editor, params.eventId, body)),
+  runActionAs(actor, (editor) => runNotesAction(editor, params.eventId, body)),
 )

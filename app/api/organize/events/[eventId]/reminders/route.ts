@@ -2,12 +2,12 @@ import { changeReminders, listReminders } from '#lib/events/reminders/api'
 import { switchReminder } from '#lib/events/reminders/commands'
 import { getRemindersByEventId } from '#lib/events/reminders/queries'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 
 /** The automatic emails to the guests of an event. */
 export const GET = handle(listReminders, ({ actor, params }) => getRemindersByEventId(actor, params.eventId))
 
 /** Switches one reminder on or off. */
 export const POST = handle(changeReminders, ({ actor, params, body }) =>
-  runForActor(actor, (organizer) => switchReminder(organizer, { id: params.eventId, ...body })),
+  runActionAs(actor, (organizer) => switchReminder(organizer, { id: params.eventId, ...body })),
 )

@@ -5,7 +5,7 @@ import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getManagedRoles } from '#lib/events/roles/queries'
 import type { RoleAction } from '#lib/events/roles/schema'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 import type { Result } from '#lib/result'
 
 /** Who does what at an event, for organizers and its moderators. */
@@ -20,5 +20,5 @@ function runRoleAction(actor: Actor, eventId: string, input: RoleAction): Promis
 
 /** Gives someone a role, takes it back, or withdraws an invitation. */
 export const POST = handle(changeEventRoles, ({ actor, params, body }) =>
-  runForActor(actor, (organizer) => runRoleAction(organizer, params.eventId, body)),
+  runActionAs(actor, (organizer) => runRoleAction(organizer, params.eventId, body)),
 )

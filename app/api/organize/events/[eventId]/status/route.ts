@@ -3,7 +3,7 @@ import { changeEventStatus } from '#lib/events/api-organizers'
 import { cancelEvent, deleteDraft, publishEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
 import type { EventStatusAction } from '#lib/events/schema-organizers'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 import { ok, type Result } from '#lib/result'
 
 function runStatusAction(actor: Actor, eventId: string, input: EventStatusAction): Promise<Result<unknown>> {
@@ -17,6 +17,6 @@ function runStatusAction(actor: Actor, eventId: string, input: EventStatusAction
 
 /** Publishes, unpublishes, cancels, restores or deletes an event. */
 export const POST = handle(changeEventStatus, async ({ actor, params, body }) => {
-  const done = await runForActor(actor, (organizer) => runStatusAction(organizer, params.eventId, body))
+  const done = await runActionAs(actor, (organizer) => runStatusAction(organizer, params.eventId, body))
   return done.ok ? ok(null) : done
 })

@@ -1,9 +1,9 @@
 import { addWalkIn as operation } from '#lib/events/check-in/api'
 import { addWalkIn } from '#lib/events/check-in/commands'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 
 /** Adds a walk-in: someone who came without an RSVP. */
 export const POST = handle(operation, ({ actor, params, body }) =>
-  runForActor(actor, (host) => addWalkIn(host, params.eventId, body)),
+  runActionAs(actor, (host) => addWalkIn(host, params.eventId, body)),
 )

@@ -1,11 +1,11 @@
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 import { changeResourceStatus } from '#lib/resources/api'
 import { mergeResource, removeResource } from '#lib/resources/commands-resources'
 
 /** Deletes a resource, or merges it into another one. */
 export const POST = handle(changeResourceStatus, ({ actor, params: { resourceId }, body }) =>
-  runForActor(actor, (organizer) =>
+  runActionAs(actor, (organizer) =>
     body.action === 'merge' ? mergeResource(organizer, resourceId, body.into) : removeResource(organizer, resourceId),
   ),
 )

@@ -2,12 +2,12 @@ import { changeMessage, readMessage } from '#lib/events/messages/api'
 import { runMessageAction } from '#lib/events/messages/commands'
 import { getMessageForApi } from '#lib/events/messages/queries-api'
 import { handle } from '#lib/http/handler/handle'
-import { runForActor } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-action'
 
 /** A message to guests, with its rendered email and each recipient's delivery status. */
 export const GET = handle(readMessage, ({ actor, params, query }) => getMessageForApi(actor, params, query.page))
 
 /** Saves a message to guests, sends a test of it, sends it, or cancels its scheduled sending. */
 export const POST = handle(changeMessage, ({ actor, params, body }) =>
-  runForActor(actor, (organizer) => runMessageAction(organizer, params, body)),
+  runActionAs(actor, (organizer) => runMessageAction(organizer, params, body)),
 )
