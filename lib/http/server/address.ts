@@ -44,7 +44,7 @@ export function rateLimitKeyOf(address: string): string {
 }
 
 /** Whether an address is that of a trusted proxy. */
-export function isTrusted(trusted: BlockList, address: string): boolean {
+export function isTrustedProxy(trusted: BlockList, address: string): boolean {
   const text = stripIpv6Prefix(address)
   return trusted.check(text, isIP(text) === 6 ? 'ipv6' : 'ipv4')
 }
@@ -60,7 +60,7 @@ export function clientAddress(socketAddress: string, headers: IncomingHttpHeader
     .split(',')
     .map((text) => stripIpv6Prefix(text.trim()))
   for (const hop of hops.toReversed()) {
-    if (!isIP(hop) || !isTrusted(trusted, address)) break
+    if (!isIP(hop) || !isTrustedProxy(trusted, address)) break
     address = hop
   }
   return address

@@ -8,7 +8,7 @@ import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
 import { headerOf, isApiUrl, pathOf } from '#lib/http/request'
 import { correctStatus } from '#lib/http/status'
 import { paths } from '#lib/paths'
-import { clientAddress, isThisMachine, isTrusted, trustedProxies } from './address.ts'
+import { clientAddress, isThisMachine, isTrustedProxy, trustedProxies } from './address.ts'
 import { bufferPage } from './buffer-page.ts'
 import { checkRequest, type RequestCheckSettings } from './check-request.ts'
 import type { Verdict } from './guard.ts'
@@ -35,7 +35,7 @@ export function makeRequestHandler(
   const { mode, siteUrl, host, trustProxy } = env()
   const site: RequestCheckSettings = { mode, siteUrl, host, dev, files }
   const trusted = trustedProxies(trustProxy)
-  const watch = watchForProxies({ mode, trustProxy }, (address) => isTrusted(trusted, address))
+  const watch = watchForProxies({ mode, trustProxy }, (address) => isTrustedProxy(trusted, address))
   const https = siteUrl.startsWith('https:')
   const headers = securityHeaders(https)
   const renderQueue = new RenderQueue()

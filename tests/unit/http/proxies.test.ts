@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http'
 import { expect, it } from 'vitest'
-import { isTrusted, trustedProxies } from '#lib/http/server/address'
+import { isTrustedProxy, trustedProxies } from '#lib/http/server/address'
 import { watchForProxies } from '#lib/http/server/proxies'
 
 const from = (remoteAddress: string, headers: IncomingMessage['headers'] = { 'x-forwarded-for': '203.0.113.9' }) => ({
@@ -13,7 +13,7 @@ function watching(trustProxy: string[], mode: 'local' | 'production' = 'producti
   const trusted = trustedProxies(trustProxy)
   const watch = watchForProxies(
     { mode, trustProxy },
-    (address) => isTrusted(trusted, address),
+    (address) => isTrustedProxy(trusted, address),
     (text) => said.push(text),
   )
   return { said, watch }
