@@ -3,7 +3,7 @@ import { posix } from 'node:path'
 import type { Env } from '#lib/env'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
 import { headerOf, isApiUrl, isMultipart, pathOf } from '#lib/http/request'
-import { guardLocal, guardUrl, type Verdict } from './guard.ts'
+import { checkLocalModeHost, guardUrl, type Verdict } from './guard.ts'
 
 /** The site's settings that the checks need. `files` are the paths of the files in `public/`. */
 export type RequestCheckSettings = Pick<Env, 'mode' | 'siteUrl' | 'host'> & { dev: boolean; files: ReadonlySet<string> }
@@ -61,7 +61,7 @@ function wrongMethod(allowed: readonly string[]): Verdict {
 
 function checkLocalRequest(request: RequestHead, url: string, host: string, method: string): Verdict {
   // Treats HTTP/1.0 as a sign of a proxy that adds no headers, because browsers and API clients use HTTP/1.1.
-  if (request.httpVersion !== '1.0') return guardLocal(request.headers, url, host, method)
+  if (request.httpVersion !== '1.0') return checkLocalModeHost(request.headers, url, host, method)
   const message = 'Local mode does not answer over HTTP/1.0, which proxies speak. Set SITE_URL.'
   return { status: 403, code: 'proxied', message }
 }

@@ -28,7 +28,12 @@ function browserHostOf(headers: IncomingHttpHeaders): string | null {
  * production site that lost its SITE_URL fails. A proxy that adds no headers is detected by Origin or Referer.
  * @param listens - the address that the server listens on
  */
-export function guardLocal(headers: IncomingHttpHeaders, url: string, listens: string, method: string): Verdict {
+export function checkLocalModeHost(
+  headers: IncomingHttpHeaders,
+  url: string,
+  listens: string,
+  method: string,
+): Verdict {
   const proxied = forwardedBy(headers)
   if (proxied)
     return refuse(

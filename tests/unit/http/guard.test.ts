@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { clientAddress, isLoopback, isThisMachine, trustedProxies } from '#lib/http/server/address'
-import { guardLocal, guardUrl } from '#lib/http/server/guard'
+import { checkLocalModeHost, guardUrl } from '#lib/http/server/guard'
 
 const check = (headers: Record<string, string>, { listens = '127.0.0.1', method = 'GET', url = '/events' } = {}) => {
-  const verdict = guardLocal(headers, url, listens, method)
+  const verdict = checkLocalModeHost(headers, url, listens, method)
   return 'go' in verdict ? 'go' : 'redirect' in verdict ? verdict.redirect : verdict.code
 }
 
