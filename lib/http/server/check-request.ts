@@ -3,7 +3,7 @@ import { posix } from 'node:path'
 import type { Env } from '#lib/env'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
 import { headerOf, isApiUrl, isMultipart, pathOf } from '#lib/http/request'
-import { checkLocalModeHost, guardUrl, type Verdict } from './guard.ts'
+import { checkLocalModeHost, checkUrlPath, type Verdict } from './guard.ts'
 
 /** The site's settings that the checks need. `files` are the paths of the files in `public/`. */
 export type RequestCheckSettings = Pick<Env, 'mode' | 'siteUrl' | 'host'> & { dev: boolean; files: ReadonlySet<string> }
@@ -28,7 +28,7 @@ const nextErrorPaths = /^\/_(?:error|not-found|global-error)\b/
 export function checkRequest(request: RequestHead, url: string, site: RequestCheckSettings): Verdict {
   const method = request.method ?? 'GET'
   if (!methods.includes(method)) return wrongMethod(methods)
-  const address = guardUrl(url)
+  const address = checkUrlPath(url)
   if (!('go' in address)) return address
   if (site.mode === 'local') {
     const local = checkLocalRequest(request, url, site.host, method)

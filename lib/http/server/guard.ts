@@ -65,7 +65,7 @@ export function checkLocalModeHost(
 const dotSegment = /\/(?:\.|%2e){1,2}(?:\/|$)/i
 
 /** Refuses paths that cannot be decoded, which Next would answer with 500, and those with `.` or `..` segments. */
-export function guardUrl(url: string): Verdict {
+export function checkUrlPath(url: string): Verdict {
   try {
     const path = url.split('?')[0] ?? ''
     decodeURIComponent(path)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { clientAddress, isLoopback, isThisMachine, trustedProxies } from '#lib/http/server/address'
-import { checkLocalModeHost, guardUrl } from '#lib/http/server/guard'
+import { checkLocalModeHost, checkUrlPath } from '#lib/http/server/guard'
 
 const check = (headers: Record<string, string>, { listens = '127.0.0.1', method = 'GET', url = '/events' } = {}) => {
   const verdict = checkLocalModeHost(headers, url, listens, method)
@@ -65,7 +65,7 @@ it.each([
   ['http://evil.example/', 'malformed-address'],
   ['*', 'malformed-address'],
 ])('checks the path %s: %s', (url, code) => {
-  const verdict = guardUrl(url)
+  const verdict = checkUrlPath(url)
   expect('go' in verdict ? 'go' : 'code' in verdict && verdict.code).toBe(code)
 })
 
