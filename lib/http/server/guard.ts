@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { isIP } from 'node:net'
-import { forwardedBy } from './proxies.ts'
+import { findProxyHeader } from './proxies.ts'
 
 /** The decision on a request before Next sees it: pass, redirect, or refuse with a message. */
 export type Verdict =
@@ -34,7 +34,7 @@ export function checkLocalModeHost(
   listens: string,
   method: string,
 ): Verdict {
-  const proxied = forwardedBy(headers)
+  const proxied = findProxyHeader(headers)
   if (proxied)
     return refuse(
       403,

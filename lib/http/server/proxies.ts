@@ -6,7 +6,7 @@ import { isLoopback } from './address.ts'
 const forwarded = ['forwarded', 'x-forwarded-for', 'x-forwarded-host', 'x-forwarded-proto', 'x-real-ip', 'via']
 
 /** The header that shows that a proxy forwarded the request; undefined if there is none. */
-export function forwardedBy(headers: IncomingMessage['headers']): string | undefined {
+export function findProxyHeader(headers: IncomingMessage['headers']): string | undefined {
   return forwarded.find((name) => headers[name] !== undefined)
 }
 

@@ -14,7 +14,7 @@ import { checkRequest, type RequestCheckSettings } from './check-request.ts'
 import type { Verdict } from './guard.ts'
 import type { PageCache } from './page-cache.ts'
 import { errorBodyFor } from './plain-pages.ts'
-import { forwardedBy, watchForProxies } from './proxies.ts'
+import { findProxyHeader, watchForProxies } from './proxies.ts'
 import { RenderQueue } from './render-queue.ts'
 import { isStopping } from './stopping.ts'
 import { closeIfBodyUnread } from './unread-body.ts'
@@ -56,7 +56,7 @@ export function makeRequestHandler(
     const address = internalAddress ?? clientAddress(request.socket.remoteAddress ?? '', request.headers, trusted)
     const loopback =
       internalAddress === null
-        ? isThisMachine(request.socket, host) && !forwardedBy(request.headers)
+        ? isThisMachine(request.socket, host) && !findProxyHeader(request.headers)
         : internalAddress === thisMachine
     const context: RequestContext = { response, address, loopback, nonce: '' }
     if (allowsAnyOrigin(pathOf(url))) allowAnyOrigin(request, response, site)
