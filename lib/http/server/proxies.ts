@@ -14,7 +14,7 @@ export function findProxyHeader(headers: IncomingMessage['headers']): string | u
  * Warns once if requests seem to come through a proxy that TRUST_PROXY does not name: all visitors would then share one
  * rate limit.
  */
-export function watchForProxies(
+export function makeUntrustedProxyWarner(
   { mode, trustProxy }: Pick<Env, 'mode' | 'trustProxy'>,
   trusts: (address: string) => boolean,
   warn: (text: string) => void = (text) => log().warn(text),

@@ -14,7 +14,7 @@ import { checkRequest, type RequestCheckSettings } from './check-request.ts'
 import type { Verdict } from './guard.ts'
 import type { PageCache } from './page-cache.ts'
 import { errorBodyFor } from './plain-pages.ts'
-import { findProxyHeader, watchForProxies } from './proxies.ts'
+import { findProxyHeader, makeUntrustedProxyWarner } from './proxies.ts'
 import { RenderQueue } from './render-queue.ts'
 import { isStopping } from './stopping.ts'
 import { closeIfBodyUnread } from './unread-body.ts'
@@ -35,7 +35,7 @@ export function makeRequestHandler(
   const { mode, siteUrl, host, trustProxy } = env()
   const site: RequestCheckSettings = { mode, siteUrl, host, dev, files }
   const trusted = trustedProxies(trustProxy)
-  const watch = watchForProxies({ mode, trustProxy }, (address) => isTrustedProxy(trusted, address))
+  const watch = makeUntrustedProxyWarner({ mode, trustProxy }, (address) => isTrustedProxy(trusted, address))
   const https = siteUrl.startsWith('https:')
   const headers = securityHeaders(https)
   const renderQueue = new RenderQueue()

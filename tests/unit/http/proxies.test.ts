@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http'
 import { expect, it } from 'vitest'
 import { isTrustedProxy, trustedProxies } from '#lib/http/server/address'
-import { watchForProxies } from '#lib/http/server/proxies'
+import { makeUntrustedProxyWarner } from '#lib/http/server/proxies'
 
 const from = (remoteAddress: string, headers: IncomingMessage['headers'] = { 'x-forwarded-for': '203.0.113.9' }) => ({
   headers,
@@ -11,7 +11,7 @@ const from = (remoteAddress: string, headers: IncomingMessage['headers'] = { 'x-
 function watching(trustProxy: string[], mode: 'local' | 'production' = 'production') {
   const said: string[] = []
   const trusted = trustedProxies(trustProxy)
-  const watch = watchForProxies(
+  const watch = makeUntrustedProxyWarner(
     { mode, trustProxy },
     (address) => isTrustedProxy(trusted, address),
     (text) => said.push(text),
