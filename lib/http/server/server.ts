@@ -15,7 +15,7 @@ import { type IdleConnections, trackIdleConnections } from './idle-connections.t
 import { PageCache } from './page-cache.ts'
 import { renderPageForCache } from './render-for-cache.ts'
 import { type Handler, makeRequestHandler } from './request-handler.ts'
-import { staticFiles } from './static-files.ts'
+import { makeStaticFileHandler } from './static-files.ts'
 import { markStopping } from './stopping.ts'
 import { makeServer } from './timeouts.ts'
 
@@ -93,7 +93,7 @@ function openCache(origin: string): PageCache {
 function withStaticFiles(handler: Handler, builds: string | undefined): Handler {
   const build = process.env.QUORUM_BUILD
   if (!build || !builds) return handler
-  const answer = staticFiles(build, builds)
+  const answer = makeStaticFileHandler(build, builds)
   return async (request, response) => {
     if (!(await answer(request, response))) await handler(request, response)
   }

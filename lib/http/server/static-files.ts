@@ -31,7 +31,7 @@ export type StaticFiles = (request: IncomingMessage, response: ServerResponse) =
  * request, which for a new visitor takes longer than rendering the page.
  * @param builds - the folder that contains all builds
  */
-export function staticFiles(build: string, builds: string): StaticFiles {
+export function makeStaticFileHandler(build: string, builds: string): StaticFiles {
   const cache = new Map<string, Promise<StaticFile>>()
   const find = (path: string) => {
     const own = join(build, path)

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { staticFiles } from '#lib/http/server/static-files'
+import { makeStaticFileHandler } from '#lib/http/server/static-files'
 
 const script = 'let tea = 1\n'.repeat(1_000)
 let builds: string
@@ -23,7 +23,7 @@ beforeAll(async () => {
     mkdirSync(join(builds, path, '..'), { recursive: true })
     writeFileSync(join(builds, path), text)
   }
-  const answer = staticFiles(join(builds, 'new'), builds)
+  const answer = makeStaticFileHandler(join(builds, 'new'), builds)
   server = createServer(async (request, response) => {
     if (!(await answer(request, response))) response.end('from Next')
   })
