@@ -23,7 +23,7 @@ const staticPathPattern = /^\/_next\/(static(?:\/(?!\.)[\w.~[\]-]+)+)$/
 type StaticFile = { type: string; plain: Buffer; gzipped: Buffer | null }
 
 /** Answers requests below /_next/static/; resolves to false for others. */
-export type StaticFiles = (request: IncomingMessage, response: ServerResponse) => Promise<boolean>
+export type StaticFileHandler = (request: IncomingMessage, response: ServerResponse) => Promise<boolean>
 
 /**
  * Serves the static files of this build and of earlier ones, so that pages opened before an upgrade can still load
@@ -31,7 +31,7 @@ export type StaticFiles = (request: IncomingMessage, response: ServerResponse) =
  * request, which for a new visitor takes longer than rendering the page.
  * @param builds - the folder that contains all builds
  */
-export function makeStaticFileHandler(build: string, builds: string): StaticFiles {
+export function makeStaticFileHandler(build: string, builds: string): StaticFileHandler {
   const cache = new Map<string, Promise<StaticFile>>()
   const find = (path: string) => {
     const own = join(build, path)
