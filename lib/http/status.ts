@@ -22,7 +22,11 @@ const isInNextFormat = (request: IncomingMessage) =>
  * - A 500 during a database outage becomes 503 with Retry-After, and a page that needs no database.
  * - A 405 under /api gets a body with an error code, and the allowed methods.
  */
-export function correctStatus(request: IncomingMessage, response: ServerResponse, context: RequestContext): void {
+export function correctNextErrorStatuses(
+  request: IncomingMessage,
+  response: ServerResponse,
+  context: RequestContext,
+): void {
   const decodes = isInNextFormat(request)
   const api = isApiUrl(request.url ?? '/')
   let malformed = false

@@ -6,7 +6,7 @@ import { allowsAnyOrigin, contentSecurityPolicy, embedPolicy, resourcePolicy, se
 import { internalClientAddress, markInternal, thisMachine } from '#lib/http/internal-request'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
 import { headerOf, isApiUrl, pathOf } from '#lib/http/request'
-import { correctStatus } from '#lib/http/status'
+import { correctNextErrorStatuses } from '#lib/http/status'
 import { paths } from '#lib/paths'
 import { clientAddress, isThisMachine, isTrustedProxy, trustedProxies } from './address.ts'
 import { bufferPage } from './buffer-page.ts'
@@ -61,7 +61,7 @@ export function makeRequestHandler(
     const context: RequestContext = { response, address, loopback, nonce: '' }
     if (allowsAnyOrigin(pathOf(url))) allowAnyOrigin(request, response, site)
     normalizeHeaders(request, site, address)
-    correctStatus(request, response, context)
+    correctNextErrorStatuses(request, response, context)
     const page = !url.startsWith('/_next/static/') && !files.has(pathOf(url))
     if (page) {
       context.nonce = randomBytes(16).toString('base64')

@@ -3,7 +3,7 @@ import { Socket } from 'node:net'
 import { expect, it } from 'vitest'
 import { bufferPage } from '#lib/http/server/buffer-page'
 import { outagePage } from '#lib/http/server/outage-page'
-import { correctStatus } from '#lib/http/status'
+import { correctNextErrorStatuses } from '#lib/http/status'
 
 /** What reaches Next's compression when Next sends these bytes in two chunks. */
 function sent(type: string, text: string, cut: number): string[] {
@@ -43,7 +43,7 @@ it('leaves the page about an outage in place of the one that Next writes', () =>
   const request = Object.assign(new IncomingMessage(new Socket()), { method: 'GET', url: '/' })
   const response = new ServerResponse(request)
   const bodies: unknown[] = []
-  correctStatus(request, response, { response, address: '', loopback: false, nonce: 'x', outage: true })
+  correctNextErrorStatuses(request, response, { response, address: '', loopback: false, nonce: 'x', outage: true })
   bufferPage(response)
   const send = (body: unknown) => bodies.push(body)
   Object.assign(response, { write: send, end: send })

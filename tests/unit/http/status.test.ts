@@ -1,13 +1,13 @@
 import { type IncomingMessage, ServerResponse } from 'node:http'
 import { expect, it } from 'vitest'
 import type { RequestContext } from '#lib/http/context'
-import { correctStatus } from '#lib/http/status'
+import { correctNextErrorStatuses } from '#lib/http/status'
 
 function answerTo(headers: Record<string, string>, known: Partial<RequestContext> = {}) {
   const request = { method: 'POST', url: '/settings', headers } as unknown as IncomingMessage
   const response = new ServerResponse(request)
   const context: RequestContext = { response, address: '', loopback: true, nonce: '', ...known }
-  correctStatus(request, response, context)
+  correctNextErrorStatuses(request, response, context)
   return { response, context }
 }
 
