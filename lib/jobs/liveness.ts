@@ -83,7 +83,7 @@ export class LivenessLocks {
 }
 
 /** Unlocks the jobs of dead workers, whose liveness locks are free. Returns the number of dead workers. */
-export async function releaseDeadWorkers(url: string): Promise<number> {
+export async function unlockJobsOfDeadWorkers(url: string): Promise<number> {
   const client = newClient(url, 'quorum-worker')
   await client.connect()
   try {

@@ -4,7 +4,7 @@ import { newPool } from '#lib/db/connection'
 import { addRetryJitter } from '#lib/db/queue-tables'
 import { env } from '#lib/env'
 import { log } from '#lib/log'
-import { LivenessLocks, releaseDeadWorkers } from './liveness.ts'
+import { LivenessLocks, unlockJobsOfDeadWorkers } from './liveness.ts'
 import type { TaskName, Tasks } from './queue.ts'
 import { startWorkerRun, type WorkerRun } from './run.ts'
 
@@ -57,7 +57,7 @@ export async function startWorker(workers: Partial<Workers>): Promise<RunningWor
   const locks = new LivenessLocks(directUrl)
   await locks.connect()
   const sweep = () =>
-    releaseDeadWorkers(directUrl).catch((error: unknown) =>
+    unlockJobsOfDeadWorkers(directUrl).catch((error: unknown) =>
       log().warn({ err: error }, 'could not release the jobs of dead workers'),
     )
   await sweep()

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { livenessLockNamespace, releaseDeadWorkers } from '#lib/jobs/liveness'
+import { livenessLockNamespace, unlockJobsOfDeadWorkers } from '#lib/jobs/liveness'
 import { enqueueJob } from '#lib/jobs/queue'
 import { type RunningWorker, startWorker, type Workers } from '#lib/jobs/worker'
 import { databaseUrl } from '#tests/support/database'
@@ -133,9 +133,9 @@ it('releases the job of a dead worker after a short grace period', async () => {
   await add()
   await db()
     .$executeRaw`UPDATE graphile_worker._private_jobs SET locked_by = 'worker-dead', locked_at = now(), attempts = 1`
-  expect(await releaseDeadWorkers(databaseUrl)).toBe(0)
+  expect(await unlockJobsOfDeadWorkers(databaseUrl)).toBe(0)
   await lockedLongAgo()
-  expect(await releaseDeadWorkers(databaseUrl)).toBe(1)
+  expect(await unlockJobsOfDeadWorkers(databaseUrl)).toBe(1)
   expect(await lockedBy()).toBeNull()
 })
 
@@ -154,7 +154,7 @@ it('keeps the job of a live worker that lost its liveness connection', async () 
   await add()
   await soon(() => expect(runs).toBe(1))
   await lockedLongAgo()
-  expect(await releaseDeadWorkers(databaseUrl)).toBe(0)
+  expect(await unlockJobsOfDeadWorkers(databaseUrl)).toBe(0)
 
   const held = await liveness()
   expect(held.length).toBeGreaterThan(1)
@@ -166,7 +166,7 @@ it('keeps the job of a live worker that lost its liveness connection', async () 
     expect(again.map(({ id }) => id)).toEqual(held.map(({ id }) => id))
     expect(again[0]?.pid).not.toBe(held[0]?.pid)
   })
-  expect(await releaseDeadWorkers(databaseUrl)).toBe(0)
+  expect(await unlockJobsOfDeadWorkers(databaseUrl)).toBe(0)
   expect(await lockedBy()).not.toBeNull()
   finish()
   await soon(async () => expect(await jobs()).toEqual([]))
