@@ -79,7 +79,7 @@ export async function sendTestMail(actor: Actor): Promise<Result<{ mailId: strin
 }
 
 /** Unblocks an address that had bounced, and resumes its subscription. Idempotent. */
-export async function allowAddress(actor: Actor, email: string): Promise<Result<null>> {
+export async function unblockEmailAddress(actor: Actor, email: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {
     if (await unsuppress(tx, email)) await recordAuditEntry(tx, actor, { act: 'address-allowed', subject: 'mail' })

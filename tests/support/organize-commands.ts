@@ -21,7 +21,7 @@ import { type EventInput, eventBody } from '#lib/events/schema'
 import { createSeries, editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { newId } from '#lib/ids'
-import { allowAddress, resendFailedMails, resendMail, sendTestMail, tryWaitingMails } from '#lib/mail/commands'
+import { resendFailedMails, resendMail, sendTestMail, tryWaitingMails, unblockEmailAddress } from '#lib/mail/commands'
 import { publishNotes, saveDraft, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { addOrganizer, setRole } from '#lib/people/commands'
 import { setTags } from '#lib/people/commands-tags'
@@ -149,7 +149,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   allowAddress: async () => {
     const email = 'gone@example.org'
     await db().suppressedAddress.create({ data: { email, reason: 'It came back.' } })
-    return { run: (actor) => allowAddress(actor, email), act: 'address-allowed', subjectId: null, again: 'ok' }
+    return { run: (actor) => unblockEmailAddress(actor, email), act: 'address-allowed', subjectId: null, again: 'ok' }
   },
   switchReminder: async () => {
     const { id } = await anEvent()

@@ -5,7 +5,7 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { runAction } from '#lib/http/run-action'
-import { allowAddress, resendFailedMails, resendMail, sendTestMail, tryWaitingMails } from '#lib/mail/commands'
+import { resendFailedMails, resendMail, sendTestMail, tryWaitingMails, unblockEmailAddress } from '#lib/mail/commands'
 import { addressChoice, mailChoice } from '#lib/mail/schema'
 import { paths } from '#lib/paths'
 
@@ -41,7 +41,7 @@ export async function tryOut(): Promise<FormState> {
 /** Allows emails again to an address that had bounced. */
 export async function allow(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, addressChoice, {
-    command: (actor, { email }) => allowAddress(actor, email),
+    command: (actor, { email }) => unblockEmailAddress(actor, email),
     done: () => redirectWithConfirmation(paths.organizeMail(), 'address-allowed'),
   })
 }

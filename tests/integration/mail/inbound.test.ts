@@ -7,7 +7,7 @@ import { cancelByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/c
 import { withContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
 import { log } from '#lib/log'
-import { allowAddress } from '#lib/mail/commands'
+import { unblockEmailAddress } from '#lib/mail/commands'
 import { getInboundStatus } from '#lib/mail/inbound'
 import { getFailedMails, getSuppressedAddresses } from '#lib/mail/queries'
 import { declineEmails, findActiveSubscriptionId, upsertSubscription } from '#lib/people/subscriptions/store'
@@ -120,9 +120,9 @@ it('stops emails to an address that bounced, except those that someone asks for'
     sentAt: null,
     lastError: expect.stringContaining('no longer'),
   })
-  valued(await allowAddress(olga, ana.email))
+  valued(await unblockEmailAddress(olga, ana.email))
   expect(await getSuppressedAddresses(olga)).toEqual([])
-  expect(codeOf(await allowAddress(await aMember('Mia'), ana.email))).toBe('organizers-only')
+  expect(codeOf(await unblockEmailAddress(await aMember('Mia'), ana.email))).toBe('organizers-only')
 })
 
 it('survives a message of 30 MB and parts that are nested deeply', async () => {
@@ -233,7 +233,7 @@ it('pauses the subscription of a dead address, until an organizer allows it agai
   for (const bounce of [aBounce(mailId), ...Object.values(reportPosts(mailId, '5.1.1'))]) {
     expect(await receive(bounce)).toBe('bounced')
     expect([await getSuppressedAddresses(olga), await isSubscribed()]).toMatchObject([[{ email }], false])
-    valued(await allowAddress(olga, email))
+    valued(await unblockEmailAddress(olga, email))
     expect([await getSuppressedAddresses(olga), await isSubscribed()]).toEqual([[], true])
   }
 })
@@ -242,7 +242,7 @@ it.each(['before', 'after'])('gives no subscription back that the person ended %
   const { mailId, email, olga, isSubscribed } = await aSubscriber()
   const steps = [() => transaction((tx) => declineEmails(tx, email, new Date())), () => receive(aBounce(mailId))]
   for (const step of when === 'before' ? steps : steps.toReversed()) await step()
-  valued(await allowAddress(olga, email))
+  valued(await unblockEmailAddress(olga, email))
   expect(await isSubscribed()).toBe(false)
 })
 
@@ -250,7 +250,7 @@ it('lists a subscription that an earlier release paused without blocking the add
   const { email, olga, isSubscribed } = await aSubscriber()
   await db().subscription.updateMany({ data: { endedAt: new Date(), undeliverable: true } })
   expect(await getSuppressedAddresses(olga)).toMatchObject([{ email, createdAt: expect.any(Date) }])
-  valued(await allowAddress(olga, email))
+  valued(await unblockEmailAddress(olga, email))
   expect(await isSubscribed()).toBe(true)
 })
 

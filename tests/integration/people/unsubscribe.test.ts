@@ -4,7 +4,7 @@ import { db, transaction } from '#lib/db/client'
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { countMessageRecipients } from '#lib/events/messages/store'
 import { newId } from '#lib/ids'
-import { allowAddress } from '#lib/mail/commands'
+import { unblockEmailAddress } from '#lib/mail/commands'
 import { removeSubscriber, subscribeConfirmed, unsubscribe } from '#lib/people/subscriptions/commands'
 import { getUnsubscribeLink, unsubscribeToken } from '#lib/people/subscriptions/queries'
 import { cleanUp } from '#lib/privacy/clean-up'
@@ -114,7 +114,7 @@ it('can end a subscription that bounced, so that allowing the address does not b
   expect(await getUnsubscribeLink(visitor, link)).toMatchObject({ state: 'subscribed' })
   valued(await unsubscribe(link))
   expect(await db().subscription.findMany()).toMatchObject([{ undeliverable: false }])
-  valued(await allowAddress(olga, ana.email))
+  valued(await unblockEmailAddress(olga, ana.email))
   expect(await isReached()).toBe(false)
 })
 
