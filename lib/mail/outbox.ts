@@ -58,7 +58,7 @@ export async function enqueueMails(
 }
 
 /** Whether an email with this kind, recipient and payload was dropped, as past its hourly limit or out of date. */
-export async function wasDropped<K extends MailKind>(
+export async function wasMailDropped<K extends MailKind>(
   tx: Tx,
   mail: { kind: K; to: string; payload: MailPayloads[K] },
 ): Promise<boolean> {

@@ -5,7 +5,7 @@ import { checkToken, makeToken, readToken } from '#lib/auth/token'
 import { allOrNothing, clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { env } from '#lib/env'
-import { enqueueMail, wasDropped } from '#lib/mail/outbox'
+import { enqueueMail, wasMailDropped } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
 import { notify } from '#lib/realtime/port'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
@@ -156,7 +156,7 @@ export async function signInByCode(
     if (!request || request.browser !== browser || !isSignInRequestOpen(request, now)) return signInEnded()
     // Reject even the right code if the rate limit dropped its email. Otherwise an attacker could get more guesses by
     // making more requests.
-    const unsent = await wasDropped(tx, { kind: 'sign-in', to: request.email, payload: { requestId: request.id } })
+    const unsent = await wasMailDropped(tx, { kind: 'sign-in', to: request.email, payload: { requestId: request.id } })
     if (!isSignInCodeFor(request.id, attempt.code) || unsent) {
       await store.recordWrongCode(tx, request.id)
       return wrongCode(signInTries - request.tries - 1)
