@@ -2,7 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { clockTimestamp, db, type Tx } from '#lib/db/client'
 import type { InboundHook } from '#lib/db/generated/client'
 import { env } from '#lib/env'
-import { cleanResponse, isDeadAddress, isProbablyDead, keepsBouncing } from './rules-bounce.ts'
+import { isDeadAddress, isProbablyDead, keepsBouncing, redactSmtpResponse } from './rules-bounce.ts'
 import { type BouncedMail, type InboundPost, type InboundStatus, refusalAdvice } from './rules-inbound.ts'
 import { findBounced, listFailedInARow, markBounced, suppressRecipient } from './store-suppressed.ts'
 
@@ -20,7 +20,7 @@ export async function recordInboundPost(tx: Tx, posted: InboundPost): Promise<vo
 export async function processBounce(tx: Tx, bounce: BouncedMail): Promise<boolean> {
   const mailId = await findBounced(tx, bounce.ids)
   if (!mailId) return false
-  const response = cleanResponse(bounce.reason || bounce.status)
+  const response = redactSmtpResponse(bounce.reason || bounce.status)
   const reason = response ? `It came back. The recipient’s server said: ${response}` : 'It came back without a reason.'
   await markBounced(tx, mailId, { lastError: reason, errorResponse: response || null })
   const isDead =

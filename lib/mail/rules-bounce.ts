@@ -36,7 +36,7 @@ export function readBounce(report: string): Bounce | null {
 }
 
 /** Shortens an SMTP response to one line, and removes email addresses and links, since it can quote the email. */
-export function cleanResponse(response: string): string {
+export function redactSmtpResponse(response: string): string {
   return response
     .slice(0, maxReportLength)
     .replace(/[\s\p{Cc}]+/gu, ' ')
@@ -73,7 +73,7 @@ const otherWords =
 
 /** Whether a bounce shows that the address doesn't exist, so that we should stop sending to it. False if in doubt. */
 export function isDeadAddress({ status, reason }: Bounce): boolean {
-  const response = cleanResponse(reason)
+  const response = redactSmtpResponse(reason)
   // Also checks the codes in the reason text, because many servers report just 5.0.0 and quote the real code there.
   const statuses = [status, ...statusesIn(response)]
   if (/^4\d\d\b/.test(response) || statuses.some((one) => otherStatus.test(one)) || otherWords.test(response))

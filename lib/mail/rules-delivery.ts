@@ -1,4 +1,4 @@
-import { cleanResponse, isDeadAddress } from './rules-bounce.ts'
+import { isDeadAddress, redactSmtpResponse } from './rules-bounce.ts'
 
 /** A failed delivery, as nodemailer reports it. */
 export type DeliveryError = {
@@ -51,7 +51,7 @@ const aboutSender = /relay|sender|send ?as|not (?:owned|verified|authorized)|per
 /** Finds the cause from the failed SMTP command and the server’s response (RFC 5321, RFC 3463). */
 export function causeOf(error: DeliveryError): DeliveryCause {
   const { code = '', originalCode = '', command = '', responseCode = 0 } = error
-  const response = cleanResponse(error.response ?? '')
+  const response = redactSmtpResponse(error.response ?? '')
   // The enhanced status code without its first digit, which repeats that of the reply code.
   const detail = /^\d{3}[ -][245]\.(\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? ''
   if (certificate.test(originalCode)) return 'certificate'

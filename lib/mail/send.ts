@@ -7,7 +7,7 @@ import type { Attempt } from '#lib/jobs/worker'
 import { log } from '#lib/log'
 import { kindsAfterDeletion, type MailKind, type MailTemplates, type RenderedMail } from './kinds.ts'
 import { sampleGuestDomain } from './rules.ts'
-import { cleanResponse } from './rules-bounce.ts'
+import { redactSmtpResponse } from './rules-bounce.ts'
 import {
   adviceFor,
   causeOf,
@@ -59,7 +59,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
     throw new Error(`mail ${mailId} was not accepted`)
   }
   // The email is sent. Recording that is retried during a database outage, or else the email would be sent again.
-  await retryDuringOutage(() => finishMail(mail, { sent: true, response: response && cleanResponse(response) }))
+  await retryDuringOutage(() => finishMail(mail, { sent: true, response: response && redactSmtpResponse(response) }))
   if (mail.kind === 'test') await retryWaitingMails()
 }
 
@@ -87,13 +87,14 @@ function finishMail(
 /** The cause of a failure, with a text that tells organizers what to do. Contains neither the content nor the recipient. */
 function failureOf(error: unknown, setting: MailSetting): MailFailure {
   const { code, originalCode, command, responseCode, response } = error as DeliveryError
-  if (!code && !responseCode) return { lastError: error instanceof Error ? cleanResponse(error.message) : 'Unknown.' }
+  if (!code && !responseCode)
+    return { lastError: error instanceof Error ? redactSmtpResponse(error.message) : 'Unknown.' }
   const failure = { errorCause: causeOf(error as DeliveryError), errorSetting: setting }
   const advice = adviceFor[failure.errorCause]?.replaceAll('MAIL_URL', setting)
   if (!responseCode) return { ...failure, lastError: `${advice} (${originalCode ?? code})` }
   const server = setting === 'MAIL_URL' ? 'The mail server' : `The mail server in ${setting}`
   const refused = `${server} refused it with ${responseCode}${command ? ` at ${command}` : ''}.`
-  const errorResponse = response ? cleanResponse(response) : null
+  const errorResponse = response ? redactSmtpResponse(response) : null
   const lastError = [advice, refused, errorResponse && `It said: ${errorResponse}`].filter(Boolean).join(' ')
   return { ...failure, lastError, errorCommand: command ?? null, errorResponse }
 }

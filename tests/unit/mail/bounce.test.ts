@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { bouncedMailIds, cleanResponse, isDeadAddress, readBounce } from '#lib/mail/rules-bounce'
+import { bouncedMailIds, isDeadAddress, readBounce, redactSmtpResponse } from '#lib/mail/rules-bounce'
 import { causeOf } from '#lib/mail/rules-delivery'
 import { damaged, fuzz, promptly } from '#tests/support/fuzz'
 
@@ -57,7 +57,7 @@ it('reads any report or SMTP response promptly, into text that the database can 
   const pieces = ['Action: failed\n', '\n ', '5.1.', 'user ', 'exceed', 'http://', '<aaaaaaaaaaaaaaaaaaaaaaaa@']
   await fuzz(damaged([report('5.1.1'), '550 5.1.1 No such user'], pieces, 200_000), 300, (text) => {
     const bounce = readBounce(text) ?? { status: '', reason: text }
-    const said = cleanResponse(bounce.reason)
+    const said = redactSmtpResponse(bounce.reason)
     expect([said.length <= 300, said.isWellFormed(), said.includes('\0')]).toEqual([true, true, false])
     expect(isDeadAddress({ ...bounce, status: '5.7.1' })).toBe(false)
     expect(causeOf({ command: 'RCPT TO', responseCode: 450, response: text })).not.toBe('dead-address')
