@@ -87,7 +87,7 @@ export function isDeadAddress({ status, reason }: Bounce): boolean {
 const probablyDead = /\b5\.5\.0 .{0,40}mailbox unavailable|\b5\.4\.1 .{0,40}recipient address rejected: access denied/i
 
 /** Whether a server's response is ambiguous, and only means a dead address if it is repeated. */
-export function isProbablyDead(reason: string): boolean {
+export function isProbablyDeadAddress(reason: string): boolean {
   return probablyDead.test(reason)
 }
 
@@ -99,7 +99,7 @@ export type FailedDelivery = { failedAt: Date; errorResponse: string }
  */
 export function keepsBouncing(failed: readonly FailedDelivery[]): boolean {
   const times = failed
-    .filter(({ errorResponse }) => isProbablyDead(errorResponse))
+    .filter(({ errorResponse }) => isProbablyDeadAddress(errorResponse))
     .map(({ failedAt }) => failedAt.getTime())
   return Math.max(...times) - Math.min(...times) >= 86_400_000
 }
