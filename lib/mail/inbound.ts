@@ -2,7 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { clockTimestamp, db, type Tx } from '#lib/db/client'
 import type { InboundHook } from '#lib/db/generated/client'
 import { env } from '#lib/env'
-import { isDeadAddress, isProbablyDeadAddress, keepsBouncing, redactSmtpResponse } from './rules-bounce.ts'
+import { hasRepeatedBounces, isDeadAddress, isProbablyDeadAddress, redactSmtpResponse } from './rules-bounce.ts'
 import { type BouncedMail, type InboundPost, type InboundStatus, refusalAdvice } from './rules-inbound.ts'
 import { findBounced, listFailedInARow, markBounced, suppressRecipient } from './store-suppressed.ts'
 
@@ -24,7 +24,7 @@ export async function processBounce(tx: Tx, bounce: BouncedMail): Promise<boolea
   const reason = response ? `It came back. The recipient’s server said: ${response}` : 'It came back without a reason.'
   await markBounced(tx, mailId, { lastError: reason, errorResponse: response || null })
   const isDead =
-    isDeadAddress(bounce) || (isProbablyDeadAddress(response) && keepsBouncing(await listFailedInARow(tx, mailId)))
+    isDeadAddress(bounce) || (isProbablyDeadAddress(response) && hasRepeatedBounces(await listFailedInARow(tx, mailId)))
   if (isDead) await suppressRecipient(tx, mailId, reason)
   return true
 }

@@ -97,7 +97,7 @@ export type FailedDelivery = { failedAt: Date; errorResponse: string }
  * Whether the failures since the last delivered email show that an address is dead. That takes two ambiguous bounces at
  * least a day apart, because one outage can bounce several emails.
  */
-export function keepsBouncing(failed: readonly FailedDelivery[]): boolean {
+export function hasRepeatedBounces(failed: readonly FailedDelivery[]): boolean {
   const times = failed
     .filter(({ errorResponse }) => isProbablyDeadAddress(errorResponse))
     .map(({ failedAt }) => failedAt.getTime())
