@@ -49,7 +49,7 @@ const aboutMessage = /\bsize\b|too (?:large|big|long)|virus/i
 const aboutSender = /relay|sender|send ?as|not (?:owned|verified|authorized)|permissions? to send/i
 
 /** Finds the cause from the failed SMTP command and the server’s response (RFC 5321, RFC 3463). */
-export function causeOf(error: DeliveryError): DeliveryCause {
+export function deliveryFailureCauseOf(error: DeliveryError): DeliveryCause {
   const { code = '', originalCode = '', command = '', responseCode = 0 } = error
   const response = redactSmtpResponse(error.response ?? '')
   // The enhanced status code without its first digit, which repeats that of the reply code.
@@ -82,7 +82,9 @@ export function causeOf(error: DeliveryError): DeliveryCause {
  * wrong setting.
  */
 export function isPermanentFailure(error: DeliveryError): boolean {
-  return (error.responseCode ?? 0) >= 500 && ['dead-address', 'recipient', 'message'].includes(causeOf(error))
+  return (
+    (error.responseCode ?? 0) >= 500 && ['dead-address', 'recipient', 'message'].includes(deliveryFailureCauseOf(error))
+  )
 }
 
 /** Whether a failure affects all emails. A temporary failure at RCPT TO or DATA may affect only that one email. */

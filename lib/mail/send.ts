@@ -10,8 +10,8 @@ import { sampleGuestDomain } from './rules.ts'
 import { redactSmtpResponse } from './rules-bounce.ts'
 import {
   adviceFor,
-  causeOf,
   type DeliveryError,
+  deliveryFailureCauseOf,
   isPermanentFailure,
   type MailFailure,
   type MailSetting,
@@ -89,7 +89,7 @@ function failureOf(error: unknown, setting: MailSetting): MailFailure {
   const { code, originalCode, command, responseCode, response } = error as DeliveryError
   if (!code && !responseCode)
     return { lastError: error instanceof Error ? redactSmtpResponse(error.message) : 'Unknown.' }
-  const failure = { errorCause: causeOf(error as DeliveryError), errorSetting: setting }
+  const failure = { errorCause: deliveryFailureCauseOf(error as DeliveryError), errorSetting: setting }
   const advice = adviceFor[failure.errorCause]?.replaceAll('MAIL_URL', setting)
   if (!responseCode) return { ...failure, lastError: `${advice} (${originalCode ?? code})` }
   const server = setting === 'MAIL_URL' ? 'The mail server' : `The mail server in ${setting}`

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { bouncedMailIds, isDeadAddress, readBounce, redactSmtpResponse } from '#lib/mail/rules-bounce'
-import { causeOf } from '#lib/mail/rules-delivery'
+import { deliveryFailureCauseOf } from '#lib/mail/rules-delivery'
 import { damaged, fuzz, promptly } from '#tests/support/fuzz'
 
 const report = (status: string, action = 'failed') =>
@@ -60,7 +60,7 @@ it('reads any report or SMTP response promptly, into text that the database can 
     const said = redactSmtpResponse(bounce.reason)
     expect([said.length <= 300, said.isWellFormed(), said.includes('\0')]).toEqual([true, true, false])
     expect(isDeadAddress({ ...bounce, status: '5.7.1' })).toBe(false)
-    expect(causeOf({ command: 'RCPT TO', responseCode: 450, response: text })).not.toBe('dead-address')
+    expect(deliveryFailureCauseOf({ command: 'RCPT TO', responseCode: 450, response: text })).not.toBe('dead-address')
     expect(bouncedMailIds(text).length).toBeLessThanOrEqual(20)
   })
 })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { senderRecords } from '#lib/mail/rules'
-import { causeOf, isPermanentFailure } from '#lib/mail/rules-delivery'
+import { deliveryFailureCauseOf, isPermanentFailure } from '#lib/mail/rules-delivery'
 
 it.each([
   ['DATA', '550 You have reached your daily email sending quota.', 'quota', false],
@@ -22,7 +22,7 @@ it.each([
 ])('reads the response to %s “%s” as %s', (command, response, cause, final) => {
   const code = command === 'DATA' ? 'EMESSAGE' : 'EENVELOPE'
   const error = { code, command, response, responseCode: Number(response.slice(0, 3)) }
-  expect([causeOf(error), isPermanentFailure(error)]).toEqual([cause, final])
+  expect([deliveryFailureCauseOf(error), isPermanentFailure(error)]).toEqual([cause, final])
 })
 
 it.each([
@@ -31,7 +31,7 @@ it.each([
   ['535 5.7.139 Authentication unsuccessful, the user credentials were incorrect.', 'password'],
 ])('reads Microsoft’s “%s” as %s', (response, cause) => {
   const error = { code: 'EAUTH', command: 'AUTH LOGIN', response, responseCode: Number(response.slice(0, 3)) }
-  expect([causeOf(error), isPermanentFailure(error)]).toEqual([cause, false])
+  expect([deliveryFailureCauseOf(error), isPermanentFailure(error)]).toEqual([cause, false])
 })
 
 it('leaves the SPF record to the provider', () => {
