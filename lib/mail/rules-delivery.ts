@@ -94,7 +94,7 @@ export function isServerWideFailure(cause: DeliveryCause | null, command: string
 }
 
 /** What the operator should do about each cause. Null if only the server’s response can explain the failure. */
-export const adviceFor: Readonly<Record<DeliveryCause, string | null>> = {
+export const adviceByCause: Readonly<Record<DeliveryCause, string | null>> = {
   'dead-address': null,
   recipient: null,
   message: null,

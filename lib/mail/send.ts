@@ -9,7 +9,7 @@ import { kindsAfterDeletion, type MailKind, type MailTemplates, type RenderedMai
 import { sampleGuestDomain } from './rules.ts'
 import { redactSmtpResponse } from './rules-bounce.ts'
 import {
-  adviceFor,
+  adviceByCause,
   type DeliveryError,
   deliveryFailureCauseOf,
   isPermanentFailure,
@@ -90,7 +90,7 @@ function failureOf(error: unknown, setting: MailSetting): MailFailure {
   if (!code && !responseCode)
     return { lastError: error instanceof Error ? redactSmtpResponse(error.message) : 'Unknown.' }
   const failure = { errorCause: deliveryFailureCauseOf(error as DeliveryError), errorSetting: setting }
-  const advice = adviceFor[failure.errorCause]?.replaceAll('MAIL_URL', setting)
+  const advice = adviceByCause[failure.errorCause]?.replaceAll('MAIL_URL', setting)
   if (!responseCode) return { ...failure, lastError: `${advice} (${originalCode ?? code})` }
   const server = setting === 'MAIL_URL' ? 'The mail server' : `The mail server in ${setting}`
   const refused = `${server} refused it with ${responseCode}${command ? ` at ${command}` : ''}.`
