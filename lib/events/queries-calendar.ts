@@ -9,7 +9,7 @@ import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { receivesCalendarReplies } from '#lib/mail/inbound'
 import { isolateBidi, mailSafeUrl } from '#lib/mail/layout'
-import { senderOf } from '#lib/mail/rules'
+import { senderAddressOf } from '#lib/mail/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
 import { joinUrlOf } from './join.ts'
@@ -47,7 +47,7 @@ export function uidOf(event: { id: string; uid?: string | null }): string {
  * differ.
  */
 export function calendarOrganizerOf(community: string): CalendarPerson {
-  return { name: community, email: senderOf(env().mailFrom) }
+  return { name: community, email: senderAddressOf(env().mailFrom) }
 }
 
 /** The absolute URL of an event's page, for emails, calendars and feeds. */

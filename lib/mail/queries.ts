@@ -8,7 +8,7 @@ import {
   deliveryStatusOf,
   mayResend,
   type SenderRecord,
-  senderOf,
+  senderAddressOf,
   senderRecords,
 } from './rules.ts'
 import {
@@ -86,7 +86,7 @@ export async function getSender(
   if (!isOrganizer(actor)) return organizersOnly('see this')
   const { mailFrom, mailUrl } = env()
   const host = mailUrl ? new URL(mailUrl).hostname : null
-  return ok({ from: senderOf(mailFrom), host, records: senderRecords(mailFrom) })
+  return ok({ from: senderAddressOf(mailFrom), host, records: senderRecords(mailFrom) })
 }
 
 type LocalMails = Awaited<ReturnType<typeof listLocalMail>>

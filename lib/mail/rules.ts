@@ -37,7 +37,7 @@ export function deliveryStatusOf(mail: MailState & { lastError: string | null })
 export type SenderRecord = { kind: 'SPF' | 'DKIM' | 'DMARC'; name: string; example: string; why: string }
 
 /** The email address in MAIL_FROM. */
-export function senderOf(mailFrom: string): string {
+export function senderAddressOf(mailFrom: string): string {
   return mailboxOf(mailFrom).address
 }
 
@@ -54,7 +54,7 @@ export function mailboxOf(text: string): { name: string; address: string } {
 
 /** The DNS records that the sender’s domain needs (RFC 7208, 6376, 7489). */
 export function senderRecords(mailFrom: string): SenderRecord[] {
-  const domain = senderOf(mailFrom).split('@').pop()?.toLowerCase() ?? ''
+  const domain = senderAddressOf(mailFrom).split('@').pop()?.toLowerCase() ?? ''
   return [
     {
       kind: 'SPF',
