@@ -38,14 +38,14 @@ export type SenderRecord = { kind: 'SPF' | 'DKIM' | 'DMARC'; name: string; examp
 
 /** The email address in MAIL_FROM. */
 export function senderAddressOf(mailFrom: string): string {
-  return mailboxOf(mailFrom).address
+  return parseNameAndAddress(mailFrom).address
 }
 
 /**
  * Splits "Name <address>". Mail libraries need the parts, since a colon or comma in the name would otherwise make it a group
  * or a list (RFC 5322).
  */
-export function mailboxOf(text: string): { name: string; address: string } {
+export function parseNameAndAddress(text: string): { name: string; address: string } {
   const [, before = '', address = text] = /^(.*)<([^<>]+)>\s*$/s.exec(text) ?? []
   const name = before.trim()
   const quoted = /^"(.*)"$/s.exec(name)?.[1]

@@ -1,7 +1,7 @@
 import { createTransport, type Transporter } from 'nodemailer'
 import { env } from '#lib/env'
 import type { RenderedMail } from './kinds.ts'
-import { mailboxOf } from './rules.ts'
+import { parseNameAndAddress } from './rules.ts'
 import type { MailSetting } from './rules-delivery.ts'
 import { type LocalAttachment, putLocalMail } from './store.ts'
 
@@ -69,7 +69,7 @@ const extraHeaders = (mail: RenderedMail) => ({ 'Auto-Submitted': 'auto-generate
  */
 export async function sendMessage(mailId: string, to: string, mail: RenderedMail): Promise<string | null> {
   const { url, pool } = serverFor(mail)
-  const { name, address } = mailboxOf(env().mailFrom)
+  const { name, address } = parseNameAndAddress(env().mailFrom)
   const from = { name: name || (mail.community ?? ''), address }
   const calendars = [mail.calendar ?? [], mail.moreCalendars ?? []].flat().map(
     ({ method, text }, at): LocalAttachment => ({
@@ -101,7 +101,7 @@ export async function sendMessage(mailId: string, to: string, mail: RenderedMail
     messageId: messageId(mailId),
     from,
     to: { name: '', address: to },
-    ...(mail.replyTo && { replyTo: mailboxOf(mail.replyTo) }),
+    ...(mail.replyTo && { replyTo: parseNameAndAddress(mail.replyTo) }),
     subject: mail.subject,
     text: mail.text,
     html: mail.html,
