@@ -9,7 +9,7 @@ import {
   mayResend,
   type SenderRecord,
   senderAddressOf,
-  senderRecords,
+  senderDnsRecords,
 } from './rules.ts'
 import {
   countLocalMail,
@@ -86,7 +86,7 @@ export async function getSender(
   if (!isOrganizer(actor)) return organizersOnly('see this')
   const { mailFrom, mailUrl } = env()
   const host = mailUrl ? new URL(mailUrl).hostname : null
-  return ok({ from: senderAddressOf(mailFrom), host, records: senderRecords(mailFrom) })
+  return ok({ from: senderAddressOf(mailFrom), host, records: senderDnsRecords(mailFrom) })
 }
 
 type LocalMails = Awaited<ReturnType<typeof listLocalMail>>

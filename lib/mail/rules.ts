@@ -53,7 +53,7 @@ export function parseNameAndAddress(text: string): { name: string; address: stri
 }
 
 /** The DNS records that the sender’s domain needs (RFC 7208, 6376, 7489). */
-export function senderRecords(mailFrom: string): SenderRecord[] {
+export function senderDnsRecords(mailFrom: string): SenderRecord[] {
   const domain = senderAddressOf(mailFrom).split('@').pop()?.toLowerCase() ?? ''
   return [
     {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { senderRecords } from '#lib/mail/rules'
+import { senderDnsRecords } from '#lib/mail/rules'
 import { deliveryFailureCauseOf, isPermanentFailure } from '#lib/mail/rules-delivery'
 
 it.each([
@@ -35,5 +35,5 @@ it.each([
 })
 
 it('leaves the SPF record to the provider', () => {
-  expect(senderRecords('hello@example.org')[0]?.why).toContain('Use the record that your provider gives you')
+  expect(senderDnsRecords('hello@example.org')[0]?.why).toContain('Use the record that your provider gives you')
 })
