@@ -17,7 +17,7 @@ import {
   type MailSetting,
 } from './rules-delivery.ts'
 import { beginAttempt, deleteMail, recordAttemptResult, reserveSendSlot } from './store.ts'
-import { isRequestedKind, suppressRecipient } from './store-suppressed.ts'
+import { isUserRequestedMail, suppressRecipient } from './store-suppressed.ts'
 import { sendMessage, serverFor } from './transport.ts'
 
 /**
@@ -34,7 +34,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
   let response: string | null
   let setting: MailSetting = 'MAIL_URL'
   try {
-    const suppressionReason = isRequestedKind(mail.kind) ? null : mail.suppressed
+    const suppressionReason = isUserRequestedMail(mail.kind) ? null : mail.suppressed
     if (suppressionReason)
       return await finishMail(mail, {
         failure: { lastError: `We no longer email this address. ${suppressionReason}` },
@@ -53,7 +53,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
     log().warn({ mailId, kind: mail.kind, final, code: (error as { code?: string }).code }, 'a mail was not accepted')
     // A dead address is not blocked if the email was requested in a form: anyone can type any address there, and that
     // must have no effect on its owner (rule 4).
-    if (failure.errorCause === 'dead-address' && !isRequestedKind(mail.kind))
+    if (failure.errorCause === 'dead-address' && !isUserRequestedMail(mail.kind))
       await transaction((tx) => suppressRecipient(tx, mailId, failure.lastError))
     if (final) return
     throw new Error(`mail ${mailId} was not accepted`)

@@ -20,7 +20,7 @@ const requestedKinds = [
 ]
 
 /** Whether an email of this kind goes to a suppressed address too. */
-export function isRequestedKind(kind: string): boolean {
+export function isUserRequestedMail(kind: string): boolean {
   return requestedKinds.includes(kind)
 }
 
