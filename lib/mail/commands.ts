@@ -6,7 +6,7 @@ import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { enqueueMail } from './outbox.ts'
 import { checkMayResend } from './rules.ts'
 import * as store from './store.ts'
-import { unsuppress } from './store-suppressed.ts'
+import { unsuppressAddress } from './store-suppressed.ts'
 
 /**
  * Sends a failed email again, with the same Message-ID and current data. If it is out of date by then, it is dropped.
@@ -82,7 +82,8 @@ export async function sendTestMail(actor: Actor): Promise<Result<{ mailId: strin
 export async function unblockEmailAddress(actor: Actor, email: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {
-    if (await unsuppress(tx, email)) await recordAuditEntry(tx, actor, { act: 'address-allowed', subject: 'mail' })
+    if (await unsuppressAddress(tx, email))
+      await recordAuditEntry(tx, actor, { act: 'address-allowed', subject: 'mail' })
     return ok(null)
   })
 }

@@ -40,7 +40,7 @@ export async function suppressRecipient(tx: Tx, mailId: string, reason: string):
  * Unblocks an address, and resumes its subscription if a bounce had paused it. A subscription that the person ended
  * stays ended. Returns whether anything changed.
  */
-export async function unsuppress(tx: Tx, email: string): Promise<boolean> {
+export async function unsuppressAddress(tx: Tx, email: string): Promise<boolean> {
   const allowed = await tx.suppressedAddress.deleteMany({ where: { email } })
   const data = { endedAt: null, undeliverable: false }
   const resumed = await tx.subscription.updateMany({ where: { email, undeliverable: true }, data })
