@@ -4,7 +4,7 @@ import type { InboundHook } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { hasRepeatedBounces, isDeadAddress, isProbablyDeadAddress, redactSmtpResponse } from './rules-bounce.ts'
 import { type BouncedMail, type InboundPost, type InboundStatus, refusalAdvice } from './rules-inbound.ts'
-import { findBounced, listFailedInARow, markBounced, suppressRecipient } from './store-suppressed.ts'
+import { findBouncedMailId, listFailedInARow, markBounced, suppressRecipient } from './store-suppressed.ts'
 
 /** Records when the mail provider last posted to the inbound hook, which Organize shows. */
 export async function recordInboundPost(tx: Tx, posted: InboundPost): Promise<void> {
@@ -18,7 +18,7 @@ export async function recordInboundPost(tx: Tx, posted: InboundPost): Promise<vo
  * it only counts if it has the id of one of our emails. Returns whether it does.
  */
 export async function processBounce(tx: Tx, bounce: BouncedMail): Promise<boolean> {
-  const mailId = await findBounced(tx, bounce.ids)
+  const mailId = await findBouncedMailId(tx, bounce.ids)
   if (!mailId) return false
   const response = redactSmtpResponse(bounce.reason || bounce.status)
   const reason = response ? `It came back. The recipient’s server said: ${response}` : 'It came back without a reason.'

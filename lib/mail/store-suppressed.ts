@@ -62,7 +62,7 @@ export async function listSuppressed(): Promise<SuppressedRecipient[]> {
  * Finds the email that has one of these ids, or null. Also searches the stored SMTP responses, because Amazon SES
  * replaces our Message-ID with the id in its response.
  */
-export async function findBounced(tx: Tx, ids: readonly string[]): Promise<string | null> {
+export async function findBouncedMailId(tx: Tx, ids: readonly string[]): Promise<string | null> {
   if (ids.length === 0) return null
   const own = await tx.outgoingMail.findFirst({ where: { id: { in: ids.filter(isId) } }, select: { id: true } })
   if (own) return own.id
