@@ -4,7 +4,7 @@ import type { InboundHook } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { hasRepeatedBounces, isDeadAddress, isProbablyDeadAddress, redactSmtpResponse } from './rules-bounce.ts'
 import { type BouncedMail, type InboundPost, type InboundStatus, refusalAdvice } from './rules-inbound.ts'
-import { findBouncedMailId, listFailedInARow, markBounced, suppressRecipient } from './store-suppressed.ts'
+import { findBouncedMailId, listFailuresSinceLastDelivery, markBounced, suppressRecipient } from './store-suppressed.ts'
 
 /** Records when the mail provider last posted to the inbound hook, which Organize shows. */
 export async function recordInboundPost(tx: Tx, posted: InboundPost): Promise<void> {
@@ -24,7 +24,8 @@ export async function processBounce(tx: Tx, bounce: BouncedMail): Promise<boolea
   const reason = response ? `It came back. The recipient’s server said: ${response}` : 'It came back without a reason.'
   await markBounced(tx, mailId, { lastError: reason, errorResponse: response || null })
   const isDead =
-    isDeadAddress(bounce) || (isProbablyDeadAddress(response) && hasRepeatedBounces(await listFailedInARow(tx, mailId)))
+    isDeadAddress(bounce) ||
+    (isProbablyDeadAddress(response) && hasRepeatedBounces(await listFailuresSinceLastDelivery(tx, mailId)))
   if (isDead) await suppressRecipient(tx, mailId, reason)
   return true
 }

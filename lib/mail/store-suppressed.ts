@@ -81,7 +81,7 @@ export async function markBounced(tx: Tx, id: string, failure: MailFailure): Pro
 }
 
 /** The failed emails to the same recipient as this email, since the last one that was delivered. */
-export async function listFailedInARow(tx: Tx, mailId: string): Promise<FailedDelivery[]> {
+export async function listFailuresSinceLastDelivery(tx: Tx, mailId: string): Promise<FailedDelivery[]> {
   return tx.$queryRaw`
     WITH theirs AS (
       SELECT * FROM "OutgoingMail" WHERE "recipient" = (SELECT "recipient" FROM "OutgoingMail" WHERE "id" = ${mailId}::uuid))
