@@ -16,7 +16,7 @@ import {
   type MailFailure,
   type MailSetting,
 } from './rules-delivery.ts'
-import { beginAttempt, deleteMail, recordAttemptResult, reserveSendSlot } from './store.ts'
+import { beginDeliveryAttempt, deleteMail, recordAttemptResult, reserveSendSlot } from './store.ts'
 import { isUserRequestedMail, suppressRecipient } from './store-suppressed.ts'
 import { sendMessage, serverFor } from './transport.ts'
 
@@ -27,7 +27,7 @@ import { sendMessage, serverFor } from './transport.ts'
 export async function sendQueuedMail(templates: MailTemplates, mailId: string, { last }: Attempt): Promise<void> {
   // Record the attempt first, so that nothing is sent while the database is read-only. Otherwise each retry would send
   // it again.
-  const mail = await beginAttempt(mailId)
+  const mail = await beginDeliveryAttempt(mailId)
   if (!mail) return
   if (mail.recipient.endsWith(`@${sampleGuestDomain}`)) return finishMail(mail, { dropped: true })
   const render = templates[mail.kind as MailKind] as (payload: unknown, to: string) => Promise<RenderedMail | null>

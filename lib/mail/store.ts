@@ -24,7 +24,7 @@ export type MailToSend = Pick<OutgoingMail, 'id' | 'kind' | 'recipient' | 'paylo
  * Counts a delivery attempt and returns the email; null if it was sent, dropped or deleted. Throws if the database is
  * read-only. Uses a single SQL statement for speed, because thousands of emails may be waiting.
  */
-export async function beginAttempt(id: string): Promise<MailToSend | null> {
+export async function beginDeliveryAttempt(id: string): Promise<MailToSend | null> {
   const rows = await db().$queryRaw<MailToSend[]>`
     UPDATE "OutgoingMail" m SET "attempts" = "attempts" + 1
      WHERE "id" = ${id}::uuid AND "sentAt" IS NULL AND "droppedAt" IS NULL
