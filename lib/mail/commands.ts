@@ -20,7 +20,7 @@ export async function resendMail(actor: Actor, mailId: string): Promise<Result<n
     const verdict = checkMayResend(mail)
     if (!verdict.ok) return verdict
     if (verdict.value === 'waiting') return ok(null)
-    await store.reopenMail(tx, mailId)
+    await store.clearMailFailure(tx, mailId)
     await enqueueJob(tx, 'send-mail', { mailId }, { key: `mail:${mailId}` })
     const detail = { kind: mail.kind }
     await recordAuditEntry(tx, actor, { act: 'mail-sent-again', subject: 'mail', subjectId: mailId, detail })

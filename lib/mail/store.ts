@@ -40,7 +40,7 @@ export async function lockMail(tx: Tx, id: string): Promise<OutgoingMail | null>
 }
 
 /** Clears an email's failure, so that it counts as waiting again. */
-export async function reopenMail(tx: Tx, id: string): Promise<void> {
+export async function clearMailFailure(tx: Tx, id: string): Promise<void> {
   await tx.outgoingMail.update({ where: { id }, data: { ...noFailure, failedAt: null } })
 }
 
