@@ -18,7 +18,7 @@ import {
 } from './rules-delivery.ts'
 import { beginDeliveryAttempt, deleteMail, recordAttemptResult, reserveSendSlot } from './store.ts'
 import { isUserRequestedMail, suppressRecipient } from './store-suppressed.ts'
-import { sendMessage, serverFor } from './transport.ts'
+import { mailServerFor, sendMessage } from './transport.ts'
 
 /**
  * The job `send-mail`: renders an email from current data and sends it, unless it was sent or dropped before. A temporary
@@ -42,7 +42,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
       })
     const rendered = await render(mail.payload, mail.recipient)
     if (!rendered) return await finishMail(mail, { dropped: true })
-    setting = serverFor(rendered).setting
+    setting = mailServerFor(rendered).setting
     await waitForSendSlot()
     response = await sendMessage(mailId, mail.recipient, rendered)
   } catch (error) {

@@ -35,7 +35,7 @@ type Pool = keyof typeof shared
  * The mail server for an email, and its setting. Emails to subscribers, recognized by their List-Unsubscribe header,
  * use the broadcast server if there is one.
  */
-export function serverFor(mail: RenderedMail): { url: string | null; setting: MailSetting; pool: Pool } {
+export function mailServerFor(mail: RenderedMail): { url: string | null; setting: MailSetting; pool: Pool } {
   const { mailUrl, mailBroadcastUrl } = env()
   return mailBroadcastUrl && mail.headers?.['List-Unsubscribe']
     ? { url: mailBroadcastUrl, setting: 'MAIL_BROADCAST_URL', pool: '__quorumBroadcast' }
@@ -68,7 +68,7 @@ const extraHeaders = (mail: RenderedMail) => ({ 'Auto-Submitted': 'auto-generate
  * response; null for the local mailbox.
  */
 export async function sendMessage(mailId: string, to: string, mail: RenderedMail): Promise<string | null> {
-  const { url, pool } = serverFor(mail)
+  const { url, pool } = mailServerFor(mail)
   const { name, address } = parseNameAndAddress(env().mailFrom)
   const from = { name: name || (mail.community ?? ''), address }
   const calendars = [mail.calendar ?? [], mail.moreCalendars ?? []].flat().map(
