@@ -18,7 +18,7 @@ import {
 } from './rules-delivery.ts'
 import { beginDeliveryAttempt, deleteMail, recordAttemptResult, reserveSendSlot } from './store.ts'
 import { isUserRequestedMail, suppressRecipient } from './store-suppressed.ts'
-import { mailServerFor, sendMessage } from './transport.ts'
+import { deliverMail, mailServerFor } from './transport.ts'
 
 /**
  * The job `send-mail`: renders an email from current data and sends it, unless it was sent or dropped before. A temporary
@@ -44,7 +44,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
     if (!rendered) return await finishMail(mail, { dropped: true })
     setting = mailServerFor(rendered).setting
     await waitForSendSlot()
-    response = await sendMessage(mailId, mail.recipient, rendered)
+    response = await deliverMail(mailId, mail.recipient, rendered)
   } catch (error) {
     const failure = failureOf(error, setting)
     const final = last || isPermanentFailure(error as DeliveryError)

@@ -67,7 +67,7 @@ const extraHeaders = (mail: RenderedMail) => ({ 'Auto-Submitted': 'auto-generate
  * Sends an email by SMTP or, without MAIL_URL, to the local mailbox. Throws if it is not accepted. Returns the server's
  * response; null for the local mailbox.
  */
-export async function sendMessage(mailId: string, to: string, mail: RenderedMail): Promise<string | null> {
+export async function deliverMail(mailId: string, to: string, mail: RenderedMail): Promise<string | null> {
   const { url, pool } = mailServerFor(mail)
   const { name, address } = parseNameAndAddress(env().mailFrom)
   const from = { name: name || (mail.community ?? ''), address }

@@ -11,7 +11,7 @@ import { cancelByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { enqueueMail } from '#lib/mail/outbox'
 import { getFailedMails, getRetryingMails } from '#lib/mail/queries'
 import { sendQueuedMail } from '#lib/mail/send'
-import { closeTransport, sendMessage } from '#lib/mail/transport'
+import { closeTransport, deliverMail } from '#lib/mail/transport'
 import { mailTemplates, workers } from '#lib/wire'
 import { makeCertificate } from '#tests/support/certificate'
 import { aMember, anEvent, aRequest, codeOf, valued } from '#tests/support/factories'
@@ -269,7 +269,7 @@ it('leaves no mail and no job when its transaction is rolled back', async () => 
 it('opens at most three connections', async () => {
   useSmtp()
   const mail = { subject: 'Hi', text: 'Hi', html: 'Hi' }
-  await Promise.all(['a', 'b', 'c', 'd'].map((id) => sendMessage(id, 'ana@example.org', mail)))
+  await Promise.all(['a', 'b', 'c', 'd'].map((id) => deliverMail(id, 'ana@example.org', mail)))
   expect([smtp.connections(), smtp.messages.length]).toEqual([3, 4])
 })
 
