@@ -7,7 +7,7 @@ import { boardQueues } from '#lib/board/write/queue'
 import { runOnBoard } from '#lib/board/write/run-batch'
 import { db, type Tx } from '#lib/db/client'
 import { parse } from '#lib/http/handler/parse'
-import { countCommand } from '#lib/metrics/meters'
+import { countBoardCommand } from '#lib/metrics/meters'
 import { fail, type Result } from '#lib/result'
 import type { Claim } from './identity.ts'
 
@@ -23,7 +23,7 @@ export async function runBoardCommand(
   from?: string,
 ): Promise<Result<Answer>> {
   if (claim.sessionId === null && claim.guest === null) return refuseUnidentified(claim, boardId)
-  return countCommand(command.type, boardQueues().push(boardId, { type: 'command', claim, command, from }))
+  return countBoardCommand(command.type, boardQueues().push(boardId, { type: 'command', claim, command, from }))
 }
 
 /** Refuses clients without session or guest cookie before they reach the queue. */

@@ -59,7 +59,7 @@ export function measureProcess(): void {
 }
 
 /** Counts a board command by its type and outcome, once it has finished. */
-export async function countCommand<T>(type: string, answer: Promise<Result<T>>): Promise<Result<T>> {
+export async function countBoardCommand<T>(type: string, answer: Promise<Result<T>>): Promise<Result<T>> {
   let outcome = 'failed'
   try {
     const result = await answer
