@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSyn
 import { join, resolve } from 'node:path'
 import process from 'node:process'
 import { proxySettings } from './download.mjs'
-import { findInstaller } from './installer.mjs'
+import { ensureMicromamba } from './installer.mjs'
 import { withInstallLock } from './lock.mjs'
 import { printProgress } from './output.mjs'
 
@@ -99,7 +99,7 @@ async function install(name) {
     printProgress(`installing ${title} from conda-forge`)
     // Removes what an interrupted installation may have left.
     rmSync(place, { recursive: true, force: true })
-    const installer = await findInstaller(programsFolder()).catch((error) => fail(title, error.message))
+    const installer = await ensureMicromamba(programsFolder()).catch((error) => fail(title, error.message))
     // The package cache is in the programs folder, because this account may not be able to write anywhere else.
     const cache = join(programsFolder(), 'cache')
     const args = ['create', '--yes', '--quiet', '--prefix', place, '--channel', 'conda-forge', '--override-channels']

@@ -40,7 +40,7 @@ export function micromambaRelease() {
  * Returns this machine's micromamba, or one in `folder`, which is downloaded the first time.
  * @type {(folder: string, release?: ReturnType<typeof micromambaRelease>) => Promise<string>}
  */
-export async function findInstaller(folder, { url, sha256 } = micromambaRelease()) {
+export async function ensureMicromamba(folder, { url, sha256 } = micromambaRelease()) {
   if (spawnSync('micromamba', ['--version']).status === 0) return 'micromamba'
   const file = join(folder, process.platform === 'win32' ? 'micromamba.exe' : 'micromamba')
   if (existsSync(file)) return file

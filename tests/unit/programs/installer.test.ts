@@ -11,7 +11,7 @@ import { getCACertificates, setDefaultCACertificates } from 'node:tls'
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import { makeCertificate } from '#tests/support/certificate'
 import { fakePrograms } from '#tests/support/fake-programs'
-import { findInstaller, micromambaRelease } from '../../../lib/programs/installer.mjs'
+import { ensureMicromamba, micromambaRelease } from '../../../lib/programs/installer.mjs'
 
 const program = Buffer.from('#!/bin/sh\necho 2.9.0\n')
 const sha256 = createHash('sha256').update(program).digest('hex')
@@ -68,7 +68,7 @@ beforeEach(() => {
 afterEach(() => vi.unstubAllEnvs())
 
 const install = (path = '/release') =>
-  findInstaller(folder, { url: `https://127.0.0.1:${ports.releases}${path}`, sha256 })
+  ensureMicromamba(folder, { url: `https://127.0.0.1:${ports.releases}${path}`, sha256 })
 
 it('pins the version and its checksum', () => {
   expect(micromambaRelease()).toEqual({
