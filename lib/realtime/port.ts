@@ -30,7 +30,7 @@ export function listen(channel: Channel, onNotification: (payload: string) => vo
  * Resolves to true once this process has been notified of all commits so far. False if the LISTEN connection is down or
  * slow.
  */
-export function caughtUp(): Promise<boolean> {
+export function hasReceivedAllNotifications(): Promise<boolean> {
   return listener().caughtUp()
 }
 

@@ -8,7 +8,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import next from 'next'
 import { env } from '#lib/env'
 import { closeRateLimiters } from '#lib/http/limits'
-import { caughtUp, listen, stopListening } from '#lib/realtime/port'
+import { hasReceivedAllNotifications, listen, stopListening } from '#lib/realtime/port'
 import { closeStreams } from '#lib/realtime/streams'
 import { withDirectRoutes } from './direct-routes.ts'
 import { type IdleConnections, trackIdleConnections } from './idle-connections.ts'
@@ -83,7 +83,10 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
 }
 
 function openCache(origin: string): PageCache {
-  const cache = new PageCache({ render: (key) => renderPageForCache(origin, key), caughtUp })
+  const cache = new PageCache({
+    render: (key) => renderPageForCache(origin, key),
+    caughtUp: hasReceivedAllNotifications,
+  })
   const drop = () => cache.invalidate()
   listen('quorum_pages', drop, drop)
   return cache

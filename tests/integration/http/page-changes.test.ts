@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { db } from '#lib/db/client'
-import { caughtUp, listen } from '#lib/realtime/port'
+import { hasReceivedAllNotifications, listen } from '#lib/realtime/port'
 import { anEvent } from '#tests/support/factories'
 import { allowOutageLog } from '#tests/support/strict-log'
 
@@ -36,15 +36,15 @@ it('has heard of every earlier commit once it has caught up, and says when it ca
   const { id } = await anEvent()
   for (let change = 2; change < 100; change++) {
     await db().event.update({ where: { id }, data: { capacity: change } })
-    if (await caughtUp()) expect(heard.news).toBe(change)
+    if (await hasReceivedAllNotifications()) expect(heard.news).toBe(change)
   }
-  await expect.poll(caughtUp, { timeout: 30_000 }).toBe(true)
+  await expect.poll(hasReceivedAllNotifications, { timeout: 30_000 }).toBe(true)
 
   await db().$queryRaw`SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity
     WHERE datname = current_database() AND application_name = 'quorum-listen'`
   // It may have connected again already, but then it has said that it missed something.
-  expect(!(await caughtUp()) || heard.gaps === 2).toBe(true)
-  await expect.poll(caughtUp, { timeout: 30_000 }).toBe(true)
+  expect(!(await hasReceivedAllNotifications()) || heard.gaps === 2).toBe(true)
+  await expect.poll(hasReceivedAllNotifications, { timeout: 30_000 }).toBe(true)
   expect(heard.gaps).toBe(2)
   stop()
 })
