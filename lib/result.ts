@@ -64,7 +64,7 @@ export function organizersOnly(action: string): { ok: false; failure: Failure } 
 }
 
 /** The failure for an edit conflict. `did` is what someone else did first, such as "saved this event". */
-export function editedMeanwhile(
+export function editConflict(
   did: string,
   advice = 'Check their changes, then save again.',
 ): { ok: false; failure: Failure } {

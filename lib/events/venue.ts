@@ -6,7 +6,7 @@ import { prepareUpload } from '#lib/events/pictures/commands'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { readVenuePhoto } from '#lib/events/pictures/store'
 import { isId } from '#lib/ids'
-import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
+import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import type { Bytes } from '#lib/site/pictures/queries'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { createPicture, type NewPicture } from '#lib/site/pictures/store'
@@ -36,12 +36,12 @@ export async function saveVenue(
   const { place, mode } = event
   if (!place || mode === 'online') return fail('conflict', 'no-place', 'This event has no place. Add one first.')
   if (input.revision !== undefined && input.place && input.place !== place)
-    return editedMeanwhile(`moved this event to ${place}`, 'Save again only if this is right for that place.')
+    return editConflict(`moved this event to ${place}`, 'Save again only if this is right for that place.')
   const photo = await preparePhotoChange(place, input, upload)
   if (!photo.ok) return photo
   return transaction(async (tx) => {
     if (!(await saveVenueRow(tx, place, { directions, doorCode }, await clockTimestamp(tx), input.revision)))
-      return editedMeanwhile('saved this place')
+      return editConflict('saved this place')
     if (photo.value) await changePhoto(tx, place, photo.value)
     await recordAuditEntry(tx, actor, {
       act: 'event-edited',

@@ -8,7 +8,7 @@ import { enqueueMails } from '#lib/mail/outbox'
 import { pictureIdOf } from '#lib/markdown/links'
 import { mustRender, type Rendered, renderMarkdown } from '#lib/markdown/render'
 import { organizerAddresses } from '#lib/people/store-organizers'
-import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
+import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readPictureSizes } from '#lib/site/pictures/store'
 import { createVersions, deleteIdleVersions, saveVersion } from '#lib/site/store-versions'
 import { saveBoardPrivacy } from './board-privacy.ts'
@@ -216,11 +216,11 @@ async function writeNotes(
     if (Object.keys(input.board ?? {}).length > 0 && !mayEditNotes(actor, meeting.value))
       return fail('forbidden', 'not-your-notes', 'Only organizers and this event’s moderators change its board.')
     if (intent === 'draft' && notes.status === 'published')
-      return editedMeanwhile('published these notes', 'If you save now, everyone can read your changes.')
+      return editConflict('published these notes', 'If you save now, everyone can read your changes.')
     if (input.revision !== notes.revision)
       return notes.fromBoard
-        ? editedMeanwhile('changed the board', 'The draft has changed with it. Check the text, then save again.')
-        : editedMeanwhile('saved these notes')
+        ? editConflict('changed the board', 'The draft has changed with it. Check the text, then save again.')
+        : editConflict('saved these notes')
     const text = render(input.markdown)
     if (!text.ok) return text
     if (status === null && notes.status === 'published' && text.value.markdown.trim() === '')
@@ -238,7 +238,7 @@ async function writeNotes(
       ...(status && { status, publishedAt: publishedAt(notes, status, now) }),
     }
     if (!(await reviseNotes(tx, eventId, notes, change, actor.kind === 'member' ? actor.id : null)))
-      return editedMeanwhile('saved these notes')
+      return editConflict('saved these notes')
     if (input.board) await saveBoardPrivacy(tx, actor, eventId, input.board)
     // Schedule the thank-you job on every save: some recipients may not have the notes yet, such as after an import.
     if (willBePublic) await scheduleThanks(tx, eventId, new Date(meeting.value.event.overAt))

@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { transaction } from '#lib/db/client'
-import { editedMeanwhile, ok, organizersOnly, type Result } from '#lib/result'
+import { editConflict, ok, organizersOnly, type Result } from '#lib/result'
 import { noSuchPerson } from './rules.ts'
 import { lockPerson } from './store.ts'
 import { saveTags } from './store-organizers.ts'
@@ -21,7 +21,7 @@ export async function setTags(
     if (!person) return noSuchPerson()
     if (person.tags.join() === tags.join()) return ok(null)
     if (person.tags.join() !== seen)
-      return editedMeanwhile('changed these tags', 'Saving again replaces theirs with yours.')
+      return editConflict('changed these tags', 'Saving again replaces theirs with yours.')
     await saveTags(tx, personId, tags)
     await recordAuditEntry(tx, actor, { act: 'person-tagged', subject: 'person', subjectId: personId })
     return ok(null)

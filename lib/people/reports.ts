@@ -8,7 +8,7 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { organizerFooter, renderMail } from '#lib/mail/layout'
 import { enqueueMail } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
-import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
+import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import type { ReportAnswer, ReportBody } from './schema-reports.ts'
 import { organizerAddresses } from './store-organizers.ts'
@@ -40,7 +40,7 @@ export async function answerReport(actor: Actor, answer: ReportAnswer): Promise<
         'We can’t find that report. We delete reports a year after they’re closed.',
       )
     if (report.revision !== answer.revision)
-      return editedMeanwhile('saved this report', 'Saving again replaces their note with yours.')
+      return editConflict('saved this report', 'Saving again replaces their note with yours.')
     const { note, state } = answer
     const closedAt = state === 'closed' ? (report.closedAt ?? (await clockTimestamp(tx))) : null
     await tx.report.update({ where: { id: report.id }, data: { note, closedAt, revision: { increment: 1 } } })

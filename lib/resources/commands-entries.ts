@@ -4,7 +4,7 @@ import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { renderArticle } from '#lib/markdown/article'
 import type { Rendered } from '#lib/markdown/render'
-import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
+import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { saveVersion } from '#lib/site/store-versions'
 import { librarySlugOf, numberedSlug } from '#lib/slugs'
 import { mayEditLibrary } from './policy.ts'
@@ -146,8 +146,8 @@ export async function saveEntry(
     const entry = await store.readEntry(tx, { id: which.id })
     if (!entry) return noSuchEntry()
     if (entry.status === 'published' && intent === 'draft')
-      return editedMeanwhile('published this page', 'If you save now, everyone can read your changes.')
-    if (entry.revision !== which.revision) return editedMeanwhile('saved this page')
+      return editConflict('published this page', 'If you save now, everyone can read your changes.')
+    if (entry.revision !== which.revision) return editConflict('saved this page')
     if (entry.status === 'published' && intent === 'save' && isEmpty(text.value)) return emptyEntryError()
     const now = await clockTimestamp(tx)
     const status = statusAfter[intent]
@@ -159,7 +159,7 @@ export async function saveEntry(
       ...(isFirst && { publishedAt: now }),
     }
     const slug = await reviseEntry(tx, entry, change, authorOf(actor))
-    if (slug === null) return editedMeanwhile('saved this page')
+    if (slug === null) return editConflict('saved this page')
     await recordAuditEntry(tx, actor, { act: auditActionByIntent[intent], subject: 'library', subjectId: which.id })
     return ok({ slug })
   })

@@ -3,7 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit'
 import { type Tx, transaction } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { findResourceByUrl, mergeMentions, urlKeys } from '#lib/resources/mentions/store'
-import { editedMeanwhile, fail, ok, type Result } from '#lib/result'
+import { editConflict, fail, ok, type Result } from '#lib/result'
 import { librarySlugOf, numberedSlug } from '#lib/slugs'
 import { libraryEditRefusal } from './commands-entries.ts'
 import { mayEditLibrary } from './policy.ts'
@@ -70,7 +70,7 @@ export async function editResource(
     const claimed = input.url && key !== keyBefore ? await claimResourceUrl(tx, input.url, id) : ok(null)
     if (!claimed.ok) return claimed
     if (!(await store.updateResource(tx, id, revision, resourceRow(input))))
-      return editedMeanwhile('saved this resource', 'Check the marked fields: saving again replaces theirs with yours.')
+      return editConflict('saved this resource', 'Check the marked fields: saving again replaces theirs with yours.')
     await recordAuditEntry(tx, actor, { act: 'resource-edited', subject: 'library', subjectId: id })
     return ok(null)
   })

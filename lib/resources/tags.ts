@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { editedMeanwhile, fail, ok, type Result } from '#lib/result'
+import { editConflict, fail, ok, type Result } from '#lib/result'
 import { searchText } from '#lib/text'
 import { libraryEditRefusal } from './commands-entries.ts'
 import { mayEditLibrary } from './policy.ts'
@@ -19,7 +19,7 @@ export async function saveTag(actor: Actor, name: string, input: TagInput): Prom
     const tag = await readTag(tx, searchText.parse(name))
     if (!tag) return fail('not-found', 'no-such-tag', 'Nothing in the library has that tag anymore.')
     if (!(await updateTag(tx, tag.key, revision, { definition, source, stage })))
-      return editedMeanwhile('saved this tag', 'Check the marked fields: saving again replaces theirs with yours.')
+      return editConflict('saved this tag', 'Check the marked fields: saving again replaces theirs with yours.')
     await recordAuditEntry(tx, actor, { act: 'tag-saved', subject: 'library' })
     return ok(null)
   })

@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { clockTimestamp, transaction } from '#lib/db/client'
 import { renderMarkdown } from '#lib/markdown/render'
-import { editedMeanwhile, type Failure, fail, ok, organizersOnly, type Result } from '#lib/result'
+import { editConflict, type Failure, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { checkPicture } from '#lib/site/pictures/rules'
 import { mayEditSite } from './policy.ts'
 import { customAccentOf } from './rules-accent.ts'
@@ -10,7 +10,7 @@ import type { SiteSettings } from './schema.ts'
 import * as store from './store.ts'
 import { type SiteTextKey, type SiteTexts, siteTextKeys, siteTextKind } from './view.ts'
 
-const logoChanged = () => editedMeanwhile('changed the logo', 'Reload the page to see it, then try again.')
+const logoChanged = () => editConflict('changed the logo', 'Reload the page to see it, then try again.')
 const noSite = () => fail('conflict', 'no-site', 'Name the site first, then add a logo.')
 
 /** Renders the Markdown of all site texts. Errors are listed by field. */
@@ -38,7 +38,7 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promi
   if (!texts.ok) return texts
   return transaction(async (tx) => {
     if ((await store.lockSite(tx)) !== revision)
-      return editedMeanwhile('saved the settings', 'Check the marked fields: saving again replaces theirs with yours.')
+      return editConflict('saved the settings', 'Check the marked fields: saving again replaces theirs with yours.')
     await store.saveSite(tx, { ...row, contactEmail, accent }, await clockTimestamp(tx))
     for (const key of siteTextKeys) await store.saveText(tx, key, texts.value[key])
     await recordAuditEntry(tx, actor, { act: 'settings-saved', subject: 'site' })

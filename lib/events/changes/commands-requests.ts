@@ -10,7 +10,7 @@ import { listTitlesLike, renumberSeries } from '#lib/events/series/commands-occu
 import { applySeriesSettings } from '#lib/events/series/rules-settings'
 import { lockSeriesOf } from '#lib/events/series/store'
 import { lockSeats } from '#lib/events/store'
-import { editedMeanwhile, fail, ok, type Result } from '#lib/result'
+import { editConflict, fail, ok, type Result } from '#lib/result'
 import type { Change } from './rules.ts'
 import { readDependencies } from './store-dependencies.ts'
 
@@ -48,7 +48,7 @@ async function hasSentInvitations(tx: Tx, id: string): Promise<boolean> {
 function editOf({ event, now }: LockedSeats, { revision, input }: Edit, hasAudience: boolean): Result<Change> {
   const row = toEventRow(input)
   if (!row.ok) return row
-  if (event.revision !== revision) return editedMeanwhile('saved this event')
+  if (event.revision !== revision) return editConflict('saved this event')
   if (event.startTime && !input.startTime) return wrongField('startTime', 'The time is missing.')
   // An existing event may have a time that validation now rejects, so the time is checked only if the edit changes it.
   const isMoved = (['date', 'startTime', 'endTime', 'timeZone'] as const).some(

@@ -9,7 +9,7 @@ import { wrongField } from '#lib/events/rules-row'
 import { saveVenueRow } from '#lib/events/store-venue'
 import { getVenue } from '#lib/events/venue'
 import { paths } from '#lib/paths'
-import { editedMeanwhile, ok, type Result } from '#lib/result'
+import { editConflict, ok, type Result } from '#lib/result'
 import { coverVersion, type PictureView } from '#lib/site/pictures/rules'
 import { hasPicture } from '#lib/site/pictures/store'
 import type { CoverAndVenue } from './schema.ts'
@@ -71,7 +71,7 @@ async function changeCover(tx: Tx, owner: CoverOwner, extras: CoverAndVenue): Pr
   if (!extras.coverId && !extras.coverRemoved && extras.coverAlt === extras.coverAltWas) return ok(null)
   const before = await findCover(tx, owner)
   const saved = before.coverId ? { url: paths.storedPicture(before.coverId), alt: before.coverAlt } : null
-  if (extras.coverSeen !== coverVersion(saved)) return editedMeanwhile('changed the cover')
+  if (extras.coverSeen !== coverVersion(saved)) return editConflict('changed the cover')
   const coverId = extras.coverRemoved ? null : (extras.coverId ?? before.coverId)
   if (coverId || saved) await writeCover(tx, owner, { coverId, coverAlt: coverId ? (extras.coverAlt ?? '') : '' })
   return ok(null)
@@ -90,5 +90,5 @@ async function changeVenue(tx: Tx, place: string, extras: CoverAndVenue): Promis
   const revision = place === extras.placeSeen ? extras.placeRevision : undefined
   return (await saveVenueRow(tx, place, changed, await clockTimestamp(tx), revision))
     ? ok(null)
-    : editedMeanwhile('changed this place')
+    : editConflict('changed this place')
 }

@@ -13,7 +13,7 @@ import { newId } from '#lib/ids'
 import { isolateBidi } from '#lib/mail/layout'
 import { removedPerson } from '#lib/people/rules'
 import { lockPerson, lockPersonByEmail } from '#lib/people/store'
-import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
+import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { guestState, isActiveRsvp, isOnWaitlist, type RsvpState, type RsvpStatus } from './rules.ts'
 
 /** Someone on the guest list, with their RSVP after a change. */
@@ -165,7 +165,7 @@ export async function declineGuest(
 ): Promise<Result<ChangedGuest>> {
   return withGuest(actor, eventId, personId, async (tx, guest) =>
     guest.state === 'going' || isOnWaitlist(guest.state)
-      ? editedMeanwhile('approved this RSVP', 'Reload the page to remove the guest.')
+      ? editConflict('approved this RSVP', 'Reload the page to remove the guest.')
       : cancelByOrganizer(tx, actor, guest, reason),
   )
 }

@@ -9,7 +9,7 @@ import { lockSeats } from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { renderMarkdown } from '#lib/markdown/render'
-import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
+import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { audienceOf, checkMessageSendable, messageStateOf, noSuchMessage } from './rules.ts'
 import type { MessageAction, MessageInput } from './schema.ts'
@@ -62,8 +62,7 @@ export async function saveOrSendMessage(actor: Actor, input: MessageInput): Prom
       const isRepeat = known.markdown === text.value.markdown && isSameSend(known, input, timeZone)
       return isRepeat ? ok(null) : messageStateOf(known, now) === 'scheduled' ? alreadyScheduled() : alreadySending()
     }
-    if (known && known.revision !== revision)
-      return editedMeanwhile('saved this message', 'Saving again replaces theirs.')
+    if (known && known.revision !== revision) return editConflict('saved this message', 'Saving again replaces theirs.')
     const audience = audienceOf(input)
     const possible =
       intent === 'send'

@@ -11,7 +11,7 @@ import type { LockedSeats } from '#lib/events/seats/commands'
 import { lockSeats } from '#lib/events/store'
 import { enqueueMail } from '#lib/mail/outbox'
 import { lockExistingPerson, lockPerson } from '#lib/people/store'
-import { editedMeanwhile, ok, organizersOnly, type Result } from '#lib/result'
+import { editConflict, ok, organizersOnly, type Result } from '#lib/result'
 import { claimNoLongerOpen, type EventRole } from './rules.ts'
 import * as store from './store.ts'
 
@@ -59,7 +59,7 @@ export async function removeRole(
     if (!seats) return noSuchEvent()
     const { holders } = await store.readRoles(tx, eventId)
     if (claimed && holders.some((one) => one.personId === personId && one.role === role && !one.waits))
-      return editedMeanwhile('accepted them', 'Reload the page to remove them.')
+      return editConflict('accepted them', 'Reload the page to remove them.')
     return ok(person !== null && (await revokeRole(tx, actor, seats, person, role)))
   })
   if (!done.ok) return done

@@ -11,7 +11,7 @@ import { mayEditEvents } from '#lib/events/policy'
 import { noSuchSeries } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { newId } from '#lib/ids'
-import { editedMeanwhile, fail, ok, organizersOnly, type Result } from '#lib/result'
+import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { createMissingSeriesEvents, listTitlesLike, renumberSeries } from './commands-occurrences.ts'
 import { allDatesPassed, planSeriesChanges, toSeriesRow } from './commands-plan.ts'
 import { dayInPeriod } from './rules-days.ts'
@@ -61,7 +61,7 @@ export async function editSeries(
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
     const { series, now } = locked
-    if (series.revision !== revision) return editedMeanwhile('saved this series')
+    if (series.revision !== revision) return editConflict('saved this series')
     const next = toSeriesRow(input, series)
     if (!next.ok) return next
     const plan = await planSeriesChanges(tx, series, next.value, now)

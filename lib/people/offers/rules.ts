@@ -1,5 +1,5 @@
 import type { TokenScope } from '#lib/auth/token'
-import { editedMeanwhile, fail, ok, type Result } from '#lib/result'
+import { editConflict, fail, ok, type Result } from '#lib/result'
 import { offerStateOf, type StoredState } from './rules-states.ts'
 import { asksForTalk } from './view-forms.ts'
 
@@ -92,5 +92,5 @@ export function eventIdOfTalk(
 
 /** The error for a concurrent edit. `did` says what the other organizer did, such as "unpublished this". */
 export function offerChanged(did: string): ReturnType<typeof fail> {
-  return editedMeanwhile(did, 'Check their change, then try again.')
+  return editConflict(did, 'Check their change, then try again.')
 }

@@ -5,7 +5,7 @@ import { serializeOpenedValues } from '#components/organize/edit-conflict.ts'
 import { mergeLibraryEdit } from '#components/resources/library-values.ts'
 import { mergeSettingsEdit } from '#components/site/settings-values.ts'
 import { questionRows } from '#lib/events/form/rules'
-import { editedMeanwhile } from '#lib/result'
+import { editConflict } from '#lib/result'
 
 it('names no field that only I changed', () => {
   const saved = { revision: '1', markdown: 'Tea', recordingUrl: '', came: '' }
@@ -43,7 +43,7 @@ it.each(['', '[1]', '{"title":1}', 'null'])('keeps my value and names theirs if 
 it('shows the questions that only they changed in the rows of an event’s form', () => {
   const saved = { title: 'Tea', questions: 'Milk?\nSugar?' }
   const mine = { ...saved, ...questionRows(saved.questions), opened: serializeOpenedValues(saved), title: 'Coffee' }
-  const state = stateAfterEditConflict(editedMeanwhile('saved').failure, mine, { ...saved, questions: 'Cake?' })
+  const state = stateAfterEditConflict(editConflict('saved').failure, mine, { ...saved, questions: 'Cake?' })
   expect(state.failure?.fields).toEqual({})
   expect(state.values).toMatchObject({ title: 'Coffee', questionText1: 'Cake?', questionText2: '' })
 })
