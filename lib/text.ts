@@ -83,7 +83,7 @@ export function hasVisibleText(text: string): boolean {
 }
 
 /** Truncates a text without splitting a surrogate pair, because PostgreSQL rejects half a pair in JSON. */
-export function clipped(text: string, max: number): string {
+export function truncateText(text: string, max: number): string {
   return text.slice(0, max).replace(/[\uD800-\uDBFF]$/, '')
 }
 
@@ -102,7 +102,7 @@ export const optionalBoolean = z.union([z.boolean(), z.stringbool()], 'Check the
 /** The text of a list's search field. Invalid input counts as empty. */
 export const searchText = z
   .string()
-  .transform((text) => clipped(text.replaceAll('\u0000', '').toWellFormed().trim(), 100))
+  .transform((text) => truncateText(text.replaceAll('\u0000', '').toWellFormed().trim(), 100))
   .catch('')
 
 /** A page number from a URL, from 1; an invalid value counts as 1. */

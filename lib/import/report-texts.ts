@@ -2,7 +2,7 @@ import { unescape as decode } from 'node:querystring'
 import { picturePlaceholder } from '#lib/import/markdown/convert'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { siteTextKind } from '#lib/site/view'
-import { clipped } from '#lib/text'
+import { truncateText } from '#lib/text'
 import type { Item } from './model.ts'
 import type { ReportText } from './view.ts'
 
@@ -23,7 +23,7 @@ export function createPreviewTextLister(): (item: Item) => ReportText[] {
       left -= markdown.length
       return left >= 0 || markdown.length <= excerptLength
         ? { label, markdown, kind }
-        : { label: `${label} (the beginning)`, markdown: `${clipped(markdown, excerptLength)}…`, kind }
+        : { label: `${label} (the beginning)`, markdown: `${truncateText(markdown, excerptLength)}…`, kind }
     })
 }
 

@@ -1,6 +1,6 @@
 import GithubSlugger from 'github-slugger'
 import type { Element, Root, RootContent } from 'hast'
-import { clipped } from '#lib/text'
+import { truncateText } from '#lib/text'
 import { textOf } from './excerpt.ts'
 
 // The most characters to highlight, per code block and per text. Code beyond these limits stays plain, because the
@@ -23,7 +23,7 @@ export function addHeadingIds(tree: Root): void {
   const slugger = new GithubSlugger()
   for (const node of tree.children.filter(isElement)) {
     if (!/^h[2-4]$/.test(node.tagName)) continue
-    node.properties = { ...node.properties, id: `s-${slugger.slug(clipped(textOf(node), 100))}` }
+    node.properties = { ...node.properties, id: `s-${slugger.slug(truncateText(textOf(node), 100))}` }
   }
 }
 

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { asWebUrl } from '#lib/markdown/urls'
-import { clipped, hasVisibleText, label, optional, prose, tagList, webAddress } from '#lib/text'
+import { hasVisibleText, label, optional, prose, tagList, truncateText, webAddress } from '#lib/text'
 import { kindOrder, type ResourceKind } from './view.ts'
 import { type EntryKind, entryKinds } from './view-entry.ts'
 
@@ -19,9 +19,9 @@ const sourceLines = prose('The sources', 4000).transform((text) =>
   linesOf(text).map((line) => {
     const [, words = '', last = ''] = /^(.*\s)?(\S+)$/.exec(line) ?? []
     const url = webAddress.safeParse(normalizeUrlInput(last))
-    if (!url.success) return { label: clipped(line, 200), url: null }
+    if (!url.success) return { label: truncateText(line, 200), url: null }
     return {
-      label: clipped(words.replace(/[:|-]\s*$/, '').trim(), 200) || new URL(url.data).hostname,
+      label: truncateText(words.replace(/[:|-]\s*$/, '').trim(), 200) || new URL(url.data).hostname,
       url: url.data,
     }
   }),

@@ -4,7 +4,7 @@ import type { EventDetails, Item, PlannedEvent } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
 import { limits } from '#lib/import/view'
 import { isTooSlowToParse } from '#lib/markdown/limits'
-import { clipped, hasVisibleText, prose, tagLimits, webAddress } from '#lib/text'
+import { hasVisibleText, prose, tagLimits, truncateText, webAddress } from '#lib/text'
 
 /** Thrown for an item that can't be brought within the site's limits. */
 class UnusableItemError extends Error {}
@@ -19,7 +19,7 @@ class ItemFitter {
   cut(text: string, what: string, most: number): string {
     if (text.length <= most) return text
     this.changes.push(`We cut its ${what} at ${most.toLocaleString('en-US')} characters.`)
-    return `${clipped(text, most - 1).trimEnd()}…`
+    return `${truncateText(text, most - 1).trimEnd()}…`
   }
 
   line(text: string, what: string, most: number): string {

@@ -3,7 +3,7 @@ import { mapOutsideCode } from '#lib/import/markdown/dialects'
 import type { Item, PlannedEntry } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { entryKinds } from '#lib/resources/view-entry'
-import { clipped } from '#lib/text'
+import { truncateText } from '#lib/text'
 
 /** Gives each page a key and a unique title, since `[[links]]` refer to pages by title. */
 export function assignUniqueTitles(pages: readonly PlannedEntry[]): void {
@@ -30,7 +30,7 @@ export function assignUniqueTitles(pages: readonly PlannedEntry[]): void {
         page.day ?? '',
         suffixOf === suffixChoices[0] ? '' : suffix,
       ].join(':')
-      if (suffix) page.title = `${clipped(page.title, 80)} (${suffix.slice(-35)})`
+      if (suffix) page.title = `${truncateText(page.title, 80)} (${suffix.slice(-35)})`
     }
   }
 }

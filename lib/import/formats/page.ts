@@ -7,7 +7,7 @@ import { type FrontMatter, takeFrontMatter, unusedFrontMatterList } from '#lib/i
 import { hasLink, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Item, PlannedEntry } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
-import { clipped } from '#lib/text'
+import { truncateText } from '#lib/text'
 
 /** Removes `lead` from the start of a text, since a page already shows its description above the text. */
 export function withoutLead(markdown: string, lead: string): string {
@@ -90,7 +90,7 @@ function titleOfFile(file: string, lead: string): string {
   const words = own.replace(findDate(own)?.text ?? '', '').replace(/(?<![a-z])(?=[a-f]*\d)[a-f\d]{12,}/i, '')
   const name = trimmedTextOf([{ text: words.includes(' ') ? words : words.replace(/[-_]+/g, ' ') }])
   const start = (lead.split(/ \p{Pd} |[.:\n]/u)[0] ?? '').replace(/\s+/g, ' ').trim()
-  const short = start.length <= 80 ? start : `${clipped(start, 79).replace(/\s\S*$/, '')}…`
+  const short = start.length <= 80 ? start : `${truncateText(start, 79).replace(/\s\S*$/, '')}…`
   const title = /\p{L}/u.test(name) ? name : short
   return title.replace(/^\p{Ll}/u, (letter) => letter.toUpperCase()) || baseNameOf(file)
 }

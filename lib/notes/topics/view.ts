@@ -6,7 +6,7 @@ import { isHeading } from '#lib/markdown/headings'
 import { linksIn, replaceLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
 import type { Backlinks, LibraryLink } from '#lib/resources/mentions/view'
-import { clipped } from '#lib/text'
+import { truncateText } from '#lib/text'
 import { partsOf, takeawaysIn } from './view-parts.ts'
 
 /** A topic of published notes. `day` is the date of its event, `YYYY-MM-DD`. */
@@ -42,7 +42,7 @@ export function withAnchors(
   const children = tree.children.map((node, block) => {
     if (!isHeading(node)) return node
     const slug = slugs.get(block)
-    const id = node.properties.id ?? (slug ? anchorOf(slug) : `h-${slugger.slug(clipped(textOf(node), 100))}`)
+    const id = node.properties.id ?? (slug ? anchorOf(slug) : `h-${slugger.slug(truncateText(textOf(node), 100))}`)
     const heading = { ...node, properties: { ...node.properties, id } }
     return slug && eventSlug ? linkHeading(heading, paths.topic(eventSlug, slug)) : heading
   })
