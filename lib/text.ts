@@ -190,7 +190,7 @@ export const webAddress = z
 /**
  * The schema of any text that PostgreSQL can store, left unchanged. For data that was saved before, as in an export.
  */
-export function storable(max: number): z.ZodString {
+export function storableText(max: number): z.ZodString {
   return z
     .string()
     .max(max)
@@ -198,7 +198,10 @@ export function storable(max: number): z.ZodString {
 }
 
 /** The schema of a URL that was saved before, as in an export. Unlike `webAddress`, it changes nothing. */
-export const storableUrl = storable(longestUrl).regex(/^https?:\/\/\S+$/i, 'It must start with https:// or http://.')
+export const storableUrl = storableText(longestUrl).regex(
+  /^https?:\/\/\S+$/i,
+  'It must start with https:// or http://.',
+)
 
 /** How many tags something can have, and how long each can be. */
 export const tagLimits = { count: 10, length: 40 }

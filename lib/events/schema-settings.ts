@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { label, optional, prose, storable, storableUrl, webAddress } from '#lib/text'
+import { label, optional, prose, storableText, storableUrl, webAddress } from '#lib/text'
 import { questionsErrorOf } from './rules-questions.ts'
 
 // The settings of events and series. CONTRIBUTING.md explains how to add one.
@@ -28,10 +28,10 @@ type Definition = {
 }
 
 // Partial setting definitions that `eventSettings` reuses, one for each column type.
-const text = { answer: z.string(), stored: storable(200_000), initial: '' }
+const text = { answer: z.string(), stored: storableText(200_000), initial: '' }
 const flag = { answer: z.boolean(), stored: z.boolean(), initial: false }
 const count = { answer: z.int().min(0), stored: z.int32().min(0), initial: 0 }
-const textOrNull = { answer: text.answer.optional(), stored: storable(600).nullable(), initial: null }
+const textOrNull = { answer: text.answer.optional(), stored: storableText(600).nullable(), initial: null }
 const countOrNull = { answer: count.answer.optional(), stored: count.stored.nullable(), initial: null }
 
 const yesOrNo = (error: string) => z.union([z.boolean(), z.stringbool()], error).optional()

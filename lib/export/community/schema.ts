@@ -13,7 +13,7 @@ import { stageOrder } from '#lib/resources/view-tags'
 import { boardRules } from '#lib/site/schema-board'
 import { siteTextKeys } from '#lib/site/view'
 import { storedSlug } from '#lib/slugs'
-import { emailAddress as email, id, storable, storableUrl as url } from '#lib/text'
+import { emailAddress as email, id, storableText, storableUrl as url } from '#lib/text'
 
 // Schemas of the files in private/, which an import reads back. Fields are named like their database columns, and
 // people are identified by email address. The limits are wider than in forms, since older data must pass too.
@@ -25,8 +25,8 @@ import { emailAddress as email, id, storable, storableUrl as url } from '#lib/te
 export const manifest = { format: 'quorum-export', version: 1 } as const
 export const manifestFile = 'quorum.json'
 
-const shortText = storable(600)
-const text = storable(200_000)
+const shortText = storableText(600)
+const text = storableText(200_000)
 const list = z.array(shortText).max(1000)
 const flag = z.boolean()
 const count = z.int32().min(0)
@@ -38,7 +38,7 @@ const timeZone = shortText.refine(isTimeZone, 'We don’t know this time zone.')
 const status = z.enum(['draft', 'published'])
 const rsvpStatus = z.enum(['going', 'waitlisted', 'cancelled'])
 /** The targets of a text's `[[links]]`: maps each normalized name to the id of a page, resource, event or topic. */
-const boundLinks = z.record(storable(600), id).default({})
+const boundLinks = z.record(storableText(600), id).default({})
 const seatMode = z.enum(seatModes).nullable()
 
 /** The event settings that every export contains. Newer settings default to their initial value. */
@@ -158,7 +158,7 @@ export const recordSchemas = {
     startsAt: instant,
     endsAt: instant,
     questionList: z.array(question),
-    links: z.array(z.object({ label: storable(maxLinksLength), url })),
+    links: z.array(z.object({ label: storableText(maxLinksLength), url })),
     uid: shortText.regex(/^[!-~]+$/),
     sequence: count,
     cancelReason: text.nullable(),
