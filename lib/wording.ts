@@ -4,7 +4,7 @@ const conjunction = new Intl.ListFormat('en-US')
 const disjunction = new Intl.ListFormat('en-US', { type: 'disjunction' })
 
 /** A number with its noun in singular or plural: "1 vote", "1,200 votes". */
-export function counted(count: number, one: string, many = `${one}s`): string {
+export function formatCount(count: number, one: string, many = `${one}s`): string {
   return `${count.toLocaleString('en-US')} ${count === 1 ? one : many}`
 }
 

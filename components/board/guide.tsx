@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { PhaseAndTime } from '#components/board/stage/event-time-status.tsx'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import type { BoardEvent } from './board-header.tsx'
 
 /**
@@ -14,7 +14,7 @@ import type { BoardEvent } from './board-header.tsx'
 function adviceOf({ view, me }: BoardState): string {
   if (!me || me.removed || me.moderator) return ''
   if (view.phase === 'voting')
-    return `Give your ${counted(view.settings.votesEach, 'vote')} to what you most want to talk about.`
+    return `Give your ${formatCount(view.settings.votesEach, 'vote')} to what you most want to talk about.`
   return view.voting
     ? 'Propose a topic, and vote early if you like: you can move your votes as more topics arrive.'
     : 'Propose what you’d like to talk about, and we’ll vote once the moderator starts voting.'

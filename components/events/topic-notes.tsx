@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Dots } from '#components/ui/dots.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** A topic to display. `votes` is missing while votes are secret. `mine` is true if the viewer voted for it. */
 export type DisplayedTopic = { id: string; title: string; votes?: number; mine: boolean }
@@ -25,7 +25,11 @@ export function TopicStickyNotes({
           {votes ? (
             <p>
               <b aria-hidden="true">{votes}</b>
-              <Dots filled={votes} own={mine ? 1 : 0} label={counted(votes, 'vote') + (mine ? ', one is yours' : '')} />
+              <Dots
+                filled={votes}
+                own={mine ? 1 : 0}
+                label={formatCount(votes, 'vote') + (mine ? ', one is yours' : '')}
+              />
             </p>
           ) : null}
         </StickyNote>

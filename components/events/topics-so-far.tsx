@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { BoardLink } from './board-link.tsx'
 import { type DisplayedTopic, TopicStickyNotes } from './topic-notes.tsx'
 
@@ -47,7 +47,7 @@ export function TopicsSoFar({
       </Section>
     )
   const remarks = [
-    topics.length > most ? `${counted(topics.length - most, 'more topic')} on the board.` : '',
+    topics.length > most ? `${formatCount(topics.length - most, 'more topic')} on the board.` : '',
     topics.length === 0 && secret > 0 ? hiddenTopicsText(secret) : '',
     earlier.length > 0 ? 'Bring back a topic that we didn’t get to, or add your own.' : '',
   ]
@@ -63,5 +63,5 @@ export function TopicsSoFar({
 }
 
 function hiddenTopicsText(secret: number): string {
-  return `${counted(secret, 'topic')} so far. You’ll see ${secret === 1 ? 'it' : 'them'} when voting starts.`
+  return `${formatCount(secret, 'topic')} so far. You’ll see ${secret === 1 ? 'it' : 'them'} when voting starts.`
 }

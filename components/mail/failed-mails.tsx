@@ -9,7 +9,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { zoneName } from '#lib/date-format'
 import type { FailedMail } from '#lib/mail/queries'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** A table of undeliverable emails, each with the reason and a Resend button. */
 export function FailedMails({
@@ -23,7 +23,7 @@ export function FailedMails({
 }): ReactNode {
   return (
     <Table
-      caption={`${counted(mails.length, 'email')}, latest first, in ${zoneName(zone)}`}
+      caption={`${formatCount(mails.length, 'email')}, latest first, in ${zoneName(zone)}`}
       showCaption
       empty={<EmptyState>No emails have failed. We’ll list the ones we can’t deliver, with the reason.</EmptyState>}
       columns={[

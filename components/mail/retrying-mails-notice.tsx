@@ -3,7 +3,7 @@ import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /**
  * A warning that says why emails are waiting for a retry, with a button to retry now. Renders nothing if none are
@@ -22,7 +22,7 @@ export function RetryingMailsNotice({
     <Notice
       tone="warning"
       className="mb-6"
-      title={`${counted(total, 'email is', 'emails are')} waiting for another try`}
+      title={`${formatCount(total, 'email is', 'emails are')} waiting for another try`}
     >
       {held.map(({ count, reason }) => (
         <p key={reason} className="wrap-anywhere">

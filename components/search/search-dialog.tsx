@@ -4,7 +4,7 @@ import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState 
 import { Button } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 import { longestQuery } from '#lib/search/rules'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { KindIcon } from './kind-icon.tsx'
 import { iconKindOf, resultDetailsOf } from './search-results.tsx'
 import { type Suggestion, useSuggestions } from './use-suggestions.ts'
@@ -85,7 +85,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
       </div>
       <p role="status" className={count > 0 ? 'sr-only' : 'mt-3 text-fine text-muted empty:hidden'}>
         {similar ? 'No exact match. ' : null}
-        {found && (count === 0 ? 'Nothing found.' : counted(count, 'suggestion.', 'suggestions.'))}
+        {found && (count === 0 ? 'Nothing found.' : formatCount(count, 'suggestion.', 'suggestions.'))}
       </p>
     </dialog>
   )

@@ -5,7 +5,7 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { IconTile } from '#components/ui/tile.tsx'
 import { zoneName } from '#lib/date-format'
 import type { SiteView } from '#lib/site/view'
-import { counted, withAnd } from '#lib/wording'
+import { formatCount, withAnd } from '#lib/wording'
 import { HostedBy } from './hosted-by.tsx'
 
 function formatSeconds(seconds: number): string {
@@ -19,7 +19,7 @@ export function SiteFacts({ site }: { site: SiteView }): ReactNode {
   const [first = 300, ...more] = ladder
   const facts = [
     { icon: CalendarDays, name: site.frequency || 'Time zone', text: zoneName(site.timeZone) },
-    { icon: CircleDot, name: counted(votesEach, 'vote'), text: 'per person' },
+    { icon: CircleDot, name: formatCount(votesEach, 'vote'), text: 'per person' },
     {
       icon: Coffee,
       name: `${formatSeconds(first)} per topic`,

@@ -1,6 +1,6 @@
 import { checkEnvironment, connectDatabase, requireExistingSite } from '#lib/cli/serve/site'
 import { newClient } from '#lib/db/connection'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { Refusal } from './refusal.ts'
 import { runCommand } from './steps.ts'
 
@@ -29,5 +29,5 @@ await runCommand(async (lifecycle) => {
     throw new Refusal(`PostgreSQL says: ${message}${hint}`)
   })
   for (const row of rows) console.log(JSON.stringify(row))
-  console.log(counted(rows.length, 'row'))
+  console.log(formatCount(rows.length, 'row'))
 })

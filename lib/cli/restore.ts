@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { checkEnvironment, connectDatabase } from '#lib/cli/serve/site'
 import { restoreBackup } from '#lib/db/backup/restore'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { commandLine, home } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
@@ -18,7 +18,7 @@ await runCommand(async (lifecycle) => {
     restoreBackup(env.directUrl, resolve(home, file)),
   )
   printStep(`${rows} rows are restored, as of ${madeAt}`)
-  if (migrated.length > 0) printStep(`applied ${counted(migrated.length, 'migration')}`)
+  if (migrated.length > 0) printStep(`applied ${formatCount(migrated.length, 'migration')}`)
   if (tokens.length > 0) {
     console.log('\nThese access tokens work now. If one was revoked after the backup, revoke it again in Organize:')
     for (const { name, owner } of tokens) console.log(`  - ${name} (${owner})`)

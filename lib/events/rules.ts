@@ -1,7 +1,7 @@
 import type { TokenScope } from '#lib/auth/token'
 import { fail, ok, type Result } from '#lib/result'
 import { foldText } from '#lib/search/rules-words'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** The refusal for an event that does not exist or that the actor may not see. */
 export function noSuchEvent(): ReturnType<typeof fail> {
@@ -45,7 +45,7 @@ export function checkRsvpDeadline(event: { startsAt: Date; rsvpHours: number | n
 /** Whether a guest can bring this many people along. */
 export function checkPlusOnes(event: { plusOnes: number }, plusOnes: number): Result<null> {
   if (plusOnes <= event.plusOnes) return ok(null)
-  const most = counted(event.plusOnes, 'person', 'people')
+  const most = formatCount(event.plusOnes, 'person', 'people')
   const message = event.plusOnes === 0 ? 'You can’t bring anyone along to this event.' : `You can bring up to ${most}.`
   return fail('invalid', 'invalid', message, { fields: { plusOnes: [message] } })
 }

@@ -1,5 +1,5 @@
 import { type DeliveryCause, isServerWideFailure, type MailSetting } from '#lib/mail/rules-delivery'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /**
  * The health checks, most urgent first. The health API, the metrics, the To do list and the alert email all use this
@@ -121,7 +121,7 @@ function checkMail(facts: HealthFacts): Finding {
   if (!outage) return null
   const waiting = facts.mailFailures.reduce((sum, { count }) => sum + count, 0)
   const what = isBroadcast(outage) ? 'Email to subscribers' : 'Email'
-  return { title: `${what} isn’t going out (${counted(waiting, 'email')} waiting)`, advice: outage.reason }
+  return { title: `${what} isn’t going out (${formatCount(waiting, 'email')} waiting)`, advice: outage.reason }
 }
 
 /** The group of failed emails that shows a lasting outage of the main mail server, or else of the broadcast server. */

@@ -2,7 +2,7 @@ import { describePattern } from '#lib/events/series/rules'
 import type { ExportRow } from '#lib/import/community/view'
 import { countUndecided, type PersonEntry } from '#lib/import/people/rules'
 import { entryKinds } from '#lib/resources/view-entry'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { dateInWords } from './dates.ts'
 import type { Item, ItemKind, Problem, Verdict } from './model.ts'
 import { outcomes } from './model.ts'
@@ -115,6 +115,6 @@ function detailsOf(item: Item): (string | false | undefined)[] {
     case 'tag':
       return ['With its definition']
     case 'topic':
-      return [item.list, item.votes > 0 && counted(item.votes, 'vote')]
+      return [item.list, item.votes > 0 && formatCount(item.votes, 'vote')]
   }
 }

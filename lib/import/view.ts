@@ -1,5 +1,5 @@
 import type { z } from 'zod'
-import { counted, withAnd } from '#lib/wording'
+import { formatCount, withAnd } from '#lib/wording'
 import type { ItemKind, Origin, Outcome, PlannedText, TextKind } from './model.ts'
 import type { importReport } from './schema-report.ts'
 
@@ -110,12 +110,12 @@ export const progressType = 'application/x-ndjson'
 
 /** Formats a count like "1 person" or "1,200 people". */
 export function peopleCount(count: number): string {
-  return counted(count, 'person', 'people')
+  return formatCount(count, 'person', 'people')
 }
 
 /** Formats a count like "1 page" or "1,200 pages". */
 export function itemCount(count: number, kind: ItemKind): string {
-  return counted(count, kindNames[kind].one, kindNames[kind].many)
+  return formatCount(count, kindNames[kind].one, kindNames[kind].many)
 }
 
 /** Formats counts like "3 events, 1 page, and 12 resources"; empty if all are zero. */

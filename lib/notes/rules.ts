@@ -3,7 +3,7 @@ import { escapeAllMarkdown, escapeMarkdown } from '#lib/markdown/escape'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { isWebUrl } from '#lib/markdown/urls'
 import { fail, ok, type Result } from '#lib/result'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /**
  * A note, takeaway, decision, action or link under a topic. An action can have an owner and a due date (YYYY-MM-DD).
@@ -49,7 +49,7 @@ const truncationNotice = '*There was more than fits here. The rest is on the boa
 
 function timeSpent(ms: number): string {
   const minutes = Math.round(ms / 60_000)
-  return minutes < 1 ? 'less than a minute' : counted(minutes, 'minute')
+  return minutes < 1 ? 'less than a minute' : formatCount(minutes, 'minute')
 }
 
 const urlPattern = /https?:\/\/[^\s<>\p{Cc}]+/giu
@@ -133,7 +133,7 @@ function ownerAndDueSuffix({ owner, due }: DraftLine, words: Escaper): string {
 const mergedTopicsLine = (topic: DraftTopic, words: Escaper) =>
   topic.merged?.length ? `Together with: ${topic.merged.map(words).join('; ')}` : ''
 
-const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [counted(votes, 'vote')])
+const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [formatCount(votes, 'vote')])
 
 /**
  * Formats a topic's details as a block quote, so that headings and checkboxes in them don't become topics or actions.

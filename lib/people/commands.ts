@@ -9,7 +9,7 @@ import { enqueueMail, wasMailDropped } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
 import { notify } from '#lib/realtime/port'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import {
   checkRoleChange,
   isSignInRequestOpen,
@@ -214,7 +214,7 @@ export async function signInLocally(role: 'organizer' | 'member', userAgent: str
 
 function wrongCode(left: number): ReturnType<typeof fail> {
   if (left <= 0) return signInEnded()
-  const message = `That’s not the right code. ${counted(left, 'try', 'tries')} left.`
+  const message = `That’s not the right code. ${formatCount(left, 'try', 'tries')} left.`
   return fail('invalid', 'wrong-code', message, { fields: { code: [message] } })
 }
 

@@ -12,7 +12,7 @@ import { getAuditLog } from '#lib/events/audit'
 import { auditQuery, auditSubjects } from '#lib/events/schema-audit'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 export const metadata: Metadata = { title: 'Organize: audit log', robots: { index: false } }
 
@@ -37,7 +37,7 @@ export default async function AuditPage({ searchParams }: PageProps<'/organize/a
         rows={rows}
         of={of}
         zone={zone}
-        caption={`${counted(total, 'entry', 'entries')}, latest first, in ${zoneName(zone)}`}
+        caption={`${formatCount(total, 'entry', 'entries')}, latest first, in ${zoneName(zone)}`}
       />
       <Pager page={log.value.page} pages={pages} href={(to) => paths.organizeAudit({ of, page: to })} />
     </Page>

@@ -19,7 +19,7 @@ import { paths } from '#lib/paths'
 import { filterList } from '#lib/search/queries'
 import { searchQuery } from '#lib/search/schema'
 import { pageNumber } from '#lib/text'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 export const metadata: Metadata = { title: 'Organize: events', robots: { index: false } }
 
@@ -102,5 +102,5 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
 
 function count(events: number): string | null {
   if (events === 0) return null
-  return counted(events, 'event')
+  return formatCount(events, 'event')
 }

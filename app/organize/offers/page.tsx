@@ -14,7 +14,7 @@ import { getOffers, getTalkMatches } from '#lib/people/offers/queries'
 import { offerListQuery } from '#lib/people/offers/schema'
 import { offerStateNames } from '#lib/people/offers/view'
 import { currentSite } from '#lib/site/current'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { match, move } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: offers', robots: { index: false } }
@@ -50,7 +50,7 @@ export default async function OffersPage({ searchParams }: PageProps<'/organize/
       ) : null}
       {unconfirmed > 0 ? (
         <p className="mt-8 text-fine text-muted">
-          {counted(unconfirmed, 'more person hasn’t', 'more people haven’t')} confirmed their email address yet.
+          {formatCount(unconfirmed, 'more person hasn’t', 'more people haven’t')} confirmed their email address yet.
           Unconfirmed offers expire after 7 days.
         </p>
       ) : null}

@@ -13,7 +13,7 @@ import { getPeople } from '#lib/people/queries'
 import { peopleQuery } from '#lib/people/schema-organizers'
 import type { PeoplePage as Found, PeopleFilter, PeopleQuery } from '#lib/people/view-organizers'
 import { currentSite } from '#lib/site/current'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { add } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: people', robots: { index: false } }
@@ -53,6 +53,6 @@ const nouns: Record<PeopleFilter, [one: string, several: string]> = {
 }
 
 function caption({ found, similar }: Found, { search, show }: PeopleQuery): string {
-  const people = counted(found, ...nouns[search ? 'everybody' : show])
+  const people = formatCount(found, ...nouns[search ? 'everybody' : show])
   return search ? `${people} with ${similar ? 'a name like ' : ''}“${search}”` : people
 }

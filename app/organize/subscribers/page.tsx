@@ -12,7 +12,7 @@ import { paths } from '#lib/paths'
 import { getSubscribers, getUnconfirmedImports } from '#lib/people/subscriptions/queries'
 import { subscribersQuery } from '#lib/people/subscriptions/schema'
 import { currentSite } from '#lib/site/current'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { remove } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: mailing list', robots: { index: false } }
@@ -76,7 +76,7 @@ export default async function SubscribersPage({
       />
       {unconfirmed > 0 ? (
         <p className="mt-4 text-fine text-muted">
-          {counted(unconfirmed, 'more person hasn’t', 'more people haven’t')} confirmed yet. Requests expire after 7
+          {formatCount(unconfirmed, 'more person hasn’t', 'more people haven’t')} confirmed yet. Requests expire after 7
           days.
         </p>
       ) : null}

@@ -7,7 +7,7 @@ import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { isLeftover } from '#lib/board/rules/end'
 import type { TopicView } from '#lib/board/view/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 const byVotes = (a: TopicView, b: TopicView) => (b.votes ?? 0) - (a.votes ?? 0)
 
@@ -29,7 +29,7 @@ export function CarryOverList(): ReactNode {
         </span>
       </div>
       <p className="text-muted">
-        We didn’t get to {counted(topics.length, 'topic')}. Topics you carry over will be offered next time. Dropped
+        We didn’t get to {formatCount(topics.length, 'topic')}. Topics you carry over will be offered next time. Dropped
         topics won’t.
       </p>
       <ul className="stayed-list">
@@ -76,7 +76,7 @@ function CarryOverItem({ topic: { id: topicId, title, dropped, votes, hidden } }
         </p>
         <p className="fact text-muted">
           {[
-            votes !== undefined && counted(votes, 'vote'),
+            votes !== undefined && formatCount(votes, 'vote'),
             dropped ? 'dropped' : hidden ? 'hidden, so not carried over' : 'carried over',
           ]
             .filter(Boolean)

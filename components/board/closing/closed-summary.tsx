@@ -12,7 +12,7 @@ import { Facts } from '#components/ui/facts.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { roundToWholeMinutes } from '#components/ui/topic-time-ring.tsx'
 import { paths } from '#lib/paths'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { CarryOverList } from './carry-over-list.tsx'
 import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
 import { Outcomes } from './outcomes.tsx'
@@ -42,8 +42,8 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
           <Facts
             className="mt-5"
             items={[
-              { label: 'Discussed', value: counted(discussed.length, 'topic') },
-              { label: 'Time spent', value: counted(minutes, 'minute') },
+              { label: 'Discussed', value: formatCount(discussed.length, 'topic') },
+              { label: 'Time spent', value: formatCount(minutes, 'minute') },
               { label: 'On the board', value: people },
               ...(next
                 ? [{ label: 'Next event', value: <TextLink href={paths.event(next.slug)}>{next.when}</TextLink> }]

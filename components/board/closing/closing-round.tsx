@@ -13,7 +13,7 @@ import { Card } from '#components/ui/card.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isClosingRoundOpen } from '#lib/board/view/takeaways'
 import type { TakeawayView } from '#lib/board/view/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { TakeawayForm, takeawayErrorKey } from './takeaway-form.tsx'
 
 /** Whether the viewer can add or change a takeaway. */
@@ -49,7 +49,7 @@ export function ClosingRound(): ReactNode {
         <h2 ref={title} id="closing-title" tabIndex={-1} className="heading-tight text-title lg:text-display">
           Closing round
         </h2>
-        {all.length > 0 ? <span className="fact text-muted">{counted(all.length, 'takeaway')}</span> : null}
+        {all.length > 0 ? <span className="fact text-muted">{formatCount(all.length, 'takeaway')}</span> : null}
       </div>
       {mayWrite && (editing || !own) ? (
         <Card tone="act" className="needs-script">

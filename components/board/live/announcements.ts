@@ -1,6 +1,6 @@
 import { OVERRULE_MS } from '#lib/board/rules/roman-vote'
 import type { BoardView, Me } from '#lib/board/view/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { votesWereReset } from './missed.ts'
 import { bidiIsolate, durationText, thumbChoices } from './texts.ts'
 import { deciderName, inSeconds, thumbVoteOutcomeText } from './thumb-vote-texts.ts'
@@ -59,7 +59,7 @@ function deputyAnnouncement({ deputyId: was }: BoardView, { deputyId: is, people
 function voteResetAnnouncement(before: BoardView, after: BoardView): string | null {
   const any = before.votesHidden || before.topics.some(({ votes = 0 }) => votes > 0)
   return any && votesWereReset(before.acts, after.acts)
-    ? `Votes were reset. Everyone has ${counted(after.settings.votesEach, 'new vote')}.`
+    ? `Votes were reset. Everyone has ${formatCount(after.settings.votesEach, 'new vote')}.`
     : null
 }
 

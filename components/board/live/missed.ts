@@ -1,7 +1,7 @@
 import type { Id } from '#lib/board/model/state'
 import type { ActView } from '#lib/board/view/acts'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { bidiIsolate } from './texts.ts'
 
 /** Absences shorter than this get no "While you were away" notice. */
@@ -61,7 +61,7 @@ function resetLine(before: SeenView, { acts, voting, settings }: BoardView): Mis
   if (!voting) return { text: 'Votes were reset.', isStillTrue: isStillReset }
   const { votesEach } = settings
   return {
-    text: `Votes were reset. You have ${counted(votesEach, 'new vote')}.`,
+    text: `Votes were reset. You have ${formatCount(votesEach, 'new vote')}.`,
     isStillTrue: (view, me) => isStillReset(view) && view.voting && (me?.votesLeft ?? votesEach) === votesEach,
   }
 }
@@ -86,7 +86,7 @@ function topicsAsSubject(topics: readonly TopicView[]): string {
   const [first, ...more] = topics
   if (!first) return ''
   if (more.length === 0) return `${quoted(first)} was`
-  return `${quoted(first)} and ${counted(more.length, 'more topic')} were`
+  return `${quoted(first)} and ${formatCount(more.length, 'more topic')} were`
 }
 
 const quoted = ({ title }: TopicView) => `“${bidiIsolate(title)}”`
@@ -101,8 +101,8 @@ function notesLine(before: SeenView, after: BoardView): MissedLine | null {
   if (added.length === 0) return null
   const count = (kind: string) => added.filter((line) => line.kind === kind).length
   const kinds = ['decision', 'action', 'takeaway'] as const
-  const agreed = kinds.flatMap((kind) => (count(kind) > 0 ? [counted(count(kind), kind)] : []))
-  const plain = `${counted(added.length, 'note')} ${added.length === 1 ? 'was' : 'were'} added.`
+  const agreed = kinds.flatMap((kind) => (count(kind) > 0 ? [formatCount(count(kind), kind)] : []))
+  const plain = `${formatCount(added.length, 'note')} ${added.length === 1 ? 'was' : 'were'} added.`
   return {
     text: agreed.length > 0 ? `New in the notes: ${agreed.join(', ')}.` : plain,
     isStillTrue: ({ lines }) => allShown(added, lines),

@@ -2,7 +2,7 @@ import type { LineKind, Phase, ThumbValue } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 import { formatShortDay } from '#lib/date-format'
 import { asWebUrl } from '#lib/markdown/urls'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** Wraps user text in Unicode isolates, so that its direction does not affect the text around it. */
 export function bidiIsolate(text: string): string {
@@ -22,13 +22,13 @@ export function formatMinutesSeconds(ms: number): string {
 export function spokenDurationText(ms: number): string {
   const seconds = Math.max(0, Math.ceil(ms / 1000))
   const minutes = Math.floor(seconds / 60)
-  const parts = [minutes > 0 && counted(minutes, 'minute'), seconds % 60 > 0 && counted(seconds % 60, 'second')]
+  const parts = [minutes > 0 && formatCount(minutes, 'minute'), seconds % 60 > 0 && formatCount(seconds % 60, 'second')]
   return parts.filter(Boolean).join(' ') || 'no time'
 }
 
 /** Formats a duration: "5 minutes" for whole minutes, otherwise like "4:30". */
 export function durationText(seconds: number): string {
-  return seconds % 60 === 0 ? counted(seconds / 60, 'minute') : formatMinutesSeconds(seconds * 1000)
+  return seconds % 60 === 0 ? formatCount(seconds / 60, 'minute') : formatMinutesSeconds(seconds * 1000)
 }
 
 export const phaseNames: Record<Phase, string> = {

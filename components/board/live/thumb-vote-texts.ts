@@ -1,6 +1,6 @@
 import { type Outcome, timeboxSeconds } from '#lib/board/model/state'
 import type { BoardView, RoundView } from '#lib/board/view/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { durationText } from './texts.ts'
 
 /** How many more votes a thumb vote needs for a quorum, which is more than half of those present. */
@@ -69,4 +69,4 @@ export function moveOnLabel({ topics }: Pick<BoardView, 'topics'>): string {
 }
 
 /** Formats a delay, such as "in 5 seconds". */
-export const inSeconds = (seconds: number): string => `in ${counted(seconds, 'second')}`
+export const inSeconds = (seconds: number): string => `in ${formatCount(seconds, 'second')}`

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import type { ConnectionState } from '#components/board/live/connection.ts'
 import { useBoard } from '#components/board/live/context.tsx'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 const names: Record<ConnectionState, string> = {
   connecting: 'Connecting',
@@ -18,7 +18,7 @@ export function ConnectionStatus(): ReactNode {
   const stuck = useBoard((state) => state.stuck)
   const waiting = useBoard((state) => state.pending.filter((item) => item.state !== 'saved').length)
   const away = link === 'reconnecting' || (stuck && waiting > 0)
-  const word = stuck && waiting > 0 ? `Offline: ${counted(waiting, 'change')} waiting` : names[link]
+  const word = stuck && waiting > 0 ? `Offline: ${formatCount(waiting, 'change')} waiting` : names[link]
   return (
     <span className={away ? 'connection away' : link === 'live' ? 'connection on' : 'connection'}>
       <i aria-hidden="true" />

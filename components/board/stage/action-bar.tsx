@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Current } from '#lib/board/model/state'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { HandButton, ownParticipantId } from './hand-button.tsx'
 import { NoteButton } from './notes.tsx'
 import { ThumbBar } from './thumb-bar.tsx'
@@ -44,7 +44,7 @@ function SpeakingTurn(): ReactNode {
 }
 
 function queuePositionText(hand: number): string {
-  return hand === 1 ? 'You’re next' : `${counted(hand - 1, 'person', 'people')} ahead of you`
+  return hand === 1 ? 'You’re next' : `${formatCount(hand - 1, 'person', 'people')} ahead of you`
 }
 
 /** Tells screen readers when the viewer's position in the speaking queue changes. Silent on page load. */

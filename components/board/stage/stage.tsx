@@ -18,7 +18,7 @@ import { cx } from '#components/ui/cx.ts'
 import { EmptyCup } from '#components/ui/empty.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { DiscussionActionBar } from './action-bar.tsx'
 import { SoundButton } from './sound-button.tsx'
 import { Speakers } from './speakers.tsx'
@@ -46,7 +46,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
   const controls = useDiscussionControls()
   const moderation = useModeratorControls()
   const over = useSecondsLeft(timebox) === 0 && timebox.endsAt !== null
-  const facts = ['Discussing now', topic.votes !== undefined && counted(topic.votes, 'vote'), author, intro]
+  const facts = ['Discussing now', topic.votes !== undefined && formatCount(topic.votes, 'vote'), author, intro]
   return (
     <>
       <div className="stage-top speckled">
@@ -145,7 +145,7 @@ function NextTopic(): ReactNode {
       <h2 id="stage" tabIndex={-1} dir="auto" className={titleClass(next)}>
         {next.title}
       </h2>
-      {next.votes === undefined ? null : <p className="fact text-muted">{counted(next.votes, 'vote')}</p>}
+      {next.votes === undefined ? null : <p className="fact text-muted">{formatCount(next.votes, 'vote')}</p>}
       {intro ? <p className="fact text-muted">{intro}</p> : null}
       <EmptyCup className="my-3 w-32" />
       {controls ? <controls.StartButtons topicId={next.id} /> : null}

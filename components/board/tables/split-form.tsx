@@ -8,7 +8,7 @@ import { cx } from '#components/ui/cx.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { MAX_TABLES } from '#lib/board/model/state'
 import { paths } from '#lib/paths'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** The suggested maximum of people per table, so that everyone gets to speak. */
 const suggestedTableSize = 8
@@ -31,8 +31,8 @@ export function SplitTablesForm({ slug, address }: { slug: string; address: stri
       </p>
       <fieldset className="table-counts">
         <legend className="fact text-muted">
-          Number of tables · {counted(people, 'person', 'people')}, about {Math.max(1, Math.round(people / count))} at
-          each
+          Number of tables · {formatCount(people, 'person', 'people')}, about {Math.max(1, Math.round(people / count))}{' '}
+          at each
         </legend>
         {numbersTo(MAX_TABLES).map((number) => (
           <button

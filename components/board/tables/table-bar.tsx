@@ -12,7 +12,7 @@ import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { needsDecision, TableList } from './table-list.tsx'
 
 /** Asks which table the viewer is at. Once they have chosen, it shows their table and collapses the list. */
@@ -111,7 +111,7 @@ export function OtherTablesTopics(): ReactNode {
   if (ids.length === 0) return null
   return (
     <details className="fold other-topics">
-      <summary>{counted(ids.length, 'topic')} of other tables</summary>
+      <summary>{formatCount(ids.length, 'topic')} of other tables</summary>
       <ul className="topics">
         {ids.map((id) => (
           <TopicCard key={id} topicId={id} />

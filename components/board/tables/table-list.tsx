@@ -7,7 +7,7 @@ import { useSecondsLeft } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
 import type { Current } from '#lib/board/model/state'
 import type { TableView } from '#lib/board/view/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** Whether a person must decide if this table's topic continues, because its thumb vote won't take effect by itself. */
 export function needsDecision({ current, round }: TableView): boolean {
@@ -42,7 +42,7 @@ function TableButton({ table, onChosen }: { table: TableView; onChosen: (() => v
   return (
     <button type="button" className={cx('table-button', waits && 'waits')} aria-pressed={own} onClick={choose}>
       <span className="table-facts">
-        <strong>Table {number}</strong> <span className="fact">{counted(people, 'person', 'people')}</span>{' '}
+        <strong>Table {number}</strong> <span className="fact">{formatCount(people, 'person', 'people')}</span>{' '}
         {current && !waits ? <TableTime current={current} /> : null}
       </span>{' '}
       {discussing ? (

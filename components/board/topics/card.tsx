@@ -13,7 +13,7 @@ import { Card } from '#components/ui/card.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { type Id, type Phase, votingHasEnded } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { IntroButton, introducerTextOf } from './intro.tsx'
 import { MergedTopics } from './merged.tsx'
 import { TopicNotes } from './notes.tsx'
@@ -106,9 +106,9 @@ function metadataTextOf(topic: TopicView, { author, intro }: { author: string; i
     author,
     intro,
     dropped && 'dropped',
-    !votingHasEnded(phase) && interest && counted(interest, 'earlier vote'),
+    !votingHasEnded(phase) && interest && formatCount(interest, 'earlier vote'),
     paperVotes && `${paperVotes} on paper`,
-    guestVotes && `${counted(guestVotes, 'vote')} by ${guestVotes === 1 ? 'a guest' : 'guests'}`,
+    guestVotes && `${formatCount(guestVotes, 'vote')} by ${guestVotes === 1 ? 'a guest' : 'guests'}`,
     pending && 'saving',
   ]
   const shown = facts
@@ -122,7 +122,7 @@ const titleClass = ({ hidden }: TopicView) => (hidden ? 'topic-title hidden-word
 const withNonBreakingSpaces = (fact: string) => fact.replaceAll(' ', '\u00a0')
 
 function timesText(count: number): string {
-  return count === 1 ? 'once' : count === 2 ? 'twice' : counted(count, 'time')
+  return count === 1 ? 'once' : count === 2 ? 'twice' : formatCount(count, 'time')
 }
 
 /** Shows a topic's details in full if they are short, else as an expandable excerpt. `brief` limits it to one line. */

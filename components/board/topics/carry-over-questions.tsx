@@ -4,7 +4,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { CarryQuestions } from '#lib/board/queries-carry'
 import { paths } from '#lib/paths'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /**
  * A card on the RSVP page that lets people bring back or drop their undiscussed topics from earlier events. It works
@@ -35,7 +35,7 @@ export function CarryOverQuestions({
         </p>
       ) : (
         <p>
-          You have {counted(count, 'topic')} from earlier events.{' '}
+          You have {formatCount(count, 'topic')} from earlier events.{' '}
           <TextLink href={paths.signIn(paths.board(slug))}>Sign in</TextLink> to bring {count === 1 ? 'it' : 'them'}{' '}
           back.
         </p>

@@ -10,7 +10,7 @@ import { cx } from '#components/ui/cx.ts'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { isHiddenUntilVoting, type TopicStatus } from '#lib/board/model/state'
 import type { BoardView, TopicView } from '#lib/board/view/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { TopicCard } from './card.tsx'
 import { mayOfferIntro } from './intro.tsx'
 import { useMyTopicsFilter } from './own-filter.tsx'
@@ -116,7 +116,7 @@ function HiddenTopicsHint(): ReactNode {
     <p className="column-word text-muted">
       {moderator
         ? 'Only moderators can see all topics until voting starts.'
-        : `${others > 0 ? `${counted(others, 'topic')} from other people. ` : ''}You’ll see each other’s topics when voting starts.`}
+        : `${others > 0 ? `${formatCount(others, 'topic')} from other people. ` : ''}You’ll see each other’s topics when voting starts.`}
     </p>
   )
 }

@@ -8,7 +8,7 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Field } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** A list with more topics than this gets a search field. */
 const maxTopicsWithoutSearch = 7
@@ -87,7 +87,7 @@ export function MergeTopics({ topicId, close }: { topicId: Id; close: () => void
             <span dir="auto" className="min-w-0 flex-1 wrap-anywhere">
               {title}
             </span>
-            {votes === undefined ? null : <span className="fact text-muted">{counted(votes, 'vote')}</span>}
+            {votes === undefined ? null : <span className="fact text-muted">{formatCount(votes, 'vote')}</span>}
           </label>
         ))}
         {found.length === 0 ? <p className="text-muted">No matching topics.</p> : null}

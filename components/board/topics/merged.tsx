@@ -8,7 +8,7 @@ import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { Me, TopicView } from '#lib/board/view/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** Lists the topics that were merged into this one, and any votes that the viewer got back because of that. */
 export function MergedTopics({
@@ -86,7 +86,7 @@ export function returnedVotesText(
   const into = view.topics.find(({ id }) => id === intoId)
   const own = !view.settings.selfVotes && into?.anonymous !== true && me?.topics.includes(intoId) === true
   const why = own ? 'You can’t vote for your own topic here' : 'You voted for both'
-  return `${why}, so you got ${counted(votes, 'vote')} back.`
+  return `${why}, so you got ${formatCount(votes, 'vote')} back.`
 }
 
 /** Tells screen readers when the viewer gets votes back because two topics were merged. */

@@ -10,7 +10,7 @@ import { displayNameAmong } from '#lib/board/view/namesakes'
 import type { TopicView } from '#lib/board/view/view'
 import { formatShortDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { useEarlierTopics } from './earlier-topics-context.tsx'
 
 /** Says where a carried-over topic came from. For a hidden topic, its earlier title is left out. */
@@ -53,7 +53,7 @@ export function TopicHistoryText({ origin, title }: { origin: Origin; title: str
         ) : (
           day
         )}
-        {votes > 0 ? `, ${counted(votes, 'vote')}` : null}
+        {votes > 0 ? `, ${formatCount(votes, 'vote')}` : null}
       </Fragment>
     )
   })

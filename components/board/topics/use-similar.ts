@@ -5,7 +5,7 @@ import { useBoardLive } from '#components/board/live/context.tsx'
 import type { SimilarTopics } from '#lib/notes/schema-similar'
 import { paths } from '#lib/paths'
 import { wordsToFind } from '#lib/search/rules'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** Delay between the last keystroke and the lookup. */
 const debounceMs = 350
@@ -38,7 +38,8 @@ export function useSimilarTopics(typed: string): SimilarTopics {
     const all = [...found.here.map(({ topicId }) => topicId), ...found.earlier.map(({ href, title }) => href + title)]
     const known = lastAnnounced.current
     lastAnnounced.current = all.join(' ')
-    if (all.length > 0 && lastAnnounced.current !== known) store.announce(`${counted(all.length, 'similar topic')}.`)
+    if (all.length > 0 && lastAnnounced.current !== known)
+      store.announce(`${formatCount(all.length, 'similar topic')}.`)
   }, [found, store])
   return words === null ? noResults : found
 }

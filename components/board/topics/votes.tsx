@@ -7,7 +7,7 @@ import { bidiIsolate } from '#components/board/live/texts.ts'
 import { ownVoteCount } from '#components/board/voting/vote-button.tsx'
 import { Dots } from '#components/ui/dots.tsx'
 import type { Id } from '#lib/board/model/state'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** Up to this many votes are drawn as dots. More don't fit on a card, so only the number is shown. */
 const maxDots = 12
@@ -24,7 +24,7 @@ export function TopicVotes({ topicId }: { topicId: Id }): ReactNode {
   // Don't show "0" before voting has opened.
   if (votes === 0 && idle) return null
   const yours = own === 0 ? '' : own === 1 ? ', 1 is yours' : `, ${own} are yours`
-  const label = `${counted(votes, 'vote')}${yours}`
+  const label = `${formatCount(votes, 'vote')}${yours}`
   const dots = votes > 0 && votes <= maxDots
   const count = own > 0 && !dots ? 'vote-count own' : 'vote-count'
   return (

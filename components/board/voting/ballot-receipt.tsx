@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import type { Id } from '#lib/board/model/state'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** The viewer's votes per topic, in the board's order. Null while voting is open, or if they cast none. */
 export function ownVotesByTopicOf({
@@ -32,7 +32,7 @@ export function OwnVotesSummary(): ReactNode {
       <ul>
         {receipt.map(({ id, title, votes }) => (
           <li key={id} dir="auto" className="wrap-anywhere">
-            {title} <span className="fact text-muted">{counted(votes, 'vote')}</span>
+            {title} <span className="fact text-muted">{formatCount(votes, 'vote')}</span>
           </li>
         ))}
       </ul>

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** The dialog content that explains resetting all votes and asks for confirmation. */
 export function ResetVotesForm({ close }: { close: () => void }): ReactNode {
@@ -13,7 +13,7 @@ export function ResetVotesForm({ close }: { close: () => void }): ReactNode {
   return (
     <>
       <p>
-        Everyone gets {counted(each, 'new vote')}.{' '}
+        Everyone gets {formatCount(each, 'new vote')}.{' '}
         {hidden
           ? 'Earlier votes stop counting, and stay hidden until voting ends.'
           : 'Earlier votes stay on the cards but stop counting.'}{' '}

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { Dots } from '#components/ui/dots.tsx'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { DoneButton } from './voting-progress.tsx'
 
 /** The viewer's remaining votes, always visible while voting is open: in the sidebar, or at the bottom on a phone. */
@@ -15,7 +15,7 @@ export function VotesLeft(): ReactNode {
   return (
     <div className="votes-left needs-script">
       <Dots size="large" filled={left} total={each} own={left} label={`${left} of ${each}`} />
-      <span>{left === 0 ? 'No votes left' : `${counted(left, 'vote')} left`}</span>
+      <span>{left === 0 ? 'No votes left' : `${formatCount(left, 'vote')} left`}</span>
       <DoneButton />
     </div>
   )

@@ -10,7 +10,7 @@ import { cx } from '#components/ui/cx.ts'
 import { Dots } from '#components/ui/dots.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isHiddenUntilVoting } from '#lib/board/model/state'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { HowToJoin } from './join.tsx'
 import { AutoFitPages } from './pages.tsx'
 
@@ -40,7 +40,7 @@ export function ProposeAndVoteWall({ address, table }: { address: string; table:
                 <p dir="auto" className="heading text-wrap">
                   {title}
                 </p>
-                {votes ? <Dots filled={votes} label={counted(votes, 'vote')} /> : null}
+                {votes ? <Dots filled={votes} label={formatCount(votes, 'vote')} /> : null}
               </StickyNote>
             ))}
           </ul>
@@ -80,10 +80,10 @@ function Progress({ voting }: { voting: boolean }): ReactNode {
       ) : null}
       <p>
         {voting
-          ? `${done} of ${people} done voting. Everyone has ${counted(votesEach, 'vote')}.`
+          ? `${done} of ${people} done voting. Everyone has ${formatCount(votesEach, 'vote')}.`
           : topics === 0
             ? 'No topics yet. Propose the first one.'
-            : `${counted(topics, 'topic')} so far. Propose yours.`}
+            : `${formatCount(topics, 'topic')} so far. Propose yours.`}
       </p>
     </div>
   )

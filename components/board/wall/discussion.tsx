@@ -6,7 +6,7 @@ import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
 import { BoardTimer } from '#components/board/stage/timer.tsx'
 import type { MeetingEnd } from '#components/board/stage/use-finish-line.ts'
 import { EmptyCup } from '#components/ui/empty.tsx'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { HowToJoin } from './join.tsx'
 import { WallQueue } from './queue.tsx'
 import { LatestTakeaways, latestTakeaways, PrivateNotesHint, useViewWithNotes } from './takeaways.tsx'
@@ -33,7 +33,7 @@ export function DiscussionWall({ event, address, table }: Props): ReactNode {
             <div className="wall-cup">
               <BoardTimer current={current} />
             </div>
-            <p className="wall-word">{hands > 0 ? `${counted(hands, 'hand')} raised.` : null}</p>
+            <p className="wall-word">{hands > 0 ? `${formatCount(hands, 'hand')} raised.` : null}</p>
           </>
         ) : (
           <UpNext table={table} />

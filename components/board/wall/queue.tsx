@@ -7,7 +7,7 @@ import { manualOrderSuffix } from '#components/board/live/texts.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
 import { type MeetingEnd, useEventEnd, useTopicsThatFit } from '#components/board/stage/use-finish-line.ts'
 import { Dots } from '#components/ui/dots.tsx'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { AutoFitPages } from './pages.tsx'
 
 /** How many topics are listed beside the timer, at a size that is readable from the back of the room. */
@@ -40,7 +40,7 @@ export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean 
         {topics.slice(0, shown).map(({ id, title, votes }) => (
           <li key={id}>
             <span dir="auto">{title}</span>
-            {votes ? <Dots filled={votes} label={counted(votes, 'vote')} /> : null}
+            {votes ? <Dots filled={votes} label={formatCount(votes, 'vote')} /> : null}
           </li>
         ))}
       </ol>

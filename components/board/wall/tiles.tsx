@@ -12,7 +12,7 @@ import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current } from '#lib/board/model/state'
 import type { TableView } from '#lib/board/view/tables'
 import type { RoundView } from '#lib/board/view/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { HowToJoin } from './join.tsx'
 import { AutoFitPages } from './pages.tsx'
 
@@ -33,7 +33,7 @@ export default function TableTiles({ address }: { address: string }): ReactNode 
         ))}
       </ul>
       <div className="wall-side">
-        <p className="wall-progress">{waiting > 0 ? `${counted(waiting, 'topic')} left` : 'No topics left'}</p>
+        <p className="wall-progress">{waiting > 0 ? `${formatCount(waiting, 'topic')} left` : 'No topics left'}</p>
         <HowToJoin address={address} />
       </div>
     </div>

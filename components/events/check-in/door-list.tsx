@@ -16,7 +16,7 @@ import {
 } from '#lib/events/check-in/view'
 import { guestDisplayName } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { useCheckIns } from './use-check-ins.ts'
 import { WalkInForm, type WalkInStart } from './walk-in-form.tsx'
 
@@ -128,5 +128,5 @@ function CheckInButton({
 }
 
 function unsavedCheckInsText(waiting: number): string {
-  return counted(waiting, 'check-in isn’t saved yet.', 'check-ins aren’t saved yet.')
+  return formatCount(waiting, 'check-in isn’t saved yet.', 'check-ins aren’t saved yet.')
 }

@@ -6,7 +6,7 @@ import { fieldId, TextArea, TextInput } from '#components/ui/field.tsx'
 import { eventRoles, wantedFields } from '#lib/events/roles/rules'
 import { questionSlots } from '#lib/events/rules-questions'
 import type { PictureView } from '#lib/site/pictures/rules'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { SelectField } from './choice.tsx'
 import type { EventFormFields } from './form-fields.ts'
 import { PictureFields } from './picture-fields.tsx'
@@ -158,5 +158,5 @@ function deadlineLabel(hours: string): string {
   if (hours === 'end') return 'When the event ends'
   if (hours === '0') return 'When it starts'
   const [count, unit] = +hours % 24 === 0 ? [+hours / 24, 'day'] : [+hours, 'hour']
-  return `${counted(count, unit)} before`
+  return `${formatCount(count, unit)} before`
 }

@@ -1,5 +1,5 @@
 import { createElement, type ReactNode } from 'react'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** How many names the summary shows. The rest are collapsed. */
 const maxShownNames = 2
@@ -11,7 +11,7 @@ export function GuestNames({ names, going }: { names: readonly string[]; going: 
   const shown = names.slice(0, maxShownNames)
   // `going` may be below the number of names if a guest canceled between the two queries. Plus-ones count as others.
   const others = Math.max(going, names.length) - shown.length
-  const rest = others === 0 ? [] : [counted(others, 'other')]
+  const rest = others === 0 ? [] : [formatCount(others, 'other')]
   const sentence = (
     <>
       {joinNames([...shown, ...rest])} {shown.length + others === 1 ? 'is' : 'are'} going.

@@ -19,7 +19,7 @@ import {
 import { peopleText } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
 import { paths } from '#lib/paths'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** One page of an event's guest list, as a table. */
 export function GuestTable({
@@ -144,7 +144,7 @@ function Status({
 }
 
 function caption({ found, similar }: GuestsPage, { search, show }: GuestListOptions): string {
-  const rsvps = counted(found, 'RSVP')
+  const rsvps = formatCount(found, 'RSVP')
   if (search) return `${rsvps} with ${similar ? 'a name like ' : ''}“${search}”`
   if (show === 'waitlisted') return `${rsvps} on the waitlist, next first`
   if (show === 'came' || show === 'absent') return show === 'came' ? `${rsvps} checked in` : `${rsvps} not checked in`

@@ -7,7 +7,7 @@ import { TimeText } from '#components/ui/time-text.tsx'
 import { formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
 import type { ReminderView } from '#lib/events/reminders/queries'
 import { paths } from '#lib/paths'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 const reminderTexts = {
   week: { title: 'A week before', text: 'Reminds guests of the event and its topics.' },
@@ -67,7 +67,7 @@ export function ReminderSwitches({
 }
 
 function reminderStatusText({ at, over, sent, on, offForSite }: ReminderView, timeZone: string): ReactNode {
-  if (sent > 0) return `Sent to ${counted(sent, 'guest')}.`
+  if (sent > 0) return `Sent to ${formatCount(sent, 'guest')}.`
   if (!on || offForSite) return 'Off.'
   if (!at) return 'Goes out with the notes.'
   if (over) return `Was due ${formatUpcomingDay(at, timeZone)}. No one got it.`

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { averageRatingOf, MIN_RATINGS, type Ratings } from '#lib/board/view/ratings'
 import { seatModes } from '#lib/events/schema'
 import { type EventView, modeLabel } from '#lib/events/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 type Figure = [label: string, value: ReactNode]
 
@@ -53,7 +53,7 @@ export function EventNumbers({
 function ratingFigure(ratings: Ratings | null): Figure {
   if (!ratings) return ['rating', mutedText('none yet')]
   const average = averageRatingOf(ratings)
-  const given = counted(ratings.count, 'rating')
+  const given = formatCount(ratings.count, 'rating')
   return average === null
     ? [`${given} so far`, mutedText(`needs ${MIN_RATINGS}`)]
     : [`from ${given}`, average.toFixed(1)]

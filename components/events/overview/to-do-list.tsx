@@ -7,17 +7,17 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { ToDo } from '#lib/events/to-do'
 import type { Problem } from '#lib/health/rules'
 import { paths } from '#lib/paths'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: string, href: string]> = {
-  approve: (count, id) => [`Approve ${counted(count, 'RSVP')}`, paths.organizeGuests(id)],
+  approve: (count, id) => [`Approve ${formatCount(count, 'RSVP')}`, paths.organizeGuests(id)],
   publish: (_, id) => ['Finish the draft', paths.organizeEvent(id)],
   announce: (_, id) => ['Invite subscribers', paths.organizeAnnounce(id)],
   notes: (_, id) => ['Publish the notes', paths.organizeNotes(id)],
   'send-notes': (count, id) => [`Email the notes to ${count} who asked`, paths.organizeNotes(id)],
-  offers: (count) => [`Answer ${counted(count, 'offer')}`, paths.organizeOffers()],
-  reports: (count) => [`Handle ${counted(count, 'report')}`, paths.organizeReports()],
-  'failed-mails': (count) => [`Check ${counted(count, 'failed email')}`, paths.organizeMail()],
+  offers: (count) => [`Answer ${formatCount(count, 'offer')}`, paths.organizeOffers()],
+  reports: (count) => [`Handle ${formatCount(count, 'report')}`, paths.organizeReports()],
+  'failed-mails': (count) => [`Check ${formatCount(count, 'failed email')}`, paths.organizeMail()],
 }
 
 /** The organizers' to-do list. `children` lists the open action items from earlier events' notes. */
@@ -35,7 +35,7 @@ export function ToDoList({
 }): ReactNode {
   const rows = toDos.map(({ kind, eventId, title, count }) => [...links[kind](count, eventId ?? ''), title] as const)
   if (suggestions > 0)
-    rows.push([`Review ${counted(suggestions, 'suggestion')} for the library`, paths.organizeSuggestions(), null])
+    rows.push([`Review ${formatCount(suggestions, 'suggestion')} for the library`, paths.organizeSuggestions(), null])
   return (
     <Card as="section" className="mb-5">
       <h2 className="mb-1 text-lead">To do</h2>

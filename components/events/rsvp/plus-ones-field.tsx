@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Select } from '#components/ui/field.tsx'
 import { freeSeatCount } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** Asks a guest how many plus-ones they bring. Renders nothing if the event allows none. */
 export function PlusOnesField({
@@ -34,4 +34,4 @@ export function PlusOnesField({
   )
 }
 
-export const plusOnesLabel = (count: number) => (count === 0 ? 'Just me' : `Me and ${counted(count, 'guest')}`)
+export const plusOnesLabel = (count: number) => (count === 0 ? 'Just me' : `Me and ${formatCount(count, 'guest')}`)

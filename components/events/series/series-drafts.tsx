@@ -4,7 +4,7 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { SeriesDate } from '#lib/events/series/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** A notice with a button that publishes all drafts of a series. Renders nothing if there are none. */
 export function SeriesDrafts({
@@ -19,7 +19,7 @@ export function SeriesDrafts({
   const drafts = dates.filter(({ event }) => event?.status === 'draft').length
   if (drafts === 0) return null
   return (
-    <Notice title={counted(drafts, 'event is a draft.', 'events are drafts.')} className="mb-8">
+    <Notice title={formatCount(drafts, 'event is a draft.', 'events are drafts.')} className="mb-8">
       <ActionForm action={publish} fields={{ id: seriesId }} className="grid justify-items-start gap-3">
         <p>Only organizers see drafts.</p>
         <SubmitButton variant="secondary">{drafts === 1 ? 'Publish it' : `Publish all ${drafts}`}</SubmitButton>

@@ -9,7 +9,7 @@ import { isPortFree } from '#lib/db/embedded/port'
 import { migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable, databaseLabel } from '#lib/db/migrate/preconditions'
 import { type Env, type EnvDefaults, modeOf, readEnv, setEnv } from '#lib/env'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { superviseDatabase } from './database.ts'
 
 /**
@@ -74,7 +74,7 @@ export async function connectDatabase(lifecycle: Lifecycle): Promise<Env> {
 export async function openDatabase(lifecycle: Lifecycle): Promise<Env> {
   const env = await connectDatabase(lifecycle)
   const applied = await lifecycle.open(() => migrate(env.directUrl, ([next = '']) => backUp(env, next)))
-  if (applied.length > 0) printStep(`applied ${counted(applied.length, 'migration')}`)
+  if (applied.length > 0) printStep(`applied ${formatCount(applied.length, 'migration')}`)
   await lifecycle.open(
     () => import('#lib/db/client'),
     (client) => client.disconnect(),

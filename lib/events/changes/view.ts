@@ -1,7 +1,7 @@
 import type { HourCycle } from '#lib/date-format'
 import { peopleText } from '#lib/events/seats/view'
 import { isolateBidi } from '#lib/mail/layout'
-import { counted, withAnd } from '#lib/wording'
+import { formatCount, withAnd } from '#lib/wording'
 import { asKnownToGuests, type Consequences, type Notice } from './rules.ts'
 import { summarizeChanges, valuesBeforeEdit } from './rules-notices.ts'
 
@@ -51,7 +51,7 @@ function seatEffects(plans: readonly Consequences[]): string[] {
     const count = plans
       .map(({ seats }) => seats[what])
       .reduce<number>((sum, some) => sum + (Array.isArray(some) ? some.length : some), 0)
-    return count === 0 ? [] : [counted(count, one, several)]
+    return count === 0 ? [] : [formatCount(count, one, several)]
   }
   return [
     ...describeCount(

@@ -1,6 +1,6 @@
 import { cityOf, currentZoneName, formatTime, formatTimeInput, type HourCycle } from '#lib/date-format'
 import { dayOf } from '#lib/dates'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 /** How many guests of an event are in a time zone. */
 export type ZoneCount = { timeZone: string; guests: number }
@@ -42,13 +42,13 @@ export function describeLocalStart(
   const named = known.slice(0, maxZones).map(({ timeZone, guests }, index) => {
     const day = dayOf(startsAt, timeZone)
     const other = day === eventDay ? '' : day > eventDay ? 'the next day ' : 'the day before '
-    const who = index === 0 ? counted(guests, 'guest') : guests.toLocaleString('en-US')
+    const who = index === 0 ? formatCount(guests, 'guest') : guests.toLocaleString('en-US')
     return `${other}${formatTime(startsAt, timeZone, hourCycle)} in ${cityOf(timeZone)} for ${who}`
   })
   const rest = countGuests(known.slice(maxZones))
   const more = rest === 0 ? [] : [`and other time zones for ${rest.toLocaleString('en-US')}`]
   const sentence = `${[...named, ...more].join(', ')}.`
-  const night = atNight === 0 ? [] : [`That’s at night for ${counted(atNight, 'guest')}.`]
+  const night = atNight === 0 ? [] : [`That’s at night for ${formatCount(atNight, 'guest')}.`]
   return [sentence.charAt(0).toUpperCase() + sentence.slice(1), ...night]
 }
 

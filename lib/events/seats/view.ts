@@ -2,7 +2,7 @@ import { cityOf, formatTime, formatUpcomingDay, type HourCycle, shortZoneName, s
 import { isActiveRsvp, type RsvpState } from '#lib/events/guests/rules'
 import type { SeatMode } from '#lib/events/schema'
 import type { Pools } from '#lib/events/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 
 type Seats = { going: number; capacity: number | null; offered?: number; pools?: Pools | null }
 
@@ -11,17 +11,17 @@ const poolsOf = (seats: Seats): readonly Seats[] => (seats.pools ? Object.values
 
 /** A count with its noun: "1 person", "12 people". */
 export function peopleText(count: number): string {
-  return counted(count, 'person', 'people')
+  return formatCount(count, 'person', 'people')
 }
 
 /** A count with its noun: "1 RSVP", "12 RSVPs". For past events whose attendance wasn't counted. */
 export function rsvpCountText(count: number): string {
-  return counted(count, 'RSVP')
+  return formatCount(count, 'RSVP')
 }
 
 /** A count with its noun: "1 seat", "12 seats". */
 export function seats(count: number): string {
-  return counted(count, 'seat')
+  return formatCount(count, 'seat')
 }
 
 /** Whether the next RSVP goes on the waitlist, both in person and online. */

@@ -7,7 +7,7 @@ import { kindOrder, resourceKinds } from '#lib/resources/view'
 import { entryKinds } from '#lib/resources/view-entry'
 import { curveStages } from '#lib/resources/view-tags'
 import type { SiteTextKey, SiteTexts, SiteView } from '#lib/site/view'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import type { RecordOf } from './schema.ts'
 
 // The content of the static site's pages. Each page becomes an HTML file and a Markdown file.
@@ -164,7 +164,7 @@ export function staticEventPage(event: EventRow, hourCycle: HourCycle): StaticPa
     facts: [
       ['When', formatEventTime(times, hourCycle, true)],
       ['Where', placeInWords(event)],
-      ['Came', came === null ? null : counted(came, 'person', 'people')],
+      ['Came', came === null ? null : formatCount(came, 'person', 'people')],
     ],
     data: { date },
     cover: coverId === null ? null : { id: coverId, alt: event.coverAlt || event.title },

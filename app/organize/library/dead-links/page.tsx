@@ -16,7 +16,7 @@ import { getLinkReport } from '#lib/resources/link-check'
 import { deadProblems } from '#lib/resources/view-link-check'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { switchCheck } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: dead links', robots: { index: false } }
@@ -34,8 +34,8 @@ export default async function DeadLinksPage({
   )
   const isRunning = checked < total
   const lead = isRunning
-    ? `Checked ${checked.toLocaleString('en')} of ${counted(total, 'link')} so far. You can leave this page.`
-    : lastAt && `We checked ${counted(total, 'link')} on ${formatDay(lastAt, (await currentSite()).timeZone)}.`
+    ? `Checked ${checked.toLocaleString('en')} of ${formatCount(total, 'link')} so far. You can leave this page.`
+    : lastAt && `We checked ${formatCount(total, 'link')} on ${formatDay(lastAt, (await currentSite()).timeZone)}.`
   return (
     <Page className="group/organize">
       <OrganizeNav active="dead-links" />

@@ -19,7 +19,7 @@ import { getReminders } from '#lib/events/reminders/queries'
 import { newId } from '#lib/ids'
 import { getFeedbackComments } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
-import { counted } from '#lib/wording'
+import { formatCount } from '#lib/wording'
 import { remind } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: emails to guests', robots: { index: false } }
@@ -61,7 +61,7 @@ export default async function MessagesPage({
         <ReminderSwitches reminders={reminders} event={event} action={remind} />
         {kept > 0 ? (
           <p className="mt-6">
-            {counted(kept, 'guest has', 'guests have')} said they’re still coming.{' '}
+            {formatCount(kept, 'guest has', 'guests have')} said they’re still coming.{' '}
             <TextLink href={paths.organizeGuests(id, { show: 'going' })}>See who</TextLink>
           </p>
         ) : null}
