@@ -9,7 +9,7 @@ export function formatCount(count: number, one: string, many = `${one}s`): strin
 }
 
 /** Joins items as "Ana, Bo, and Cy". */
-export const withAnd = (items: readonly string[]): string => conjunction.format(items)
+export const joinWithAnd = (items: readonly string[]): string => conjunction.format(items)
 
 /** Joins items as "Ana, Bo, or Cy". */
 export const withOr = (items: readonly string[]): string => disjunction.format(items)

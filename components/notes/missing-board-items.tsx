@@ -9,7 +9,7 @@ import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { isInNotes, type MissingItem, textOfMissingItem, withMissingItems } from '#lib/notes/rules-missing-items'
-import { formatCount, withAnd } from '#lib/wording'
+import { formatCount, joinWithAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 
 const kindLabels = {
@@ -28,7 +28,7 @@ function summaryOf(offers: readonly MissingItem[]): string {
   const counts = Object.keys(kindLabels).map(
     (kind) => [offers.filter((offer) => kindOf(offer) === kind).length, kind] as const,
   )
-  return withAnd(counts.filter(([count]) => count > 0).map(([count, kind]) => formatCount(count, kind)))
+  return joinWithAnd(counts.filter(([count]) => count > 0).map(([count, kind]) => formatCount(count, kind)))
 }
 
 /** With more items than this, the list starts collapsed, since editors may have left them out on purpose. */

@@ -5,7 +5,7 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import { Notice } from '#components/ui/notice.tsx'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { namesIn } from '#lib/notes/rules-names'
-import { withAnd } from '#lib/wording'
+import { joinWithAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 
 /** Under the Chatham House Rule, warns about participants' names in the notes and in the photos' alt texts. */
@@ -31,7 +31,7 @@ export function ParticipantNamesWarning({
       {names.length > 0 ? (
         <Notice silent tone="warning" title="These notes may name people who took part.">
           <p>
-            Look for <bdi>{withAnd(names)}</bdi>.
+            Look for <bdi>{joinWithAnd(names)}</bdi>.
           </p>
         </Notice>
       ) : null}

@@ -4,7 +4,7 @@ import { formatDay, formatMonth } from '#lib/date-format'
 import { resourceKindOf } from '#lib/resources/view'
 import { kinds } from '#lib/search/rules-kinds'
 import type { Excerpt, SearchResult } from '#lib/search/schema'
-import { withAnd } from '#lib/wording'
+import { joinWithAnd } from '#lib/wording'
 import { EntryRow } from './entry-row.tsx'
 import type { IconKind } from './kind-icon.tsx'
 
@@ -59,7 +59,7 @@ const startOf = (day: string) => new Date(`${day}T00:00:00Z`)
 function mentionMonthsText(days: readonly string[]): string {
   const months = [...new Set(days.map((day) => formatMonth(startOf(day), 'UTC')))]
   if (months.length === 0) return ''
-  return `Mentioned in ${withAnd(months.length > 3 ? [...months.slice(0, 2), 'earlier'] : months)}`
+  return `Mentioned in ${joinWithAnd(months.length > 3 ? [...months.slice(0, 2), 'earlier'] : months)}`
 }
 
 const capitalize = (word: string) => word.charAt(0).toUpperCase() + word.slice(1)

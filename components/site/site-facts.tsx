@@ -5,7 +5,7 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { IconTile } from '#components/ui/tile.tsx'
 import { zoneName } from '#lib/date-format'
 import type { SiteView } from '#lib/site/view'
-import { formatCount, withAnd } from '#lib/wording'
+import { formatCount, joinWithAnd } from '#lib/wording'
 import { HostedBy } from './hosted-by.tsx'
 
 function formatSeconds(seconds: number): string {
@@ -23,7 +23,7 @@ export function SiteFacts({ site }: { site: SiteView }): ReactNode {
     {
       icon: Coffee,
       name: `${formatSeconds(first)} per topic`,
-      text: more.length > 0 ? `then extensions of ${withAnd(more.map(formatSeconds))}` : '',
+      text: more.length > 0 ? `then extensions of ${joinWithAnd(more.map(formatSeconds))}` : '',
     },
   ]
   return (

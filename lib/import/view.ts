@@ -1,5 +1,5 @@
 import type { z } from 'zod'
-import { formatCount, withAnd } from '#lib/wording'
+import { formatCount, joinWithAnd } from '#lib/wording'
 import type { ItemKind, Origin, Outcome, PlannedText, TextKind } from './model.ts'
 import type { importReport } from './schema-report.ts'
 
@@ -120,7 +120,7 @@ export function itemCount(count: number, kind: ItemKind): string {
 
 /** Formats counts like "3 events, 1 page, and 12 resources"; empty if all are zero. */
 export function formatAddedCounts(added: Report['added']): string {
-  return withAnd(itemKinds.filter((kind) => added[kind] > 0).map((kind) => itemCount(added[kind], kind)))
+  return joinWithAnd(itemKinds.filter((kind) => added[kind] > 0).map((kind) => itemCount(added[kind], kind)))
 }
 
 /** Formats a file and line like "notes.md, line 3". */

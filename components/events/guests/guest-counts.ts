@@ -1,6 +1,6 @@
 import type { RsvpState } from '#lib/events/guests/rules'
 import { peopleText } from '#lib/events/seats/view'
-import { withAnd } from '#lib/wording'
+import { joinWithAnd } from '#lib/wording'
 
 /** Counts of the guests who get an email if the event is moved or canceled. */
 export type GuestCounts = { going: number; waiting: number; toApprove: number }
@@ -27,5 +27,5 @@ export function expectedGuestsText({ going, waiting, toApprove }: GuestCounts): 
     ([, count]) => count > 0,
   )
   const words = groups.map(([what, count], at) => `${at === 0 ? peopleText(count) : count} ${what}`)
-  return withAnd(words) || null
+  return joinWithAnd(words) || null
 }

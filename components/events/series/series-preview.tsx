@@ -4,7 +4,7 @@ import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDay, formatEventTime } from '#lib/date-format'
 import { settingsPhrase } from '#lib/events/series/rules-settings'
 import { planFingerprint, type SeriesPlan } from '#lib/events/series/view'
-import { withAnd } from '#lib/wording'
+import { joinWithAnd } from '#lib/wording'
 
 /** Previews what saving a series will do: its next dates, and the changes to its existing events. */
 export function SeriesPreview({
@@ -52,7 +52,7 @@ export function SeriesPreview({
             {newStarts.map(({ startsAt, forGuests }) => (
               <li key={forGuests}>
                 <strong className="font-semibold">
-                  {withAnd(startsAt.map((at) => formatDay(new Date(at), timeZone)))}:
+                  {joinWithAnd(startsAt.map((at) => formatDay(new Date(at), timeZone)))}:
                 </strong>{' '}
                 {forGuests}
               </li>

@@ -4,7 +4,7 @@ import type { EventMode } from '#lib/events/schema'
 import { modeLabel } from '#lib/events/view'
 import type { EventBefore } from '#lib/mail/kinds'
 import { isolateBidi } from '#lib/mail/layout'
-import { withAnd } from '#lib/wording'
+import { joinWithAnd } from '#lib/wording'
 
 /** The fields of an event that appear in emails and calendars. */
 export type NotifiedFields = {
@@ -146,6 +146,6 @@ export function summarizeChanges(
 ): { headline: string; details: string[] } | null {
   const news = changeTextsOf(before, current, knowsLink, hourCycle)
   if (news.length === 0) return null
-  const names = withAnd(news.map(({ name }) => name))
+  const names = joinWithAnd(news.map(({ name }) => name))
   return { headline: `The ${names} changed.`, details: news.map(({ detail }) => detail) }
 }

@@ -1,7 +1,7 @@
 import type { HourCycle } from '#lib/date-format'
 import { peopleText } from '#lib/events/seats/view'
 import { isolateBidi } from '#lib/mail/layout'
-import { formatCount, withAnd } from '#lib/wording'
+import { formatCount, joinWithAnd } from '#lib/wording'
 import { asKnownToGuests, type Consequences, type Notice } from './rules.ts'
 import { summarizeChanges, valuesBeforeEdit } from './rules-notices.ts'
 
@@ -35,7 +35,7 @@ function recipientsSummaryOf(notices: readonly Notice[]): string | null {
     const count = seen.size - earlier
     return count === 0 ? [] : [`${earlier === 0 ? peopleText(count) : count} ${words}`]
   })
-  return groups.length > 0 ? withAnd(groups) : null
+  return groups.length > 0 ? joinWithAnd(groups) : null
 }
 
 const maxNames = 100
@@ -86,7 +86,7 @@ export function confirmationOf(plans: readonly Consequences[], hourCycle: HourCy
     first &&
     summarizeChanges(valuesBeforeEdit(asKnownToGuests(first.before), first.after), first.after, true, hourCycle)
   const effects = plans.flatMap(({ deletion, clearsAttendance, reminders, stoppedMessages, thanksAt, webhook }) => [
-    ...(deletion?.ownText.length ? [`This also deletes what you added to it: ${withAnd(deletion.ownText)}.`] : []),
+    ...(deletion?.ownText.length ? [`This also deletes what you added to it: ${joinWithAnd(deletion.ownText)}.`] : []),
     ...(clearsAttendance ? ['Check-ins, ratings and the count of who came start again for the new date.'] : []),
     ...(reminders.length > 0 ? ['Guests are reminded again before the new date.'] : []),
     ...stoppedMessages.map(({ subject }) => `Your scheduled message “${isolateBidi(subject)}” becomes a draft.`),

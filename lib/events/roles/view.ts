@@ -1,4 +1,4 @@
-import { withAnd } from '#lib/wording'
+import { joinWithAnd } from '#lib/wording'
 import { type EventRole, eventRoles } from './rules.ts'
 
 /** The name of a role, with its plural. */
@@ -19,13 +19,13 @@ export const roleWords: Readonly<Record<EventRole, { button: string; act: string
 
 /** Roles as a phrase to follow "You’re", such as "taking notes and speaking". */
 export function rolesPhrase(roles: readonly EventRole[]): string {
-  return withAnd(roles.map((role) => roleWords[role].doing))
+  return joinWithAnd(roles.map((role) => roleWords[role].doing))
 }
 
 /** The open roles as a phrase, such as "1 host and 2 speakers"; empty if no one is needed. */
 export function openRolesPhrase(open: Readonly<Record<EventRole, number>>): string {
   const needed = eventRoles.filter((role) => open[role] > 0)
-  return withAnd(
+  return joinWithAnd(
     needed.map((role) => `${open[role]} ${roleNames[role][open[role] === 1 ? 'one' : 'many'].toLowerCase()}`),
   )
 }

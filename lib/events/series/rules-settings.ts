@@ -3,7 +3,7 @@ import { eventRowOf, timesOf, toEventRow } from '#lib/events/rules-row'
 import { eventSettings, type SettingGroup, settingGroups } from '#lib/events/schema-settings'
 import type { EventRow } from '#lib/events/store'
 import type { Result } from '#lib/result'
-import { withAnd } from '#lib/wording'
+import { joinWithAnd } from '#lib/wording'
 import type { SeriesFields } from './rules.ts'
 import { dayInPeriod, type Schedule } from './rules-days.ts'
 import { titleInSeries } from './rules-titles.ts'
@@ -48,7 +48,7 @@ export function settingGroupsOf(names: readonly OwnSetting[]): SettingGroup[] {
 
 /** The names of settings as a phrase, such as "title, place, and seats". */
 export function settingsPhrase(names: readonly OwnSetting[]): string {
-  return withAnd(names.map((name) => settings[name].words.own))
+  return joinWithAnd(names.map((name) => settings[name].words.own))
 }
 
 /** Whether a setting applies to an event in this mode (in person, online or hybrid). */

@@ -15,7 +15,7 @@ import { renderMarkdown } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
 import { checkMayPublish } from '#lib/notes/rules'
 import { type NewNotes, readConfidentiality } from '#lib/notes/store'
-import { withAnd } from '#lib/wording'
+import { joinWithAnd } from '#lib/wording'
 import { unwrapOrAbort, type WriteContext, writeInBatches } from './writing.ts'
 
 /**
@@ -112,7 +112,7 @@ function stripAllButNotes(event: PlannedEvent): string {
   Object.assign(event, { summary: '', links: [], joinUrl: undefined, joinDetails: undefined })
   const lines = [...links.map(({ url }) => url), joinUrl, ...joinDetails.split('\n')].filter(Boolean)
   const names = [...(summary ? ['this description'] : []), ...lines.map((line) => `“${line}”`)]
-  return names.length > 0 ? withAnd(names) : ''
+  return names.length > 0 ? joinWithAnd(names) : ''
 }
 
 /**

@@ -2,7 +2,7 @@ import type { Outcome } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
 import { peopleCount, type ReportRow } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
-import { withAnd } from '#lib/wording'
+import { joinWithAnd } from '#lib/wording'
 import type { Status } from './rules-words.ts'
 import type { StatusColumn } from './view.ts'
 
@@ -75,7 +75,7 @@ export function undecidedStatusWarning(
   if (count === 0) return null
   const places = columns.flatMap(({ column, header, values }) => {
     const open = values.filter(({ means }) => !means).map(({ value }) => (value ? `“${value}”` : 'an empty cell'))
-    return open.length > 0 ? `${withAnd(open)} in column ${column}${header && ` (${header})`}` : []
+    return open.length > 0 ? `${joinWithAnd(open)} in column ${column}${header && ` (${header})`}` : []
   })
   return `We leave out ${peopleCount(count)} until you say what these values mean: ${places.join('; ')}.`
 }
