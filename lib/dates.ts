@@ -2,7 +2,7 @@ import { rawTimeZones, timeZonesNames } from '@vvo/tzdb'
 import { Temporal } from 'temporal-polyfill'
 import { z } from 'zod'
 import { currentZoneName, formatDay, formatTime, zoneNameAt } from './date-format.ts'
-import { withOr } from './wording.ts'
+import { joinWithOr } from './wording.ts'
 import { zonePlaces } from './zone-places.ts'
 
 /** A local date and time in a zone. `time` is null if only the date was recorded. */
@@ -175,7 +175,7 @@ export const timeZone: z.ZodType<string, string> = z
     if ('zone' in read) return read.zone
     const message =
       read.cities.length > 0
-        ? `“${typed}” isn’t a city. Choose one, like ${withOr(read.cities)}.`
+        ? `“${typed}” isn’t a city. Choose one, like ${joinWithOr(read.cities)}.`
         : 'We don’t know that time zone. Choose a large city near you.'
     context.addIssue({ code: 'custom', message })
     return z.NEVER

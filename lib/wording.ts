@@ -12,4 +12,4 @@ export function formatCount(count: number, one: string, many = `${one}s`): strin
 export const joinWithAnd = (items: readonly string[]): string => conjunction.format(items)
 
 /** Joins items as "Ana, Bo, or Cy". */
-export const withOr = (items: readonly string[]): string => disjunction.format(items)
+export const joinWithOr = (items: readonly string[]): string => disjunction.format(items)

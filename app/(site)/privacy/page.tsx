@@ -18,7 +18,7 @@ import { retentionRules } from '#lib/privacy/rules-retention'
 import { cookies } from '#lib/privacy/view'
 import { getLinkedSiteTexts } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/current'
-import { withOr } from '#lib/wording'
+import { joinWithOr } from '#lib/wording'
 
 export const metadata: Metadata = {
   title: 'Privacy',
@@ -110,7 +110,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
         <Section title="Signing in with another account">
           <Prose>
             <p>
-              If you sign in with {withOr(providers)}, that service learns that you use this site, and tells us your
+              If you sign in with {joinWithOr(providers)}, that service learns that you use this site, and tells us your
               name and email address. We keep nothing more than when you sign in by email.
             </p>
           </Prose>
