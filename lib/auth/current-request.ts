@@ -22,7 +22,7 @@ export async function currentBrowserHash(): Promise<string | null> {
 }
 
 /** The input and errors of a rejected form, so that the page can show the form again. Also works without cookies. */
-export async function currentDraft(form: string, id: string | string[] | undefined): Promise<Draft | null> {
+export async function currentFormDraft(form: string, id: string | string[] | undefined): Promise<Draft | null> {
   if (id === undefined) return null
   const header = (await headers()).get('cookie')
   return header === null ? readCookielessDraft(form, id) : readDraft(browserHashOf(header), form, id)

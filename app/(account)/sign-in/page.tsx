@@ -8,7 +8,7 @@ import { Card } from '#components/ui/card.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { currentActor, currentDraft } from '#lib/auth/current-request'
+import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { returnPath } from '#lib/people/schema'
@@ -19,7 +19,7 @@ export default async function SignInPage({ searchParams }: PageProps<'/sign-in'>
   const { to, draft: draftId } = await searchParams
   const target = returnPath.parse(to)
   if ((await currentActor()).kind === 'member') redirect(target ?? paths.settings())
-  const draft = await currentDraft('sign-in', draftId)
+  const draft = await currentFormDraft('sign-in', draftId)
   const suggests = target?.split('?')[0] === paths.suggest()
   const why = suggests ? 'Sign in to suggest a link, so that the organizers know who it’s from. ' : ''
   return (

@@ -5,7 +5,7 @@ import { ReportForm } from '#components/people/reports/report-form.tsx'
 import { SiteMarkdown } from '#components/site/about-text.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { currentActor, currentDraft } from '#lib/auth/current-request'
+import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
 import { countReportReaders } from '#lib/people/reports'
 import { getLinkedSiteTexts } from '#lib/resources/mentions/queries'
@@ -22,7 +22,7 @@ export default async function ConductPage({ searchParams }: PageProps<'/conduct'
   const [texts, readers, draft] = await Promise.all([
     getLinkedSiteTexts(actor),
     countReportReaders(actor),
-    currentDraft('report', id),
+    currentFormDraft('report', id),
   ])
   return (
     <Page width="text">

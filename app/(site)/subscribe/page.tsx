@@ -4,7 +4,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SubscribeForm } from '#components/layout/subscribe-form.tsx'
 import { MailSent } from '#components/people/mail-sent.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { currentDraft } from '#lib/auth/current-request'
+import { currentFormDraft } from '#lib/auth/current-request'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 
@@ -16,7 +16,7 @@ export const metadata: Metadata = {
 
 export default async function SubscribePage({ searchParams }: PageProps<'/subscribe'>): Promise<ReactNode> {
   const { said, draft } = await searchParams
-  const formDraft = await currentDraft('subscribe', draft)
+  const formDraft = await currentFormDraft('subscribe', draft)
   const sent = said === 'sent' && !formDraft
   return (
     <Page width="narrow">

@@ -4,7 +4,7 @@ import { BrokenLink } from '#components/layout/broken-link.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { ConfirmEmailChange } from '#components/people/address/confirm-email-change.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
-import { currentActor, currentDraft } from '#lib/auth/current-request'
+import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { markTokenPage } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getAddressChange } from '#lib/people/queries-account'
@@ -15,7 +15,7 @@ export default async function AddressPage({ params, searchParams }: PageProps<'/
   markTokenPage()
   const { token } = await params
   const link = await getAddressChange(await currentActor(), token)
-  const draft = await currentDraft('address-change', (await searchParams).draft)
+  const draft = await currentFormDraft('address-change', (await searchParams).draft)
   if (!link)
     return (
       <BrokenLink

@@ -4,7 +4,7 @@ import { brokenLinkPage } from '#app/guard'
 import { FeedbackCard } from '#components/events/feedback-card.tsx'
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { currentActor, currentDraft } from '#lib/auth/current-request'
+import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getEvent } from '#lib/events/queries'
 import { markTokenPage } from '#lib/http/context'
 import { getFeedbackLink } from '#lib/notes/feedback'
@@ -24,7 +24,7 @@ export default async function FeedbackPage({
     return brokenLinkPage({
       lead: 'Feedback links work for 90 days after the event. If yours is newer, part of it may be missing.',
     })
-  const draft = await currentDraft('feedback-link', (await searchParams).draft)
+  const draft = await currentFormDraft('feedback-link', (await searchParams).draft)
   const event = await getEvent(actor, link.slug)
   const kicker = 'Thank you for coming'
   return (

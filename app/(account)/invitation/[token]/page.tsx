@@ -13,7 +13,7 @@ import { privacyFacts } from '#components/site/privacy-words.ts'
 import { Facts } from '#components/ui/facts.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
-import { currentActor, currentDraft } from '#lib/auth/current-request'
+import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getWaitingTopics } from '#lib/board/queries-carry'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { getInvitation } from '#lib/events/announcements/invitation'
@@ -46,7 +46,7 @@ export default async function InvitationPage({
     getTopicsAndGuests(actor, event.id),
     over ? null : getPreviousEventHighlights(actor, event.id),
     showsTopics && !over ? getWaitingTopics(actor, event.id) : [],
-    currentDraft('invitation', (await searchParams).draft),
+    currentFormDraft('invitation', (await searchParams).draft),
   ])
   const { board, privacy } = gathering
   const rules = privacyFacts(privacy)

@@ -5,7 +5,7 @@ import { JoinCard } from '#components/events/join-card.tsx'
 import { DateTimeRow } from '#components/events/when.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { currentActor, currentDraft } from '#lib/auth/current-request'
+import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getJoinLink } from '#lib/events/join'
 import { markTokenPage } from '#lib/http/context'
 import { paths } from '#lib/paths'
@@ -21,7 +21,7 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
   const { token } = await params
   const link = await getJoinLink(await currentActor(), token)
   if (!link) return brokenLinkPage({ lead: 'Part of it may be missing. Open it from our last email about the event.' })
-  const draft = await currentDraft('join-link', (await searchParams).draft)
+  const draft = await currentFormDraft('join-link', (await searchParams).draft)
   const { title, startsAt, endsAt, timeZone, readerZone, barrier } = link
   return (
     <Page width="narrow">

@@ -8,7 +8,7 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor, currentDraft } from '#lib/auth/current-request'
+import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { markTokenPage } from '#lib/http/context'
 import { getNotesLink } from '#lib/notes/requests'
 import { paths } from '#lib/paths'
@@ -30,7 +30,7 @@ export default async function NotesRequestPage({
       next: { href: paths.events(), label: 'See events' },
     })
   const { subscribe, confirmed, published, event } = link
-  const draft = await currentDraft('notes-link', (await searchParams).draft)
+  const draft = await currentFormDraft('notes-link', (await searchParams).draft)
   const promise = (
     <>
       We’ll email the notes to <strong className="wrap-anywhere">{link.email}</strong>

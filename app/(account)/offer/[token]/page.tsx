@@ -7,7 +7,7 @@ import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { currentActor, currentDraft } from '#lib/auth/current-request'
+import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { markTokenPage } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getOfferLink } from '#lib/people/offers/queries'
@@ -26,7 +26,7 @@ export default async function OfferLinkPage({ params, searchParams }: PageProps<
       expires: true,
       next: { href: paths.getInvolved(), label: 'Get involved' },
     })
-  const draft = await currentDraft('offer-link', (await searchParams).draft)
+  const draft = await currentFormDraft('offer-link', (await searchParams).draft)
   const { kind, name, email, answers, done } = offer
   return (
     <Page width="narrow">

@@ -10,7 +10,7 @@ import { DateTimeRow } from '#components/events/when.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { Facts } from '#components/ui/facts.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
-import { currentActor, currentDraft } from '#lib/auth/current-request'
+import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getTopicsOf } from '#lib/board/queries'
 import { getCarryQuestions } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
@@ -43,7 +43,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const { personId, mayActForGuest, state } = link.value
   const asks = personId !== null && !past && event.status === 'published' && (state === 'going' || isOnWaitlist(state))
   const questions = asks ? await getCarryQuestions(actor, { eventId: event.id, personId, mayActForGuest }) : null
-  const draft = await currentDraft('rsvp-link', draftId)
+  const draft = await currentFormDraft('rsvp-link', draftId)
   const access = await getLinkAccess(actor, link.value)
   const directions = access ? await getDirections(actor, attended) : ''
   const add = past ? null : await getAddToCalendarLinks(actor, link.value)

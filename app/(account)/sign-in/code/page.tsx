@@ -7,7 +7,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor, currentBrowserHash, currentDraft } from '#lib/auth/current-request'
+import { currentActor, currentBrowserHash, currentFormDraft } from '#lib/auth/current-request'
 import { env } from '#lib/env'
 import { markTokenPage } from '#lib/http/context'
 import { paths } from '#lib/paths'
@@ -20,7 +20,7 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
   const { request, draft: draftId } = await searchParams
   const browser = await currentBrowserHash()
   const open = await getSignInRequest(await currentActor(), request, browser)
-  const draft = await currentDraft('sign-in-code', draftId)
+  const draft = await currentFormDraft('sign-in-code', draftId)
   if (!open && browser === null)
     return (
       <Page width="narrow">

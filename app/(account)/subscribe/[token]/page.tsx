@@ -8,7 +8,7 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor, currentDraft } from '#lib/auth/current-request'
+import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { markTokenPage } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getSubscribeLink } from '#lib/people/subscriptions/queries'
@@ -30,7 +30,7 @@ export default async function ConfirmPage({
       expires: true,
       next: { href: paths.subscribe(), label: 'Sign up again' },
     })
-  const draft = await currentDraft('subscription-link', (await searchParams).draft)
+  const draft = await currentFormDraft('subscription-link', (await searchParams).draft)
   const email = <strong className="wrap-anywhere">{link.email}</strong>
   return (
     <Page width="narrow">

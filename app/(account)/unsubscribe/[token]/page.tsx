@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { UnsubscribeCard } from '#components/people/subscriptions/unsubscribe-card.tsx'
-import { currentActor, currentDraft } from '#lib/auth/current-request'
+import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { markTokenPage } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getUnsubscribeLink } from '#lib/people/subscriptions/queries'
@@ -27,7 +27,7 @@ export default async function UnsubscribePage({
       lead: 'Part of it may be missing. Open it from the email again, or copy the whole address.',
       next: { href: paths.home(), label: 'Go to the home page' },
     })
-  const draft = await currentDraft('subscription-link', (await searchParams).draft)
+  const draft = await currentFormDraft('subscription-link', (await searchParams).draft)
   return (
     <Page width="narrow">
       <PageHeader title="Invitations to future events" kicker={site.name} />

@@ -27,7 +27,7 @@ import { Facts } from '#components/ui/facts.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { isOrganizer, timeZoneOfActor } from '#lib/auth/actor'
-import { currentActor, currentCookies, currentDraft } from '#lib/auth/current-request'
+import { currentActor, currentCookies, currentFormDraft } from '#lib/auth/current-request'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { env } from '#lib/env'
 import { getRememberedSeat } from '#lib/events/announcements/invitation'
@@ -114,8 +114,8 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     currentSite(),
     getTopicsAndGuests(actor, event.id),
     getSubscribed(actor),
-    currentDraft('rsvp', draft),
-    currentDraft('rsvp-again', draft),
+    currentFormDraft('rsvp', draft),
+    currentFormDraft('rsvp-again', draft),
     getMyRsvpLink(actor, event),
     event.mine || event.moderates || isOrganizer(actor) ? getEventAccess(actor, event.id) : null,
     getMyJoinPath(actor, event),

@@ -7,7 +7,7 @@ import { OfferOrRequestTalk } from '#components/people/offers/offer-or-request-t
 import { OfferReceived, OfferSent } from '#components/people/offers/offer-sent.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor, currentDraft } from '#lib/auth/current-request'
+import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { asksForTalk, isOfferKind, offerFormFor } from '#lib/people/offers/view-forms'
@@ -26,7 +26,7 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
   const { draft: draftId, said } = asked
   const side = asksForTalk(kind, asked) ? 'learn' : undefined
   const actor = await currentActor()
-  const draft = await currentDraft('offer', draftId)
+  const draft = await currentFormDraft('offer', draftId)
   const { title, lead } = offerFormFor(kind, asked)
   const mailbox = env().mode === 'local' ? paths.localMail() : null
   return (

@@ -7,7 +7,7 @@ import { Card } from '#components/ui/card.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { currentActor, currentDraft } from '#lib/auth/current-request'
+import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { markTokenPage } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getSignInLink } from '#lib/people/queries'
@@ -23,8 +23,8 @@ export default async function SignInLinkPage({
   const actor = await currentActor()
   const link = await getSignInLink(actor, token)
   const { draft: draftId } = await searchParams
-  const draft = await currentDraft('sign-in-link', draftId)
-  const offered = await currentDraft('provider-name', draftId)
+  const draft = await currentFormDraft('sign-in-link', draftId)
+  const offered = await currentFormDraft('provider-name', draftId)
   if (!link)
     return (
       <BrokenLink

@@ -7,7 +7,7 @@ import { SiteShell } from '#components/layout/site-shell.tsx'
 import { NotesRequestForm } from '#components/notes/notes-request-form.tsx'
 import { OpenActions } from '#components/notes/open-actions.tsx'
 import { isOrganizer } from '#lib/auth/actor'
-import { currentActor, currentCookies, currentDraft, currentTheme } from '#lib/auth/current-request'
+import { currentActor, currentCookies, currentFormDraft, currentTheme } from '#lib/auth/current-request'
 import { claimOf } from '#lib/board/identity'
 import { getBoard } from '#lib/board/queries'
 import { getEarlierTopicsFor } from '#lib/board/queries-carry'
@@ -73,7 +73,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
     getMeetingUrl(actor, event.id),
     getMyJoinPath(actor, event),
     getNextDate(actor, event.id),
-    currentDraft('notes-request', draft),
+    currentFormDraft('notes-request', draft),
     view.stage === 'closed' ? [] : getActionsForBoard(actor, event),
   ])
   const logoUrl = logoVersion === null ? null : paths.logo(logoVersion)
