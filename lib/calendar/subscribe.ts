@@ -10,7 +10,7 @@ export type CalendarLinks = OutlookLinks & {
 }
 
 /** Links that subscribe to the calendar feed at this URL. */
-export function calendarLinks(address: string, name: string): CalendarLinks {
+export function calendarSubscribeLinks(address: string, name: string): CalendarLinks {
   const program = address.replace(/^https?:/, 'webcal:')
   return {
     address,

@@ -14,7 +14,7 @@ import { Sessions } from '#components/people/sessions.tsx'
 import { InvitationSwitch } from '#components/people/subscriptions/invitation-switch.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { calendarLinks } from '#lib/calendar/subscribe'
+import { calendarSubscribeLinks } from '#lib/calendar/subscribe'
 import { currentZoneName } from '#lib/date-format'
 import { zoneOptions } from '#lib/dates'
 import { env } from '#lib/env'
@@ -53,7 +53,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
     currentSite(),
     getCalendarToken(actor),
   ])
-  const calendar = token && calendarLinks(env().siteUrl + paths.ownCalendar(token), `My events, ${site.name}`)
+  const calendar = token && calendarSubscribeLinks(env().siteUrl + paths.ownCalendar(token), `My events, ${site.name}`)
   const zone = actor.timeZone ?? site.timeZone
   return (
     <Page width="text">

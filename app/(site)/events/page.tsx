@@ -15,7 +15,7 @@ import { Card } from '#components/ui/card.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
 import { currentActor, currentCookies } from '#lib/auth/current-request'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
-import { calendarLinks } from '#lib/calendar/subscribe'
+import { calendarSubscribeLinks } from '#lib/calendar/subscribe'
 import { env } from '#lib/env'
 import { getRememberedSeat } from '#lib/events/announcements/invitation'
 import { getNextEvent } from '#lib/events/queries'
@@ -61,7 +61,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
             Add all to my calendar
           </summary>
           <Card className="mt-5">
-            <CalendarSubscription links={calendarLinks(env().siteUrl + paths.calendar(), site.name)}>
+            <CalendarSubscription links={calendarSubscribeLinks(env().siteUrl + paths.calendar(), site.name)}>
               New events and changes show up in your calendar by themselves.
             </CalendarSubscription>
           </Card>

@@ -1,7 +1,7 @@
 import ICAL from 'ical.js'
 import { expect, it } from 'vitest'
 import { type FeedEvent, toCalendarFeed } from '#lib/calendar/ics'
-import { calendarLinks } from '#lib/calendar/subscribe'
+import { calendarSubscribeLinks } from '#lib/calendar/subscribe'
 
 const event: FeedEvent = {
   uid: 'one@meet.example.org',
@@ -49,14 +49,14 @@ it('is the same text each time, so that its ETag stays', () => {
 })
 
 it('subscribes Google Calendar, Outlook.com and calendar programs', () => {
-  const links = calendarLinks('https://meet.example.org/calendar.ics', 'Tea & Co')
+  const links = calendarSubscribeLinks('https://meet.example.org/calendar.ics', 'Tea & Co')
   expect(links.program).toBe('webcal://meet.example.org/calendar.ics')
   expect(new URL(links.google).searchParams.get('cid')).toBe(links.program)
   expect(Object.fromEntries(new URL(links.outlook).searchParams)).toEqual({ url: links.address, name: 'Tea & Co' })
 })
 
 it('subscribes personal and work accounts of Outlook, without a plus sign for a space', () => {
-  const { outlook, microsoft365 } = calendarLinks('https://example.org/calendar.ics', 'C++ Club')
+  const { outlook, microsoft365 } = calendarSubscribeLinks('https://example.org/calendar.ics', 'C++ Club')
   const rest = '/calendar/0/addfromweb?url=https%3A%2F%2Fexample.org%2Fcalendar.ics&name=C%2B%2B%20Club'
   expect([outlook, microsoft365]).toEqual([`https://outlook.live.com${rest}`, `https://outlook.office.com${rest}`])
 })
