@@ -4,7 +4,7 @@ import { getCoverImage } from '#lib/events/pictures/queries'
 import { coverSpecOf } from '#lib/events/pictures/view'
 import { drawCover } from '#lib/events/pictures/view-generated-cover'
 import type { EventView } from '#lib/events/view'
-import { answerWithPicture, linkedInPostSize, pictureSize } from '#lib/images/link-preview'
+import { linkedInPostSize, pictureSize, respondWithPicture } from '#lib/images/link-preview'
 import { getPhotoAsJpeg } from '#lib/notes/queries'
 import { getPreviewLogo } from '#lib/site/queries-logo'
 
@@ -34,5 +34,5 @@ export function linkPreviewResponse(
     )
   }
   const shown = { ...facts, generatedCover, upload: (photo ?? event?.cover)?.url }
-  return answerWithPicture(request, shown, draw, isForLinkedInPost(request) ? linkedInPostSize : pictureSize)
+  return respondWithPicture(request, shown, draw, isForLinkedInPost(request) ? linkedInPostSize : pictureSize)
 }

@@ -67,7 +67,7 @@ export async function drawPicture(element: ReactElement, size = pictureSize): Pr
  * changes. Responds with 503 when too many are requested at once, because rendering blocks the event loop.
  * @param facts - everything that the picture shows; the cache key and ETag are derived from it
  */
-export async function answerWithPicture(
+export async function respondWithPicture(
   request: Request,
   facts: object,
   draw: Draw,
