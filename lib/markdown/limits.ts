@@ -110,7 +110,7 @@ function hasManyMarkers(markdown: string): boolean {
  * table row counts with the header's width, because missing cells are filled in. URLs count by their length, because
  * references repeat them.
  */
-export function isTooLarge(tree: TreeNodes | SourceNodes): boolean {
+export function hasTooManyNodes(tree: TreeNodes | SourceNodes): boolean {
   let nodes = 0
   const waiting: (TreeNodes | SourceNodes)[] = [tree]
   for (let node = waiting.pop(); node && nodes <= maxNodes; node = waiting.pop()) {

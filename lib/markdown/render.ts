@@ -8,7 +8,7 @@ import { type Processor, unified } from 'unified'
 import { fail, ok, type Result } from '#lib/result'
 import { keepAsTyped, type TextKind } from './as-typed.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
-import { isTooLarge, isTooSlowToParse } from './limits.ts'
+import { hasTooManyNodes, isTooSlowToParse } from './limits.ts'
 import { linkSchemes, storedPictureUrl } from './links.ts'
 import { linkify } from './wiki.ts'
 
@@ -72,12 +72,12 @@ export function renderWithProcessor(
     )
   if (isTooSlowToParse(text)) return tooNested()
   const source = parser.parse(text)
-  if (isTooLarge(source)) return tooNested()
+  if (hasTooManyNodes(source)) return tooNested()
   keepAsTyped(source, text, kind)
   // Check again, because `keepAsTyped` has widened tables and replaced references with their URLs.
-  if (isTooLarge(source)) return tooNested()
+  if (hasTooManyNodes(source)) return tooNested()
   const tree = processor.runSync(source)
-  return isTooLarge(tree) ? tooNested() : ok({ markdown: text, tree: dropPositions(tree) })
+  return hasTooManyNodes(tree) ? tooNested() : ok({ markdown: text, tree: dropPositions(tree) })
 }
 
 const tooNested = () =>
