@@ -26,7 +26,7 @@ import type { Workers } from '#lib/jobs/worker'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { testMails } from '#lib/mail/mail'
 import { sendQueuedMail } from '#lib/mail/send'
-import { draftFromBoard, redraftFromBoard, updateDraft, updateDraftsOfPerson } from '#lib/notes/commands'
+import { draftFromBoard, redraftAfterDataDeletion, updateDraft, updateDraftsOfPerson } from '#lib/notes/commands'
 import { sendQueuedThanksNow, thankGuests } from '#lib/notes/commands-thanks'
 import { notesMails } from '#lib/notes/mail'
 import { thanksMails } from '#lib/notes/mail-thanks'
@@ -73,7 +73,7 @@ export const workers: Workers = {
   'board-changed': ({ boardId }) => updateDraft(boardId),
   'event-put-off': ({ eventId }) => transaction((tx) => clearBoardAttendance(tx, eventId)),
   'person-renamed': ({ personId }) => updateDraftsOfPerson(personId),
-  'redraft-notes': ({ boardId }) => redraftFromBoard(boardId),
+  'redraft-notes': ({ boardId }) => redraftAfterDataDeletion(boardId),
   'announce-event': ({ eventId }) => queueAnnouncementMails(eventId),
   'send-message': ({ messageId }) => queueMessageMails(messageId),
   'thank-guests': ({ eventId }) => thankGuests(eventId),

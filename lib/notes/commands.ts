@@ -51,7 +51,7 @@ export async function updateDraftsOfPerson(personId: string): Promise<void> {
 }
 
 /** The job that regenerates an unedited draft after a participant's data was deleted. Idempotent. */
-export async function redraftFromBoard(boardId: string): Promise<void> {
+export async function redraftAfterDataDeletion(boardId: string): Promise<void> {
   await transaction(async (tx) => {
     const { meeting } = await refreshDraftAndNotify(tx, boardId)
     // Earlier versions of the draft still contain the participant's name and text.
