@@ -26,7 +26,7 @@ import type { Workers } from '#lib/jobs/worker'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { testMails } from '#lib/mail/mail'
 import { sendQueuedMail } from '#lib/mail/send'
-import { draftFromBoard, redraftAfterDataDeletion, updateDraft, updateDraftsOfPerson } from '#lib/notes/commands'
+import { draftFromBoard, redraftAfterDataDeletion, updateDraftsOfPerson, updateNotesDraft } from '#lib/notes/commands'
 import { sendQueuedThanksNow, thankGuests } from '#lib/notes/commands-thanks'
 import { notesMails } from '#lib/notes/mail'
 import { thanksMails } from '#lib/notes/mail-thanks'
@@ -70,7 +70,7 @@ export const mailTemplates: MailTemplates = {
 export const workers: Workers = {
   'send-mail': ({ mailId }, attempt) => sendQueuedMail(mailTemplates, mailId, attempt),
   'board-closed': ({ boardId }) => draftFromBoard(boardId).then(() => sendQueuedThanksNow(boardId)),
-  'board-changed': ({ boardId }) => updateDraft(boardId),
+  'board-changed': ({ boardId }) => updateNotesDraft(boardId),
   'event-put-off': ({ eventId }) => transaction((tx) => clearBoardAttendance(tx, eventId)),
   'person-renamed': ({ personId }) => updateDraftsOfPerson(personId),
   'redraft-notes': ({ boardId }) => redraftAfterDataDeletion(boardId),

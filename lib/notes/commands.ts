@@ -37,7 +37,7 @@ export async function draftFromBoard(boardId: string): Promise<void> {
 }
 
 /** Regenerates an unedited draft after its closed board is changed or reopened. Idempotent. */
-export async function updateDraft(boardId: string): Promise<void> {
+export async function updateNotesDraft(boardId: string): Promise<void> {
   await transaction((tx) => refreshDraftAndNotify(tx, boardId))
 }
 
@@ -47,7 +47,8 @@ export async function updateDraft(boardId: string): Promise<void> {
  */
 export async function updateDraftsOfPerson(personId: string): Promise<void> {
   const where = { fromBoard: true, event: { board: { participants: { some: { personId } } } } }
-  for (const { eventId } of await db().notes.findMany({ where, select: { eventId: true } })) await updateDraft(eventId)
+  for (const { eventId } of await db().notes.findMany({ where, select: { eventId: true } }))
+    await updateNotesDraft(eventId)
 }
 
 /** The job that regenerates an unedited draft after a participant's data was deleted. Idempotent. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { hideName } from '#lib/board/commands-hide-name'
 import { setPrivacy } from '#lib/board/privacy'
 import { db, transaction } from '#lib/db/client'
-import { draftFromBoard, updateDraft } from '#lib/notes/commands'
+import { draftFromBoard, updateNotesDraft } from '#lib/notes/commands'
 import { textOfMissingItem, withMissingItems } from '#lib/notes/rules-missing-items'
 import { savePerson } from '#lib/people/store'
 import { accepted, run } from '#tests/support/board'
@@ -83,7 +83,7 @@ it('drops the email if the board is opened again before it is sent', async () =>
   await draftFromBoard(meeting.eventId)
   const { id: actId } = await db().boardAct.findFirstOrThrow({ orderBy: { position: 'desc' } })
   accepted(await run(meeting.olga.claim, meeting.eventId, { type: 'undo', actId }))
-  await updateDraft(meeting.eventId)
+  await updateNotesDraft(meeting.eventId)
   expect(await subjectsFor(meeting)).toEqual([])
 })
 
