@@ -173,7 +173,7 @@ export async function saveNotes(actor: Actor, eventId: string, input: NotesInput
 }
 
 /** Saves notes only if they are a draft, so that nothing becomes public. */
-export async function saveDraft(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
+export async function saveNotesDraft(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
   return writeNotes(actor, eventId, input, 'draft')
 }
 

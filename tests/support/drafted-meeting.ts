@@ -1,5 +1,5 @@
 import { db } from '#lib/db/client'
-import { saveDraft } from '#lib/notes/commands'
+import { saveNotesDraft } from '#lib/notes/commands'
 import { getNotesForEditor } from '#lib/notes/queries'
 import { accepted, aMember, aTopic, joins, run } from '#tests/support/board'
 import { aMeeting } from '#tests/support/closed-meeting'
@@ -29,6 +29,8 @@ export async function aRunningMeeting() {
     undo: async () => send({ type: 'undo', actId: (await lastAct()).id }),
     draft: async () => (await notes()).markdown,
     save: async (markdown: string) =>
-      accepted(await saveDraft(organizer, eventId, { markdown: markdown.trim(), revision: (await notes()).revision })),
+      accepted(
+        await saveNotesDraft(organizer, eventId, { markdown: markdown.trim(), revision: (await notes()).revision }),
+      ),
   }
 }

@@ -22,7 +22,7 @@ import { createSeries, editSeries, publishDrafts, restoreSeriesDate, skipSeriesD
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { newId } from '#lib/ids'
 import { resendFailedMails, resendMail, sendTestMail, tryWaitingMails, unblockEmailAddress } from '#lib/mail/commands'
-import { publishNotes, saveDraft, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
+import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { addOrganizer, setRole } from '#lib/people/commands'
 import { setTags } from '#lib/people/commands-tags'
 import {
@@ -369,7 +369,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   },
   saveDraft: async () => {
     const { id, text } = await pastNotes()
-    const run = (actor: Actor) => saveDraft(actor, id, text)
+    const run = (actor: Actor) => saveNotesDraft(actor, id, text)
     return { run, act: 'notes-saved', subjectId: id, again: 'edited-meanwhile' }
   },
   publishNotes: async () => {

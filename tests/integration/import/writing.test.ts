@@ -8,7 +8,7 @@ import { importItems } from '#lib/import/content/commands'
 import { openUpload } from '#lib/import/files/open'
 import { readPlan } from '#lib/import/plan'
 import type { ImportOptions } from '#lib/import/schema'
-import { publishNotes, saveDraft, saveNotes, startNotes } from '#lib/notes/commands'
+import { publishNotes, saveNotes, saveNotesDraft, startNotes } from '#lib/notes/commands'
 import { resetDatabase } from '#tests/support/database'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
@@ -83,7 +83,7 @@ it.each([
   for (const { notes, id, slug, title, mode, date, place, startsAt, endsAt, summary, summaryTree, status } of events) {
     await anEvent({ id, slug, title, mode, date, place, startsAt, endsAt, summary, summaryTree: summaryTree ?? {} })
     valued(await startNotes(olga, id))
-    valued(await (draft ? saveDraft : publishNotes)(olga, id, { markdown: notes?.markdown ?? '', revision: 0 }))
+    valued(await (draft ? saveNotesDraft : publishNotes)(olga, id, { markdown: notes?.markdown ?? '', revision: 0 }))
     await db().event.update({ where: { id }, data: { status } })
   }
   expect(imported).toEqual(await derived())

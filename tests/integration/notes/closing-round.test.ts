@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { getBoard } from '#lib/board/queries'
 import { readLinesWithUrls } from '#lib/board/store/links'
 import { db } from '#lib/db/client'
-import { draftFromBoard, publishNotes, saveDraft } from '#lib/notes/commands'
+import { draftFromBoard, publishNotes, saveNotesDraft } from '#lib/notes/commands'
 import { mergeWithSaved } from '#lib/notes/editor'
 import { getNotesForEditor } from '#lib/notes/queries'
 import { textOfMissingItem } from '#lib/notes/rules-missing-items'
@@ -66,23 +66,26 @@ it('adds takeaways to the text of an editor who opened the draft before them', a
   const { eventId, organizer, say, draft } = await aClosingRound()
   const typed = { markdown: `${await draft()}\nThanks, all`, revision: 0 }
   await say('Clocks drift')
-  expect(await saveDraft(organizer, eventId, typed)).toMatchObject({ ok: false })
+  expect(await saveNotesDraft(organizer, eventId, typed)).toMatchObject({ ok: false })
   const { markdown } = accepted(await mergeWithSaved(organizer, { textKind: 'notes', textId: eventId }, typed))
   expect(markdown).toMatch(/Clocks drift.*Thanks, all/s)
 })
 
-it.each([saveDraft, publishNotes])('leaves saved notes alone, and tells editors what they lack (%#)', async (save) => {
-  const { eventId, organizer, say, organizerActor } = await aClosingRound()
-  accepted(await save(organizer, eventId, { markdown: 'My words', revision: 0 }))
-  await say('Clocks drift')
-  const { notes, missing } = await organizerActor()
-  expect([notes?.markdown, missing.map(textOfMissingItem)]).toEqual(['My words', ['Clocks drift', 'Clocks']])
-})
+it.each([saveNotesDraft, publishNotes])(
+  'leaves saved notes alone, and tells editors what they lack (%#)',
+  async (save) => {
+    const { eventId, organizer, say, organizerActor } = await aClosingRound()
+    accepted(await save(organizer, eventId, { markdown: 'My words', revision: 0 }))
+    await say('Clocks drift')
+    const { notes, missing } = await organizerActor()
+    expect([notes?.markdown, missing.map(textOfMissingItem)]).toEqual(['My words', ['Clocks drift', 'Clocks']])
+  },
+)
 
 it('warns editors of a takeaway that was hidden after they saved it', async () => {
   const { eventId, organizer, say, hide, organizerActor } = await aClosingRound()
   await say('Rudeness')
-  accepted(await saveDraft(organizer, eventId, { markdown: '- Rudeness', revision: 1 }))
+  accepted(await saveNotesDraft(organizer, eventId, { markdown: '- Rudeness', revision: 1 }))
   await hide()
   const { hiddenWords, missing } = await organizerActor()
   expect([hiddenWords, missing.map(textOfMissingItem)]).toEqual([['Rudeness'], ['Clocks']])

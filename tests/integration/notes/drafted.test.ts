@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { runBoardCommand } from '#lib/board/commands'
 import { db } from '#lib/db/client'
-import { draftFromBoard, publishNotes, saveDraft } from '#lib/notes/commands'
+import { draftFromBoard, publishNotes, saveNotesDraft } from '#lib/notes/commands'
 import { forgetPerson } from '#lib/privacy/commands'
 import { aBoard, aCommand, accepted, joins, aMember as onBoard, run } from '#tests/support/board'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -80,7 +80,7 @@ it('takes a deleted person’s name and words out of a draft that no one has sav
 
 it('leaves a saved draft as it is when a person is deleted', async () => {
   const { olga, eventId, draft, forget } = await aDraftWithZora()
-  valued(await saveDraft(olga, eventId, { markdown: 'Thanks, Zora', revision: 0 }))
+  valued(await saveNotesDraft(olga, eventId, { markdown: 'Thanks, Zora', revision: 0 }))
   await forget()
   expect(await draft()).toBe('Thanks, Zora')
 })

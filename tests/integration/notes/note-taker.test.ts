@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { newId } from '#lib/ids'
 import { setActionDone } from '#lib/notes/actions'
-import { draftFromBoard, publishNotes, saveDraft, saveNotes, unpublishNotes } from '#lib/notes/commands'
+import { draftFromBoard, publishNotes, saveNotes, saveNotesDraft, unpublishNotes } from '#lib/notes/commands'
 import { autosaveText, getTextHistory } from '#lib/notes/editor'
 import { getNotes, getNotesForEditor } from '#lib/notes/queries'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
@@ -28,7 +28,7 @@ it('emails the note-taker a link to the draft, which they can read, autosave and
   expect(await getNotes(nora, slug)).toMatchObject({ status: 'draft', mayEdit: true })
   valued(await autosaveText(nora, ref, { formId: newId(), markdown: 'Typed', revision: 0 }))
   expect((await getTextHistory(nora, ref)).resumed).toMatchObject({ markdown: 'Typed' })
-  valued(await saveDraft(nora, eventId, { markdown: 'Mine', revision: 0 }))
+  valued(await saveNotesDraft(nora, eventId, { markdown: 'Mine', revision: 0 }))
   expect(await db().notes.findMany()).toMatchObject([{ markdown: 'Mine', status: 'draft' }])
 })
 
@@ -39,7 +39,7 @@ it('does not let the note-taker publish, or change published notes', async () =>
   valued(await publishNotes(organizer, eventId, { markdown: '- [ ] Book', revision: 0 }))
   const answers = [
     await saveNotes(nora, eventId, { ...input, revision: 1 }),
-    await saveDraft(nora, eventId, { ...input, revision: 1 }),
+    await saveNotesDraft(nora, eventId, { ...input, revision: 1 }),
     await unpublishNotes(nora, eventId, null),
     await setActionDone(nora, { eventId, text: 'Book', done: true }),
   ]
@@ -50,7 +50,7 @@ it('does not let the note-taker publish, or change published notes', async () =>
 it('does not let the note-taker turn off the Chatham House Rule', async () => {
   const { eventId, nora } = await aDraft()
   const input = { markdown: 'Mine', revision: 0, board: { chathamHouse: false } }
-  expect(codeOf(await saveDraft(nora, eventId, input))).toBe('not-your-notes')
+  expect(codeOf(await saveNotesDraft(nora, eventId, input))).toBe('not-your-notes')
 })
 
 it('refuses other roles, the note-taker of another event, and one who was removed', async () => {
@@ -87,7 +87,7 @@ it('shows the notes of an unpublished event to organizers only', async () => {
     expect(await getNotes(actor, slug)).toBeNull()
     const answers = [
       await getNotesForEditor(actor, eventId),
-      await saveDraft(actor, eventId, { markdown: 'Mine', revision: 0 }),
+      await saveNotesDraft(actor, eventId, { markdown: 'Mine', revision: 0 }),
       await autosaveText(actor, ref, { formId: newId(), markdown: 'Typed', revision: 0 }),
       await setActionDone(actor, { eventId, text: 'Book', done: true }),
     ]

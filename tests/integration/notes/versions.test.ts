@@ -6,7 +6,14 @@ import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { mustRender } from '#lib/markdown/render'
 import { setActionDone } from '#lib/notes/actions'
-import { draftFromBoard, publishNotes, saveDraft, saveNotes, startNotes, upsertManyNotes } from '#lib/notes/commands'
+import {
+  draftFromBoard,
+  publishNotes,
+  saveNotes,
+  saveNotesDraft,
+  startNotes,
+  upsertManyNotes,
+} from '#lib/notes/commands'
 import {
   autosaveText,
   clearAutosaves,
@@ -40,7 +47,7 @@ const subjects: Record<string, () => Promise<Subject>> = {
   notes: async () => {
     const { eventId, organizer: ana } = await aMeeting()
     valued(await startNotes(ana, eventId))
-    const commands = { save: saveNotes, draft: saveDraft, publish: publishNotes }
+    const commands = { save: saveNotes, draft: saveNotesDraft, publish: publishNotes }
     const write: Subject['write'] = async (actor, markdown, revision, how) =>
       codeOf(await commands[how ?? 'save'](actor, eventId, { markdown, revision }))
     await write(ana, start, 0)
@@ -211,8 +218,8 @@ it('lists a board’s draft as a version only once someone has saved it', async 
   const { eventId, moderator } = await aClosedMeeting()
   await draftFromBoard(eventId)
   const { markdown } = await db().notes.findFirstOrThrow()
-  valued(await saveDraft(moderator, eventId, { markdown, revision: 0 }))
-  valued(await saveDraft(moderator, eventId, { markdown: 'Mine', revision: 1 }))
+  valued(await saveNotesDraft(moderator, eventId, { markdown, revision: 0 }))
+  valued(await saveNotesDraft(moderator, eventId, { markdown: 'Mine', revision: 1 }))
   const ref = { textKind: 'notes', textId: eventId } as const
   expect(await textsOf(moderator, ref)).toEqual(['Mine', markdown])
   expect((await getTextHistory(moderator, ref)).versions.map(({ author }) => author)).toEqual(['Mo', 'Mo'])

@@ -18,7 +18,7 @@ import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
-import { publishNotes, saveDraft, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
+import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { uploadPicture } from '#lib/notes/editor'
 import { getNotesForEditor } from '#lib/notes/queries'
 import type { TextRef } from '#lib/notes/rules-editor'
@@ -28,7 +28,7 @@ import type { Failure } from '#lib/result'
 import { id } from '#lib/text'
 
 const eventIdForm = z.object({ eventId: id })
-const commands = { draft: saveDraft, save: saveNotes, publish: publishNotes, unpublish: unpublishNotes }
+const commands = { draft: saveNotesDraft, save: saveNotes, publish: publishNotes, unpublish: unpublishNotes }
 const done = { draft: 'saved', save: 'saved', publish: 'published', unpublish: 'taken-back' }
 
 /** Saves the notes and, depending on the button, publishes or unpublishes them. */
