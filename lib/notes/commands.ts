@@ -14,7 +14,7 @@ import { createVersions, deleteIdleVersions, saveVersion } from '#lib/site/store
 import { saveBoardPrivacy } from './board-privacy.ts'
 import { scheduleThanks } from './commands-thanks.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
-import { checkEditor } from './queries-editors.ts'
+import { checkMayEditNotes } from './queries-editors.ts'
 import { checkMayPublish, checkMayStartNotes, type DraftTopic, draftMarkdown, fullDraft } from './rules.ts'
 import { missingBoardItems } from './rules-missing-items.ts'
 import type { NotesInput } from './schema.ts'
@@ -140,7 +140,7 @@ type MeetingWithNotes = store.Meeting & { notes: NonNullable<store.Meeting['note
 async function loadMeetingForEditor(tx: Tx, actor: Actor, eventId: string): Promise<Result<store.Meeting>> {
   const meeting = isId(eventId) ? await store.readMeeting(tx, { id: eventId }) : null
   if (!meeting) return noSuchEvent()
-  const allowed = await checkEditor(tx, actor, meeting)
+  const allowed = await checkMayEditNotes(tx, actor, meeting)
   return allowed.ok ? ok(meeting) : allowed
 }
 

@@ -3,7 +3,7 @@ import { maySeeEvent } from '#lib/events/policy'
 
 type Moderated = { moderatorIds: readonly string[]; event: { status: string } }
 
-/** Organizers and a published event’s moderators may edit notes. `checkEditor` also lets note-takers edit a draft. */
+/** Organizers and a published event’s moderators may edit notes. `checkMayEditNotes` also lets note-takers edit a draft. */
 export function mayEditNotes(actor: Actor, { event, moderatorIds }: Moderated): boolean {
   if (!maySeeEvent(actor, event)) return false
   return isOrganizer(actor) || (actor.kind === 'member' && moderatorIds.includes(actor.id))

@@ -43,7 +43,7 @@ async function mayReadBoardNotes(tx: Tx, eventId: string, personId: string): Pro
 }
 
 /** Whether the actor may open the editor of an event's notes, and save a draft. */
-export async function checkEditor(tx: Tx, actor: Actor, meeting: Meeting): Promise<Result<null>> {
+export async function checkMayEditNotes(tx: Tx, actor: Actor, meeting: Meeting): Promise<Result<null>> {
   if (mayEditNotes(actor, meeting)) return ok(null)
   if (!maySeeEvent(actor, meeting.event)) return refuse('Only organizers see the notes of an unpublished event.')
   return actor.kind === 'member' ? checkNoteTaker(tx, meeting.event.id, actor.id) : notAnEditor()

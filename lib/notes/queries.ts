@@ -13,7 +13,7 @@ import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { copyPicture, type PictureCopy } from '#lib/site/pictures/queries'
 import { storedSlug } from '#lib/slugs'
 import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
-import { checkEditor } from './queries-editors.ts'
+import { checkMayEditNotes } from './queries-editors.ts'
 import { checkMayStartNotes } from './rules.ts'
 import { missingBoardItems } from './rules-missing-items.ts'
 import { recapPostOf } from './rules-recap.ts'
@@ -44,7 +44,7 @@ export async function getNotes(actor: Actor, slug: string): Promise<NotesView | 
   if (!meeting?.notes) return null
   const { event, notes } = meeting
   const mayRead = mayReadNotes(actor, { status: notes.status, event: { ...meeting, status: event.status } })
-  if (!mayRead && !(await checkEditor(db(), actor, meeting)).ok) return null
+  if (!mayRead && !(await checkMayEditNotes(db(), actor, meeting)).ok) return null
   const [covered] = (await listCovers(db(), [event.id])).values()
   if (!covered) return null
   return {
@@ -78,7 +78,7 @@ export async function getNotesForEditor(actor: Actor, eventId: string): Promise<
   if (actor.kind !== 'member') return signInFirst()
   const meeting = isId(eventId) ? await store.readMeeting(db(), { id: eventId }) : null
   if (!meeting) return fail('not-found', 'no-such-event', 'We can’t find that event.')
-  const allowed = await checkEditor(db(), actor, meeting)
+  const allowed = await checkMayEditNotes(db(), actor, meeting)
   if (!allowed.ok) return allowed
   const { event, board, notes } = meeting
   const start = checkMayStartNotes({ startsAt: new Date(event.startsAt), status: event.status, board }, new Date())
