@@ -14,7 +14,7 @@ export type WarmUp = {
 }
 
 /** Leftover topics and the previous event's highlights, for an upcoming event that the actor may see. */
-export async function getWarmUp(actor: Actor, eventId: string): Promise<WarmUp> {
+export async function getEventWarmUp(actor: Actor, eventId: string): Promise<WarmUp> {
   const [waiting, lastTime] = await Promise.all([
     getWaitingTopics(actor, eventId),
     getPreviousEventHighlights(actor, eventId),
@@ -27,7 +27,7 @@ export async function teaserMailBlocks(
   { id }: { id: string },
   mayShow: (title: string) => boolean,
 ): Promise<MailBlock[]> {
-  const [board, { waiting, lastTime }] = await Promise.all([getTopicsOf(visitor, id), getWarmUp(visitor, id)])
+  const [board, { waiting, lastTime }] = await Promise.all([getTopicsOf(visitor, id), getEventWarmUp(visitor, id)])
   const shown = (topics: { title: string }[] = []) =>
     topics
       .map(({ title }) => title)

@@ -41,7 +41,7 @@ import { getDirections, getEventAccess } from '#lib/events/venue'
 import { asAttended, asPublished, describeEvent, isPast } from '#lib/events/view'
 import { keepQuery } from '#lib/http/keep-query'
 import { getHighlights } from '#lib/notes/queries-highlights'
-import { getWarmUp } from '#lib/notes/queries-warm-up'
+import { getEventWarmUp } from '#lib/notes/queries-warm-up'
 import { paths } from '#lib/paths'
 import { getSubscribed } from '#lib/people/subscriptions/queries'
 import { resolveLinks } from '#lib/resources/mentions/queries'
@@ -124,7 +124,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     getEventRoles(actor, event.id),
     over ? null : getMyCancellationUndo(actor, event),
     getTalks(actor, found),
-    over || event.hasNotes ? null : getWarmUp(actor, event.id),
+    over || event.hasNotes ? null : getEventWarmUp(actor, event.id),
     event.hasNotes ? getHighlights(actor, event.id) : null,
   ])
   const { board, privacy, showsAvatars } = gathering
