@@ -8,7 +8,12 @@ import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import { isInNotes, type MissingItem, textOfMissingItem, withMissingItems } from '#lib/notes/rules-missing-items'
+import {
+  createNotesMatcher,
+  type MissingItem,
+  textOfMissingItem,
+  withMissingItems,
+} from '#lib/notes/rules-missing-items'
 import { formatCount, joinWithAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 
@@ -49,13 +54,13 @@ export function MissingBoardItems({
   const containerRef = useFormData<HTMLDivElement>(typed, (data) => setMarkdown(String(data.get('markdown'))))
   const text = useDeferredValue(markdown)
   const missing = useMemo(() => {
-    const has = isInNotes(text)
+    const has = createNotesMatcher(text)
     return new Set(offers.filter((offer) => !has(offer)))
   }, [offers, text])
   const add = (wanted: readonly MissingItem[]) => {
     const field = containerRef.current?.closest('form')?.querySelector<HTMLTextAreaElement>('[name="markdown"]')
     if (!field) return
-    const has = isInNotes(field.value)
+    const has = createNotesMatcher(field.value)
     const fresh = wanted.filter((offer) => !has(offer))
     if (fresh.length > 0) setFieldValue(field, withMissingItems(field.value, fresh))
   }

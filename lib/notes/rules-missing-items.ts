@@ -28,7 +28,7 @@ const isWord = (token = '') => /[\p{L}\p{N}]/u.test(token)
  * "Ship on Fridays" is not in "We don't ship on Fridays". One or two words can match by chance, so they must also start
  * the line.
  */
-export function isInNotes(markdown: string): (missingItem: MissingItem) => boolean {
+export function createNotesMatcher(markdown: string): (missingItem: MissingItem) => boolean {
   const lines = `\n${markdown
     .split('\n')
     .flatMap((line) => [withoutMarker(line), normalizeForMatching(line)])
@@ -52,7 +52,7 @@ export function missingBoardItems(markdown: string, { topics, closing }: BoardNo
   }
   const discussed = topics.filter(({ discussedOrder }) => discussedOrder !== null)
   const left = topics.filter(({ discussedOrder }) => discussedOrder === null)
-  const has = isInNotes(markdown)
+  const has = createNotesMatcher(markdown)
   return [
     ...discussed.toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0)).flatMap(itemsOf),
     ...closing.map((text): MissingItem => ({ topic: null, line: { kind: 'takeaway', text } })),
