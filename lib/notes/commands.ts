@@ -15,7 +15,7 @@ import { saveBoardPrivacy } from './board-privacy.ts'
 import { scheduleThanks } from './commands-thanks.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { checkMayEditNotes } from './queries-editors.ts'
-import { checkMayPublish, checkMayStartNotes, type DraftTopic, draftMarkdown, fullDraft } from './rules.ts'
+import { checkMayPublish, checkMayStartNotes, type DraftTopic, defaultDraftStyle, draftMarkdown } from './rules.ts'
 import { missingBoardItems } from './rules-missing-items.ts'
 import type { NotesInput } from './schema.ts'
 import * as store from './store.ts'
@@ -88,7 +88,7 @@ async function emailEditors(
 }
 
 // Ever simpler formats for the draft, tried in order, because users’ text can exceed the limits of lib/markdown.
-const draftStyles = [fullDraft, ...[36_000, 12_000, 3_000].map((longest) => ({ longest, links: false }))]
+const draftStyles = [defaultDraftStyle, ...[36_000, 12_000, 3_000].map((longest) => ({ longest, links: false }))]
 const fallbackDraft = '*We couldn’t write down what was said here. It’s on the board.*\n'
 
 /**

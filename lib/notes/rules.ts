@@ -197,7 +197,7 @@ function truncateBlocks(blocks: readonly string[], longest: number): string[] {
 export type DraftStyle = { longest: number; links: boolean; left?: string }
 
 /** The default format of draft notes. Its length stays below the limit of lib/markdown, leaving room for edits. */
-export const fullDraft: DraftStyle = { longest: 36_000, links: true }
+export const defaultDraftStyle: DraftStyle = { longest: 36_000, links: true }
 
 /**
  * The draft of the notes as Markdown: discussed topics in order, with votes, time, question and entries; then the closing round;
@@ -207,7 +207,7 @@ export const fullDraft: DraftStyle = { longest: 36_000, links: true }
  */
 export function draftMarkdown(
   topics: readonly DraftTopic[],
-  style: DraftStyle = fullDraft,
+  style: DraftStyle = defaultDraftStyle,
   closing: readonly string[] = [],
 ): string {
   const taken = topics.filter((topic) => topic.discussedOrder !== null)
