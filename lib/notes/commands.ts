@@ -15,7 +15,7 @@ import { saveBoardPrivacy } from './board-privacy.ts'
 import { scheduleThanks } from './commands-thanks.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { checkMayEditNotes } from './queries-editors.ts'
-import { checkMayPublish, checkMayStartNotes, type DraftTopic, defaultDraftStyle, draftMarkdown } from './rules.ts'
+import { checkMayPublishNotes, checkMayStartNotes, type DraftTopic, defaultDraftStyle, draftMarkdown } from './rules.ts'
 import { missingBoardItems } from './rules-missing-items.ts'
 import type { NotesInput } from './schema.ts'
 import * as store from './store.ts'
@@ -227,7 +227,7 @@ async function writeNotes(
     if (status === null && notes.status === 'published' && text.value.markdown.trim() === '')
       return invalidText('notes-empty', 'These notes are published, so they can’t be empty. Unpublish them instead.')
     const willBePublic = (status ?? notes.status) === 'published'
-    const publishCheck = willBePublic ? checkMayPublish(text.value.markdown) : ok(null)
+    const publishCheck = willBePublic ? checkMayPublishNotes(text.value.markdown) : ok(null)
     if (!publishCheck.ok) return invalidText(publishCheck.failure.code, publishCheck.failure.message)
     const extras = await extrasOf(tx, input)
     if (!extras.ok) return extras
@@ -277,7 +277,7 @@ export async function upsertManyNotes(tx: Tx, wanted: readonly store.NewNotes[])
   )
   const all = wanted.map((notes) => {
     const own = events.filter(({ id }) => id === notes.eventId)
-    return checkMayPublish(notes.text.markdown, own).ok ? notes : { ...notes, publishedAt: null }
+    return checkMayPublishNotes(notes.text.markdown, own).ok ? notes : { ...notes, publishedAt: null }
   })
   const saved = { revision: 1, updatedAt: await clockTimestamp(tx) }
   const made = await store.createManyNotes(tx, all, saved)

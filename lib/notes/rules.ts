@@ -256,7 +256,7 @@ export type Confidentiality = { chathamHouse: boolean; privateNotes: boolean }
  * Checks that notes may be published. Every way of publishing calls this.
  * @param unreviewed - the event's confidentiality, if no organizer has reviewed the text, as in an import
  */
-export function checkMayPublish(markdown: string, unreviewed?: readonly Confidentiality[]): Result<null> {
+export function checkMayPublishNotes(markdown: string, unreviewed?: readonly Confidentiality[]): Result<null> {
   if (markdown.trim() === '')
     return fail('invalid', 'notes-empty', 'There’s nothing to publish yet. Write something first.')
   const review = (why: string) => fail('conflict', 'review-needed', why)

@@ -13,7 +13,7 @@ import { type KnownEvent, listEventsOn } from '#lib/import/store'
 import { seriesEventsAhead } from '#lib/import/view'
 import { renderMarkdown } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
-import { checkMayPublish } from '#lib/notes/rules'
+import { checkMayPublishNotes } from '#lib/notes/rules'
 import { type NewNotes, readConfidentiality } from '#lib/notes/store'
 import { joinWithAnd } from '#lib/wording'
 import { unwrapOrAbort, type WriteContext, writeInBatches } from './writing.ts'
@@ -96,7 +96,7 @@ async function markConfidentialNotes(
   const read = await readConfidentiality(tx, [...new Set(noted.flatMap(({ ids }) => ids))])
   const events = Map.groupBy(read, ({ id }) => id)
   for (const { item, notes, ids } of noted) {
-    const checked = checkMayPublish(
+    const checked = checkMayPublishNotes(
       notes,
       ids.flatMap((id) => events.get(id) ?? []),
     )
