@@ -22,7 +22,7 @@ export async function getSimilarTopics(actor: Actor, boardId: string, typed: str
   const words = wordsToFind(typed)
   if (words === null) return ok({ here: [], earlier: [] })
   const here = await store.findSimilarOnBoard(db(), boardId, words, maxShown)
-  const discussed = await transaction((tx) => store.findSimilarDiscussed(tx, boardId, words, maxShown))
+  const discussed = await transaction((tx) => store.findSimilarPastTopics(tx, boardId, words, maxShown))
   const library = await getSimilarInLibrary(actor, words, maxShown)
   const meetings = discussed.map(({ title, date, slug }) => {
     return { kind: 'notes' as const, title, when: date, href: paths.notes(slug) }

@@ -54,7 +54,7 @@ const discussedTopicsSql = (only: Prisma.Sql) => Prisma.sql`
  * Earlier events with a topic similar to these words, the most similar first. Needs a transaction of its own, because it
  * changes planner settings to use the index.
  */
-export async function findSimilarDiscussed(
+export async function findSimilarPastTopics(
   tx: Tx,
   exceptEventId: string,
   words: string,
