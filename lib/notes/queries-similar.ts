@@ -21,7 +21,7 @@ export async function getSimilarTopics(actor: Actor, boardId: string, typed: str
     return fail('not-found', 'no-such-board', 'We can’t find that board.')
   const words = wordsToFind(typed)
   if (words === null) return ok({ here: [], earlier: [] })
-  const here = await store.findSimilarOnBoard(db(), boardId, words, maxShown)
+  const here = await store.findSimilarBoardTopics(db(), boardId, words, maxShown)
   const discussed = await transaction((tx) => store.findSimilarPastTopics(tx, boardId, words, maxShown))
   const library = await getSimilarInLibrary(actor, words, maxShown)
   const meetings = discussed.map(({ title, date, slug }) => {

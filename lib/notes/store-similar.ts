@@ -18,7 +18,7 @@ const title = Prisma.raw('title')
  * Topics on this board with a similar title, the most similar first. Leaves out hidden, removed and merged topics, and
  * topics that only their author may read until the board starts (`isSecret`).
  */
-export async function findSimilarOnBoard(
+export async function findSimilarBoardTopics(
   tx: Tx,
   boardId: string,
   words: string,
