@@ -9,7 +9,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { reviseNotes } from './commands.ts'
 import { mayEditNotes } from './policy.ts'
 import { type ActionChange, actionsIn, type OpenAction, withActionDone } from './rules-actions.ts'
-import { lockNotes, type Meeting, readMeeting } from './store.ts'
+import { lockNotes, type Meeting, readEventWithNotes } from './store.ts'
 
 const noSuchAction = () =>
   fail('not-found', 'no-such-action', 'That action is no longer in the notes. Reload the page.')
@@ -18,7 +18,7 @@ const noSuchAction = () =>
 export async function setActionDone(actor: Actor, { eventId, text, done }: ActionChange): Promise<Result<null>> {
   return transaction(async (tx) => {
     await lockNotes(tx, eventId)
-    const meeting = await readMeeting(tx, { id: eventId })
+    const meeting = await readEventWithNotes(tx, { id: eventId })
     if (!meeting?.notes) return noSuchAction()
     if (!(await maySetActionDone(tx, actor, meeting)))
       return fail('forbidden', 'not-your-notes', 'Only organizers and moderators check off actions.')

@@ -5,7 +5,7 @@ import { readPrivacy, setPrivacy } from '#lib/board/privacy'
 import { db, type Tx } from '#lib/db/client'
 import { listSeatedNames } from '#lib/events/guests/store-names'
 import { mayEditNotes } from './policy.ts'
-import { readMeeting } from './store.ts'
+import { readEventWithNotes } from './store.ts'
 
 /**
  * The data that the notes editor needs to show what is public. Under the Chatham House Rule, the editor warns about any
@@ -15,7 +15,7 @@ export type BoardPrivacyInfo = Privacy & { hasNotes: boolean; eventIsDraft: bool
 
 /** The privacy settings of an event's board, and the attendees' names. Null unless the actor may edit the notes. */
 export async function getBoardPrivacyInfo(actor: Actor, eventId: string): Promise<BoardPrivacyInfo | null> {
-  const meeting = await readMeeting(db(), { id: eventId })
+  const meeting = await readEventWithNotes(db(), { id: eventId })
   if (!meeting || !mayEditNotes(actor, meeting)) return null
   const line = await db().line.findFirst({ where: { boardId: eventId, removed: false }, select: { id: true } })
   const names = [...(await listSeatedNames(db(), actor, eventId)), ...(await listOtherNames(eventId))]

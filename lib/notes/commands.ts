@@ -120,7 +120,7 @@ type DraftRefresh = {
 async function regenerateDraft(tx: Tx, eventId: string, byHand: boolean): Promise<DraftRefresh> {
   // Lock before reading the board, so that a job with older board data cannot overwrite a newer draft.
   await store.lockNotes(tx, eventId)
-  const meeting = await store.readMeeting(tx, { id: eventId })
+  const meeting = await store.readEventWithNotes(tx, { id: eventId })
   const board = meeting?.board === 'closed' ? await store.readBoardNotes(tx, eventId) : null
   const done = (written: DraftRefresh['written']) => ({ meeting, board, written })
   const before = meeting?.notes
@@ -138,7 +138,7 @@ type MeetingWithNotes = store.Meeting & { notes: NonNullable<store.Meeting['note
 
 /** Loads an event with its notes, if any. Fails unless the actor may edit the notes. */
 async function loadMeetingForEditor(tx: Tx, actor: Actor, eventId: string): Promise<Result<store.Meeting>> {
-  const meeting = isId(eventId) ? await store.readMeeting(tx, { id: eventId }) : null
+  const meeting = isId(eventId) ? await store.readEventWithNotes(tx, { id: eventId }) : null
   if (!meeting) return noSuchEvent()
   const allowed = await checkMayEditNotes(tx, actor, meeting)
   return allowed.ok ? ok(meeting) : allowed
@@ -286,7 +286,7 @@ export async function upsertManyNotes(tx: Tx, wanted: readonly store.NewNotes[])
   await createVersions(tx, versions, null)
   for (const { eventId, ...notes } of existing) {
     await store.lockNotes(tx, eventId)
-    const before = (await store.readMeeting(tx, { id: eventId }))?.notes
+    const before = (await store.readEventWithNotes(tx, { id: eventId }))?.notes
     const status = notes.publishedAt ? 'published' : 'draft'
     if (before) await reviseNotes(tx, eventId, before, { ...notes, status, now: await clockTimestamp(tx) }, null)
   }

@@ -17,7 +17,7 @@ import { becauseImported } from '#lib/people/subscriptions/rules'
 import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 import { getSite } from '#lib/site/queries'
-import { readMeeting, wereNotesSentBefore } from './store.ts'
+import { readEventWithNotes, wereNotesSentBefore } from './store.ts'
 import type { NotesExtras } from './view.ts'
 
 /** The maximum length of the notes in an email, in characters. Gmail truncates emails over 102 KB. */
@@ -78,7 +78,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const seated = rsvp.status === 'going'
     // People without a seat, such as those on the waitlist, are thanked only if they came.
     if (!seated && !came) return null
-    const notes = (await readMeeting(db(), { id: event.id }))?.notes
+    const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
     if (notes?.status !== 'published' || event.status !== 'published') {
       await resetThanked(db(), rsvpId)
       return null

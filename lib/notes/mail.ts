@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/store'
 import { getSite } from '#lib/site/queries'
 import { checkNoteTaker } from './queries-editors.ts'
-import { readMeeting } from './store.ts'
+import { readEventWithNotes } from './store.ts'
 
 const draftReadyTexts = {
   organizer: 'A draft of the notes is ready. Read it over, then publish it.',
@@ -24,7 +24,7 @@ const draftIncompleteTexts = {
 
 export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
   'notes-drafted': async ({ eventId, saved }, to) => {
-    const meeting = await readMeeting(db(), { id: eventId })
+    const meeting = await readEventWithNotes(db(), { id: eventId })
     const person = await findPersonByEmail(db(), to)
     if (meeting?.notes?.status !== 'draft' || !person || person.removedAt) return null
     // Skip the email if the board was reopened.

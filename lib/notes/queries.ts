@@ -40,7 +40,7 @@ export async function getNotesPage(_actor: Actor, page: number): Promise<NotesPa
 /** The notes of an event; null if there are none that the actor may read. */
 export async function getNotes(actor: Actor, slug: string): Promise<NotesView | null> {
   if (!storedSlug.safeParse(slug).success) return null
-  const meeting = await store.readMeeting(db(), { slug })
+  const meeting = await store.readEventWithNotes(db(), { slug })
   if (!meeting?.notes) return null
   const { event, notes } = meeting
   const mayRead = mayReadNotes(actor, { status: notes.status, event: { ...meeting, status: event.status } })
@@ -76,7 +76,7 @@ async function recapFor({ event, notes }: store.Meeting, came: number | null): P
 /** An event with its notes for editing; `notes` is null if they were not started. */
 export async function getNotesForEditor(actor: Actor, eventId: string): Promise<Result<NotesForEditor>> {
   if (actor.kind !== 'member') return signInFirst()
-  const meeting = isId(eventId) ? await store.readMeeting(db(), { id: eventId }) : null
+  const meeting = isId(eventId) ? await store.readEventWithNotes(db(), { id: eventId }) : null
   if (!meeting) return fail('not-found', 'no-such-event', 'We can’t find that event.')
   const allowed = await checkMayEditNotes(db(), actor, meeting)
   if (!allowed.ok) return allowed

@@ -20,7 +20,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { notesRequestScope } from './api-requests.ts'
 import { notesMailBlocks } from './mail-thanks.ts'
-import { readMeeting } from './store.ts'
+import { readEventWithNotes } from './store.ts'
 
 /**
  * Sends an email that asks to confirm a request for an event's notes (rule 4). The rows, email and response are the
@@ -31,7 +31,7 @@ export async function requestNotes(
   { email, subscribe = false }: { email: string; subscribe?: boolean | undefined },
 ): Promise<Result<null>> {
   return transaction(async (tx) => {
-    const event = (await readMeeting(tx, { slug }))?.event
+    const event = (await readEventWithNotes(tx, { slug }))?.event
     if (!event || event.status === 'draft') return noSuchEvent()
     if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event is canceled.')
     const requestId = await createRequest(tx, { eventId: event.id, email, subscribe })
@@ -88,7 +88,7 @@ export async function getNotesLink(_actor: Actor, text: string): Promise<NotesLi
   const request = await findNotesRequestByToken(db(), text, new Date())
   if (!request) return null
   const { email, subscribe, confirmedAt, event } = request
-  const notes = (await readMeeting(db(), { id: event.id }))?.notes
+  const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
   return {
     email,
     subscribe,
@@ -130,7 +130,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     const request = await findRequest(db(), requestId)
     if (!request) return null
     const { event } = request
-    const notes = (await readMeeting(db(), { id: event.id }))?.notes
+    const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
     if (notes?.status !== 'published' || event.status !== 'published') {
       await markRequestsUnsent(db(), request)
       return null

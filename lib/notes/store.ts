@@ -76,7 +76,7 @@ function toMeeting(row: EventRow): Meeting {
 }
 
 /** An event with its notes, by its id, its slug or a former slug; null if there is none. */
-export async function readMeeting(tx: Tx, which: { slug: string } | { id: string }): Promise<Meeting | null> {
+export async function readEventWithNotes(tx: Tx, which: { slug: string } | { id: string }): Promise<Meeting | null> {
   const row = await tx.event.findUnique({ where: which, select: eventColumns })
   if (row) return toMeeting(row)
   if (!('slug' in which)) return null

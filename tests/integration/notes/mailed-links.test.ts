@@ -7,7 +7,7 @@ import { renderMail } from '#lib/mail/layout'
 import { mustRender } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
 import { notesMailBlocks } from '#lib/notes/mail-thanks'
-import { readMeeting } from '#lib/notes/store'
+import { readEventWithNotes } from '#lib/notes/store'
 import { getWikiLinkPath } from '#lib/resources/mentions/queries'
 import { anEvent, day, fromNow, hour } from '#tests/support/factories'
 
@@ -31,7 +31,7 @@ const lastTimeIn = ({ text }: { text: string }) => new URL(/last time \((\S+)\)/
 it('links emailed notes to what their page links to', async () => {
   const earlier = await aChat(9, '## Clocks')
   const event = await aChat(1, 'As we said [[Coffee chat|last time]].')
-  const notes = (await readMeeting(db(), { id: event.id }))?.notes ?? expect.unreachable()
+  const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes ?? expect.unreachable()
   const mail = renderMail('Notes', { name: 'Tea', contactEmail: null }, await notesMailBlocks(event, notes, 'h12'), '')
   expect(lastTimeIn(mail).pathname).toBe(`/notes/${earlier.slug}`)
 })
