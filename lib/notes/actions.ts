@@ -9,7 +9,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { reviseNotes } from './commands.ts'
 import { mayEditNotes } from './policy.ts'
 import { type ActionChange, actionsIn, type OpenAction, withActionDone } from './rules-actions.ts'
-import { lockNotes, type Meeting, readEventWithNotes } from './store.ts'
+import { type EventWithNotes, lockNotes, readEventWithNotes } from './store.ts'
 
 const noSuchAction = () =>
   fail('not-found', 'no-such-action', 'That action is no longer in the notes. Reload the page.')
@@ -39,7 +39,7 @@ export async function setActionDone(actor: Actor, { eventId, text, done }: Actio
   })
 }
 
-async function maySetActionDone(tx: Tx, actor: Actor, meeting: Meeting): Promise<boolean> {
+async function maySetActionDone(tx: Tx, actor: Actor, meeting: EventWithNotes): Promise<boolean> {
   if (mayEditNotes(actor, meeting)) return true
   if (actor.kind !== 'member' || meeting.notes?.status !== 'published' || meeting.event.status === 'draft') return false
   return moderatesLaterEvent(tx, actor.id, new Date(meeting.event.startsAt))

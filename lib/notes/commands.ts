@@ -71,7 +71,7 @@ async function refreshDraftAndNotify(tx: Tx, boardId: string): Promise<DraftRefr
 /** Emails organizers and the event’s moderators and note-takers that there are notes to review. */
 async function emailEditors(
   tx: Tx,
-  { event }: store.Meeting,
+  { event }: store.EventWithNotes,
   { closedAt }: store.ClosedBoard,
   saved: boolean,
 ): Promise<void> {
@@ -107,7 +107,7 @@ export function renderDraft(topics: readonly DraftTopic[], closing: readonly str
  * `written` is `first` if the notes had no text yet, and null if nothing was written.
  */
 type DraftRefresh = {
-  meeting: store.Meeting | null
+  meeting: store.EventWithNotes | null
   board: store.ClosedBoard | null
   written: 'first' | 'later' | null
 }
@@ -134,10 +134,10 @@ async function regenerateDraft(tx: Tx, eventId: string, byHand: boolean): Promis
   return done(before.markdown ? 'later' : 'first')
 }
 
-type MeetingWithNotes = store.Meeting & { notes: NonNullable<store.Meeting['notes']> }
+type MeetingWithNotes = store.EventWithNotes & { notes: NonNullable<store.EventWithNotes['notes']> }
 
 /** Loads an event with its notes, if any. Fails unless the actor may edit the notes. */
-async function loadMeetingForEditor(tx: Tx, actor: Actor, eventId: string): Promise<Result<store.Meeting>> {
+async function loadMeetingForEditor(tx: Tx, actor: Actor, eventId: string): Promise<Result<store.EventWithNotes>> {
   const meeting = isId(eventId) ? await store.readEventWithNotes(tx, { id: eventId }) : null
   if (!meeting) return noSuchEvent()
   const allowed = await checkMayEditNotes(tx, actor, meeting)

@@ -5,7 +5,7 @@ import { db, type Tx } from '#lib/db/client'
 import { maySeeEvent } from '#lib/events/policy'
 import { fail, ok, type Result } from '#lib/result'
 import { mayEditNotes } from './policy.ts'
-import type { Meeting } from './store.ts'
+import type { EventWithNotes } from './store.ts'
 
 const findNoteTakerRole = (tx: Tx, eventId: string, personId: string) =>
   tx.eventRole.findFirst({ where: { eventId, personId, role: 'note-taker' }, select: { accepted: true } })
@@ -43,7 +43,7 @@ async function mayReadBoardNotes(tx: Tx, eventId: string, personId: string): Pro
 }
 
 /** Whether the actor may open the editor of an event's notes, and save a draft. */
-export async function checkMayEditNotes(tx: Tx, actor: Actor, meeting: Meeting): Promise<Result<null>> {
+export async function checkMayEditNotes(tx: Tx, actor: Actor, meeting: EventWithNotes): Promise<Result<null>> {
   if (mayEditNotes(actor, meeting)) return ok(null)
   if (!maySeeEvent(actor, meeting.event)) return refuse('Only organizers see the notes of an unpublished event.')
   return actor.kind === 'member' ? checkNoteTaker(tx, meeting.event.id, actor.id) : notAnEditor()

@@ -64,7 +64,7 @@ export async function getPhotoAsJpeg(actor: Actor, { url }: { url: string }): Pr
   return picture && copyPicture(picture.bytes, 'cover')
 }
 
-async function recapFor({ event, notes }: store.Meeting, came: number | null): Promise<string | null> {
+async function recapFor({ event, notes }: store.EventWithNotes, came: number | null): Promise<string | null> {
   if (notes?.status !== 'published' || event.status === 'draft') return null
   const url = env().siteUrl + paths.notes(event.slug)
   const row = await db().event.findUnique({ where: { id: event.id }, select: { seriesId: true } })

@@ -29,7 +29,7 @@ const eventColumns = {
 type EventRow = Prisma.EventGetPayload<{ select: typeof eventColumns }>
 
 /** An event with its notes, and the people who may edit them. */
-export type Meeting = {
+export type EventWithNotes = {
   event: NotesEvent
   moderatorIds: string[]
   board: 'before' | 'running' | 'closed' | null
@@ -46,13 +46,13 @@ export type Meeting = {
   } | null
 }
 
-function toNotes(row: NonNullable<EventRow['notes']>): Meeting['notes'] {
+function toNotes(row: NonNullable<EventRow['notes']>): EventWithNotes['notes'] {
   const { photos, recordingUrl, slidesUrl, came, tree, ...notes } = row
   const extras = { photos: photos as NotesExtras['photos'], recordingUrl, slidesUrl, came }
   return { ...notes, tree: tree as unknown as Root, extras }
 }
 
-function toMeeting(row: EventRow): Meeting {
+function toMeeting(row: EventRow): EventWithNotes {
   const { id, slug, title, status, timeZone, place, links, notes } = row
   return {
     event: {
@@ -76,7 +76,10 @@ function toMeeting(row: EventRow): Meeting {
 }
 
 /** An event with its notes, by its id, its slug or a former slug; null if there is none. */
-export async function readEventWithNotes(tx: Tx, which: { slug: string } | { id: string }): Promise<Meeting | null> {
+export async function readEventWithNotes(
+  tx: Tx,
+  which: { slug: string } | { id: string },
+): Promise<EventWithNotes | null> {
   const row = await tx.event.findUnique({ where: which, select: eventColumns })
   if (row) return toMeeting(row)
   if (!('slug' in which)) return null
