@@ -12,8 +12,8 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import {
   type LibraryItemsByHref,
   type LinkedLibraryItem,
+  notesOutlineOf,
   type Outline,
-  outlineOf,
   type ShownPart,
   type TopicBody,
   topicBodyOf,
@@ -34,7 +34,7 @@ const headingShiftOf = (tree: Root) => 2 - topHeadingLevel(tree)
  * get a "Propose again" link.
  */
 export function NotesText({ tree, known, next }: Text & { next: NextBoard | null }): ReactNode {
-  const { chapters, ...summary } = outlineOf(tree, known)
+  const { chapters, ...summary } = notesOutlineOf(tree, known)
   const shift = headingShiftOf(tree)
   const hasTopics = chapters.some(({ topic }) => topic)
   return (

@@ -39,7 +39,7 @@ export type Chapter = {
 export type Outline = { lead: Element[]; digest: { text: string; anchor: string | null }[]; chapters: Chapter[] }
 
 /** Derives the page structure from the notes' tree. Keeps every word and id, except for "(0 votes)". */
-export function outlineOf(tree: Root, known: LibraryItemsByHref): Outline {
+export function notesOutlineOf(tree: Root, known: LibraryItemsByHref): Outline {
   const lead: Element[] = []
   const chapters: Chapter[] = []
   const addTextBetweenTopics = (nodes: RootContent[]) => {

@@ -6,12 +6,12 @@ import { textOf } from '#lib/markdown/excerpt'
 import { mustRender } from '#lib/markdown/render'
 import { draftMarkdown } from '#lib/notes/rules'
 import { takeawaysOf } from '#lib/notes/topics/view'
-import { type Chapter, outlineOf } from '#lib/notes/topics/view-outline'
+import { type Chapter, notesOutlineOf } from '#lib/notes/topics/view-outline'
 import type { LibraryItem } from '#lib/resources/view-library'
 
 const url = 'https://example.org/jitter'
 const jitter = { id: 'jitter', title: 'Backoff and Jitter' } as LibraryItem
-const outline = (markdown: string) => outlineOf(mustRender(markdown).tree, new Map([[url, jitter]]))
+const outline = (markdown: string) => notesOutlineOf(mustRender(markdown).tree, new Map([[url, jitter]]))
 
 const words = (blocks: readonly RootContent[]) => blocks.map(textOf).join(' ').replace(/\s+/g, ' ').trim()
 const parts = (chapter: Chapter | undefined) =>
@@ -140,7 +140,7 @@ describe('the outline of typed notes', () => {
     for (const start of ['', '## Topic'])
       for (const markdown of blocks.flatMap((a) => blocks.map((b) => [start, a, b].join('\n\n')))) {
         const { tree } = mustRender(markdown)
-        const { lead, chapters } = outlineOf(tree, new Map([[url, jitter]]))
+        const { lead, chapters } = notesOutlineOf(tree, new Map([[url, jitter]]))
         const shown = chapters.flatMap(({ topic, parts }) => [
           topic ? `${textOf(topic.heading)} ${topic.facts}` : '',
           ...parts.map((part) =>
