@@ -10,7 +10,7 @@ import { paths } from '#lib/paths'
 import { getBacklinks, getLinkedByTopic, resolveLinks } from '#lib/resources/mentions/queries'
 import type { Backlinks } from '#lib/resources/mentions/view'
 import * as store from './store-read.ts'
-import { type TopicPage, topicText, withAnchors } from './view.ts'
+import { type TopicPage, topicText, withHeadingAnchors } from './view.ts'
 
 const discussionsShown = 5
 
@@ -42,7 +42,10 @@ export async function getTopic(
 async function blocksOf({ event, firstBlock, blocks }: store.TopicRow): Promise<RootContent[]> {
   if (!blocks.flatMap(linksIn).some(isFragmentLink)) return blocks
   const [tree, headings] = await Promise.all([store.readNotesTree(db(), event.id), store.listHeadings(db(), event.id)])
-  return withHeadingLinks(withAnchors(tree, headings, null)).children.slice(firstBlock, firstBlock + blocks.length)
+  return withHeadingLinks(withHeadingAnchors(tree, headings, null)).children.slice(
+    firstBlock,
+    firstBlock + blocks.length,
+  )
 }
 
 /** Prepares notes for their page: resolves links, links each topic heading to its page, and loads backlinks. */
@@ -57,7 +60,7 @@ export async function getLinkedNotes(
   ])
   // The order matters: add heading ids first, because `#fragment` links need them. Turn headings into links last, after
   // `resolveLinks` has replaced any broken link inside a heading with text.
-  const resolved = await resolveLinks(actor, withAnchors(tree, headings, null), { source: `notes:${event.id}` })
+  const resolved = await resolveLinks(actor, withHeadingAnchors(tree, headings, null), { source: `notes:${event.id}` })
   const isPublic = status === 'published' && event.status !== 'draft'
-  return { tree: isPublic ? withAnchors(resolved, headings, event.slug) : resolved, backlinks }
+  return { tree: isPublic ? withHeadingAnchors(resolved, headings, event.slug) : resolved, backlinks }
 }

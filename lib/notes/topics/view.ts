@@ -32,7 +32,7 @@ export type TopicPage = TopicItem & {
 export const anchorOf = (slug: string): string => `s-${slug}`
 
 /** Adds ids to the headings of notes. If `eventSlug` is given, also links each topic's heading to its page. */
-export function withAnchors(
+export function withHeadingAnchors(
   tree: Root,
   topics: readonly { slug: string; firstBlock: number }[],
   eventSlug: string | null,
