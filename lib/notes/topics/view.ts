@@ -29,7 +29,7 @@ export type TopicPage = TopicItem & {
 }
 
 /** The id of a topic’s heading in the notes. */
-export const anchorOf = (slug: string): string => `s-${slug}`
+export const topicAnchorOf = (slug: string): string => `s-${slug}`
 
 /** Adds ids to the headings of notes. If `eventSlug` is given, also links each topic's heading to its page. */
 export function withHeadingAnchors(
@@ -42,7 +42,7 @@ export function withHeadingAnchors(
   const children = tree.children.map((node, block) => {
     if (!isHeading(node)) return node
     const slug = slugs.get(block)
-    const id = node.properties.id ?? (slug ? anchorOf(slug) : `h-${slugger.slug(truncateText(textOf(node), 100))}`)
+    const id = node.properties.id ?? (slug ? topicAnchorOf(slug) : `h-${slugger.slug(truncateText(textOf(node), 100))}`)
     const heading = { ...node, properties: { ...node.properties, id } }
     return slug && eventSlug ? linkHeading(heading, paths.topic(eventSlug, slug)) : heading
   })

@@ -13,7 +13,7 @@ import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { getTopic } from '#lib/notes/topics/queries'
-import { anchorOf, type TopicItem } from '#lib/notes/topics/view'
+import { type TopicItem, topicAnchorOf } from '#lib/notes/topics/view'
 import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import { getLinkedLibraryItems, getNextBoard, getWikiLinkPath } from '#lib/resources/mentions/queries'
@@ -68,7 +68,7 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
           <BackLink
             to={[
               ['Notes', paths.allNotes()],
-              [event.title, `${paths.notes(event.slug)}#${anchorOf(slug)}`],
+              [event.title, `${paths.notes(event.slug)}#${topicAnchorOf(slug)}`],
             ]}
           />
         }
