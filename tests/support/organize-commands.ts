@@ -30,7 +30,7 @@ import {
   answerOffer,
   deleteOfferNote,
   matchOffers,
-  publishTopic,
+  publishTalkTopic,
 } from '#lib/people/offers/commands-organizers'
 import { answerReport } from '#lib/people/reports'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
@@ -266,7 +266,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   },
   publishTopic: async () => {
     const id = await anOffer({ kind: 'speaker', answers: { side: 'learn', topic: 'Clocks' } })
-    const run = (actor: Actor) => publishTopic(actor, { id, topic: 'Clocks' })
+    const run = (actor: Actor) => publishTalkTopic(actor, { id, topic: 'Clocks' })
     return { run, act: 'topic-published', subjectId: id, again: 'ok' }
   },
   addOfferNote: async () => {

@@ -67,7 +67,7 @@ async function emailOffer(tx: Tx, offer: Offer, text: string, by: string): Promi
  * Publishes or unpublishes the topic of a talk request, or of a planned talk on its event's page. Idempotent.
  * @param input.seen - the published topic that the organizer's page showed, or empty for none
  */
-export async function publishTopic(
+export async function publishTalkTopic(
   actor: Actor,
   { id, topic = null, seen }: { id: string; topic?: string | null; seen?: string | undefined },
 ): Promise<Result<null>> {

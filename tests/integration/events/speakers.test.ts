@@ -9,7 +9,7 @@ import { changeOffer, planOffer } from '#lib/events/roles/planned-offers'
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'
 import { readRoles } from '#lib/events/roles/store'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
-import { publishTopic } from '#lib/people/offers/commands-organizers'
+import { publishTalkTopic } from '#lib/people/offers/commands-organizers'
 import { getWantedTopics } from '#lib/people/offers/queries'
 import { createOffer } from '#lib/people/offers/store'
 import { aMember, anEvent, aPerson, codeOf, rsvpsOf, valued } from '#tests/support/factories'
@@ -74,7 +74,7 @@ it('shows a published talk only while it is planned and its speaker comes', asyn
   ]
   valued(await planOffer(olga, { id, eventId: event.id }))
   expect(await getTalks(visitor, event)).toEqual([])
-  valued(await publishTopic(olga, { id, topic: 'Raft, by Sam' }))
+  valued(await publishTalkTopic(olga, { id, topic: 'Raft, by Sam' }))
   expect(await getTalks(visitor, event)).toEqual(['Raft, by Sam'])
   valued(await cancelAsMember(sam, event.id))
   expect(await getTalks(visitor, event)).toEqual([])
@@ -92,10 +92,10 @@ it('refuses to save over what another organizer did to an offer', async () => {
     await anEvent(),
   ]
   valued(await planOffer(olga, { id, eventId: first.id, seenState: 'new', seenEvent: '' }))
-  valued(await publishTopic(olga, { id, topic: 'Raft', seen: '' }))
+  valued(await publishTalkTopic(olga, { id, topic: 'Raft', seen: '' }))
   expect(codeOf(await changeOffer(olga, { id, state: 'declined', seenState: 'new' }))).toBe('edited-meanwhile')
   expect(codeOf(await planOffer(olga, { id, eventId: second.id, seenEvent: '' }))).toBe('edited-meanwhile')
-  expect(codeOf(await publishTopic(olga, { id, topic: 'Paxos', seen: '' }))).toBe('edited-meanwhile')
+  expect(codeOf(await publishTalkTopic(olga, { id, topic: 'Paxos', seen: '' }))).toBe('edited-meanwhile')
   expect(await getTalks(visitor, first)).toEqual(['Raft'])
 })
 

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { changeOffer } from '#lib/events/roles/planned-offers'
 import { newId } from '#lib/ids'
-import { publishTopic } from '#lib/people/offers/commands-organizers'
+import { publishTalkTopic } from '#lib/people/offers/commands-organizers'
 import { getWantedTopics } from '#lib/people/offers/queries'
 import { aMember, codeOf, fromNow, valued } from '#tests/support/factories'
 
@@ -19,17 +19,17 @@ it('shows everyone only topics that an organizer published, as they wrote them, 
   const [old, late] = [await aWish('Ask Leo about clocks', 2000), await aWish('Raft', 1000)]
   await aWish('Private')
   expect(await getWantedTopics(visitor)).toEqual([])
-  valued(await publishTopic(olga, { id: old, topic: 'Clocks' }))
-  valued(await publishTopic(olga, { id: late, topic: 'Raft' }))
+  valued(await publishTalkTopic(olga, { id: old, topic: 'Clocks' }))
+  valued(await publishTalkTopic(olga, { id: late, topic: 'Raft' }))
   expect(await getWantedTopics(visitor)).toEqual(['Raft', 'Clocks'])
-  valued(await publishTopic(olga, { id: late }))
+  valued(await publishTalkTopic(olga, { id: late }))
   expect(await getWantedTopics(visitor)).toEqual(['Clocks'])
 })
 
 it('hides a topic while its talk is planned or closed', async () => {
   const olga = await aMember('Olga', 'organizer')
   const id = await aWish('Clocks')
-  valued(await publishTopic(olga, { id, topic: 'Clocks' }))
+  valued(await publishTalkTopic(olga, { id, topic: 'Clocks' }))
   const shown = []
   for (const state of ['talking', 'planned', 'done', 'declined', 'new'] as const) {
     valued(await changeOffer(olga, { id, state }))
@@ -41,8 +41,10 @@ it('hides a topic while its talk is planned or closed', async () => {
 it('publishes nothing of someone who can explain, and nothing for anyone but organizers', async () => {
   const olga = await aMember('Olga', 'organizer')
   const id = await aWish('Clocks', 0, 'explain')
-  expect(codeOf(await publishTopic(olga, { id, topic: 'Clocks' }))).toBe('no-talk-wanted')
+  expect(codeOf(await publishTalkTopic(olga, { id, topic: 'Clocks' }))).toBe('no-talk-wanted')
   for (const actor of [visitor, await aMember('Mia')])
-    expect(codeOf(await publishTopic(actor, { id: await aWish('Clocks'), topic: 'Clocks' }))).toBe('organizers-only')
+    expect(codeOf(await publishTalkTopic(actor, { id: await aWish('Clocks'), topic: 'Clocks' }))).toBe(
+      'organizers-only',
+    )
   expect(await getWantedTopics(visitor)).toEqual([])
 })

@@ -13,7 +13,7 @@ import {
   answerOffer,
   deleteOfferNote,
   matchOffers,
-  publishTopic,
+  publishTalkTopic,
 } from '#lib/people/offers/commands-organizers'
 import {
   offerAnswer,
@@ -69,7 +69,7 @@ export async function match(_before: FormState, form: FormData): Promise<FormSta
 
 /** Publishes the topic of an offer (a talk, or what someone wants to learn), or withdraws it. */
 export async function publish(_before: FormState, form: FormData): Promise<FormState> {
-  return runOfferCommand(form, offerTopic, publishTopic, ({ intent }) =>
+  return runOfferCommand(form, offerTopic, publishTalkTopic, ({ intent }) =>
     intent === 'publish' ? 'topic-published' : 'topic-withdrawn',
   )
 }
