@@ -34,7 +34,7 @@ export function noSuchOfferEvent(): ReturnType<typeof fail> {
  * Checks that an organizer has read all earlier emails about an offer before sending another. `seen` is how many of the
  * `sent` emails they have read. Returns `again` if an unread email has this same text.
  */
-export function checkEmail(
+export function checkMaySendOfferEmail(
   sent: readonly string[],
   { text, seen }: { text: string; seen: number },
 ): Result<'next' | 'again'> {
