@@ -6,8 +6,8 @@ import { enqueueMail } from '#lib/mail/outbox'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readSite } from '#lib/site/store'
 import {
-  checkMatch,
   checkMaySendOfferEmail,
+  checkTalkMatch,
   eventIdOfTalk,
   isTalkRequest,
   matchEmailTexts,
@@ -121,7 +121,7 @@ export async function matchOffers(
     const locked = new Map<string, Offer | null>()
     for (const id of [learnId, explainId].toSorted()) locked.set(id, await store.lockOffer(tx, id))
     const [learn, explain] = [locked.get(learnId) ?? null, locked.get(explainId) ?? null]
-    const verdict = checkMatch(learn, explain)
+    const verdict = checkTalkMatch(learn, explain)
     if (!verdict.ok || !learn || !explain) return verdict
     if (!(await addMatch(tx, { learnId, explainId }, await clockTimestamp(tx)))) return ok(null)
     const texts = matchEmailTexts(topicOf(learn), topicOf(explain), Boolean((await readSite(tx))?.contactEmail))

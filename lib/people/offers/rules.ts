@@ -58,7 +58,7 @@ export function isTalkRequest({ kind, answers }: { kind: string; answers: unknow
 }
 
 /** Checks that two offers are a talk request and a talk offer, and that both are still open. */
-export function checkMatch(learn: Talk | null, explain: Talk | null): Result<null> {
+export function checkTalkMatch(learn: Talk | null, explain: Talk | null): Result<null> {
   const fits = learn && explain && isTalkRequest(learn) && explain.kind === 'speaker' && !isTalkRequest(explain)
   if (!fits) return fail('not-found', 'no-such-match', 'We can’t find both offers. Reload the page.')
   if (isOpen(learn) && isOpen(explain)) return ok(null)
