@@ -9,7 +9,13 @@ import type { LockedSeats } from '#lib/events/seats/commands'
 import { createRsvps, findRsvp, lockSeats } from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { enqueueMail } from '#lib/mail/outbox'
-import { eventIdOfTalk, isTalkOffer, noSuchOffer, noSuchOfferEvent, offerChanged } from '#lib/people/offers/rules'
+import {
+  eventIdOfTalk,
+  isTalkOffer,
+  noSuchOffer,
+  noSuchOfferEvent,
+  offerChangedFailure,
+} from '#lib/people/offers/rules'
 import { offerStateOf, storedStates } from '#lib/people/offers/rules-states'
 import { lockOffer, setOfferEvent, setOfferState } from '#lib/people/offers/store'
 import { setPublicTopic } from '#lib/people/offers/store-wanted'
@@ -63,7 +69,7 @@ async function moveOffer(actor: Actor, seen: SeenOffer, planOf: (offer: Offer) =
     const events = await lockEvents(tx, [read.eventId, plan.eventId])
     const offer = await lockOffer(tx, seen.id)
     if (!offer) return noSuchOffer()
-    if (offer.email !== read.email || !events.has(offer.eventId)) return offerChanged('changed this offer')
+    if (offer.email !== read.email || !events.has(offer.eventId)) return offerChangedFailure('changed this offer')
     const to = events.get(plan.eventId)
     if (plan.eventId && !to) return noSuchOfferEvent()
     if (speaks && person?.removedAt) return fail('conflict', 'removed', 'That person is blocked. Unblock them first.')
@@ -95,8 +101,9 @@ async function savePlan(
 ): Promise<Result<null>> {
   const was = offerStateOf(offer)
   if (was === state && offer.eventId === eventId) return ok(null)
-  if (seenState && seenState !== was) return offerChanged(`moved this offer to ${offerStateNames[was]}`)
-  if (seenEvent !== undefined && seenEvent !== (offer.eventId ?? '')) return offerChanged('changed this offer’s event')
+  if (seenState && seenState !== was) return offerChangedFailure(`moved this offer to ${offerStateNames[was]}`)
+  if (seenEvent !== undefined && seenEvent !== (offer.eventId ?? ''))
+    return offerChangedFailure('changed this offer’s event')
   await setOfferState(tx, id, state, await clockTimestamp(tx))
   await setOfferEvent(tx, id, eventId)
   // A talk is published for one event only, so moving it unpublishes it.

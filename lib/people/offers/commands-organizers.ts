@@ -12,7 +12,7 @@ import {
   isTalkRequest,
   matchEmailTexts,
   noSuchOffer,
-  offerChanged,
+  offerChangedFailure,
 } from './rules.ts'
 import * as store from './store.ts'
 import { addMatch } from './store-matches.ts'
@@ -80,7 +80,9 @@ export async function publishTalkTopic(
       )
     if (offer.publicTopic === topic) return ok(null)
     if (seen !== undefined && seen !== (offer.publicTopic ?? ''))
-      return offerChanged(offer.publicTopic === null ? 'unpublished this' : `published this as “${offer.publicTopic}”`)
+      return offerChangedFailure(
+        offer.publicTopic === null ? 'unpublished this' : `published this as “${offer.publicTopic}”`,
+      )
     await setPublicTopic(tx, id, topic)
     const act = topic === null ? 'topic-withdrawn' : 'topic-published'
     await recordAuditEntry(tx, actor, { act, subject: 'offer', subjectId: id })
