@@ -22,7 +22,7 @@ export function offerStateOf(offer: StoredState): OfferState {
 }
 
 /** Maps a state name from an earlier release to the current one. Bookmarks and open pages may still use old names. */
-export function upgradeStateName(word: unknown): unknown {
+export function upgradeOfferStateName(word: unknown): unknown {
   if (word === 'answered') return 'talking'
   return word === 'closed' ? 'done' : word
 }
