@@ -40,7 +40,7 @@ export async function answerOffer(
   { id, text, seen = 0 }: { id: string; text: string; seen?: number },
 ): Promise<Result<null>> {
   return withLockedOffer(actor, id, async (tx, offer, by) => {
-    const verdict = checkMaySendOfferEmail(await store.emailTexts(tx, offer), { text, seen })
+    const verdict = checkMaySendOfferEmail(await store.listOfferEmailTexts(tx, offer), { text, seen })
     if (!verdict.ok) return verdict
     if (verdict.value === 'again') return ok(null)
     await emailOffer(tx, offer, text, by.id)

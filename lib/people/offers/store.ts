@@ -84,7 +84,7 @@ export async function deleteNote(tx: Tx, offerId: string, id: string): Promise<b
 }
 
 /** The texts of all emails to the person who made an offer, oldest first. */
-export async function emailTexts(tx: Tx, { id, answer }: Offer): Promise<string[]> {
+export async function listOfferEmailTexts(tx: Tx, { id, answer }: Offer): Promise<string[]> {
   const later = await tx.offerMessage.findMany({ where: { offerId: id, kind: 'email' }, orderBy: { createdAt: 'asc' } })
   return [...(answer === null ? [] : [answer]), ...later.map(({ text }) => text)]
 }
