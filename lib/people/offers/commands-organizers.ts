@@ -57,7 +57,7 @@ async function emailOffer(tx: Tx, offer: Offer, text: string, by: string): Promi
     await store.saveFirstEmail(tx, offerId, text, by, now)
     await enqueueMail(tx, { kind: 'offer-answered', to: offer.email, payload: { offerId } })
   } else {
-    const messageId = await store.addMessage(tx, { offerId, kind: 'email', text, authorId: by }, now)
+    const messageId = await store.addOfferMessage(tx, { offerId, kind: 'email', text, authorId: by }, now)
     await enqueueMail(tx, { kind: 'offer-email', to: offer.email, payload: { offerId, messageId } })
   }
   if (offer.state === 'new') await store.setOfferState(tx, offerId, 'talking', now)
@@ -95,7 +95,7 @@ export async function addOfferNote(actor: Actor, { id, text }: { id: string; tex
   return withLockedOffer(actor, id, async (tx, _offer, { id: authorId }) => {
     const last = await store.lastNote(tx, id)
     if (last?.text === text && last.authorId === authorId) return ok(null)
-    await store.addMessage(tx, { offerId: id, kind: 'note', text, authorId }, await clockTimestamp(tx))
+    await store.addOfferMessage(tx, { offerId: id, kind: 'note', text, authorId }, await clockTimestamp(tx))
     await recordAuditEntry(tx, actor, { act: 'offer-noted', subject: 'offer', subjectId: id })
     return ok(null)
   })

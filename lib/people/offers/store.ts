@@ -57,7 +57,7 @@ export async function setOfferEvent(tx: Tx, id: string, eventId: string | null):
 }
 
 /** Saves a note or a follow-up email on an offer, and returns its id. The first email is stored in the offer's row. */
-export async function addMessage(
+export async function addOfferMessage(
   tx: Tx,
   message: { offerId: string; kind: 'email' | 'note'; text: string; authorId: string },
   now: Date,
