@@ -6,7 +6,7 @@ import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { offerExpiry, offerScope } from './rules.ts'
-import { countNewOffers, findMessage, findOffer } from './store.ts'
+import { countNewOffers, findOffer, findOfferMessage } from './store.ts'
 import { type OfferForm, type OfferKind, offerFormFor } from './view-forms.ts'
 
 const formOf = ({ kind, answers }: { kind: string; answers: unknown }): OfferForm =>
@@ -68,7 +68,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
     )
   },
   'offer-email': async ({ messageId }) => {
-    const message = await findMessage(messageId)
+    const message = await findOfferMessage(messageId)
     if (!message) return null
     const { noun, verb } = formOf(message.offer)
     return renderMail(

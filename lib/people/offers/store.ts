@@ -69,7 +69,7 @@ export async function addOfferMessage(
 }
 
 /** A follow-up email, with its offer. */
-export async function findMessage(id: string): Promise<(OfferMessageRow & { offer: Offer }) | null> {
+export async function findOfferMessage(id: string): Promise<(OfferMessageRow & { offer: Offer }) | null> {
   return db().offerMessage.findUnique({ where: { id }, include: { offer: true } })
 }
 
