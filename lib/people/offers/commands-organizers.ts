@@ -93,7 +93,7 @@ export async function publishTalkTopic(
 /** Adds a note that only organizers read. Idempotent. */
 export async function addOfferNote(actor: Actor, { id, text }: { id: string; text: string }): Promise<Result<null>> {
   return withLockedOffer(actor, id, async (tx, _offer, { id: authorId }) => {
-    const last = await store.lastNote(tx, id)
+    const last = await store.findLatestOfferNote(tx, id)
     if (last?.text === text && last.authorId === authorId) return ok(null)
     await store.addOfferMessage(tx, { offerId: id, kind: 'note', text, authorId }, await clockTimestamp(tx))
     await recordAuditEntry(tx, actor, { act: 'offer-noted', subject: 'offer', subjectId: id })

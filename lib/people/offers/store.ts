@@ -74,7 +74,7 @@ export async function findOfferMessage(id: string): Promise<(OfferMessageRow & {
 }
 
 /** The latest note on an offer. */
-export async function lastNote(tx: Tx, offerId: string): Promise<OfferMessageRow | null> {
+export async function findLatestOfferNote(tx: Tx, offerId: string): Promise<OfferMessageRow | null> {
   return tx.offerMessage.findFirst({ where: { offerId, kind: 'note' }, orderBy: { createdAt: 'desc' } })
 }
 
