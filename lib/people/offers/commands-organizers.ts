@@ -54,7 +54,7 @@ async function emailOffer(tx: Tx, offer: Offer, text: string, by: string): Promi
   const now = await clockTimestamp(tx)
   const offerId = offer.id
   if (offer.answer === null) {
-    await store.saveFirstEmail(tx, offerId, text, by, now)
+    await store.saveFirstOfferEmail(tx, offerId, text, by, now)
     await enqueueMail(tx, { kind: 'offer-answered', to: offer.email, payload: { offerId } })
   } else {
     const messageId = await store.addOfferMessage(tx, { offerId, kind: 'email', text, authorId: by }, now)

@@ -42,7 +42,7 @@ export async function countNewOffers(since: Date): Promise<number> {
 }
 
 /** Saves the first email to the person who made an offer. */
-export async function saveFirstEmail(tx: Tx, id: string, answer: string, by: string, now: Date): Promise<void> {
+export async function saveFirstOfferEmail(tx: Tx, id: string, answer: string, by: string, now: Date): Promise<void> {
   await tx.offer.update({ where: { id }, data: { answer, answeredById: by, answeredAt: now, changedAt: now } })
 }
 

@@ -9,7 +9,7 @@ import { newId } from '#lib/ids'
 import { enqueueMail } from '#lib/mail/outbox'
 import { answerAddressChange, requestAddressChange } from '#lib/people/address'
 import { saveProfile, setRole } from '#lib/people/commands'
-import { lockOffer, saveFirstEmail } from '#lib/people/offers/store'
+import { lockOffer, saveFirstOfferEmail } from '#lib/people/offers/store'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { forgetMe, forgetPerson } from '#lib/privacy/commands'
 import { getDeletionStatus } from '#lib/privacy/queries'
@@ -83,7 +83,7 @@ it('deletes a mail about their offer that is being written at that moment', asyn
     await lockOffer(tx, id)
     leaving = leave(ana)
     await expect.poll(waitingForLocks).toBe(1)
-    await saveFirstEmail(tx, id, 'Yes.', olga.id, new Date())
+    await saveFirstOfferEmail(tx, id, 'Yes.', olga.id, new Date())
     await enqueueMail(tx, { kind: 'offer-answered', to: ana.email, payload: { offerId: id } })
   })
   await leaving
