@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import type { PastSeat } from '#lib/events/guests/store'
 import { listPastSeats } from '#lib/events/guests/store'
-import { getManagedPerson } from '#lib/people/queries'
+import { getPersonDetails } from '#lib/people/queries'
 import { countReportReaders } from '#lib/people/reports'
 import type { ManagedPerson } from '#lib/people/view-organizers'
 import { ok, type Result } from '#lib/result'
@@ -12,7 +12,7 @@ export async function getPersonForOrganizer(
   actor: Actor,
   id: string,
 ): Promise<Result<{ person: ManagedPerson; onlyOrganizer: boolean; rsvps: MyRsvp[]; past: PastSeat[] }>> {
-  const person = await getManagedPerson(actor, id)
+  const person = await getPersonDetails(actor, id)
   if (!person.ok) return person
   const onlyOrganizer = person.value.role === 'organizer' && (await countReportReaders(actor)) === 1
   return ok({ person: person.value, onlyOrganizer, rsvps: await listMyRsvps(id), past: await listPastSeats(id) })

@@ -45,7 +45,7 @@ export async function getPeople(
 }
 
 /** A person's details, for organizers. Also finds blocked people. */
-export async function getManagedPerson(actor: Actor, id: string): Promise<Result<ManagedPerson>> {
+export async function getPersonDetails(actor: Actor, id: string): Promise<Result<ManagedPerson>> {
   if (!isOrganizer(actor)) return organizersOnly('see this')
   const person = isId(id) ? await readManagedPerson(id) : null
   return person ? ok(person) : noSuchPerson()

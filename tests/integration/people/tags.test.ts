@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { setTags } from '#lib/people/commands-tags'
-import { getManagedPerson, getPeople } from '#lib/people/queries'
+import { getPeople, getPersonDetails } from '#lib/people/queries'
 import { peopleQuery, tagsBody } from '#lib/people/schema-organizers'
 import { getOwnData } from '#lib/privacy/queries'
 import { aMember, codeOf, valued } from '#tests/support/factories'
@@ -10,7 +10,7 @@ const typed = (personId: string, tags: string) => tagsBody.parse({ personId, tag
 
 it('gives people tags, which only organizers and they themselves see', async () => {
   const [olga, ana] = [await aMember('Olga', 'organizer'), await aMember('Ana')]
-  const tags = async () => valued(await getManagedPerson(olga, ana.id)).tags
+  const tags = async () => valued(await getPersonDetails(olga, ana.id)).tags
   valued(await setTags(olga, typed(ana.id, ' Speaker, host,, SPEAKER ,')))
   expect(await tags()).toEqual(['speaker', 'host'])
   expect(valued(await getOwnData(ana)).profile).toMatchObject({ tags: ['speaker', 'host'] })

@@ -10,7 +10,7 @@ import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { setRole } from '#lib/people/commands'
 import { setTags } from '#lib/people/commands-tags'
-import { getManagedPerson } from '#lib/people/queries'
+import { getPersonDetails } from '#lib/people/queries'
 import { nameBody, roleBody } from '#lib/people/schema'
 import { removalBody, tagsBody } from '#lib/people/schema-organizers'
 
@@ -41,7 +41,7 @@ export async function changeTags(_before: FormState, form: FormData): Promise<Fo
     // The timestamp gives each success its own URL, so that the page resets the form.
     done: ({ personId }) => redirect(`${paths.organizePerson(personId)}?done=saved&at=${Date.now()}`),
     stale: async (actor, { personId }) => {
-      const theirs = await getManagedPerson(actor, personId)
+      const theirs = await getPersonDetails(actor, personId)
       if (!theirs.ok) return null
       const { tags } = theirs.value
       const saved = tags.length > 0 ? `The saved tags are: ${tags.join(', ')}.` : 'They removed all tags.'

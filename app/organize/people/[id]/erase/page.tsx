@@ -7,7 +7,7 @@ import { ErasePersonForm } from '#components/organize/forget-person.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import { getManagedPerson } from '#lib/people/queries'
+import { getPersonDetails } from '#lib/people/queries'
 import { forget } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: erase data', robots: { index: false } }
@@ -15,7 +15,7 @@ export const metadata: Metadata = { title: 'Organize: erase data', robots: { ind
 export default async function ErasePage({ params }: PageProps<'/organize/people/[id]/erase'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeErase(id))
-  const person = await getManagedPerson(actor, id)
+  const person = await getPersonDetails(actor, id)
   if (!person.ok) return refusedPage(person.failure)
   const { name, email } = person.value
   return (
