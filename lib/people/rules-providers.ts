@@ -34,7 +34,7 @@ export function cookiesNeeded(): ReturnType<typeof fail> {
 }
 
 /** Validates a provider's profile. Returns the verified email address, and the name if it passes our validation. */
-export function checkProfile(
+export function checkProviderProfile(
   profile: ProviderProfile,
   provider: string,
 ): Result<{ email: string; name: string | null }> {

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import { finishOAuth, pendingSignIn, startOAuth } from '#lib/auth/oauth'
 import type { SignInProvider } from '#lib/env'
 import { log } from '#lib/log'
-import { checkProfile } from '#lib/people/rules-providers'
+import { checkProviderProfile } from '#lib/people/rules-providers'
 import { useEnv } from '#tests/support/env'
 
 // The answers are those of GitHub's documentation: "Authorizing OAuth apps", "Get the authenticated user", "List email
@@ -47,7 +47,7 @@ async function signIn() {
   const pending = pendingSignIn(started?.cookie.split(';')[0] ?? null)
   if (!pending) throw new Error('The browser has nothing to come back with.')
   const profile = await finishOAuth(github, { code: 'a code', state }, pending)
-  return profile && checkProfile(profile, 'GitHub')
+  return profile && checkProviderProfile(profile, 'GitHub')
 }
 
 it('asks for the email addresses only', async () => {

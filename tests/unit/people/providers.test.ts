@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { checkProfile } from '#lib/people/rules-providers'
+import { checkProviderProfile } from '#lib/people/rules-providers'
 
 const checked = (profile: object) => {
-  const result = checkProfile(profile, 'Example ID')
+  const result = checkProviderProfile(profile, 'Example ID')
   return result.ok ? result.value : result.failure.code
 }
 const email = 'ana@example.org'

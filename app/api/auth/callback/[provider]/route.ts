@@ -14,7 +14,7 @@ import { finishProviderSignIn } from '#lib/people/api'
 import { signInByProvider } from '#lib/people/commands'
 import { nameNeeded } from '#lib/people/rules'
 import {
-  checkProfile,
+  checkProviderProfile,
   cookiesNeeded,
   type ProviderProfile,
   providerExpired,
@@ -46,7 +46,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   const limited = await limitProviderSignIns(address)
   const answered = limited.ok ? await readProviderProfile(provider, query, pending) : limited
   if (!answered.ok) return refuse(answered.failure)
-  const checked = checkProfile(answered.value, provider.name)
+  const checked = checkProviderProfile(answered.value, provider.name)
   if (!checked.ok) {
     log().warn(
       { provider: provider.id, code: checked.failure.code },
