@@ -6,7 +6,7 @@ import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
 import { listActiveRsvpEventIds } from '#lib/events/seats/store-rsvps'
 import { removeRegularEverywhere } from '#lib/events/series/store-regulars'
 import { checkRoleChange, noSuchPerson } from '#lib/people/rules'
-import { deleteSessions, lockOrganizers, lockPerson, setRemoved } from '#lib/people/store'
+import { deleteSessions, lockOrganizers, lockPerson, setPersonBlocked } from '#lib/people/store'
 import { deleteSubscriptionsOf } from '#lib/people/subscriptions/store'
 import { notify } from '#lib/realtime/port'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
@@ -29,7 +29,7 @@ export async function blockPerson(actor: Actor, personId: string): Promise<Resul
     if (person.removedAt) return ok(null)
     const verdict = checkRoleChange(organizers, { personId, role: 'member' })
     if (!verdict.ok) return verdict
-    await setRemoved(tx, personId, await clockTimestamp(tx))
+    await setPersonBlocked(tx, personId, await clockTimestamp(tx))
     await deleteSessions(tx, personId)
     await deleteSubscriptionsOf(tx, [person.email])
     await freeSeatsOf(tx, personId, person.email)
@@ -56,7 +56,7 @@ export async function unblockPerson(actor: Actor, personId: string): Promise<Res
     const person = await lockPerson(tx, personId)
     if (!person) return noSuchPerson()
     if (!person.removedAt) return ok(null)
-    await setRemoved(tx, personId, null)
+    await setPersonBlocked(tx, personId, null)
     await recordAuditEntry(tx, actor, { act: 'person-reinstated', subject: 'person', subjectId: personId })
     return ok(null)
   })

@@ -182,7 +182,7 @@ export async function endSignInRequest(tx: Tx, id: string, now: Date): Promise<v
 }
 
 /** Blocks a person, or unblocks them if `removedAt` is null. Either way, their role becomes `member`. */
-export async function setRemoved(tx: Tx, personId: string, removedAt: Date | null): Promise<void> {
+export async function setPersonBlocked(tx: Tx, personId: string, removedAt: Date | null): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { removedAt, role: 'member' } })
 }
 
