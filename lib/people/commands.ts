@@ -204,7 +204,7 @@ export async function signInByProvider(
 /** Local mode only: signs in as the first organizer or member of the sample community. */
 export async function signInLocally(role: 'organizer' | 'member', userAgent: string): Promise<Result<SignedIn>> {
   if (env().mode !== 'local') return fail('not-found', 'not-found', 'We can’t find that page.')
-  const person = await store.findByRole(role)
+  const person = await store.findFirstPersonByRole(role)
   if (!person) return fail('not-found', 'nobody-there', 'No one has that role yet.')
   return transaction(async (tx) => {
     const sessionId = await store.createSession(tx, person.id, userAgent, await clockTimestamp(tx))

@@ -5,7 +5,7 @@ import { env } from '#lib/env'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { isSignInRequestOpen, noSuchPerson, signInScope } from './rules.ts'
-import { findByRole, findPersonByEmail, findSignInRequest } from './store.ts'
+import { findFirstPersonByRole, findPersonByEmail, findSignInRequest } from './store.ts'
 import { readManagedPerson, searchPeople } from './store-organizers.ts'
 import type { ManagedPerson, PeoplePage, PeopleQuery } from './view-organizers.ts'
 
@@ -56,6 +56,6 @@ export async function getPersonDetails(actor: Actor, id: string): Promise<Result
  */
 export async function getLocalPerson(role: 'organizer' | 'member'): Promise<{ name: string } | null> {
   if (env().mode !== 'local') return null
-  const person = await findByRole(role)
+  const person = await findFirstPersonByRole(role)
   return person && { name: person.name }
 }

@@ -224,6 +224,6 @@ export async function reinstateOrganizer(tx: Tx, personId: string): Promise<void
 }
 
 /** The first person with this role, for the sign-in links of local mode. */
-export async function findByRole(role: 'member' | 'organizer'): Promise<Person | null> {
+export async function findFirstPersonByRole(role: 'member' | 'organizer'): Promise<Person | null> {
   return db().person.findFirst({ where: { role, removedAt: null }, orderBy: [{ createdAt: 'asc' }, { email: 'asc' }] })
 }
