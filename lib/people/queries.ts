@@ -6,7 +6,7 @@ import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { isSignInRequestOpen, noSuchPerson, signInScope } from './rules.ts'
 import { findFirstPersonByRole, findPersonByEmail, findSignInRequest } from './store.ts'
-import { readManagedPerson, searchPeople } from './store-organizers.ts'
+import { readPersonDetails, searchPeople } from './store-organizers.ts'
 import type { ManagedPerson, PeoplePage, PeopleQuery } from './view-organizers.ts'
 
 /** The person that a sign-in link is for. `name` is null for someone new. Null if the link no longer works. */
@@ -47,7 +47,7 @@ export async function getPeople(
 /** A person's details, for organizers. Also finds blocked people. */
 export async function getPersonDetails(actor: Actor, id: string): Promise<Result<ManagedPerson>> {
   if (!isOrganizer(actor)) return organizersOnly('see this')
-  const person = isId(id) ? await readManagedPerson(id) : null
+  const person = isId(id) ? await readPersonDetails(id) : null
   return person ? ok(person) : noSuchPerson()
 }
 

@@ -66,7 +66,7 @@ export async function searchPeople({ search, show, page: wanted }: PeopleQuery):
 }
 
 /** A person's details for organizers. Also finds blocked people. */
-export async function readManagedPerson(id: string): Promise<ManagedPerson | null> {
+export async function readPersonDetails(id: string): Promise<ManagedPerson | null> {
   return db().person.findUnique({ where: { id }, select: columns })
 }
 
