@@ -41,7 +41,7 @@ export async function subscribeConfirmed(
 }
 
 /** Confirms, ends or restores a subscription with the token from an email's link. Idempotent. */
-export async function actBySubscriptionLink(text: string, action: SubscriptionAction): Promise<Result<null>> {
+export async function applySubscriptionLinkAction(text: string, action: SubscriptionAction): Promise<Result<null>> {
   if (action === 'confirm') return confirmSubscription(text)
   return action === 'undo' ? undoUnsubscribe(text) : unsubscribe(text)
 }

@@ -7,7 +7,7 @@ import { guestState } from '#lib/events/guests/rules'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/commands'
 import type { ImportOptions } from '#lib/import/schema'
-import { actBySubscriptionLink, removeSubscriber, switchSubscription } from '#lib/people/subscriptions/commands'
+import { applySubscriptionLinkAction, removeSubscriber, switchSubscription } from '#lib/people/subscriptions/commands'
 import { getUnconfirmedImports } from '#lib/people/subscriptions/queries'
 import { aMember, anEvent, aPerson, codeOf, day, fromNow, rsvpsOf, valued } from '#tests/support/factories'
 import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/support/mails'
@@ -80,7 +80,7 @@ it('asks once in the organizer’s words, and lists who has not confirmed', asyn
   expect(mails).toMatchObject([
     { text: expect.stringMatching(/We <b>moved.*from “Our form”/s), html: expect.not.stringContaining('<b>') },
   ])
-  valued(await actBySubscriptionLink(tokenIn(mails[0], 'subscribe'), 'confirm'))
+  valued(await applySubscriptionLinkAction(tokenIn(mails[0], 'subscribe'), 'confirm'))
   expect(await db().subscription.findMany()).toMatchObject([
     { name: 'Ana', source: 'import-confirmed', importedFrom: 'Our form' },
   ])

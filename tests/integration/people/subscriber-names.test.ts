@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { getSubscribersFile } from '#lib/export/queries'
 import { saveProfile } from '#lib/people/commands'
-import { actBySubscriptionLink, requestSubscription } from '#lib/people/subscriptions/commands'
+import { applySubscriptionLinkAction, requestSubscription } from '#lib/people/subscriptions/commands'
 import { getSubscribers } from '#lib/people/subscriptions/queries'
 import { asText, exported } from '#tests/support/community'
 import { aMember, aPerson, valued } from '#tests/support/factories'
@@ -34,6 +34,6 @@ it('keeps the name of an imported subscriber who also fills in the form', async 
   const { email } = await imported('ana', 'Ana Lima')
   valued(await requestSubscription({ email }))
   await deliver()
-  valued(await actBySubscriptionLink(tokenIn((await mailbox(email))[0], 'subscribe'), 'confirm'))
+  valued(await applySubscriptionLinkAction(tokenIn((await mailbox(email))[0], 'subscribe'), 'confirm'))
   expect(await db().subscription.findMany()).toMatchObject([{ name: 'Ana Lima', source: 'api' }])
 })

@@ -10,7 +10,7 @@ import { getSubscribersFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
 import { answerAddressChange, requestAddressChange } from '#lib/people/address'
 import {
-  actBySubscriptionLink,
+  applySubscriptionLinkAction,
   removeSubscriber,
   requestSubscription,
   switchSubscription,
@@ -39,7 +39,7 @@ async function aLink(email = ana): Promise<string> {
 /** Subscribes and returns the token to unsubscribe. */
 async function aSubscriber(email = ana): Promise<string> {
   const link = await aLink(email)
-  valued(await actBySubscriptionLink(link, 'confirm'))
+  valued(await applySubscriptionLinkAction(link, 'confirm'))
   return (await getSubscribeLink(visitor, link))?.unsubscribe ?? ''
 }
 
@@ -50,7 +50,7 @@ it('does nothing before the confirmation, then saves the proof of consent', asyn
   expect(await queued()).toEqual([`subscribe-request ${ana}`])
   expect(await getSubscribeLink(visitor, link)).toEqual({ email: ana, unsubscribe: null })
   expect(await rowOf()).toBeNull()
-  await Promise.all([1, 2, 3].map(async () => valued(await actBySubscriptionLink(link, 'confirm'))))
+  await Promise.all([1, 2, 3].map(async () => valued(await applySubscriptionLinkAction(link, 'confirm'))))
   const asked = await db().subscriptionRequest.findFirstOrThrow()
   const proof = { source: 'home', askedAt: asked.createdAt, confirmedAt: expect.any(Date), endedAt: null }
   expect(await db().subscription.findMany()).toMatchObject([{ email: ana, ...proof }])
@@ -75,11 +75,11 @@ it('unsubscribes by the link of any email, and can undo that for a week', async 
   expect(await getUnsubscribeLink(visitor, token)).toEqual({ state: 'subscribed', email: ana })
   for (let times = 0; times < 2; times++) valued(await unsubscribe(token))
   expect(await getUnsubscribeLink(visitor, token)).toEqual({ state: 'ended', email: ana, undo: true })
-  for (let times = 0; times < 2; times++) valued(await actBySubscriptionLink(token, 'undo'))
+  for (let times = 0; times < 2; times++) valued(await applySubscriptionLinkAction(token, 'undo'))
   expect(await rowOf()).toMatchObject({ endedAt: null })
   await db().subscription.updateMany({ data: { endedAt: fromNow(-undoDays * day) } })
   expect(await getUnsubscribeLink(visitor, token)).toMatchObject({ undo: false })
-  expect(codeOf(await actBySubscriptionLink(token, 'undo'))).toBe('undo-expired')
+  expect(codeOf(await applySubscriptionLinkAction(token, 'undo'))).toBe('undo-expired')
 })
 
 it('refuses links that are forged, expired, or for something else', async () => {
@@ -88,7 +88,7 @@ it('refuses links that are forged, expired, or for something else', async () => 
   const old = makeToken(asked.id, fromNow(-1000), subscribeRequestScope(asked))
   const token = await aSubscriber('bo@example.org')
   for (const wrong of ['', 'x', `${link.slice(0, -12)}AAAAAAAAAAAA`, link.replace(/^[^.]*/, newId()), old, token])
-    expect(codeOf(await actBySubscriptionLink(wrong, 'confirm')), wrong).toBe('bad-link')
+    expect(codeOf(await applySubscriptionLinkAction(wrong, 'confirm')), wrong).toBe('bad-link')
   for (const wrong of ['', `${token.slice(0, -12)}AAAAAAAAAAAA`, link]) {
     expect(codeOf(await unsubscribe(wrong)), wrong).toBe('bad-link')
     expect(await getUnsubscribeLink(visitor, wrong)).toBeNull()
@@ -148,14 +148,14 @@ it('ends when the account is deleted or removed', async () => {
   })
   valued(await forgetMe(member, { email: ana, words: false }))
   expect([await db().subscription.count(), await db().subscriptionRequest.count()]).toEqual([0, 0])
-  expect(codeOf(await actBySubscriptionLink(link, 'confirm'))).toBe('bad-link')
+  expect(codeOf(await applySubscriptionLinkAction(link, 'confirm'))).toBe('bad-link')
 
   const { id } = await aPerson('Bo')
   const token = await aSubscriber('bo@example.org')
   valued(await blockPerson(await aMember('Olga', 'organizer'), id))
   expect(await getUnsubscribeLink(visitor, token)).toEqual({ state: 'gone' })
   valued(await unsubscribe(token))
-  expect(codeOf(await actBySubscriptionLink(await aLink('bo@example.org'), 'confirm'))).toBe('removed')
+  expect(codeOf(await applySubscriptionLinkAction(await aLink('bo@example.org'), 'confirm'))).toBe('removed')
 })
 
 it('lets organizers search, remove and download subscribers', async () => {

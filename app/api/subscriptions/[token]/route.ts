@@ -1,7 +1,7 @@
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
 import { answerSubscription } from '#lib/people/api'
-import { actBySubscriptionLink } from '#lib/people/subscriptions/commands'
+import { applySubscriptionLinkAction } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
 
 const pageOf = (token: string, action: string | undefined) =>
@@ -12,7 +12,7 @@ export const POST = handleForm(
   answerSubscription,
   { name: 'subscription-link', back: ({ token }, { action }) => pageOf(token, action) },
   async ({ params, body }) => {
-    const done = await actBySubscriptionLink(params.token, body.action)
+    const done = await applySubscriptionLinkAction(params.token, body.action)
     return done.ok ? ok({ to: pageOf(params.token, body.action), json: { done: body.action } }) : done
   },
 )
