@@ -9,7 +9,7 @@ import { type MailBlock, type MailLink, organizerFooter, renderMail } from '#lib
 import { renderMarkdown } from '#lib/markdown/render'
 import { withEventLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
-import { unsubscribeToken, whySubscribed } from '#lib/people/subscriptions/queries'
+import { getSubscriberFooter, unsubscribeToken } from '#lib/people/subscriptions/queries'
 import { getSite } from '#lib/site/queries'
 import { invitationToken } from './invitation.ts'
 import { approvedTeaser } from './previewed-topics.ts'
@@ -72,7 +72,7 @@ export async function announcementMail(
     subject: 'You’re invited',
     button: rsvpButton(event, recipient),
     last: block,
-    why: recipient ? await whySubscribed(recipient.id) : why,
+    why: recipient ? await getSubscriberFooter(recipient.id) : why,
   })
   return { ...mail, headers }
 }

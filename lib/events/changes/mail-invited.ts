@@ -7,7 +7,7 @@ import { eventCard, isOver, subjectOf, subscriberFooter, upcomingEventsButton } 
 import { findEvent } from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { type MailBlock, type MailLink, renderMail } from '#lib/mail/layout'
-import { unsubscribeToken, whySubscribed } from '#lib/people/subscriptions/queries'
+import { getSubscriberFooter, unsubscribeToken } from '#lib/people/subscriptions/queries'
 import { becauseImported } from '#lib/people/subscriptions/rules'
 import { getSite } from '#lib/site/queries'
 import { summarizeChanges } from './rules-notices.ts'
@@ -31,7 +31,7 @@ export async function readInviteeParts(event: Event, to: string): Promise<Invite
   if (invitee.askedFrom !== null)
     return { button: confirmRequestButton(event, invitee), last: [], why: becauseImported(invitee.askedFrom) }
   const { block, headers } = subscriberFooter(unsubscribeToken(invitee.id))
-  return { button: rsvpButton(event, invitee), last: [block], why: await whySubscribed(invitee.id), headers }
+  return { button: rsvpButton(event, invitee), last: [block], why: await getSubscriberFooter(invitee.id), headers }
 }
 
 /**

@@ -21,7 +21,7 @@ import type { MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
 import { type MailBlock, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/store'
-import { unsubscribeToken, whySubscribed } from '#lib/people/subscriptions/queries'
+import { getSubscriberFooter, unsubscribeToken } from '#lib/people/subscriptions/queries'
 import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
 import { findMessage, isStillSubscribed } from './store.ts'
@@ -60,7 +60,7 @@ async function recipientPartsOf(
   }
   if (subscriptionId) {
     if (!(await isStillSubscribed(subscriptionId, to))) return null
-    const why = await whySubscribed(subscriptionId)
+    const why = await getSubscriberFooter(subscriptionId)
     const { block, headers } = subscriberFooter(unsubscribeToken(subscriptionId))
     return { why, blocks: [block], headers, subscriber: { id: subscriptionId, email: to } }
   }

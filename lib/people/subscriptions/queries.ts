@@ -81,7 +81,7 @@ export async function getUnconfirmedImports(actor: Actor, search: string): Promi
 }
 
 /** The footer sentence that tells a subscriber why they got an email. */
-export async function whySubscribed(subscriptionId: string): Promise<string> {
+export async function getSubscriberFooter(subscriptionId: string): Promise<string> {
   const source = await store.findImportSource(subscriptionId)
   return source ? becauseImported(source) : 'You got this email because you asked to hear about future events.'
 }
