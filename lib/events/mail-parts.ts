@@ -8,7 +8,7 @@ import { receivesCalendarReplies } from '#lib/mail/inbound'
 import type { RenderedMail } from '#lib/mail/kinds'
 import { type EventCard, isolateBidi, type MailBlock, type MailLink, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
-import { becauseImported } from '#lib/people/subscriptions/rules'
+import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { getSite, type SiteView } from '#lib/site/queries'
 import { joinUrlOf } from './join.ts'
 import { arrivalBlocks } from './mail-venue.ts'
@@ -101,7 +101,7 @@ export function subjectOf(news: string, event: { title: string }): string {
  */
 export function rsvpFooterReason(rsvp?: { importedFrom: string | null }): string {
   return rsvp?.importedFrom
-    ? becauseImported(rsvp.importedFrom)
+    ? importedListFooter(rsvp.importedFrom)
     : 'You got this email because of your RSVP to this event.'
 }
 

@@ -13,7 +13,7 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
 import { textOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
-import { becauseImported } from '#lib/people/subscriptions/rules'
+import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 import { getSite } from '#lib/site/queries'
@@ -113,7 +113,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
             ]),
       ],
       rsvp.importedFrom
-        ? becauseImported(rsvp.importedFrom)
+        ? importedListFooter(rsvp.importedFrom)
         : `You got this email because you ${seated ? 'had a seat at' : 'came to'} this event.`,
     )
   },

@@ -8,7 +8,7 @@ import { findEvent } from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { type MailBlock, type MailLink, renderMail } from '#lib/mail/layout'
 import { getSubscriberFooter, unsubscribeToken } from '#lib/people/subscriptions/queries'
-import { becauseImported } from '#lib/people/subscriptions/rules'
+import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { getSite } from '#lib/site/queries'
 import { summarizeChanges } from './rules-notices.ts'
 import { listInvited } from './store-dependencies.ts'
@@ -29,7 +29,7 @@ export async function readInviteeParts(event: Event, to: string): Promise<Invite
   const [invitee] = await listInvited(db(), event.id, to)
   if (!invitee) return null
   if (invitee.askedFrom !== null)
-    return { button: confirmRequestButton(event, invitee), last: [], why: becauseImported(invitee.askedFrom) }
+    return { button: confirmRequestButton(event, invitee), last: [], why: importedListFooter(invitee.askedFrom) }
   const { block, headers } = subscriberFooter(unsubscribeToken(invitee.id))
   return { button: rsvpButton(event, invitee), last: [block], why: await getSubscriberFooter(invitee.id), headers }
 }

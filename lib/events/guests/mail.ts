@@ -6,7 +6,7 @@ import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { findRequestForMail } from '#lib/events/rsvp/store'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { type MailLink, renderMail } from '#lib/mail/layout'
-import { becauseImported } from '#lib/people/subscriptions/rules'
+import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
 
@@ -30,7 +30,7 @@ export const guestMails: Pick<MailTemplates, 'guest-asked'> = {
         confirmRequestButton(event, { id: requestId, email: to }),
         { small: 'This link works for 7 days. Not interested? Ignore this email, and nothing happens.' },
       ],
-      becauseImported(source),
+      importedListFooter(source),
     )
   },
 }

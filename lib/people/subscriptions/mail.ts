@@ -6,7 +6,7 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
-import { becauseImported, importRequestDays, requestExpiry, subscribeRequestScope } from './rules.ts'
+import { importedListFooter, importRequestDays, requestExpiry, subscribeRequestScope } from './rules.ts'
 import { findActiveSubscriptionId, findSubscriptionRequest, hasUnsubscribed } from './store.ts'
 
 export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subscriber-asked'> = {
@@ -29,7 +29,7 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
           small: `This link works for ${importRequestDays} days. Not interested? Ignore this email, and nothing happens.`,
         },
       ],
-      becauseImported(source),
+      importedListFooter(source),
     )
   },
   'subscribe-request': async ({ requestId }) => {

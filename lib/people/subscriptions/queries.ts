@@ -4,8 +4,8 @@ import { db } from '#lib/db/client'
 import { findPerson } from '#lib/people/store'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import {
-  becauseImported,
   canUndoUnsubscribe,
+  importedListFooter,
   subscribeRequestScope,
   unsubscribeExpiry,
   unsubscribeScope,
@@ -83,5 +83,5 @@ export async function getUnconfirmedImports(actor: Actor, search: string): Promi
 /** The footer sentence that tells a subscriber why they got an email. */
 export async function getSubscriberFooter(subscriptionId: string): Promise<string> {
   const source = await store.findImportSource(subscriptionId)
-  return source ? becauseImported(source) : 'You got this email because you asked to hear about future events.'
+  return source ? importedListFooter(source) : 'You got this email because you asked to hear about future events.'
 }

@@ -48,6 +48,6 @@ export function badSubscriptionLink(): ReturnType<typeof fail> {
 }
 
 /** The footer sentence that tells someone on an imported list why they got an email. */
-export function becauseImported(source: string): string {
+export function importedListFooter(source: string): string {
   return `You got this email because our organizers have your email address from “${source}”.`
 }
