@@ -15,7 +15,7 @@ import { paths } from '#lib/paths'
 import { removedPerson } from '#lib/people/rules'
 import { lockExistingPerson } from '#lib/people/store'
 import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
-import { badSubscriptionLink, confirmationDays, requestExpiry } from '#lib/people/subscriptions/rules'
+import { badSubscriptionLink, confirmationDays, subscriptionRequestExpiry } from '#lib/people/subscriptions/rules'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { notesRequestScope } from './api-requests.ts'
@@ -113,7 +113,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     if (request?.event.status !== 'published') return null
     const site = await getSite(visitor)
     const title = isolateBidi(request.event.title)
-    const token = makeToken(request.id, requestExpiry(request.createdAt), notesRequestScope(request))
+    const token = makeToken(request.id, subscriptionRequestExpiry(request.createdAt), notesRequestScope(request))
     const also = request.subscribe ? ', and invitations to future events' : ''
     return renderMail(
       `Confirm to get the notes: ${title}`,

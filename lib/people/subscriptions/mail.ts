@@ -6,7 +6,7 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
-import { importedListFooter, importRequestDays, requestExpiry, subscribeRequestScope } from './rules.ts'
+import { importedListFooter, importRequestDays, subscribeRequestScope, subscriptionRequestExpiry } from './rules.ts'
 import { findActiveSubscriptionId, findSubscriptionRequest, hasUnsubscribed } from './store.ts'
 
 export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subscriber-asked'> = {
@@ -16,7 +16,7 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
     const site = await getSite(visitor)
     const token = makeToken(
       request.id,
-      requestExpiry(request.createdAt, importRequestDays),
+      subscriptionRequestExpiry(request.createdAt, importRequestDays),
       subscribeRequestScope(request),
     )
     return renderMail(
@@ -36,7 +36,7 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
     const request = await findSubscriptionRequest(db(), requestId)
     if (!request) return null
     const site = await getSite(visitor)
-    const token = makeToken(request.id, requestExpiry(request.createdAt), subscribeRequestScope(request))
+    const token = makeToken(request.id, subscriptionRequestExpiry(request.createdAt), subscribeRequestScope(request))
     return renderMail(
       `Confirm your subscription to ${isolateBidi(site.name)}`,
       site,

@@ -21,7 +21,7 @@ export function subscribeRequestScope(request: { email: string }): TokenScope {
 }
 
 /** When the confirmation link expires. */
-export function requestExpiry(createdAt: Date, days = confirmationDays): Date {
+export function subscriptionRequestExpiry(createdAt: Date, days = confirmationDays): Date {
   return new Date(createdAt.getTime() + days * dayMs)
 }
 
