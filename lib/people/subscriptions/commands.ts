@@ -79,7 +79,7 @@ export async function unsubscribe(text: string): Promise<Result<null>> {
   return transaction(async (tx) => {
     const now = await clockTimestamp(tx)
     const recipient = (await lockPerson(tx, id)) ?? (await store.lockSubscription(tx, id))
-    if (recipient) await store.declineEmails(tx, recipient.email, now)
+    if (recipient) await store.optOutOfEmails(tx, recipient.email, now)
     return ok(null)
   })
 }
@@ -109,7 +109,7 @@ export async function switchSubscription(
     if (person?.removedAt !== null) return removedPerson()
     const now = await clockTimestamp(tx)
     if (to === 'on') await subscribeConfirmed(tx, { email: person.email, source, askedAt: now })
-    else await store.declineEmails(tx, person.email, now)
+    else await store.optOutOfEmails(tx, person.email, now)
     return ok(null)
   })
 }

@@ -91,7 +91,7 @@ export async function endSubscriptionOf(tx: Tx, email: string, now: Date): Promi
 }
 
 /** Records that an email address wants no emails about future events, whether or not it has subscribed. Idempotent. */
-export async function declineEmails(tx: Tx, email: string, now: Date): Promise<void> {
+export async function optOutOfEmails(tx: Tx, email: string, now: Date): Promise<void> {
   const declined = { id: newId(), email, source: 'event', askedAt: now, confirmedAt: now, endedAt: now }
   await tx.subscription.createMany({ data: [declined], skipDuplicates: true })
   await endSubscriptionOf(tx, email, now)

@@ -10,7 +10,7 @@ import { log } from '#lib/log'
 import { unblockEmailAddress } from '#lib/mail/commands'
 import { getInboundStatus } from '#lib/mail/inbound'
 import { getFailedMails, getSuppressedAddresses } from '#lib/mail/queries'
-import { declineEmails, findActiveSubscriptionId, upsertSubscription } from '#lib/people/subscriptions/store'
+import { findActiveSubscriptionId, optOutOfEmails, upsertSubscription } from '#lib/people/subscriptions/store'
 import { aMember, anEvent, codeOf, linkOf, rsvpsOf, valued } from '#tests/support/factories'
 import { aBounce, aReply, asJson, asMultipart, type Post, rawPosts, reportPosts } from '#tests/support/inbound'
 import { invitations } from '#tests/support/invitations'
@@ -240,7 +240,7 @@ it('pauses the subscription of a dead address, until an organizer allows it agai
 
 it.each(['before', 'after'])('gives no subscription back that the person ended %s the bounce', async (when) => {
   const { mailId, email, olga, isSubscribed } = await aSubscriber()
-  const steps = [() => transaction((tx) => declineEmails(tx, email, new Date())), () => receive(aBounce(mailId))]
+  const steps = [() => transaction((tx) => optOutOfEmails(tx, email, new Date())), () => receive(aBounce(mailId))]
   for (const step of when === 'before' ? steps : steps.toReversed()) await step()
   valued(await unblockEmailAddress(olga, email))
   expect(await isSubscribed()).toBe(false)

@@ -7,7 +7,7 @@ import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { thankGuests } from '#lib/notes/commands-thanks'
 import { confirmNotesRequest, getNextDate, getNotesLink, requestNotes } from '#lib/notes/requests'
-import { declineEmails, findActiveSubscriptionId } from '#lib/people/subscriptions/store'
+import { findActiveSubscriptionId, optOutOfEmails } from '#lib/people/subscriptions/store'
 import { forgetMe } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { changeAddress } from '#tests/support/change-address'
@@ -134,7 +134,7 @@ it('subscribes those who asked, but not again after they unsubscribed', async ()
   const token = await (await anEventToAskAbout()).ask(gus, true)
   valued(await confirmNotesRequest(token))
   expect(await db().subscription.findMany()).toMatchObject([{ email: gus, source: 'event', endedAt: null }])
-  await declineEmails(db(), gus, new Date())
+  await optOutOfEmails(db(), gus, new Date())
   valued(await confirmNotesRequest(token))
   expect(await findActiveSubscriptionId(db(), gus)).toBeNull()
 })
