@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { NoSearchResults } from '#components/search/no-search-results.tsx'
 import { currentActor } from '#lib/auth/current-request'
-import { getNextBoard } from '#lib/resources/mentions/queries'
+import { getNextEventAcceptingTopics } from '#lib/resources/mentions/queries'
 import { getCommonTags } from '#lib/resources/tags'
 import { findWiderSearch } from '#lib/search/queries'
 
@@ -10,7 +10,7 @@ export async function NoResults({ typed }: { typed: string }): Promise<ReactNode
   const actor = await currentActor()
   const [wider, next, tags] = await Promise.all([
     findWiderSearch(actor, typed),
-    getNextBoard(actor),
+    getNextEventAcceptingTopics(actor),
     getCommonTags(actor, 10),
   ])
   return <NoSearchResults typed={typed} wider={wider} board={next?.slug ?? null} tags={tags} />

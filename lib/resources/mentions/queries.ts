@@ -118,7 +118,7 @@ export async function getBrokenLinks(actor: Actor): Promise<Result<{ links: Brok
 }
 
 /** The next event at which a topic can be proposed. Null if no upcoming event accepts topics. */
-export async function getNextBoard(_actor: Actor): Promise<NextBoard | null> {
+export async function getNextEventAcceptingTopics(_actor: Actor): Promise<NextBoard | null> {
   return readNextBoard(db())
 }
 

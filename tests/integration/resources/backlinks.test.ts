@@ -8,7 +8,7 @@ import {
   getBacklinks,
   getBrokenLinks,
   getLinkedSiteTexts,
-  getNextBoard,
+  getNextEventAcceptingTopics,
   getResourcePage,
 } from '#lib/resources/mentions/queries'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
@@ -89,12 +89,12 @@ it('shows organizers the broken links, until something has their name', async ()
 })
 
 it('proposes on the next board that still takes topics', async () => {
-  expect(await getNextBoard(visitor)).toBeNull()
+  expect(await getNextEventAcceptingTopics(visitor)).toBeNull()
   const [now, next] = [await anEvent({ startsAt: new Date(0) }), await anEvent()]
   await anEvent({ startsAt: new Date(0), status: 'cancelled' })
-  expect((await getNextBoard(visitor))?.slug).toBe(now.slug)
+  expect((await getNextEventAcceptingTopics(visitor))?.slug).toBe(now.slug)
   await db().board.create({
     data: { id: now.id, votesEach: 3, votesHidden: true, earlyVoting: false, phase: 'discussing' },
   })
-  expect((await getNextBoard(visitor))?.slug).toBe(next.slug)
+  expect((await getNextEventAcceptingTopics(visitor))?.slug).toBe(next.slug)
 })

@@ -20,7 +20,7 @@ import { getNotes } from '#lib/notes/queries'
 import { getLinkedNotes } from '#lib/notes/topics/queries'
 import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
-import { getLinkedLibraryItems, getNextBoard } from '#lib/resources/mentions/queries'
+import { getLinkedLibraryItems, getNextEventAcceptingTopics } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
 
@@ -55,7 +55,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
     getLinkedNotes(actor, notes, pageNumber.parse((await searchParams).page)),
     getDiscussedTopics(actor, event.id),
     getPrivacy(actor, event.id),
-    getNextBoard(actor),
+    getNextEventAcceptingTopics(actor),
   ])
   const known = await getLinkedLibraryItems(actor, tree)
   return (

@@ -15,7 +15,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { env } from '#lib/env'
 import { decodePathParam, paths } from '#lib/paths'
-import { getBacklinks, getNextBoard } from '#lib/resources/mentions/queries'
+import { getBacklinks, getNextEventAcceptingTopics } from '#lib/resources/mentions/queries'
 import { getEntry } from '#lib/resources/queries'
 import { entryKinds, minutesToRead, tableOfContentsOf } from '#lib/resources/view-entry'
 import { libraryKinds } from '#lib/resources/view-library'
@@ -44,7 +44,7 @@ export default async function EntryPage({ params, searchParams }: Props): Promis
   if (!entry) return notFoundPage('We can’t find that page in our library. It may have been taken down.')
   const { kind, title, description, author, day, words, status, tree, ideas, sources, newer, older } = entry
   const [next, backlinks] = await Promise.all([
-    ideas.length > 0 ? getNextBoard(actor) : null,
+    ideas.length > 0 ? getNextEventAcceptingTopics(actor) : null,
     getBacklinks(actor, { kind: 'page', id: entry.id }, pageNumber.parse((await searchParams).page)),
   ])
   const facts = [entryKinds[kind], dayInWords(day), author, `${minutesToRead(words)}\u00a0min\u00a0to\u00a0read`]

@@ -16,7 +16,7 @@ import { getTopic } from '#lib/notes/topics/queries'
 import { type TopicItem, topicAnchorOf } from '#lib/notes/topics/view'
 import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
-import { getLinkedLibraryItems, getNextBoard, getWikiLinkPath } from '#lib/resources/mentions/queries'
+import { getLinkedLibraryItems, getNextEventAcceptingTopics, getWikiLinkPath } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
 
@@ -48,7 +48,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 
 export default async function TopicPage(props: Props): Promise<ReactNode> {
   const [actor, asked] = await Promise.all([currentActor(), props.params])
-  const [topic, next] = await Promise.all([topicOf(props), getNextBoard(actor)])
+  const [topic, next] = await Promise.all([topicOf(props), getNextEventAcceptingTopics(actor)])
   if (!topic) {
     const notes = await getWikiLinkPath(actor, paths.notes(asked.slug))
     return notFoundPage(

@@ -15,7 +15,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { decodePathParam, paths } from '#lib/paths'
-import { getNextBoard, getResourcePage } from '#lib/resources/mentions/queries'
+import { getNextEventAcceptingTopics, getResourcePage } from '#lib/resources/mentions/queries'
 import { resourceKinds } from '#lib/resources/view'
 import { pageNumber } from '#lib/text'
 
@@ -38,7 +38,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 }
 
 export default async function ResourcePage(props: Props): Promise<ReactNode> {
-  const [resource, next] = await Promise.all([resourceOf(props), getNextBoard(await currentActor())])
+  const [resource, next] = await Promise.all([resourceOf(props), getNextEventAcceptingTopics(await currentActor())])
   if (!resource) return notFoundPage('We can’t find that in our library. It may have been removed.')
   const { id, slug, kind, title, author, year, line, url, tags, mentions, related } = resource
   if (slug !== decodePathParam((await props.params).slug)) redirect(paths.resource(slug))
