@@ -5,7 +5,7 @@ import { isId, newId } from '#lib/ids'
 import { renderArticle } from '#lib/markdown/article'
 import { renderMarkdown } from '#lib/markdown/render'
 import { paths } from '#lib/paths'
-import { completeLink, resolveLinks } from '#lib/resources/mentions/queries'
+import { resolveLinks, suggestLinkTargets } from '#lib/resources/mentions/queries'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { readEntry } from '#lib/resources/store-entries'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
@@ -208,5 +208,5 @@ export async function listLinkSuggestions(
   typed: string,
 ): Promise<Result<{ kind: string; title: string; insert: string }[]>> {
   const text = await loadEditableText(db(), actor, ref)
-  return text.ok ? ok(await completeLink(actor, typed)) : text
+  return text.ok ? ok(await suggestLinkTargets(actor, typed)) : text
 }

@@ -13,11 +13,11 @@ import { createNotes } from '#lib/notes/store'
 import { getLinkedNotes, getTopic } from '#lib/notes/topics/queries'
 import { addResource, editResource, mergeResource } from '#lib/resources/commands-resources'
 import {
-  completeLink,
   getBacklinks,
   getBrokenLinks,
   getWikiLinkPath,
   resolveLinks,
+  suggestLinkTargets,
 } from '#lib/resources/mentions/queries'
 import { getResources } from '#lib/resources/queries-library'
 import { resourceBody } from '#lib/resources/schema'
@@ -74,11 +74,11 @@ describe('a bound link', () => {
     await rewrite(april, 'See [[Coffee chat]] [[Raft]]')
     expect(await hrefs(april)).toEqual(['/notes/2026-03-12', '/notes/2026-03-12/raft'])
     expect(await linkedFrom('resource', raft)).toEqual([])
-    expect((await completeLink(visitor, 'Raft')).map(({ insert }) => insert)).toEqual([
+    expect((await suggestLinkTargets(visitor, 'Raft')).map(({ insert }) => insert)).toEqual([
       '/resources/item/raft|Raft',
       '/notes/2026-03-12/raft|Raft',
     ])
-    expect((await completeLink(visitor, 'Coffee'))[0]?.insert).toBe('/notes/2026-05-14|Coffee chat')
+    expect((await suggestLinkTargets(visitor, 'Coffee'))[0]?.insert).toBe('/notes/2026-05-14|Coffee chat')
   })
 
   it('comes back with an earlier version of its text', async () => {

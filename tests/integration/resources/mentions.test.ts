@@ -8,7 +8,7 @@ import { restoreBackup } from '#lib/db/backup/restore'
 import { db, transaction } from '#lib/db/client'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { mustRender } from '#lib/markdown/render'
-import { completeLink, getWikiLinkPath, resolveLinks } from '#lib/resources/mentions/queries'
+import { getWikiLinkPath, resolveLinks, suggestLinkTargets } from '#lib/resources/mentions/queries'
 import { findResourceByUrl, listLinksNotInLibrary, mergeMentions, urlKeys } from '#lib/resources/mentions/store'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { anEvent } from '#tests/support/factories'
@@ -219,12 +219,12 @@ describe('a [[link]]', () => {
     await notesOn('2026-04-09', '## Raft in production')
     await notesOn('2026-05-14', '## Raft, unpublished')
     await db().notes.updateMany({ where: { event: { date: '2026-05-14' } }, data: { status: 'draft' } })
-    expect((await completeLink(visitor, 'raf')).map(({ insert }) => insert)).toEqual([
+    expect((await suggestLinkTargets(visitor, 'raf')).map(({ insert }) => insert)).toEqual([
       'Raft',
       '/resources/item/raft|Raft',
       'Raft in production',
       '/resources/item/on-raft-logs|On Raft logs',
     ])
-    expect(await completeLink(visitor, '%')).toEqual([])
+    expect(await suggestLinkTargets(visitor, '%')).toEqual([])
   })
 })
