@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { formerRank } from '#lib/resources/mentions/rules'
+import { formerKeyRank } from '#lib/resources/mentions/rules'
 import { librarySlugOf, uniqueSlugMaker } from '#lib/slugs'
 import { withoutTracking } from '#lib/tracking'
 import { lockLibrary } from './store.ts'
@@ -34,7 +34,7 @@ async function matchExistingResources(
     SELECT coalesce(given."key", given."kind" || ' ' || given."title") AS "same", r."id", r."slug"
     FROM given LEFT JOIN "Resource" r ON r."id" = CASE WHEN given."key" IS NULL
       THEN (SELECT "id" FROM "Resource" WHERE "kind" = given."kind" AND "title" = given."title" ORDER BY "id" LIMIT 1)
-      ELSE (SELECT "resourceId" FROM "LibraryKey" k WHERE k."key" = given."key" AND "resourceId" IS NOT NULL AND "rank" <> ${formerRank}
+      ELSE (SELECT "resourceId" FROM "LibraryKey" k WHERE k."key" = given."key" AND "resourceId" IS NOT NULL AND "rank" <> ${formerKeyRank}
             ORDER BY "rank", "createdAt", "id" LIMIT 1) END
     ORDER BY given."at"`
   return rows.map(({ same, id, slug }) => ({ same, known: id === null ? null : { id, slug } }))

@@ -1,5 +1,5 @@
 /** The `rank` of a "LibraryKey" row for a resource's former title or URL, which another resource may take over. */
-export const formerRank = 4
+export const formerKeyRank = 4
 
 /** The `rank` of the "LibraryKey" rows for the title and URL of a resource that was merged into another. */
 export const mergedRank = 5

@@ -3,7 +3,7 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { withHeadingLinks } from '#lib/markdown/headings'
 import { linksIn, wikiNameOf } from '#lib/markdown/wiki'
-import { formerRank, mergedRank } from './rules.ts'
+import { formerKeyRank, mergedRank } from './rules.ts'
 import type { LinkNotInLibrary, LinkSource, LinkTarget } from './view.ts'
 import { withTargets } from './view-links.ts'
 
@@ -21,7 +21,7 @@ export async function findResourceByUrl(
 ): Promise<{ id: string; slug: string; title: string } | null> {
   const [found] = await tx.$queryRaw<{ id: string; slug: string; title: string }[]>`
     SELECT r."id", r."slug", r."title" FROM "LibraryKey" k JOIN "Resource" r ON r."id" = k."resourceId"
-     WHERE k."key" = url_key(${url}) AND k."rank" <> ${formerRank} ORDER BY k."rank", k."createdAt", k."id" LIMIT 1`
+     WHERE k."key" = url_key(${url}) AND k."rank" <> ${formerKeyRank} ORDER BY k."rank", k."createdAt", k."id" LIMIT 1`
   return found ?? null
 }
 
@@ -32,10 +32,10 @@ export async function mergeMentions(tx: Tx, fromId: string, intoId: string): Pro
   await tx.$executeRaw`SELECT mentions_lock()`
   await tx.linkBinding.updateMany({ where: { targetId: fromId }, data: { targetId: intoId } })
   await tx.$executeRaw`
-    DELETE FROM "LibraryKey" WHERE "resourceId" = ${intoId}::uuid AND "rank" = ${formerRank}
+    DELETE FROM "LibraryKey" WHERE "resourceId" = ${intoId}::uuid AND "rank" = ${formerKeyRank}
        AND "key" IN (SELECT "key" FROM "LibraryKey" WHERE "resourceId" = ${fromId}::uuid)`
   await tx.$executeRaw`
-    UPDATE "LibraryKey" SET "resourceId" = ${intoId}::uuid, "rank" = CASE "rank" WHEN ${formerRank} THEN "rank" ELSE ${mergedRank} END
+    UPDATE "LibraryKey" SET "resourceId" = ${intoId}::uuid, "rank" = CASE "rank" WHEN ${formerKeyRank} THEN "rank" ELSE ${mergedRank} END
      WHERE "resourceId" = ${fromId}::uuid AND "key" NOT IN (SELECT "key" FROM "LibraryKey" WHERE "resourceId" = ${intoId}::uuid)`
 }
 
