@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { formerKeyRank, mergedRank } from '#lib/resources/mentions/rules'
+import { formerKeyRank, mergedKeyRank } from '#lib/resources/mentions/rules'
 import { type ListName, type RecordOf, recordSchemas, type SiteRecord, siteRecord, sqlTables } from './schema.ts'
 import { queryInBatches } from './store.ts'
 import type { PersonRow, RsvpRow } from './view-spreadsheets.ts'
@@ -108,7 +108,7 @@ const listQueries: Record<ListName, ListQuery> = {
     order: '"slug" COLLATE "C"',
     fields: {
       formerKeys: keysOfRank(formerKeyRank),
-      mergedKeys: keysOfRank(mergedRank),
+      mergedKeys: keysOfRank(mergedKeyRank),
     },
   },
   pages: { order: '"slug" COLLATE "C"', fields: { boundLinks: boundLinks('page', 'id') }, tree: ['markdown', 'tree'] },

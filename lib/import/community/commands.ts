@@ -5,7 +5,7 @@ import type { Problem } from '#lib/import/model'
 import { findRetiredAddresses, readSkipReasons } from '#lib/import/people/store'
 import { findImportedKeys, recordImportedKeys } from '#lib/import/store'
 import type { Progress } from '#lib/import/view'
-import { formerKeyRank, mergedRank } from '#lib/resources/mentions/rules'
+import { formerKeyRank, mergedKeyRank } from '#lib/resources/mentions/rules'
 import { upsertBindings } from '#lib/resources/mentions/store'
 import { findResources } from '#lib/resources/store-batch'
 import { fillInTagDefinitions } from '#lib/resources/tags'
@@ -203,7 +203,7 @@ async function writeLibrary(tx: Tx, lists: Lists, advance: (count: number) => vo
   )
   const former = resources.flatMap(({ id, formerKeys, mergedKeys }) => [
     ...formerKeys.map((key) => ({ key, rank: formerKeyRank, resourceId: id })),
-    ...mergedKeys.map((key) => ({ key, rank: mergedRank, resourceId: id })),
+    ...mergedKeys.map((key) => ({ key, rank: mergedKeyRank, resourceId: id })),
   ])
   await store.insertRows(tx, 'LibraryKey', former)
   const pages = withUniqueSlugs(lists.pages, await store.readSlugs(tx, 'Entry'))

@@ -2,4 +2,4 @@
 export const formerKeyRank = 4
 
 /** The `rank` of the "LibraryKey" rows for the title and URL of a resource that was merged into another. */
-export const mergedRank = 5
+export const mergedKeyRank = 5

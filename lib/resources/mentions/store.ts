@@ -3,7 +3,7 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { withHeadingLinks } from '#lib/markdown/headings'
 import { linksIn, wikiNameOf } from '#lib/markdown/wiki'
-import { formerKeyRank, mergedRank } from './rules.ts'
+import { formerKeyRank, mergedKeyRank } from './rules.ts'
 import type { LinkNotInLibrary, LinkSource, LinkTarget } from './view.ts'
 import { withTargets } from './view-links.ts'
 
@@ -35,7 +35,7 @@ export async function mergeMentions(tx: Tx, fromId: string, intoId: string): Pro
     DELETE FROM "LibraryKey" WHERE "resourceId" = ${intoId}::uuid AND "rank" = ${formerKeyRank}
        AND "key" IN (SELECT "key" FROM "LibraryKey" WHERE "resourceId" = ${fromId}::uuid)`
   await tx.$executeRaw`
-    UPDATE "LibraryKey" SET "resourceId" = ${intoId}::uuid, "rank" = CASE "rank" WHEN ${formerKeyRank} THEN "rank" ELSE ${mergedRank} END
+    UPDATE "LibraryKey" SET "resourceId" = ${intoId}::uuid, "rank" = CASE "rank" WHEN ${formerKeyRank} THEN "rank" ELSE ${mergedKeyRank} END
      WHERE "resourceId" = ${fromId}::uuid AND "key" NOT IN (SELECT "key" FROM "LibraryKey" WHERE "resourceId" = ${intoId}::uuid)`
 }
 
