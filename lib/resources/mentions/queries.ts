@@ -51,7 +51,7 @@ export async function resolveLinks(
 export async function getLinkedLibraryItems(_actor: Actor, tree: Root): Promise<Map<string, LibraryItem>> {
   const hrefs = linksIn(tree).map(({ properties }) => String(properties.href))
   const uniqueHrefs = [...new Set(hrefs.filter((href) => /^(?:https?:|\/resources\/)/.test(href)))]
-  const linked = uniqueHrefs.length > 0 ? await store.findLinked(db(), uniqueHrefs) : []
+  const linked = uniqueHrefs.length > 0 ? await store.findLinkedItemIds(db(), uniqueHrefs) : []
   if (linked.length === 0) return new Map()
   const ids = linked.map(({ id }) => id)
   const items = Map.groupBy(

@@ -81,7 +81,7 @@ export async function findTitles(tx: Tx, urls: readonly string[]): Promise<Map<s
 }
 
 /** The id of the resource or published page that each URL or path points to. Omits those not in the library. */
-export async function findLinked(tx: Tx, hrefs: readonly string[]): Promise<{ href: string; id: string }[]> {
+export async function findLinkedItemIds(tx: Tx, hrefs: readonly string[]): Promise<{ href: string; id: string }[]> {
   return tx.$queryRaw`
     SELECT href, coalesce("resourceId", "entryId") AS "id" FROM unnest(${hrefs}::text[]) href,
            library_target(CASE WHEN href LIKE '/%' THEN name_key(href) ELSE url_key(href) END)
