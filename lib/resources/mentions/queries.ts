@@ -44,7 +44,7 @@ export async function resolveLinks(
   const resolved = await store.resolveTree(db(), tree, source, markBroken)
   // Notes contain bare URLs that people pasted on the board. Show the resource's title for those in the library.
   const urls = source?.startsWith('notes:') ? linksIn(resolved).flatMap((link) => bareUrlOf(link) ?? []) : []
-  return urls.length === 0 ? resolved : withTitles(resolved, await store.findTitles(db(), [...new Set(urls)]))
+  return urls.length === 0 ? resolved : withTitles(resolved, await store.findResourceTitles(db(), [...new Set(urls)]))
 }
 
 /** The resources and published pages that a resolved tree links to, by the `href` of each link. */

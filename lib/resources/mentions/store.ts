@@ -73,7 +73,7 @@ export async function resolveTree(tx: Tx, tree: Root, source?: LinkSource, markB
 }
 
 /** The title of the resource at each of these URLs. Omits URLs that are not in the library. */
-export async function findTitles(tx: Tx, urls: readonly string[]): Promise<Map<string, string>> {
+export async function findResourceTitles(tx: Tx, urls: readonly string[]): Promise<Map<string, string>> {
   const rows = await tx.$queryRaw<{ given: string; title: string }[]>`
     SELECT given, r."title" FROM unnest(${urls}::text[]) given JOIN "Resource" r ON r."urlKey" = url_key(given)
      ORDER BY r."createdAt" DESC`
