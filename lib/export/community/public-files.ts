@@ -5,7 +5,7 @@ import { attendanceCount } from '#lib/events/check-in/store-attendance'
 import { uidOf } from '#lib/events/queries-calendar'
 import { linksIn } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
-import { findTargets, resolveTree } from '#lib/resources/mentions/store'
+import { findLinkTargets, resolveTree } from '#lib/resources/mentions/store'
 import { readLogo, readSite, readTexts } from '#lib/site/store'
 import { defaultSite } from '#lib/site/view'
 import { pictureFile } from './schema.ts'
@@ -104,7 +104,7 @@ async function linkedFiles(
 ): Promise<Map<string, string>> {
   const links = sheets.flatMap(textsOf).flatMap(({ tree }) => linksIn(tree))
   const places = [...new Set(links.flatMap((link) => internalPathOf(link) ?? []))]
-  const targets = places.length > 0 ? await findTargets(tx, places) : null
+  const targets = places.length > 0 ? await findLinkTargets(tx, places) : null
   const fileOf = (place: string) => {
     const target = targets?.get(place)
     if (!target || target.kind === 'resource') return known.get(target?.id ?? place)

@@ -64,7 +64,7 @@ export async function getLinkedLibraryItems(_actor: Actor, tree: Root): Promise<
 /** The path that `[[name]]` points to, or null. With `eventId`, uses the target saved for that event's description. */
 export async function getWikiLinkPath(_actor: Actor, name: string, eventId = ''): Promise<string | null> {
   const source = isId(eventId) ? (`event:${eventId}` as const) : undefined
-  const [target] = (await store.findTargets(db(), [sanitizeName(name)], source)).values()
+  const [target] = (await store.findLinkTargets(db(), [sanitizeName(name)], source)).values()
   return target ? pathOf(target) : null
 }
 
@@ -100,7 +100,7 @@ export async function getLinkedByTopic(_actor: Actor, topicId: string): Promise<
 
 /** A resource by its slug, or by the slug of one merged into it. Null if not found. `page` paginates its mentions. */
 export async function getResourcePage(actor: Actor, slug: string, page = 1): Promise<ResourcePage | null> {
-  const [target] = (await store.findTargets(db(), [paths.resource(sanitizeName(slug))])).values()
+  const [target] = (await store.findLinkTargets(db(), [paths.resource(sanitizeName(slug))])).values()
   const resource = target?.kind === 'resource' ? await readResource(db(), target.id) : null
   if (!resource) return null
   const [mentions, related] = await Promise.all([

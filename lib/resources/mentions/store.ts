@@ -55,7 +55,7 @@ export async function listLinksNotInLibrary(tx: Tx, limit: number): Promise<Link
 /**
  * Resolves `[[link]]` names or paths to the targets saved for the text `source`, or else by name. Omits broken links.
  */
-export async function findTargets(
+export async function findLinkTargets(
   tx: Tx,
   names: readonly string[],
   source?: LinkSource,
@@ -69,7 +69,7 @@ export async function findTargets(
 export async function resolveTree(tx: Tx, tree: Root, source?: LinkSource, markBroken = false): Promise<Root> {
   const names = new Set(linksIn(tree).flatMap((link) => wikiNameOf(link) ?? []))
   const linked = withHeadingLinks(tree)
-  return names.size === 0 ? linked : withTargets(linked, await findTargets(tx, [...names], source), markBroken)
+  return names.size === 0 ? linked : withTargets(linked, await findLinkTargets(tx, [...names], source), markBroken)
 }
 
 /** The title of the resource at each of these URLs. Omits URLs that are not in the library. */

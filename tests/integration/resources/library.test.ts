@@ -3,7 +3,7 @@ import { type Member, visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { paths } from '#lib/paths'
 import { addResource, editResource, mergeResource, removeResource } from '#lib/resources/commands-resources'
-import { findTargets } from '#lib/resources/mentions/store'
+import { findLinkTargets } from '#lib/resources/mentions/store'
 import { getLibrary, getLibraryChoices, getPossibleDuplicates, getResourceByUrl } from '#lib/resources/queries-library'
 import { resourceBody } from '#lib/resources/schema'
 import { addManyResources, findResources, type NewResource } from '#lib/resources/store-batch'
@@ -131,7 +131,7 @@ describe('a merge', () => {
     await add('Raft (PDF)')
     await addMany([{ title: 'Raft (PDF)', kind: 'talk', url: null }])
     const oldPage = paths.resource(from.slug)
-    expect((await findTargets(db(), [oldPage])).get(oldPage)).toMatchObject({ slug: into.slug })
+    expect((await findLinkTargets(db(), [oldPage])).get(oldPage)).toMatchObject({ slug: into.slug })
   })
 
   it('refuses a form that was open before it', async () => {
