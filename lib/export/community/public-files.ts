@@ -5,7 +5,7 @@ import { attendanceCount } from '#lib/events/check-in/store-attendance'
 import { uidOf } from '#lib/events/queries-calendar'
 import { linksIn } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
-import { findLinkTargets, resolveTree } from '#lib/resources/mentions/store'
+import { findLinkTargets, resolveTreeLinks } from '#lib/resources/mentions/store'
 import { readLogo, readSite, readTexts } from '#lib/site/store'
 import { defaultSite } from '#lib/site/view'
 import { pictureFile } from './schema.ts'
@@ -89,7 +89,10 @@ function knownFiles(library: readonly StaticPage[], { smallPrint }: PageLayout):
 async function withBoundLinks(tx: Tx, sheet: StaticPage): Promise<StaticPage> {
   const sections = await Array.fromAsync(sheet.sections, async (section) => {
     if (!('text' in section)) return section
-    return { ...section, text: { ...section.text, tree: await resolveTree(tx, section.text.tree, section.source) } }
+    return {
+      ...section,
+      text: { ...section.text, tree: await resolveTreeLinks(tx, section.text.tree, section.source) },
+    }
   })
   return { ...sheet, sections }
 }

@@ -41,7 +41,7 @@ export async function resolveLinks(
   tree: Root,
   { source, markBroken = false }: { source?: LinkSource | undefined; markBroken?: boolean } = {},
 ): Promise<Root> {
-  const resolved = await store.resolveTree(db(), tree, source, markBroken)
+  const resolved = await store.resolveTreeLinks(db(), tree, source, markBroken)
   // Notes contain bare URLs that people pasted on the board. Show the resource's title for those in the library.
   const urls = source?.startsWith('notes:') ? linksIn(resolved).flatMap((link) => bareUrlOf(link) ?? []) : []
   return urls.length === 0 ? resolved : withTitles(resolved, await store.findResourceTitles(db(), [...new Set(urls)]))

@@ -66,7 +66,7 @@ export async function findLinkTargets(
 }
 
 /** Points a tree's `[[links]]` directly at their targets, and its `#fragment` links at their headings. */
-export async function resolveTree(tx: Tx, tree: Root, source?: LinkSource, markBroken = false): Promise<Root> {
+export async function resolveTreeLinks(tx: Tx, tree: Root, source?: LinkSource, markBroken = false): Promise<Root> {
   const names = new Set(linksIn(tree).flatMap((link) => wikiNameOf(link) ?? []))
   const linked = withHeadingLinks(tree)
   return names.size === 0 ? linked : withTargets(linked, await findLinkTargets(tx, [...names], source), markBroken)
