@@ -5,7 +5,7 @@ import { withHeadingLinks } from '#lib/markdown/headings'
 import { linksIn, wikiNameOf } from '#lib/markdown/wiki'
 import { formerKeyRank, mergedKeyRank } from './rules.ts'
 import type { LinkNotInLibrary, LinkSource, LinkTarget } from './view.ts'
-import { withTargets } from './view-links.ts'
+import { withLinkTargets } from './view-links.ts'
 
 /** The normalized key of each URL, in the same order, or null if it isn't a web URL. Variants of a URL share a key. */
 export async function urlKeys(tx: Tx, urls: readonly string[]): Promise<(string | null)[]> {
@@ -69,7 +69,7 @@ export async function findLinkTargets(
 export async function resolveTreeLinks(tx: Tx, tree: Root, source?: LinkSource, markBroken = false): Promise<Root> {
   const names = new Set(linksIn(tree).flatMap((link) => wikiNameOf(link) ?? []))
   const linked = withHeadingLinks(tree)
-  return names.size === 0 ? linked : withTargets(linked, await findLinkTargets(tx, [...names], source), markBroken)
+  return names.size === 0 ? linked : withLinkTargets(linked, await findLinkTargets(tx, [...names], source), markBroken)
 }
 
 /** The title of the resource at each of these URLs. Omits URLs that are not in the library. */

@@ -6,7 +6,7 @@ import { topicSlugOf } from '#lib/slugs'
 import { type LinkTarget, pathOf } from './view.ts'
 
 /** Points a tree's `[[links]]` at their targets. A broken link becomes plain text, or is marked with `markBroken`. */
-export function withTargets(tree: Root, targets: ReadonlyMap<string, LinkTarget>, markBroken: boolean): Root {
+export function withLinkTargets(tree: Root, targets: ReadonlyMap<string, LinkTarget>, markBroken: boolean): Root {
   return replaceLinks(tree, (link: Element): ElementContent[] => {
     const name = wikiNameOf(link)
     if (name === null) return [link]
