@@ -25,7 +25,7 @@ import {
   type ResourcePage,
   suggestionFor,
 } from './view.ts'
-import { bareUrlOf, withTitles } from './view-links.ts'
+import { bareUrlOf, withLinkTitles } from './view-links.ts'
 
 const listLimits = { backlinks: 10, related: 6, linked: 30, broken: 200 }
 
@@ -44,7 +44,9 @@ export async function resolveLinks(
   const resolved = await store.resolveTreeLinks(db(), tree, source, markBroken)
   // Notes contain bare URLs that people pasted on the board. Show the resource's title for those in the library.
   const urls = source?.startsWith('notes:') ? linksIn(resolved).flatMap((link) => bareUrlOf(link) ?? []) : []
-  return urls.length === 0 ? resolved : withTitles(resolved, await store.findResourceTitles(db(), [...new Set(urls)]))
+  return urls.length === 0
+    ? resolved
+    : withLinkTitles(resolved, await store.findResourceTitles(db(), [...new Set(urls)]))
 }
 
 /** The resources and published pages that a resolved tree links to, by the `href` of each link. */

@@ -31,7 +31,7 @@ export function bareUrlOf(link: Element): string | null {
 }
 
 /** Replaces the text of bare URL links with the title given for that URL. */
-export function withTitles(tree: Root, titles: ReadonlyMap<string, string>): Root {
+export function withLinkTitles(tree: Root, titles: ReadonlyMap<string, string>): Root {
   return replaceLinks(tree, (link) => {
     const value = titles.get(bareUrlOf(link) ?? '')
     return [value ? { ...link, children: [{ type: 'text', value }] } : link]
