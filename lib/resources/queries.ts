@@ -38,7 +38,7 @@ export async function getEntryForEditor(actor: Actor, id: string): Promise<Resul
 }
 
 /** A resource for editing. */
-export async function getManagedResource(actor: Actor, id: string): Promise<Result<SavedResource>> {
+export async function getResourceForEditor(actor: Actor, id: string): Promise<Result<SavedResource>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const resource = isId(id) ? await store.readResource(db(), id) : null
   return resource ? ok(resource) : fail('not-found', 'no-such-resource', 'We can’t find that in the library.')

@@ -5,7 +5,7 @@ import { previewText } from '#lib/notes/editor'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
 import { addResource, editResource, removeResource } from '#lib/resources/commands-resources'
 import { getWikiLinkPath } from '#lib/resources/mentions/queries'
-import { getEntry, getEntryForEditor, getManagedResource, listEntries } from '#lib/resources/queries'
+import { getEntry, getEntryForEditor, getResourceForEditor, listEntries } from '#lib/resources/queries'
 import { getLibrary } from '#lib/resources/queries-library'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { anEntry, aResource } from '#tests/support/organize-commands-library'
@@ -103,7 +103,7 @@ it('refuses other roles, missing entries and unreadable text', async () => {
   const [olga, mia] = [await aMember('Olga', 'organizer'), await aMember('Mia')]
   const { id } = valued(await createEntry(olga, anEntry, 'save'))
   for (const actor of [visitor, mia]) {
-    expect(codeOf(await getManagedResource(actor, gone))).toBe('organizers-only')
+    expect(codeOf(await getResourceForEditor(actor, gone))).toBe('organizers-only')
     expect(codeOf(await getEntryForEditor(actor, id))).toBe('organizers-only')
     const preview = await previewText(actor, { textKind: 'page' }, 'x')
     expect(codeOf(preview)).toBe(actor === visitor ? 'sign-in-first' : 'organizers-only')

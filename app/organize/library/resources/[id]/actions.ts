@@ -8,7 +8,7 @@ import { mergeLibraryEdit, resourceValues } from '#components/resources/library-
 import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
 import { addResource, editResource, mergeResource, removeResource } from '#lib/resources/commands-resources'
-import { getManagedResource } from '#lib/resources/queries'
+import { getResourceForEditor } from '#lib/resources/queries'
 import { getResourceByUrl } from '#lib/resources/queries-library'
 import { resourceBody } from '#lib/resources/schema'
 import type { Result } from '#lib/result'
@@ -26,7 +26,7 @@ export async function writeResource(_before: FormState, form: FormData): Promise
         : editResource(actor, id, input, revisionNumber.catch(0).parse(revision)),
     done: () => redirect(`${paths.organizeLibrary()}?done=saved`),
     stale: async (actor, _input, values) => {
-      const theirs = await getManagedResource(actor, id)
+      const theirs = await getResourceForEditor(actor, id)
       return theirs.ok ? mergeLibraryEdit(values, resourceValues(theirs.value)) : null
     },
     refused: async ({ failure, values }, { url }) => {

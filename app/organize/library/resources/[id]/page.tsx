@@ -15,7 +15,7 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { Member } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
-import { getManagedResource } from '#lib/resources/queries'
+import { getResourceForEditor } from '#lib/resources/queries'
 import { getPossibleDuplicates } from '#lib/resources/queries-library'
 import { lookUpUrl } from '#lib/resources/suggestions'
 import { searchText } from '#lib/text'
@@ -32,7 +32,7 @@ export default async function EditResourcePage({
   if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
   const asked = await searchParams
   if (id === 'new') return <NewResource actor={actor} url={asked.url} title={searchText.parse(asked.title)} />
-  const resource = await getManagedResource(actor, id)
+  const resource = await getResourceForEditor(actor, id)
   if (!resource.ok) return refusedPage(resource.failure)
   const like = searchText.parse(asked.q) || resource.value.title
   const lookalikes = await getPossibleDuplicates(actor, id, like)
