@@ -124,7 +124,7 @@ async function slugAndTitlesAfterRename(
       : {}
   // A draft with former titles is reset even without a rename: earlier releases kept drafts' old slugs and titles.
   if ((!isRenamed && before.formerTitles.length === 0) || (await store.wasPublished(tx, before.id))) return {}
-  return { slug: await store.freeEntrySlug(tx, before.id, librarySlugOf(title)), formerTitles: [] }
+  return { slug: await store.findFreeEntrySlug(tx, before.id, librarySlugOf(title)), formerTitles: [] }
 }
 
 /**

@@ -102,7 +102,7 @@ export async function wasPublished(tx: Tx, id: string): Promise<boolean> {
 }
 
 /** The requested slug, with a numeric suffix if another library page has it. Locks the library until commit. */
-export async function freeEntrySlug(tx: Tx, id: string, wanted: string): Promise<string> {
+export async function findFreeEntrySlug(tx: Tx, id: string, wanted: string): Promise<string> {
   await lockLibrary(tx)
   for (let attempt = 1; ; attempt++) {
     const slug = numberedSlug(wanted, attempt)
