@@ -8,7 +8,7 @@ import { libraryEditRefusal } from './commands-entries.ts'
 import { mayEditLibrary, mayReadEntry } from './policy.ts'
 import * as store from './store.ts'
 import * as entries from './store-entries.ts'
-import { readNeighbors } from './store-entries.ts'
+import { readAdjacentEntries } from './store-entries.ts'
 import type { SavedResource } from './view.ts'
 import type { EntryForEditor, EntryItem, EntryView } from './view-entry.ts'
 
@@ -25,7 +25,7 @@ export async function getEntry(actor: Actor, slug: string): Promise<EntryView | 
   const { markdown: _markdown, revision: _revision, updatedAt, ...entry } = found
   const [tree, neighbours] = await Promise.all([
     resolveLinks(actor, entry.tree, { source: `page:${entry.id}` }),
-    entry.status === 'published' ? readNeighbors(db(), entry) : { newer: null, older: null },
+    entry.status === 'published' ? readAdjacentEntries(db(), entry) : { newer: null, older: null },
   ])
   return { ...entry, ...neighbours, tree, mayEdit: mayEditLibrary(actor), updatedAt: updatedAt.toISOString() }
 }

@@ -144,7 +144,7 @@ export async function updateEntry(tx: Tx, id: string, revision: number, change: 
 }
 
 /** The next newer and next older published library page, relative to the one with this date and slug. */
-export async function readNeighbors(
+export async function readAdjacentEntries(
   tx: Tx,
   { day, slug }: { day: string; slug: string },
 ): Promise<Pick<EntryView, 'newer' | 'older'>> {
