@@ -10,7 +10,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { paths } from '#lib/paths'
-import { kindOrder, resourceKinds } from '#lib/resources/view'
+import { resourceKindOrder, resourceKinds } from '#lib/resources/view'
 
 const scope = 'resource'
 
@@ -63,7 +63,7 @@ export function ResourceForm({
       <div className="grid items-start gap-x-4 gap-y-6 sm:grid-cols-3">
         {/* React resets a select after an action. The new key makes it use the new default value. */}
         <Select key={typed.kind} {...field('kind')} label="Type">
-          {kindOrder.map((kind) => (
+          {resourceKindOrder.map((kind) => (
             <option key={kind} value={kind}>
               {resourceKinds[kind].one}
             </option>

@@ -9,7 +9,7 @@ import { mayEditLibrary } from './policy.ts'
 import { listNewUrls, listPossibleDuplicates } from './store.ts'
 import * as store from './store-library.ts'
 import { listCommonTags } from './tags.ts'
-import { kindOrder, type ManagedResource } from './view.ts'
+import { type ManagedResource, resourceKindOrder } from './view.ts'
 import {
   type Library,
   type LibraryChoices,
@@ -77,7 +77,7 @@ export async function getResources(
   }: LibraryFilters & { limit: number; url?: string | undefined },
 ): Promise<{ resources: ApiResource[]; total: number }> {
   const ids = url === undefined ? undefined : [(await findResourceByUrl(db(), url))?.id ?? []].flat()
-  const which = { tag, year, discussed, ids, kinds: kind ? [kind] : kindOrder }
+  const which = { tag, year, discussed, ids, kinds: kind ? [kind] : resourceKindOrder }
   const [counts, items] = await Promise.all([
     store.countKinds(db(), which),
     store.listLibraryItems(db(), which, sort, { offset: (page - 1) * limit, limit }),
@@ -88,7 +88,10 @@ export async function getResources(
 /** A resource in the API's format. */
 export async function getResourceById(_actor: Actor, id: string): Promise<Result<ApiResource>> {
   if (!isId(id)) return noSuchResource()
-  const [item] = await store.listLibraryItems(db(), { ids: [id], kinds: kindOrder }, 'title', { offset: 0, limit: 1 })
+  const [item] = await store.listLibraryItems(db(), { ids: [id], kinds: resourceKindOrder }, 'title', {
+    offset: 0,
+    limit: 1,
+  })
   return item ? ok(withoutPage(item)) : noSuchResource()
 }
 

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { asWebUrl } from '#lib/markdown/urls'
 import { hasVisibleText, label, optional, prose, tagList, truncateText, webAddress } from '#lib/text'
-import { kindOrder, type ResourceKind } from './view.ts'
+import { type ResourceKind, resourceKindOrder } from './view.ts'
 import { type EntryKind, entryKinds } from './view-entry.ts'
 
 const linesOf = (text: string) =>
@@ -71,7 +71,7 @@ export const resourceBody = z.object({
   title: label('The title', 200),
   otherNames: prose('The other names', 4000).transform(linesOf).pipe(otherNames).exactOptional(),
   url: optional(z.preprocess(normalizeUrlInput, webAddress)),
-  kind: z.enum(kindOrder as [ResourceKind], 'Choose a type.'),
+  kind: z.enum(resourceKindOrder as [ResourceKind], 'Choose a type.'),
   author: optional(label('The author', 120)),
   year: optional(
     z.coerce

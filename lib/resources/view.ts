@@ -16,7 +16,7 @@ export const resourceKinds = {
 
 export type ResourceKind = keyof typeof resourceKinds
 
-export const kindOrder = Object.keys(resourceKinds) as ResourceKind[]
+export const resourceKindOrder = Object.keys(resourceKinds) as ResourceKind[]
 
 /** Whether a text is one of the keys of `resourceKinds`. */
 export function isResourceKind(text: string): text is ResourceKind {

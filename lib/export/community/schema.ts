@@ -7,7 +7,7 @@ import { eventModes, maxLinksLength, seatModes } from '#lib/events/schema'
 import { type EachSetting, eventSettings, mapSettings } from '#lib/events/schema-settings'
 import { maxEventsAhead } from '#lib/events/series/rules'
 import { storedPictureUrl } from '#lib/markdown/links'
-import { kindOrder } from '#lib/resources/view'
+import { resourceKindOrder } from '#lib/resources/view'
 import { type EntryKind, entryKinds } from '#lib/resources/view-entry'
 import { stageOrder } from '#lib/resources/view-tags'
 import { boardRules } from '#lib/site/schema-board'
@@ -281,7 +281,7 @@ export const recordSchemas = {
     title: shortText,
     otherNames: z.array(shortText).default([]),
     url: url.nullable(),
-    kind: z.enum(kindOrder),
+    kind: z.enum(resourceKindOrder),
     author: shortText.nullable(),
     year: count.nullable(),
     line: text,

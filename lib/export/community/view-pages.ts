@@ -3,7 +3,7 @@ import { placeInWords } from '#lib/events/view'
 import { pictureIdOf } from '#lib/markdown/links'
 import type { Rendered } from '#lib/markdown/render'
 import type { LinkSource } from '#lib/resources/mentions/view'
-import { kindOrder, resourceKinds } from '#lib/resources/view'
+import { resourceKindOrder, resourceKinds } from '#lib/resources/view'
 import { entryKinds } from '#lib/resources/view-entry'
 import { curveStages } from '#lib/resources/view-tags'
 import type { SiteTextKey, SiteTexts, SiteView } from '#lib/site/view'
@@ -225,7 +225,7 @@ export function staticLibraryLists(
   const byKind = Map.groupBy(resources, ({ kind }) => kind)
   const categories = [
     ...category('pages', 'Our pages', pages, pageItem),
-    ...kindOrder.flatMap((kind) =>
+    ...resourceKindOrder.flatMap((kind) =>
       category(`${kind}s`, resourceKinds[kind].many, byKind.get(kind) ?? [], resourceItem),
     ),
     ...category('tags', 'Tags', tags, tagItem),
