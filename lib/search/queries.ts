@@ -35,7 +35,7 @@ function needsPartialMatches(query: Query, found: number): boolean {
 }
 
 /** Finds items that match a search and that the actor may see. If there are none, finds the closest partial matches. */
-export async function findEverywhere(
+export async function searchSite(
   actor: Actor,
   text: string,
   page = 1,
@@ -68,7 +68,7 @@ export async function findEverywhere(
 export async function findWiderSearch(actor: Actor, text: string): Promise<string | null> {
   const wider = withoutFilters(text)
   if (wider === text.trim()) return null
-  const found = await findEverywhere(actor, wider)
+  const found = await searchSite(actor, wider)
   return found.ok && found.value.results.length > 0 ? wider : null
 }
 

@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { db, disconnect } from '#lib/db/client'
-import { findEverywhere } from '#lib/search/queries'
+import { searchSite } from '#lib/search/queries'
 import { answerParent } from '#tests/bench/child'
 import { useEnv as setTestEnv } from '#tests/support/env'
 
@@ -25,7 +25,7 @@ async function search(searches: readonly string[]): Promise<SearchReply> {
   const reply: SearchReply = { ms: [], found: 0 }
   for (const typed of searches) {
     const start = performance.now()
-    const answer = await findEverywhere(visitor, typed)
+    const answer = await searchSite(visitor, typed)
     reply.ms.push(performance.now() - start)
     if (!answer.ok) throw new Error(`${typed}: ${answer.failure.message}`)
     reply.found += answer.value.results.length

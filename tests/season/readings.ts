@@ -22,7 +22,7 @@ import { getFrequentTopics } from '#lib/notes/queries-similar'
 import { getEventWarmUp } from '#lib/notes/queries-warm-up'
 import { getOwnData } from '#lib/privacy/queries'
 import type { Result } from '#lib/result'
-import { findEverywhere } from '#lib/search/queries'
+import { searchSite } from '#lib/search/queries'
 import type { Mail } from '#tests/season/inbox'
 import { type Standing, standingOf } from '#tests/season/standing'
 import { actorOf, claimOf, organizerName, type User, visitorName } from '#tests/season/users'
@@ -201,7 +201,7 @@ function search(world: World, actor: Actor): Promise<unknown> {
   const latest = ['topic', 'note', 'notes'].flatMap((kind) => world.words.findLast((word) => word.kind === kind) ?? [])
   return Promise.all(
     latest.map(async ({ text }) =>
-      valued(await findEverywhere(actor, text)).results.map((found) => ({ ...found, missing: [] })),
+      valued(await searchSite(actor, text)).results.map((found) => ({ ...found, missing: [] })),
     ),
   )
 }

@@ -10,7 +10,7 @@ import { currentActor } from '#lib/auth/current-request'
 import { requestContext } from '#lib/http/context'
 import { limitTypeaheadRequests } from '#lib/http/lookups'
 import { paths } from '#lib/paths'
-import { findEverywhere } from '#lib/search/queries'
+import { searchSite } from '#lib/search/queries'
 import { searchQuery } from '#lib/search/schema'
 import { NoResults } from './no-results.tsx'
 
@@ -60,5 +60,5 @@ export default async function SearchPage({ searchParams }: PageProps<'/search'>)
 async function find(typed: string, page: number) {
   const actor = await currentActor()
   const limited = await limitTypeaheadRequests(actor.kind === 'member' ? actor.id : null, requestContext().address)
-  return limited.ok ? findEverywhere(actor, typed, page) : limited
+  return limited.ok ? searchSite(actor, typed, page) : limited
 }

@@ -1,9 +1,9 @@
 import { handle } from '#lib/http/handler/handle'
 import { limitTypeaheadRequests } from '#lib/http/lookups'
 import { search } from '#lib/search/api'
-import { findEverywhere } from '#lib/search/queries'
+import { searchSite } from '#lib/search/queries'
 
 export const GET = handle(search, async ({ actor, address, query }) => {
   const limited = await limitTypeaheadRequests(actor.kind === 'member' ? actor.id : null, address)
-  return limited.ok ? findEverywhere(actor, query.q, query.page) : limited
+  return limited.ok ? searchSite(actor, query.q, query.page) : limited
 })

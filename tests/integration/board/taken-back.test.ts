@@ -9,7 +9,7 @@ import { db, transaction } from '#lib/db/client'
 import { migrationNames, readMigrationSql } from '#lib/db/migrate/migrations'
 import { getFrequentTopics } from '#lib/notes/queries-similar'
 import { getTopic } from '#lib/notes/topics/queries'
-import { findEverywhere } from '#lib/search/queries'
+import { searchSite } from '#lib/search/queries'
 import { aBoard, accepted, aMember, aTopic, run } from '#tests/support/board'
 import { databaseUrl } from '#tests/support/database'
 import { day, fromNow } from '#tests/support/factories'
@@ -17,7 +17,7 @@ import { notesOn } from '#tests/support/mentions'
 import { replay, withoutWords } from '#tests/support/replay'
 import { rowsOf } from '#tests/support/rows'
 
-const found = async () => accepted(await findEverywhere(visitor, 'taken author')).results.map(({ id }) => id)
+const found = async () => accepted(await searchSite(visitor, 'taken author')).results.map(({ id }) => id)
 const takeBack = (boardId: string, personId: string) =>
   transaction((tx) => anonymizePersonOnBoard(tx, boardId, personId, true))
 

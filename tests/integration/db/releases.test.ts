@@ -20,7 +20,7 @@ import { getNotes } from '#lib/notes/queries'
 import { forgetPerson } from '#lib/privacy/commands'
 import { getBrokenLinks, getResourcePage, getWikiLinkPath } from '#lib/resources/mentions/queries'
 import { seedEmptySite } from '#lib/sample/seed'
-import { findEverywhere } from '#lib/search/queries'
+import { searchSite } from '#lib/search/queries'
 import { workers } from '#lib/wire'
 import { run, stranger } from '#tests/support/board'
 import { exported } from '#tests/support/community'
@@ -78,7 +78,7 @@ it.each(['0.1.0', '0.2.0'])('keeps the guests, board and notes of %s, and sends 
     { name: 'Cleo', status: 'cancelled' },
   ])
   expect(valued(await getBoard(stranger, spring.id)).topics).toMatchObject([{ title: 'Gossip protocols' }])
-  expect(valued(await findEverywhere(visitor, 'drifts')).results).toMatchObject([{ kind: 'notes' }])
+  expect(valued(await searchSite(visitor, 'drifts')).results).toMatchObject([{ kind: 'notes' }])
 
   const queued = await db().outgoingMail.findMany({ where: { sentAt: null, droppedAt: null } })
   await runDueJobs(beforeEvents)

@@ -15,7 +15,7 @@ import {
   maxPendingSuggestions,
   suggestResource,
 } from '#lib/resources/suggestions'
-import { findEverywhere } from '#lib/search/queries'
+import { searchSite } from '#lib/search/queries'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { aPaper, notesOn } from '#tests/support/mentions'
 import { aWebServer, onlyLoopback } from '#tests/support/web-pages'
@@ -73,7 +73,7 @@ describe('a suggestion', () => {
   it('is public only once it is approved', async () => {
     const shown = async () => [
       (await getLibrary(visitor)).found,
-      valued(await findEverywhere(visitor, 'tail')).results.length,
+      valued(await searchSite(visitor, 'tail')).results.length,
       await db().tag.count(),
     ]
     valued(await suggestResource(mia, said()))

@@ -16,7 +16,7 @@ import { getResources } from '#lib/resources/queries-library'
 import { ensureNextMeeting } from '#lib/sample/next-meeting'
 import { hasNoCommunity } from '#lib/sample/queries'
 import { seedEmptySite, seedSample } from '#lib/sample/seed'
-import { findEverywhere } from '#lib/search/queries'
+import { searchSite } from '#lib/search/queries'
 import { getSite, getSiteTexts } from '#lib/site/queries'
 import { entries } from '#prisma/seed/entries'
 import { events } from '#prisma/seed/events'
@@ -71,8 +71,7 @@ it('loads the community with its events, notes, people and library', async () =>
   })
 
   // The library has tags, so that a search finds what people remember of it.
-  const found = async (typed: string) =>
-    accepted(await findEverywhere(visitor, typed)).results.map(({ title }) => title)
+  const found = async (typed: string) => accepted(await searchSite(visitor, typed)).results.map(({ title }) => title)
   expect(await found('that Raft visualisation')).toEqual(['Raft Consensus Algorithm'])
   expect(await found('tag:raft')).toContain('In Search of an Understandable Consensus Algorithm')
   const known = [...resources.map(({ key }) => key), ...entries.map(({ slug }) => slug)]

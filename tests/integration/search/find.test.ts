@@ -2,12 +2,12 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { findEverywhere } from '#lib/search/queries'
+import { searchSite } from '#lib/search/queries'
 import { accepted, aGuest, aTopic, codeOf, run } from '#tests/support/board'
 import { aMeeting } from '#tests/support/closed-meeting'
 import { anEvent } from '#tests/support/factories'
 
-const find = async (typed: string, page = 1) => accepted(await findEverywhere(visitor, typed, page))
+const find = async (typed: string, page = 1) => accepted(await searchSite(visitor, typed, page))
 const titles = async (typed: string) => (await find(typed)).results.map(({ title }) => title)
 
 type Change = Partial<{ kind: string; line: string; author: string; year: number; tags: string[]; url: string }>
@@ -147,5 +147,5 @@ it.each([
   ['before:yesterday', 'bad-date'],
 ])('answers %j with a result or a sentence', async (typed, code) => {
   await aResource('Raft')
-  expect(codeOf(await findEverywhere(visitor, typed))).toBe(code)
+  expect(codeOf(await searchSite(visitor, typed))).toBe(code)
 })

@@ -6,14 +6,14 @@ import { mustRender } from '#lib/markdown/render'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { fillInTagDefinitions } from '#lib/resources/tags'
 import { seedEmptySite } from '#lib/sample/seed'
-import { filterList, findEverywhere, findWiderSearch } from '#lib/search/queries'
+import { filterList, findWiderSearch, searchSite } from '#lib/search/queries'
 import { searchAnswer } from '#lib/search/schema'
 import { saveText } from '#lib/site/store'
 import { accepted } from '#tests/support/board'
 import { aClosedMeeting } from '#tests/support/closed-meeting'
 
 const now = new Date('2026-12-25T20:00:00Z')
-const find = async (typed: string) => searchAnswer.parse(accepted(await findEverywhere(visitor, typed, 1, now)))
+const find = async (typed: string) => searchAnswer.parse(accepted(await searchSite(visitor, typed, 1, now)))
 const titles = async (typed: string) => (await find(typed)).results.map(({ title }) => title)
 
 async function aResource(title: string, change: { kind?: string; url?: string; year?: number; slug?: string } = {}) {

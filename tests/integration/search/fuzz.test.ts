@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { findEverywhere } from '#lib/search/queries'
+import { searchSite } from '#lib/search/queries'
 import { wordsToFind } from '#lib/search/rules'
 import { createMatcher, markMatches } from '#lib/search/view'
 import { anEvent, codeOf } from '#tests/support/factories'
@@ -39,7 +39,7 @@ const pieces = [
 it('answers any search promptly, with results or with what is wrong', async () => {
   await anEvent({ title: 'Raft and leader election' })
   await fuzz(fc.oneof(damaged(samples, pieces, 8), damaged(samples, pieces, 250)), 200, async (q) => {
-    expect(['ok', 'too-long', 'bad-date', 'nothing-to-find']).toContain(codeOf(await findEverywhere(visitor, q)))
+    expect(['ok', 'too-long', 'bad-date', 'nothing-to-find']).toContain(codeOf(await searchSite(visitor, q)))
   })
 })
 

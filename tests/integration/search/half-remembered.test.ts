@@ -2,12 +2,12 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { ensureNextMeeting } from '#lib/sample/next-meeting'
 import { seedSample } from '#lib/sample/seed'
-import { findEverywhere } from '#lib/search/queries'
+import { searchSite } from '#lib/search/queries'
 import { accepted } from '#tests/support/board'
 import { askedAt, halfRemembered } from './half-remembered.ts'
 
 async function firstThree(typed: string, now: Date): Promise<string[]> {
-  const { results } = accepted(await findEverywhere(visitor, typed, 1, now))
+  const { results } = accepted(await searchSite(visitor, typed, 1, now))
   return results.slice(0, 3).map(({ title }) => title)
 }
 

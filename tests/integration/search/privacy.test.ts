@@ -5,7 +5,7 @@ import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
-import { findEverywhere } from '#lib/search/queries'
+import { searchSite } from '#lib/search/queries'
 import { accepted, aGuest, aMember, aTopic, run, stranger } from '#tests/support/board'
 import { aClosedMeeting, actorOf, aMeeting } from '#tests/support/closed-meeting'
 
@@ -18,7 +18,7 @@ async function foundBy(meeting: Awaited<ReturnType<typeof aMeeting>>, typed: str
 async function kinds(actor: Actor, typed: string): Promise<string> {
   const [exact, mistyped] = await Promise.all(
     [typed, `${typed}e`].map(async (q) => {
-      const { results, similar, more } = accepted(await findEverywhere(actor, q))
+      const { results, similar, more } = accepted(await searchSite(actor, q))
       if (results.length === 0) expect({ similar, more }).toEqual({ similar: false, more: false })
       return results
         .map(({ kind }) => kind)
@@ -34,7 +34,7 @@ async function kinds(actor: Actor, typed: string): Promise<string> {
 
 /** A date alone has queries of its own. The kinds that it lists with this word in them. */
 async function kindsByDate(actor: Actor, word: string): Promise<string> {
-  const { results, more } = accepted(await findEverywhere(actor, 'after:2000'))
+  const { results, more } = accepted(await searchSite(actor, 'after:2000'))
   expect(more).toBe(false)
   return results
     .filter(({ title, excerpt }) => JSON.stringify([title, excerpt]).toLowerCase().includes(word))
@@ -137,7 +137,7 @@ it('does not find a topic or a line in notes once a moderator has hidden it on t
   await db().topic.updateMany({ where: { title: 'Quarrelsome clocks' }, data: { hidden: true } })
   expect(await foundBy(meeting, 'quarrelsome')).toEqual(nobody)
   expect(await foundBy(meeting, 'civilized')).toEqual(everybody('notes'))
-  const [notes] = accepted(await findEverywhere(organizer, 'civilized')).results
+  const [notes] = accepted(await searchSite(organizer, 'civilized')).results
   expect(JSON.stringify(notes?.excerpt)).not.toMatch(/rudely|Quarrelsome/)
 })
 
@@ -164,7 +164,7 @@ it('does not count drafts for those who cannot see them', async () => {
   await db().entry.createMany({ data: drafts })
   await db().entry.update({ where: { id: drafts[0]?.id ?? '' }, data: { status: 'published' } })
   const counted = async (actor: Actor) => {
-    const { results, more } = accepted(await findEverywhere(actor, 'quorums'))
+    const { results, more } = accepted(await searchSite(actor, 'quorums'))
     return [results.length, more]
   }
   expect(await Promise.all([visitor, member, organizer].map(counted))).toEqual([
