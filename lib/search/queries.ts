@@ -65,7 +65,7 @@ export async function searchSite(
 }
 
 /** For a search without results: the same search without its filters, if that finds something. Otherwise null. */
-export async function findWiderSearch(actor: Actor, text: string): Promise<string | null> {
+export async function findSearchWithoutFilters(actor: Actor, text: string): Promise<string | null> {
   const wider = withoutFilters(text)
   if (wider === text.trim()) return null
   const found = await searchSite(actor, wider)

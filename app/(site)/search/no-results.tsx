@@ -3,13 +3,13 @@ import { NoSearchResults } from '#components/search/no-search-results.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { getNextEventAcceptingTopics } from '#lib/resources/mentions/queries'
 import { getCommonTags } from '#lib/resources/tags'
-import { findWiderSearch } from '#lib/search/queries'
+import { findSearchWithoutFilters } from '#lib/search/queries'
 
 /** Suggests what to try after a search without results. */
 export async function NoResults({ typed }: { typed: string }): Promise<ReactNode> {
   const actor = await currentActor()
   const [wider, next, tags] = await Promise.all([
-    findWiderSearch(actor, typed),
+    findSearchWithoutFilters(actor, typed),
     getNextEventAcceptingTopics(actor),
     getCommonTags(actor, 10),
   ])

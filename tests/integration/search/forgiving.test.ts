@@ -6,7 +6,7 @@ import { mustRender } from '#lib/markdown/render'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { fillInTagDefinitions } from '#lib/resources/tags'
 import { seedEmptySite } from '#lib/sample/seed'
-import { filterList, findWiderSearch, searchSite } from '#lib/search/queries'
+import { filterList, findSearchWithoutFilters, searchSite } from '#lib/search/queries'
 import { searchAnswer } from '#lib/search/schema'
 import { saveText } from '#lib/site/store'
 import { accepted } from '#tests/support/board'
@@ -223,9 +223,9 @@ it('shows a topic or its notes, but not both', async () => {
 
 it('offers a search without its filters only if that finds something', async () => {
   await aResource('Raft')
-  expect(await findWiderSearch(visitor, 'raft kind:paper -tea before 2001')).toBe('raft')
+  expect(await findSearchWithoutFilters(visitor, 'raft kind:paper -tea before 2001')).toBe('raft')
   for (const typed of ['xylophone kind:paper', 'xylophone', 'kind:paper'])
-    expect(await findWiderSearch(visitor, typed), typed).toBeNull()
+    expect(await findSearchWithoutFilters(visitor, typed), typed).toBeNull()
 })
 
 it.each([
