@@ -79,7 +79,11 @@ export type Filter = { ids: ReadonlySet<string>; similar: boolean; problem: stri
  * Filters a list by a search. Returns the ids of matching items of these kinds that the actor may see, or of the
  * closest partial matches if there are none. Null for an empty search, which shows everything.
  */
-export async function filterList(actor: Actor, text: string, kinds: readonly ItemKind[]): Promise<Filter | null> {
+export async function filterListBySearch(
+  actor: Actor,
+  text: string,
+  kinds: readonly ItemKind[],
+): Promise<Filter | null> {
   if (text.trim() === '') return null
   const query = await parseSearch(text, new Date())
   if (!query.ok) return { ids: new Set(), similar: false, problem: query.failure.message }

@@ -16,7 +16,7 @@ import { mayEditLibrary } from '#lib/resources/policy'
 import { getLibrary, getLibraryChoices } from '#lib/resources/queries-library'
 import { parseLibraryQuery } from '#lib/resources/schema-library'
 import { isFiltered, type LibraryFilters, libraryKinds } from '#lib/resources/view-library'
-import { type Filter, filterList } from '#lib/search/queries'
+import { type Filter, filterListBySearch } from '#lib/search/queries'
 
 type Props = PageProps<'/resources'>
 
@@ -94,5 +94,5 @@ async function searchFor(actor: Actor, typed: string): Promise<Filter | null> {
   if (typed.trim() === '') return null
   const limited = await limitTypeaheadRequests(actor.kind === 'member' ? actor.id : null, requestContext().address)
   if (!limited.ok) return { ids: new Set(), similar: false, problem: limited.failure.message }
-  return filterList(actor, typed, ['resource', 'page'])
+  return filterListBySearch(actor, typed, ['resource', 'page'])
 }

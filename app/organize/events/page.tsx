@@ -16,7 +16,7 @@ import { getApprovalCounts } from '#lib/events/rsvp/approval'
 import { listSeries } from '#lib/events/series/queries'
 import { getAnnouncedEventIds } from '#lib/events/to-do'
 import { paths } from '#lib/paths'
-import { filterList } from '#lib/search/queries'
+import { filterListBySearch } from '#lib/search/queries'
 import { searchQuery } from '#lib/search/schema'
 import { pageNumber } from '#lib/text'
 import { formatCount } from '#lib/wording'
@@ -29,7 +29,7 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
   const listQuery = await searchParams
   const [aheadPage, pastPage] = [pageNumber.parse(listQuery.upcoming), pageNumber.parse(listQuery.page)]
   const { q } = searchQuery.parse({ q: [listQuery.q].flat()[0] })
-  const filter = await filterList(actor, q, ['event'])
+  const filter = await filterListBySearch(actor, q, ['event'])
   const [ahead, past, series, toApprove] = await Promise.all([
     getEventsPage(actor, 'upcoming', aheadPage, filter?.ids),
     getEventsPage(actor, 'past', pastPage, filter?.ids),

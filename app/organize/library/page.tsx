@@ -16,7 +16,7 @@ import { getLibrary, getLibraryChoices } from '#lib/resources/queries-library'
 import { parseLibraryQuery } from '#lib/resources/schema-library'
 import { countWaitingSuggestions } from '#lib/resources/suggestions'
 import { isFiltered } from '#lib/resources/view-library'
-import { filterList } from '#lib/search/queries'
+import { filterListBySearch } from '#lib/search/queries'
 
 export const metadata: Metadata = { title: 'Organize: library', robots: { index: false } }
 
@@ -29,7 +29,7 @@ export default async function OrganizeLibraryPage({
   if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
   const asked = await searchParams
   const listQuery = parseLibraryQuery(asked) ?? {}
-  const search = await filterList(actor, listQuery.q ?? '', ['resource', 'page'])
+  const search = await filterListBySearch(actor, listQuery.q ?? '', ['resource', 'page'])
   const [library, choices, waiting] = await Promise.all([
     getLibrary(actor, { ...listQuery, sort: listQuery.sort ?? 'added' }, search?.ids),
     getLibraryChoices(actor),

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { newId } from '#lib/ids'
 import { getLibrary } from '#lib/resources/queries-library'
-import { filterList } from '#lib/search/queries'
+import { filterListBySearch } from '#lib/search/queries'
 import { aMeeting } from '#tests/support/closed-meeting'
 
 async function addLibrary(): Promise<void> {
@@ -21,7 +21,7 @@ async function addLibrary(): Promise<void> {
 
 it('filters the library by a search, and counts what is left of each kind', async () => {
   await addLibrary()
-  const filter = await filterList(visitor, 'raft', ['resource', 'page'])
+  const filter = await filterListBySearch(visitor, 'raft', ['resource', 'page'])
   expect(filter).toMatchObject({ similar: false, problem: null })
   const library = await getLibrary(visitor, { kind: 'talk' }, filter?.ids)
   expect(library).toMatchObject({
@@ -39,20 +39,22 @@ it('leaves out other kinds and drafts, corrects typos, and says what is wrong wi
   await db().event.update({ where: { id: eventId }, data: { title: 'Explained over coffee' } })
   await addLibrary()
   const size = async (actor: typeof visitor | typeof organizer, typed: string) =>
-    (await filterList(actor, typed, ['resource', 'page']))?.ids.size
+    (await filterListBySearch(actor, typed, ['resource', 'page']))?.ids.size
   expect([await size(visitor, 'raft'), await size(organizer, 'raft')]).toEqual([2, 3])
   expect(await size(visitor, 'explained')).toBe(2)
-  expect(await filterList(visitor, 'explianed', ['resource', 'page'])).toMatchObject({ similar: true })
+  expect(await filterListBySearch(visitor, 'explianed', ['resource', 'page'])).toMatchObject({ similar: true })
   expect(await size(visitor, 'explianed')).toBe(2)
-  expect(await filterList(visitor, ' ', ['resource'])).toBeNull()
-  expect((await filterList(visitor, 'before:yesterday', ['resource']))?.problem).toContain('Write the date like this')
+  expect(await filterListBySearch(visitor, ' ', ['resource'])).toBeNull()
+  expect((await filterListBySearch(visitor, 'before:yesterday', ['resource']))?.problem).toContain(
+    'Write the date like this',
+  )
 })
 
 it('filters the events of organizers, with drafts, and counts only what is left', async () => {
   const [{ organizer, eventId }, other] = [await aMeeting(), await aMeeting()]
   await db().event.update({ where: { id: eventId }, data: { title: 'Tea and consensus', status: 'draft' } })
   const find = async (typed: string) => {
-    const filter = await filterList(organizer, typed, ['event'])
+    const filter = await filterListBySearch(organizer, typed, ['event'])
     const sides = ['upcoming', 'past'] as const
     const pages = await Promise.all(sides.map((side) => getEventsPage(organizer, side, 1, filter?.ids)))
     return pages.flatMap(({ events, total }) => {

@@ -6,7 +6,7 @@ import { mustRender } from '#lib/markdown/render'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { fillInTagDefinitions } from '#lib/resources/tags'
 import { seedEmptySite } from '#lib/sample/seed'
-import { filterList, findSearchWithoutFilters, searchSite } from '#lib/search/queries'
+import { filterListBySearch, findSearchWithoutFilters, searchSite } from '#lib/search/queries'
 import { searchAnswer } from '#lib/search/schema'
 import { saveText } from '#lib/site/store'
 import { accepted } from '#tests/support/board'
@@ -50,7 +50,7 @@ it('shows the best partial matches, and says what each lacks', async () => {
   expect(await find('xylophone zither')).toEqual({ results: [], similar: false, more: false })
   expect(await titles('latency xylophone -tail')).toEqual(['Latency numbers'])
   expect(await titles('latency xylophone kind:paper')).toEqual([])
-  expect(await filterList(visitor, 'sluggish tail latency', ['resource'])).toMatchObject({
+  expect(await filterListBySearch(visitor, 'sluggish tail latency', ['resource'])).toMatchObject({
     similar: true,
     ids: { size: 1 },
   })
@@ -147,7 +147,7 @@ it('finds the site’s own pages as organizers write them, but not in the librar
   expect((await find('Byzantine generals kind:page')).results).toMatchObject([
     { kind: 'page', href: '/about#problems' },
   ])
-  expect((await filterList(visitor, 'byzantine', ['resource', 'page']))?.ids.size).toBe(0)
+  expect((await filterListBySearch(visitor, 'byzantine', ['resource', 'page']))?.ids.size).toBe(0)
   expect([await titles('cookies'), await titles('insults')]).toEqual([['Privacy'], ['Code of conduct']])
   await saveText(db(), 'problems', mustRender(''))
   await saveText(db(), 'conduct', mustRender('Be kind.'))
@@ -177,7 +177,7 @@ it('finds a title by its initials', async () => {
   for (const title of Object.keys(meant)) await aResource(title)
   for (const [title, searches] of Object.entries(meant))
     for (const typed of searches) expect((await titles(typed))[0], typed).toBe(title)
-  expect((await filterList(visitor, 'ddia', ['resource']))?.ids.size).toBe(1)
+  expect((await filterListBySearch(visitor, 'ddia', ['resource']))?.ids.size).toBe(1)
   expect(await titles('PCS')).toEqual([])
 })
 
