@@ -64,6 +64,6 @@ const kindsByWord = new Map([
 ])
 
 /** The kinds of items that a lowercase search word such as “paper” or “papers” refers to. */
-export function kindsNamed(word: string): readonly string[] {
+export function kindsForWord(word: string): readonly string[] {
   return kindsByWord.get(word) ?? kindsByWord.get(word.replace(/s$/, '')) ?? []
 }

@@ -1,6 +1,6 @@
 import { fail, ok, type Result } from '#lib/result'
 import { longestQuery } from './rules.ts'
-import { kindsNamed, withoutFiller } from './rules-filler.ts'
+import { kindsForWord, withoutFiller } from './rules-filler.ts'
 import { type Calendar, extractTimes, type TimeExpression, timeHints } from './rules-time.ts'
 import {
   anyWordQuery,
@@ -98,7 +98,7 @@ function readSentence(text: string, needsWords: boolean): Pick<Query, 'terms' | 
   const isSentence = keywords.length < all.length || times.some((time) => time.words.includes(' '))
   const kept = new Set(needsWords && keywords.length + times.length + runs.length === 0 ? all : keywords)
   const termOf = (word: Word): Term => {
-    const marks = kindsNamed(word.key).map((kind) => `kind:${kind}`)
+    const marks = kindsForWord(word.key).map((kind) => `kind:${kind}`)
     const term = { ...wordTerm(word), hints: marks.length > 0 ? [{ marks, worth: hintWeight.kind(isSentence) }] : [] }
     // A word with several capitals, such as DDIA or PoEAA, also matches the initials of titles. Other words are tried
     // as initials only if no item contains them.
