@@ -3,7 +3,7 @@ import { dayOf } from '#lib/dates'
 import { db, transaction } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
 import type { ItemKind } from './rules-kinds.ts'
-import { parseSearchQuery, type Query, withCalendar, withKinds, withoutFilters } from './rules-query.ts'
+import { parseSearchQuery, type Query, resolveTimeExpressions, withKinds, withoutFilters } from './rules-query.ts'
 import type { SearchAnswer } from './schema.ts'
 import { findClosest } from './store-closest.ts'
 import * as store from './store-items.ts'
@@ -22,7 +22,7 @@ async function parseSearch(text: string, now: Date): Promise<Result<Query>> {
   const query = parseSearchQuery(text)
   if (!query.ok || query.value.times.length === 0) return query
   const calendar = await store.readCalendar(db(), now)
-  return ok(withCalendar(query.value, { ...calendar, today: dayOf(now, calendar.timeZone) }))
+  return ok(resolveTimeExpressions(query.value, { ...calendar, today: dayOf(now, calendar.timeZone) }))
 }
 
 /**

@@ -28,7 +28,7 @@ const maxFoldedBytes = 2_000
 export type Query = {
   /** The search terms, which must all match, in any order. */
   terms: readonly Term[]
-  /** Time expressions such as “last spring”. `withCalendar` turns them into a term. */
+  /** Time expressions such as “last spring”. `resolveTimeExpressions` turns them into a term. */
   times: readonly TimeExpression[]
   /** Whether the search reads like a sentence. Then “spring” more likely means the season than the framework. */
   isSentence: boolean
@@ -60,7 +60,7 @@ export function withKinds(query: Query, kinds: readonly string[]): Query {
 }
 
 /** Turns a search's time expressions into one more term, which matches an item by its date or by the literal words. */
-export function withCalendar(query: Query, calendar: Calendar): Query {
+export function resolveTimeExpressions(query: Query, calendar: Calendar): Query {
   const { times, isSentence } = query
   const typed = times.map(({ words }) => words.replaceAll('_', '-')).join(', ')
   const literal = times.map(({ words }) => `(${wordsOf(words).map(quoted).join(' <-> ')})`).join(' | ')

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseSearchQuery, type Query, withCalendar } from '#lib/search/rules-query'
+import { parseSearchQuery, type Query, resolveTimeExpressions } from '#lib/search/rules-query'
 import type { Calendar } from '#lib/search/rules-time'
 import { createMatcher, markMatches } from '#lib/search/view'
 
@@ -20,7 +20,7 @@ function when(typed: string, change: Partial<Calendar> = {}): string {
     lastEvent: '2026-11-12',
     ...change,
   }
-  const marks = withCalendar(read(typed), calendar).terms[0]?.hints[0]?.marks ?? []
+  const marks = resolveTimeExpressions(read(typed), calendar).terms[0]?.hints[0]?.marks ?? []
   return [...new Set([marks[0], marks.at(-1)])].join(' to ').replaceAll('when:', '')
 }
 
