@@ -3,7 +3,7 @@ import { dayOf } from '#lib/dates'
 import { db, transaction } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
 import type { ItemKind } from './rules-kinds.ts'
-import { parseSearchQuery, type Query, resolveTimeExpressions, withKinds, withoutFilters } from './rules-query.ts'
+import { parseSearchQuery, type Query, resolveTimeExpressions, restrictToKinds, withoutFilters } from './rules-query.ts'
 import type { SearchAnswer } from './schema.ts'
 import { findClosest } from './store-closest.ts'
 import * as store from './store-items.ts'
@@ -88,7 +88,7 @@ export async function filterListBySearch(
   const query = await parseSearch(text, new Date())
   if (!query.ok) return { ids: new Set(), similar: false, problem: query.failure.message }
   const who = searcherOf(actor)
-  const indexQuery = await store.compileQuery(db(), withKinds(query.value, kinds))
+  const indexQuery = await store.compileQuery(db(), restrictToKinds(query.value, kinds))
   const exact = await store.listIds(db(), query.value, indexQuery, who)
   if (exact.length > 0 || !hasWords(query.value)) return { ids: new Set(exact), similar: false, problem: null }
   const { items } = await transaction((tx) => findClosest(tx, query.value, indexQuery, who, maxSimilar))

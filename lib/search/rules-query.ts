@@ -54,7 +54,7 @@ const hintWeight = {
 }
 
 /** Limits a search to these kinds. */
-export function withKinds(query: Query, kinds: readonly string[]): Query {
+export function restrictToKinds(query: Query, kinds: readonly string[]): Query {
   const marks = anyWordQuery(kinds.map((kind) => `kind:${kind}`))
   return { ...query, marks: query.marks ? `${query.marks} & ${marks}` : marks }
 }
