@@ -8,9 +8,9 @@ import {
   foldText,
   initialsOf,
   readWords,
-  runTerm,
   splitUnspaced,
   type Term,
+  unspacedTextTerm,
   type Word,
   withInitials,
   wordsOf,
@@ -106,7 +106,7 @@ function readSentence(text: string, needsWords: boolean): Pick<Query, 'terms' | 
   }
   const byKey = new Map(words.map((word) => [word.key, word]))
   const terms = [
-    ...[...new Set(runs.flatMap(wordsOfRun))].map(runTerm),
+    ...[...new Set(runs.flatMap(wordsOfRun))].map(unspacedTextTerm),
     ...[...kept].flatMap((key) => byKey.get(key) ?? []).map(termOf),
   ]
   return { terms, times, isSentence }
@@ -158,11 +158,11 @@ export function parseSearchQuery(text: string): Result<Query> {
       days[field] = found
     } else if (field) marks.push(`${groups.not ? '!' : ''}${filterQueryOf(field, found)}`)
     else if (groups.not) {
-      excludedRuns.push(...runs.map((run) => `!${runTerm(run).pairs}`))
+      excludedRuns.push(...runs.map((run) => `!${unspacedTextTerm(run).pairs}`))
       if (list.length > 0) without.push(phraseOf(list))
     } else if (groups.phrase === undefined) sentence.push(found)
     else {
-      quotedRuns.push(...runs.map(runTerm))
+      quotedRuns.push(...runs.map(unspacedTextTerm))
       if (list.length > 0) phrases.push(phraseOf(list))
       phraseTerms.push(...readWords(rest).map(wordTerm))
     }

@@ -95,7 +95,7 @@ export function wordsOfRun(run: string): string[] {
 /**
  * The search term for unspaced text, such as Japanese. It matches anywhere, since the index has all character pairs.
  */
-export function runTerm(run: string): Term {
+export function unspacedTextTerm(run: string): Term {
   const characters = [...run]
   const pairs = characters.slice(1).map((character, at) => `'${characters[at]}${character}'`)
   return { ...emptyTerm, typed: run, needle: run, pairs: `(${pairs.join(' & ') || `'${run}':*`})` }
