@@ -9,12 +9,12 @@ import {
   initialsOf,
   readWords,
   splitUnspaced,
+  splitUnspacedWords,
   type Term,
   unspacedTextTerm,
   type Word,
   withInitials,
   wordsOf,
-  wordsOfRun,
   wordTerm,
 } from './rules-words.ts'
 
@@ -106,7 +106,7 @@ function readSentence(text: string, needsWords: boolean): Pick<Query, 'terms' | 
   }
   const byKey = new Map(words.map((word) => [word.key, word]))
   const terms = [
-    ...[...new Set(runs.flatMap(wordsOfRun))].map(unspacedTextTerm),
+    ...[...new Set(runs.flatMap(splitUnspacedWords))].map(unspacedTextTerm),
     ...[...kept].flatMap((key) => byKey.get(key) ?? []).map(termOf),
   ]
   return { terms, times, isSentence }

@@ -82,7 +82,7 @@ const particle = /^(?:\p{Script=Hiragana}{1,2}|[的了和是在吗])$/u
 /**
  * Splits unspaced text, such as Japanese, into words. Drops particles, and appends lone characters to the last word.
  */
-export function wordsOfRun(run: string): string[] {
+export function splitUnspacedWords(run: string): string[] {
   const words = ['']
   for (const { segment } of new Intl.Segmenter('en', { granularity: 'word' }).segment(run)) {
     if (particle.test(segment)) words.push('')
