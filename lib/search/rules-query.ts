@@ -7,7 +7,7 @@ import {
   emptyTerm,
   foldText,
   initialsOf,
-  readWords,
+  parseSearchWords,
   splitUnspaced,
   splitUnspacedWords,
   type Term,
@@ -89,7 +89,7 @@ function filterQueryOf(field: string, value: string): string {
 /** Parses a search's unquoted words and drops filler words. If all are filler and `needsWords` is set, keeps them. */
 function readSentence(text: string, needsWords: boolean): Pick<Query, 'terms' | 'times' | 'isSentence'> {
   const { runs, rest: spaced } = splitUnspaced(text)
-  const words = readWords(spaced)
+  const words = parseSearchWords(spaced)
   const { times, rest } = extractTimes(words.map(({ key }) => key).join(' '))
   const all = rest.split(' ').filter(Boolean)
   const keywords = withoutFiller(rest)
@@ -164,7 +164,7 @@ export function parseSearchQuery(text: string): Result<Query> {
     else {
       quotedRuns.push(...runs.map(unspacedTextTerm))
       if (list.length > 0) phrases.push(phraseOf(list))
-      phraseTerms.push(...readWords(rest).map(wordTerm))
+      phraseTerms.push(...parseSearchWords(rest).map(wordTerm))
     }
   }
   const { terms, times, isSentence } = readSentence(sentence.join(' '), phrases.length + quotedRuns.length === 0)

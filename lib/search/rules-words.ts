@@ -116,7 +116,7 @@ const typedWord =
   /c\+\+|[a-z]#(?![\p{L}\p{N}])|\.net(?![\p{L}\p{N}])|[\p{L}\p{M}\p{N}]+(?:[-./_'’][\p{L}\p{M}\p{N}]+(?![\p{L}\p{N}#+])){0,2}/giu
 
 /** The words of a search, in order. */
-export function readWords(text: string): Word[] {
+export function parseSearchWords(text: string): Word[] {
   const plain = text.replace(/\b[a-z]+n['’]t\b|['’](?:s|re|ve|d|ll|m)\b/gi, '')
   return (plain.match(typedWord) ?? []).flatMap((typed) => {
     const name = names.find(([pattern]) => pattern.test(typed))
