@@ -177,7 +177,7 @@ export function wordTerm({ key, typed, isName }: Word): Term {
 /**
  * The index tokens that match a term as an acronym: of a title, then of a phrase in a text. Empty if it can’t be one.
  */
-export function initialsOf({ typed, plain }: Term): string[] {
+export function acronymTokensOf({ typed, plain }: Term): string[] {
   // Drops the plural s of “RPCs”.
   const letters = /^[A-Z\d]{3,}s$/.test(typed) ? plain?.slice(0, -1) : plain
   return letters && /^(?!\d+$)[a-z\d]{3,8}$/.test(letters) ? [`initials:${letters}`, `phrase:${letters}`] : []

@@ -3,7 +3,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { Query } from './rules-query.ts'
-import { correctedTerm, initialsOf, type Term, typoCandidates, withInitials } from './rules-words.ts'
+import { acronymTokensOf, correctedTerm, type Term, typoCandidates, withInitials } from './rules-words.ts'
 import { forceTrigramIndex, resetPlanner } from './store.ts'
 import {
   allOf,
@@ -75,7 +75,7 @@ async function correctTerms(tx: Tx, query: Query, terms: readonly CountedTerm[])
   await forceTrigramIndex(tx)
   for (const term of unknown) {
     const words = await wordsLike(tx, term.plain ?? '')
-    const marks = await filterIndexed(tx, initialsOf(term))
+    const marks = await filterIndexed(tx, acronymTokensOf(term))
     if (words.length + marks.length > 0)
       guesses.set(term, withInitials(words.length > 0 ? correctedTerm(term, words) : term, marks))
   }
