@@ -13,7 +13,7 @@ import {
   type Term,
   unspacedTextTerm,
   type Word,
-  withInitials,
+  withAcronymTokens,
   wordsOf,
   wordTerm,
 } from './rules-words.ts'
@@ -102,7 +102,7 @@ function readSentence(text: string, needsWords: boolean): Pick<Query, 'terms' | 
     const term = { ...wordTerm(word), hints: marks.length > 0 ? [{ marks, worth: hintWeight.kind(isSentence) }] : [] }
     // A word with several capitals, such as DDIA or PoEAA, also matches the initials of titles. Other words are tried
     // as initials only if no item contains them.
-    return /[A-Z].*[A-Z]/.test(word.typed) ? withInitials(term, acronymTokensOf(term).slice(0, 1)) : term
+    return /[A-Z].*[A-Z]/.test(word.typed) ? withAcronymTokens(term, acronymTokensOf(term).slice(0, 1)) : term
   }
   const byKey = new Map(words.map((word) => [word.key, word]))
   const terms = [

@@ -184,7 +184,7 @@ export function acronymTokensOf({ typed, plain }: Term): string[] {
 }
 
 /** Lets a term also match these acronym tokens (`marks`), with a lower score than the word itself in a short text. */
-export function withInitials(term: Term, marks: readonly string[]): Term {
+export function withAcronymTokens(term: Term, marks: readonly string[]): Term {
   const hints = marks.map((mark) => ({ marks: [mark], worth: mark.startsWith('initials:') ? 0.6 : 0.4 }))
   return { ...term, hints: [...term.hints, ...hints], initials: marks[0]?.split(':')[1] ?? null }
 }

@@ -3,7 +3,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { Query } from './rules-query.ts'
-import { acronymTokensOf, correctedTerm, type Term, typoCandidates, withInitials } from './rules-words.ts'
+import { acronymTokensOf, correctedTerm, type Term, typoCandidates, withAcronymTokens } from './rules-words.ts'
 import { forceTrigramIndex, resetPlanner } from './store.ts'
 import {
   allOf,
@@ -77,7 +77,7 @@ async function correctTerms(tx: Tx, query: Query, terms: readonly CountedTerm[])
     const words = await wordsLike(tx, term.plain ?? '')
     const marks = await filterIndexed(tx, acronymTokensOf(term))
     if (words.length + marks.length > 0)
-      guesses.set(term, withInitials(words.length > 0 ? correctedTerm(term, words) : term, marks))
+      guesses.set(term, withAcronymTokens(words.length > 0 ? correctedTerm(term, words) : term, marks))
   }
   await resetPlanner(tx)
   if (guesses.size === 0) return terms
