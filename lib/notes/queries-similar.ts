@@ -3,7 +3,7 @@ import { db, transaction } from '#lib/db/client'
 import { paths } from '#lib/paths'
 import { getSimilarInLibrary } from '#lib/resources/queries-similar'
 import { fail, ok, type Result } from '#lib/result'
-import { frequentTopics, wordsToFind } from '#lib/search/rules'
+import { frequentTopics, similarityKeywordsOf } from '#lib/search/rules'
 import type { SimilarTopics } from './schema-similar.ts'
 import * as store from './store-similar.ts'
 
@@ -19,7 +19,7 @@ export async function getSimilarTopics(actor: Actor, boardId: string, typed: str
   const status = await store.readBoardEventStatus(db(), boardId)
   if (status === null || (status === 'draft' && !isOrganizer(actor)))
     return fail('not-found', 'no-such-board', 'We can’t find that board.')
-  const words = wordsToFind(typed)
+  const words = similarityKeywordsOf(typed)
   if (words === null) return ok({ here: [], earlier: [] })
   const here = await store.findSimilarBoardTopics(db(), boardId, words, maxShown)
   const discussed = await transaction((tx) => store.findSimilarPastTopics(tx, boardId, words, maxShown))

@@ -22,7 +22,7 @@ export const longestQuery = 300
 export const longestTyped = 300
 
 /** The search terms in a typed text: lower-case words without stop words. Null if fewer than three letters remain. */
-export function wordsToFind(typed: string): string | null {
+export function similarityKeywordsOf(typed: string): string | null {
   const words = wordsIn(typed).filter((word) => !stopWords.has(word))
   const text = words.join(' ')
   return (text.match(/[\p{L}\p{N}]/gu) ?? []).length < 3 ? null : text

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import type { SimilarTopics } from '#lib/notes/schema-similar'
 import { paths } from '#lib/paths'
-import { wordsToFind } from '#lib/search/rules'
+import { similarityKeywordsOf } from '#lib/search/rules'
 import { formatCount } from '#lib/wording'
 
 /** Delay between the last keystroke and the lookup. */
@@ -16,7 +16,7 @@ const noResults: SimilarTopics = { here: [], earlier: [] }
 export function useSimilarTopics(typed: string): SimilarTopics {
   const { boardId, practice, store } = useBoardLive()
   const [found, setFound] = useState(noResults)
-  const words = wordsToFind(typed)
+  const words = similarityKeywordsOf(typed)
   const lastAnnounced = useRef('')
   useEffect(() => {
     if (words === null || practice) {

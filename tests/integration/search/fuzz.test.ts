@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { searchSite } from '#lib/search/queries'
-import { wordsToFind } from '#lib/search/rules'
+import { similarityKeywordsOf } from '#lib/search/rules'
 import { createMatcher, markMatches } from '#lib/search/view'
 import { anEvent, codeOf } from '#tests/support/factories'
 import { damaged, fuzz } from '#tests/support/fuzz'
@@ -47,6 +47,6 @@ it('marks matches in any long text promptly, and loses none of it', async () => 
   await fuzz(damaged(samples, pieces, 50_000), 60, (text) => {
     const marked = markMatches(text, createMatcher(['raft']))
     expect(marked.map((part) => part.text).join('')).toBe(text)
-    expect(wordsToFind(text) ?? '').not.toMatch(/['\\\0]/)
+    expect(similarityKeywordsOf(text) ?? '').not.toMatch(/['\\\0]/)
   })
 })

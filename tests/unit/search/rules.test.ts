@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest'
-import { type DiscussedTitle, frequentTopics, isSameTopic, wordsToFind } from '#lib/search/rules'
+import { type DiscussedTitle, frequentTopics, isSameTopic, similarityKeywordsOf } from '#lib/search/rules'
 
 it('searches for the keywords in lower case, without punctuation', () => {
-  expect(wordsToFind('How do we TEST our micro-services?')).toBe('test micro services')
-  expect(wordsToFind('What’s a Züri Größe%_\\')).toBe('züri größe')
-  expect(wordsToFind('Что такое Кафка')).toBe('что такое кафка')
-  expect(wordsToFind('分布式系统')).toBe('分布式系统')
-  expect(wordsToFind('हिन्दी में')).toBe('हिन्दी में')
+  expect(similarityKeywordsOf('How do we TEST our micro-services?')).toBe('test micro services')
+  expect(similarityKeywordsOf('What’s a Züri Größe%_\\')).toBe('züri größe')
+  expect(similarityKeywordsOf('Что такое Кафка')).toBe('что такое кафка')
+  expect(similarityKeywordsOf('分布式系统')).toBe('分布式系统')
+  expect(similarityKeywordsOf('हिन्दी में')).toBe('हिन्दी में')
 })
 
 it('searches for nothing with fewer than three letters', () => {
   for (const typed of ['', '  ', 'ab', 'How do we', 'a b', '%%%', '👩‍👩‍👧‍👦', 'x%_', '\\\\\\'])
-    expect(wordsToFind(typed), typed).toBeNull()
+    expect(similarityKeywordsOf(typed), typed).toBeNull()
 })
 
 it('recognizes a topic in nearly the same words', () => {
