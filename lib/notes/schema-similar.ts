@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import { longestTyped } from '#lib/search/rules'
+import { maxSimilarityInputLength } from '#lib/search/rules'
 import { prose } from '#lib/text'
 
-export const similarQuery = z.object({ q: prose('Your search', longestTyped, 'one').default('') })
+export const similarQuery = z.object({ q: prose('Your search', maxSimilarityInputLength, 'one').default('') })
 
 /** Topics similar to a new one: on the same board (`here`), and in earlier notes or the library (`earlier`). */
 export const similarTopics = z.strictObject({

@@ -19,7 +19,7 @@ export const longestQuery = 300
 /**
  * The length limit, in characters, of the input for finding similar titles. Longer than any title, to allow pasting.
  */
-export const longestTyped = 300
+export const maxSimilarityInputLength = 300
 
 /** The search terms in a typed text: lower-case words without stop words. Null if fewer than three letters remain. */
 export function similarityKeywordsOf(typed: string): string | null {
