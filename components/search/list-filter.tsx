@@ -4,7 +4,7 @@ import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { Filter } from '#lib/search/queries'
-import { longestQuery } from '#lib/search/rules'
+import { maxQueryLength } from '#lib/search/rules'
 
 /**
  * The search box above a list. It is a plain form, so that it works without JavaScript.
@@ -19,7 +19,7 @@ export function ListFilter({
   action,
   otherFilters: kept = {},
   all,
-  maxLength: longest = longestQuery,
+  maxLength: longest = maxQueryLength,
 }: {
   label: string
   typed: string

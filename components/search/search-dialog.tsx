@@ -3,7 +3,7 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
-import { longestQuery } from '#lib/search/rules'
+import { maxQueryLength } from '#lib/search/rules'
 import { formatCount } from '#lib/wording'
 import { KindIcon } from './kind-icon.tsx'
 import { iconKindOf, resultDetailsOf } from './search-results.tsx'
@@ -60,7 +60,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
           autoComplete="off"
           enterKeyHint="search"
           dir="auto"
-          maxLength={longestQuery}
+          maxLength={maxQueryLength}
           className="input min-w-0 flex-1"
           value={typed}
           onChange={({ target }) => {

@@ -3,7 +3,7 @@ import { FilterLinks } from '#components/organize/filter-links.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { paths } from '#lib/paths'
-import { longestQuery } from '#lib/search/rules'
+import { maxQueryLength } from '#lib/search/rules'
 import { kinds } from '#lib/search/rules-kinds'
 import { kindInQuery, withKind } from '#lib/search/view-kinds'
 
@@ -31,8 +31,8 @@ export function SearchForm({ typed, error }: { typed: string; error: string | nu
               type="search"
               label="Search for"
               hint="Try paper from last spring, “at least once”, -word, tag:raft, after:2024."
-              defaultValue={typed.slice(0, longestQuery)}
-              maxLength={longestQuery}
+              defaultValue={typed.slice(0, maxQueryLength)}
+              maxLength={maxQueryLength}
               errors={error === null ? undefined : [error]}
             />
           </div>

@@ -1,5 +1,5 @@
 import { fail, ok, type Result } from '#lib/result'
-import { longestQuery } from './rules.ts'
+import { maxQueryLength } from './rules.ts'
 import { kindsForWord, withoutFiller } from './rules-filler.ts'
 import { type Calendar, extractTimes, type TimeExpression, timeHints } from './rules-time.ts'
 import {
@@ -137,8 +137,8 @@ const partsOf = (text: string) => [...text.replace(/[“”„]/g, '"').replace(
  * without a closing quote extends to the end.
  */
 export function parseSearchQuery(text: string): Result<Query> {
-  if (text.length > longestQuery)
-    return fail('invalid', 'too-long', `That’s too long to search for. Use up to ${longestQuery} characters.`)
+  if (text.length > maxQueryLength)
+    return fail('invalid', 'too-long', `That’s too long to search for. Use up to ${maxQueryLength} characters.`)
   const [sentence, phrases, without, marks]: [string[], string[], string[], string[]] = [[], [], [], []]
   const days: { before: string | null; after: string | null } = { before: null, after: null }
   const [quotedRuns, phraseTerms]: [Term[], Term[]] = [[], []]

@@ -14,7 +14,7 @@ export function isCommonWord(word: string): boolean {
 }
 
 /** The longest search, in characters. */
-export const longestQuery = 300
+export const maxQueryLength = 300
 
 /**
  * The length limit, in characters, of the input for finding similar titles. Longer than any title, to allow pasting.
