@@ -5,7 +5,7 @@ import { ok, type Result } from '#lib/result'
 import type { ItemKind } from './rules-kinds.ts'
 import { parseSearchQuery, type Query, resolveTimeExpressions, restrictToKinds, withoutFilters } from './rules-query.ts'
 import type { SearchAnswer } from './schema.ts'
-import { findClosest } from './store-closest.ts'
+import { findClosestMatches } from './store-closest.ts'
 import * as store from './store-items.ts'
 import { createMatcher, viewItem, withoutDuplicateNotes } from './view.ts'
 
@@ -50,7 +50,7 @@ export async function searchSite(
   const exact = await store.findItems(db(), query, indexQuery, who, [(page - 1) * perPage, perPage + 1])
   const close =
     page === 1 && needsPartialMatches(query, exact.items.length)
-      ? await transaction((tx) => findClosest(tx, query, indexQuery, who, perPage))
+      ? await transaction((tx) => findClosestMatches(tx, query, indexQuery, who, perPage))
       : store.nothingFound
   const others = close.items.filter(({ kind, id }) => !exact.items.some((item) => item.kind === kind && item.id === id))
   const needles = [...query.terms, ...query.phraseTerms].flatMap(({ needle }) => needle ?? [])
@@ -91,7 +91,7 @@ export async function filterListBySearch(
   const indexQuery = await store.compileQuery(db(), restrictToKinds(query.value, kinds))
   const exact = await store.listIds(db(), query.value, indexQuery, who)
   if (exact.length > 0 || !hasWords(query.value)) return { ids: new Set(exact), similar: false, problem: null }
-  const { items } = await transaction((tx) => findClosest(tx, query.value, indexQuery, who, maxSimilar))
+  const { items } = await transaction((tx) => findClosestMatches(tx, query.value, indexQuery, who, maxSimilar))
   // Returns only the best partial matches, because the list is not sorted by relevance.
   const fewest = Math.min(...items.map(({ missing }) => missing.length))
   const ids = items.filter(({ missing }) => missing.length === fewest).map(({ id }) => id)

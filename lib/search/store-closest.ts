@@ -108,7 +108,7 @@ function lookUpsFor(terms: readonly CountedTerm[]): string[] {
  * Finds the closest matches for a search: items with all words after correcting typos, or else with the rarest words.
  * Quotes are ignored; filters still apply. Needs its own transaction, because it changes planner settings.
  */
-export async function findClosest(
+export async function findClosestMatches(
   tx: Tx,
   query: Query,
   exact: CompiledQuery,
