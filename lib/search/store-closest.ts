@@ -8,7 +8,7 @@ import { forceTrigramIndex, resetPlanner } from './store.ts'
 import {
   allOf,
   anyOf,
-  asWhole,
+  asWholeWordTerm,
   type CompiledQuery,
   type CompiledTerm,
   candidatesSql,
@@ -41,7 +41,7 @@ type CountedTerm = CompiledTerm & { count: number; isGuess: boolean }
 async function countTerms(tx: Tx, query: Query, who: Searcher, terms: readonly CompiledTerm[]): Promise<CountedTerm[]> {
   // Ignores the query’s filters, since a word that occurs in other kinds or years is not a typo.
   const count = (term: CompiledTerm) => matchCountSql({ ...query, before: null, after: null }, who, queryOf(term))
-  const counts = terms.map((term) => Prisma.sql`coalesce(nullif(${count(asWhole(term))}, 0), ${count(term)})`)
+  const counts = terms.map((term) => Prisma.sql`coalesce(nullif(${count(asWholeWordTerm(term))}, 0), ${count(term)})`)
   const [row] = await tx.$queryRaw<{ counts: number[] }[]>`SELECT ARRAY[${Prisma.join(counts)}] AS "counts"`
   return terms.map((term, at) => ({ ...term, count: row?.counts[at] ?? 0, isGuess: false }))
 }
@@ -99,7 +99,7 @@ function weightOf({ count, isGuess }: CountedTerm): number {
  */
 function lookUpsFor(terms: readonly CountedTerm[]): string[] {
   const rare = terms.filter(({ count }) => count < maxRanked).map(queryOf)
-  const common = terms.filter(({ count }) => count >= maxRanked).map((term) => queryOf(asWhole(term)))
+  const common = terms.filter(({ count }) => count >= maxRanked).map((term) => queryOf(asWholeWordTerm(term)))
   const allButOne = common.length > 2 ? common.slice(0, maxDropped).map((_, at) => allOf(common.toSpliced(at, 1))) : []
   return [...new Set([anyOf(rare), allOf(common), ...allButOne, anyOf(common)])].filter(Boolean)
 }

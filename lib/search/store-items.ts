@@ -24,7 +24,7 @@ type PageRange = [skip: number, limit: number]
 export type CompiledTerm = Term & { words: string; wholeWords: string }
 
 /** Returns a copy of a search term that matches only whole words, not prefixes. */
-export function asWhole<T extends CompiledTerm>(term: T): T {
+export function asWholeWordTerm<T extends CompiledTerm>(term: T): T {
   return { ...term, words: term.wholeWords }
 }
 
@@ -259,7 +259,7 @@ export async function findItems(
 ): Promise<FoundItems> {
   const { terms, phrases, marks } = compiled
   if (terms.length < 2) return findCompiled(tx, query, compiled, who, page)
-  const finished = terms.map((term, at) => (at < terms.length - 1 ? asWhole(term) : term))
+  const finished = terms.map((term, at) => (at < terms.length - 1 ? asWholeWordTerm(term) : term))
   const found = await findCompiled(tx, query, { ...compiled, terms: finished }, who, page)
   if (found.items.length > 0) return found
   // Count instead of using `LIMIT 1`, which would make the planner scan the table, expecting an early match.
