@@ -89,7 +89,7 @@ export async function filterListBySearch(
   if (!query.ok) return { ids: new Set(), similar: false, problem: query.failure.message }
   const who = searcherOf(actor)
   const indexQuery = await store.compileQuery(db(), restrictToKinds(query.value, kinds))
-  const exact = await store.listIds(db(), query.value, indexQuery, who)
+  const exact = await store.listMatchingIds(db(), query.value, indexQuery, who)
   if (exact.length > 0 || !hasWords(query.value)) return { ids: new Set(exact), similar: false, problem: null }
   const { items } = await transaction((tx) => findClosestMatches(tx, query.value, indexQuery, who, maxSimilar))
   // Returns only the best partial matches, because the list is not sorted by relevance.

@@ -303,7 +303,7 @@ async function findCompiled(
 }
 
 /** The ids of all items that match a search. */
-export async function listIds(
+export async function listMatchingIds(
   tx: Tx,
   query: Query,
   { terms, phrases, marks }: CompiledQuery,
