@@ -19,7 +19,7 @@ import {
   maxRanked,
   nothingFound,
   queryOf,
-  readRanked,
+  readRankedItems,
   type Searcher,
   termScoreSql,
 } from './store-items.ts'
@@ -139,7 +139,7 @@ export async function findClosestMatches(
     ),
     optional: terms,
   }
-  const { items, ...marked } = await readRanked(tx, asked, ranking, [0, most])
+  const { items, ...marked } = await readRankedItems(tx, asked, ranking, [0, most])
   const least = (items[0]?.score ?? 0) * minScoreShare
   return { items: items.filter(({ score }) => score >= least), ...marked }
 }

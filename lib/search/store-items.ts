@@ -221,7 +221,7 @@ export function termScoreSql({ words, hints, near }: CompiledTerm): Prisma.Sql {
 type Ranking = { matches: readonly Prisma.Sql[]; score: Prisma.Sql; optional?: readonly CompiledTerm[] }
 
 /** Scores the candidates and reads one page of the best. Returns only the part of each text around its first match. */
-export async function readRanked(
+export async function readRankedItems(
   tx: Tx,
   compiled: CompiledQuery,
   { matches, score, optional = [] }: Ranking,
@@ -286,7 +286,7 @@ async function findCompiled(
   const { terms, phrases, marks } = compiled
   const words = allOf([...terms.map(queryOf), phrases])
   if (!words && !marks)
-    return readRanked(
+    return readRankedItems(
       tx,
       compiled,
       { matches: newestItemsSql(query, who, page[0] + page[1]), score: Prisma.sql`0` },
@@ -299,7 +299,7 @@ async function findCompiled(
   // initials (`hints`). Searches with those use our own score.
   const rank = words ? Prisma.sql`ts_rank(s."words", ${words}::tsquery)` : Prisma.sql`0`
   const score = terms.some(({ hints }) => hints.length > 0) ? Prisma.join(terms.map(termScoreSql), ' + ') : rank
-  return readRanked(tx, compiled, { matches, score }, page)
+  return readRankedItems(tx, compiled, { matches, score }, page)
 }
 
 /** The ids of all items that match a search. */
