@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { isPersonLike, isPersonNamed } from '#lib/search/store'
+import { isPersonLike, personMatchesSql } from '#lib/search/store'
 import type { ListedPerson, ManagedPerson, PeopleFilter, PeoplePage, PeopleQuery } from './view-organizers.ts'
 
 const pageSize = 50
@@ -44,7 +44,7 @@ async function count(condition: Prisma.Sql): Promise<number> {
  * one matches, returns people with similar names. A page number beyond the end returns the last page.
  */
 export async function searchPeople({ search, show, page: wanted }: PeopleQuery): Promise<PeoplePage> {
-  const named = Prisma.sql`${filterConditions[show]} AND ${isPersonNamed(Prisma.sql`p`, search, Prisma.sql`array_to_string(p."tags", ' ')`)}`
+  const named = Prisma.sql`${filterConditions[show]} AND ${personMatchesSql(Prisma.sql`p`, search, Prisma.sql`array_to_string(p."tags", ' ')`)}`
   const [exact, everybody, organizers, subscribers, removed] = await Promise.all([
     count(named),
     count(filterConditions.everybody),

@@ -38,7 +38,7 @@ export async function resetPlanner(tx: Tx): Promise<void> {
  * @param person - the alias of a row of "Person"
  * @param more - more text to look in, in lower case
  */
-export function isPersonNamed(person: Prisma.Sql, typed: string, more = Prisma.sql`''`): Prisma.Sql {
+export function personMatchesSql(person: Prisma.Sql, typed: string, more = Prisma.sql`''`): Prisma.Sql {
   const words = typed.split(/\s+/).filter(Boolean)
   const like = (word: string) => `%${word.toLowerCase().replace(/[\\%_]/g, '\\$&')}%`
   const folded = (word: string) =>
