@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { isPersonLike, personMatchesSql } from '#lib/search/store'
+import { hasSimilarNameSql, personMatchesSql } from '#lib/search/store'
 import type { ListedPerson, ManagedPerson, PeopleFilter, PeoplePage, PeopleQuery } from './view-organizers.ts'
 
 const pageSize = 50
@@ -53,7 +53,9 @@ export async function searchPeople({ search, show, page: wanted }: PeopleQuery):
     count(filterConditions.removed),
   ])
   const isSimilar = search !== '' && exact === 0
-  const condition = isSimilar ? Prisma.sql`${filterConditions[show]} AND ${isPersonLike(Prisma.sql`p`, search)}` : named
+  const condition = isSimilar
+    ? Prisma.sql`${filterConditions[show]} AND ${hasSimilarNameSql(Prisma.sql`p`, search)}`
+    : named
   const found = isSimilar ? await count(condition) : exact
   const pages = Math.max(1, Math.ceil(found / pageSize))
   const page = Math.min(wanted, pages)

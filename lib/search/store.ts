@@ -58,7 +58,7 @@ export function personMatchesSql(person: Prisma.Sql, typed: string, more = Prism
 /**
  * SQL condition: whether a person's name is similar to what was typed. The threshold of 0.5 allows two swapped letters.
  */
-export function isPersonLike(person: Prisma.Sql, typed: string): Prisma.Sql {
+export function hasSimilarNameSql(person: Prisma.Sql, typed: string): Prisma.Sql {
   return Prisma.sql`word_similarity(search_fold(${typed}), search_fold(${person}."name")) >= 0.5`
 }
 

@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { guestAttended, hasCheckIns } from '#lib/events/check-in/store-attendance'
 import { isStillComing } from '#lib/events/reminders/store'
-import { isPersonLike, personMatchesSql } from '#lib/search/store'
+import { hasSimilarNameSql, personMatchesSql } from '#lib/search/store'
 import { personJoinSql } from './store-names.ts'
 import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from './store-state.ts'
 import {
@@ -53,7 +53,7 @@ export async function listGuestsPage(
   const named = personMatchesSql(Prisma.sql`p`, search)
   const exact = search ? await countWhere(eventId, show, person, named) : counts[show]
   const isSimilar = search !== '' && exact === 0
-  const where = isSimilar ? isPersonLike(Prisma.sql`p`, search) : named
+  const where = isSimilar ? hasSimilarNameSql(Prisma.sql`p`, search) : named
   const found = isSimilar ? await countWhere(eventId, show, person, where) : exact
   const pages = Math.max(1, Math.ceil(found / pageSize))
   const at = Math.min(page, pages)
