@@ -4,7 +4,7 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { Query } from './rules-query.ts'
 import { acronymTokensOf, correctedTerm, type Term, typoCandidates, withAcronymTokens } from './rules-words.ts'
-import { forceTrigramIndex, resetPlanner } from './store.ts'
+import { forceTrigramIndex, resetPlannerSettings } from './store.ts'
 import {
   allOf,
   anyOf,
@@ -79,7 +79,7 @@ async function correctTerms(tx: Tx, query: Query, terms: readonly CountedTerm[])
     if (words.length + marks.length > 0)
       guesses.set(term, withAcronymTokens(words.length > 0 ? correctedTerm(term, words) : term, marks))
   }
-  await resetPlanner(tx)
+  await resetPlannerSettings(tx)
   if (guesses.size === 0) return terms
   const asked = await compileQuery(tx, { ...query, terms: terms.map((term) => guesses.get(term) ?? term) })
   return terms.map((term, at) => ({ ...term, ...asked.terms[at], isGuess: guesses.has(term) }))

@@ -28,7 +28,7 @@ export async function forceTrigramIndex(tx: Tx): Promise<void> {
 }
 
 /** Ends the effect of `forceTrigramIndex`. */
-export async function resetPlanner(tx: Tx): Promise<void> {
+export async function resetPlannerSettings(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT set_config('enable_seqscan', 'on', true), set_config('enable_indexscan', 'on', true)`
 }
 
