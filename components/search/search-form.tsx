@@ -5,7 +5,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { paths } from '#lib/paths'
 import { maxQueryLength } from '#lib/search/rules'
 import { kinds } from '#lib/search/rules-kinds'
-import { kindInQuery, withKind } from '#lib/search/view-kinds'
+import { kindInQuery, withKindFilter } from '#lib/search/view-kinds'
 
 const filters = [
   ['', 'Everything'] as const,
@@ -17,7 +17,7 @@ export function SearchForm({ typed, error }: { typed: string; error: string | nu
   const kind = kindInQuery(typed)
   const links = filters.map(([each, label]) => ({
     label,
-    href: paths.search(withKind(typed, each)),
+    href: paths.search(withKindFilter(typed, each)),
     current: each === kind,
   }))
   return (

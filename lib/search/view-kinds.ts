@@ -6,7 +6,7 @@ export function kindInQuery(typed: string): string {
 }
 
 /** Replaces the `kind:` filter in a search's text, or removes it if `kind` is empty. */
-export function withKind(typed: string, kind: string): string {
+export function withKindFilter(typed: string, kind: string): string {
   const rest = typed.replace(kindPart, '').trim()
   return kind ? `${rest} kind:${kind}`.trim() : rest
 }
