@@ -7,7 +7,7 @@ import { parseSearchQuery, type Query, resolveTimeExpressions, restrictToKinds, 
 import type { SearchAnswer } from './schema.ts'
 import { findClosestMatches } from './store-closest.ts'
 import * as store from './store-items.ts'
-import { createMatcher, viewItem, withoutDuplicateNotes } from './view.ts'
+import { createMatcher, toSearchResult, withoutDuplicateNotes } from './view.ts'
 
 const perPage = 20
 const maxSimilar = 100
@@ -58,7 +58,7 @@ export async function searchSite(
   const wantsNotes = query.terms.some(({ hints }) => hints.some(({ marks }) => marks.includes('kind:notes')))
   const items = withoutDuplicateNotes([...exact.items, ...others].slice(0, perPage), wantsNotes)
   return ok({
-    results: items.map((item) => viewItem(item, who.organizer, matchesIn)),
+    results: items.map((item) => toSearchResult(item, who.organizer, matchesIn)),
     similar: exact.items.length === 0 && others.length > 0,
     more: exact.items.length > perPage,
   })

@@ -45,7 +45,7 @@ export function withoutDuplicateNotes(items: readonly FoundItem[], wantsNotes: b
 }
 
 /** A row of the index as pages and the API show it. */
-export function viewItem(item: FoundItem, forOrganizer: boolean, matchesIn: Matcher): SearchResult {
+export function toSearchResult(item: FoundItem, forOrganizer: boolean, matchesIn: Matcher): SearchResult {
   const { kind, id, title, eventTitle, label, mentioned, missing } = item
   return {
     kind: kind === 'about' ? 'page' : kind,
