@@ -40,7 +40,7 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promi
     if ((await store.lockSite(tx)) !== revision)
       return editConflict('saved the settings', 'Check the marked fields: saving again replaces theirs with yours.')
     await store.saveSite(tx, { ...row, contactEmail, accent }, await clockTimestamp(tx))
-    for (const key of siteTextKeys) await store.saveText(tx, key, texts.value[key])
+    for (const key of siteTextKeys) await store.saveSiteText(tx, key, texts.value[key])
     await recordAuditEntry(tx, actor, { act: 'settings-saved', subject: 'site' })
     return ok(null)
   })

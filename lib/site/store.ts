@@ -95,7 +95,7 @@ export async function createSite(tx: Tx, row: Partial<SiteRow> & Pick<SiteView, 
 }
 
 /** Creates or replaces one of the site’s longer texts. */
-export async function saveText(tx: Tx, key: SiteTextKey, text: SiteText): Promise<void> {
+export async function saveSiteText(tx: Tx, key: SiteTextKey, text: SiteText): Promise<void> {
   const data = { markdown: text.markdown, tree: json(text.tree) }
   await tx.siteText.upsert({ where: { key }, create: { key, ...data }, update: data })
 }

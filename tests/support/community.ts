@@ -10,7 +10,7 @@ import { upsertEntry } from '#lib/resources/commands-entries'
 import { fillInTagDefinitions } from '#lib/resources/tags'
 import { preparePicture } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
-import { createSite, saveLogo, saveText } from '#lib/site/store'
+import { createSite, saveLogo, saveSiteText } from '#lib/site/store'
 import { accepted, aGuest, aTopic, run } from '#tests/support/board'
 import { aMember, anEvent, aPerson, day, fromNow, valued } from '#tests/support/factories'
 import { claimOf } from '#tests/support/life'
@@ -86,9 +86,12 @@ export async function aCommunity() {
       votesEach: 5,
     })
     await saveLogo(tx, { bytes: Uint8Array.from(await drawing('navy')), type: 'image/png' }, new Date())
-    await saveText(tx, 'about', mustRender('We meet for [tea](/events/spring-tea), not in [Organize](/organize).'))
+    await saveSiteText(tx, 'about', mustRender('We meet for [tea](/events/spring-tea), not in [Organize](/organize).'))
     // As an earlier release stored it.
-    await saveText(tx, 'conduct', { markdown: 'Be kind. <!-- UNLISTED comment -->', tree: mustRender('Be kind.').tree })
+    await saveSiteText(tx, 'conduct', {
+      markdown: 'Be kind. <!-- UNLISTED comment -->',
+      tree: mustRender('Be kind.').tree,
+    })
   })
   const series = valued(await createSeries(olga, seriesInput({ joinUrl: 'https://example.org/PRIVATE-series' })))
   const events = await someEvents(pictures)

@@ -11,7 +11,7 @@ import { findResources } from '#lib/resources/store-batch'
 import { fillInTagDefinitions } from '#lib/resources/tags'
 import { countWords } from '#lib/resources/view-entry'
 import { ok, type Result } from '#lib/result'
-import { readTexts, saveLogo, saveText } from '#lib/site/store'
+import { readTexts, saveLogo, saveSiteText } from '#lib/site/store'
 import { siteTextKeys } from '#lib/site/view'
 import { writeEvents } from './events.ts'
 import { readLogoFile, writePictures } from './pictures.ts'
@@ -84,9 +84,10 @@ async function writeCommunity(
     await saveLogo(tx, logo.value, new Date())
     // Clear the texts that the export lacks, or this site's default texts would show in their place.
     for (const key of siteTextKeys)
-      if (!community.lists.texts.some((text) => text.key === key)) await saveText(tx, key, renderExportedText('', key))
+      if (!community.lists.texts.some((text) => text.key === key))
+        await saveSiteText(tx, key, renderExportedText('', key))
   }
-  for (const { key, markdown } of lists.texts) await saveText(tx, key, renderExportedText(markdown, key))
+  for (const { key, markdown } of lists.texts) await saveSiteText(tx, key, renderExportedText(markdown, key))
   if (isNew(community.peopleKey)) await writePeople(tx, lists)
   await writeLibrary(tx, lists, advance)
   await writeEvents(tx, lists, advance)

@@ -8,7 +8,7 @@ import { fillInTagDefinitions } from '#lib/resources/tags'
 import { seedEmptySite } from '#lib/sample/seed'
 import { filterListBySearch, findSearchWithoutFilters, searchSite } from '#lib/search/queries'
 import { searchAnswer } from '#lib/search/schema'
-import { saveText } from '#lib/site/store'
+import { saveSiteText } from '#lib/site/store'
 import { accepted } from '#tests/support/board'
 import { aClosedMeeting } from '#tests/support/closed-meeting'
 
@@ -143,14 +143,14 @@ it('finds neither a topic nor a resource by words that a moderator has hidden si
 
 it('finds the site’s own pages as organizers write them, but not in the library’s list', async () => {
   await seedEmptySite('Tea Chat')
-  await saveText(db(), 'problems', mustRender('The Byzantine generals may lie.'))
+  await saveSiteText(db(), 'problems', mustRender('The Byzantine generals may lie.'))
   expect((await find('Byzantine generals kind:page')).results).toMatchObject([
     { kind: 'page', href: '/about#problems' },
   ])
   expect((await filterListBySearch(visitor, 'byzantine', ['resource', 'page']))?.ids.size).toBe(0)
   expect([await titles('cookies'), await titles('insults')]).toEqual([['Privacy'], ['Code of conduct']])
-  await saveText(db(), 'problems', mustRender(''))
-  await saveText(db(), 'conduct', mustRender('Be kind.'))
+  await saveSiteText(db(), 'problems', mustRender(''))
+  await saveSiteText(db(), 'conduct', mustRender('Be kind.'))
   await db().site.updateMany({ data: { name: 'Mate Chat' } })
   expect([await titles('byzantine'), await titles('insults'), await titles('mate')]).toEqual([
     [],
