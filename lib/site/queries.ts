@@ -30,7 +30,7 @@ export function externalSiteName(site: Pick<SiteView, 'name' | 'stage'>): string
 
 /** The site’s longer texts. All but the code of conduct can be empty. */
 export async function getSiteTexts(_actor: Actor): Promise<SiteTexts> {
-  const texts = await store.readTexts(db())
+  const texts = await store.readSiteTexts(db())
   return texts.conduct.markdown ? texts : { ...texts, conduct: mustRender(defaultConduct, siteTextKind('conduct')) }
 }
 

@@ -62,7 +62,7 @@ export async function readSite(tx: Tx): Promise<SiteView | null> {
 }
 
 /** The site’s longer texts, which may be empty. */
-export async function readTexts(tx: Tx): Promise<SiteTexts> {
+export async function readSiteTexts(tx: Tx): Promise<SiteTexts> {
   const rows = await tx.siteText.findMany()
   const byKey = new Map(rows.map(({ key, markdown, tree }) => [key, { markdown, tree: tree as unknown as Root }]))
   const entries = siteTextKeys.map((key) => [key, byKey.get(key) ?? emptyText] as const)

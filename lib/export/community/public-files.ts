@@ -6,7 +6,7 @@ import { uidOf } from '#lib/events/queries-calendar'
 import { linksIn } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
 import { findLinkTargets, resolveTreeLinks } from '#lib/resources/mentions/store'
-import { readLogo, readSite, readTexts } from '#lib/site/store'
+import { readLogo, readSite, readSiteTexts } from '#lib/site/store'
 import { defaultSite } from '#lib/site/view'
 import { pictureFile } from './schema.ts'
 import { readPicture } from './store.ts'
@@ -31,7 +31,7 @@ import { staticStylesheetOf } from './view-style.ts'
 /** The files of public/: a static site with what visitors see. */
 export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const site = (await readSite(tx)) ?? defaultSite
-  const texts = await readTexts(tx)
+  const texts = await readSiteTexts(tx)
   const logo = await readLogo(tx)
   const events = await store.listEventItems(tx)
   const library = staticLibraryLists(

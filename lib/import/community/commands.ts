@@ -11,7 +11,7 @@ import { findResources } from '#lib/resources/store-batch'
 import { fillInTagDefinitions } from '#lib/resources/tags'
 import { countWords } from '#lib/resources/view-entry'
 import { ok, type Result } from '#lib/result'
-import { readTexts, saveLogo, saveSiteText } from '#lib/site/store'
+import { readSiteTexts, saveLogo, saveSiteText } from '#lib/site/store'
 import { siteTextKeys } from '#lib/site/view'
 import { writeEvents } from './events.ts'
 import { readLogoFile, writePictures } from './pictures.ts'
@@ -119,7 +119,7 @@ async function findKnown(tx: Tx, { rows, peopleKey, lists }: CommunityPlan): Pro
   for (const topic of lists.topics)
     if (known.has(importKeyOf.event({ id: topic.eventId }))) known.add(importKeyOf.topic(topic))
   if (await store.hasNoContent(tx)) return known
-  const texts = await readTexts(tx)
+  const texts = await readSiteTexts(tx)
   for (const text of lists.texts) if (texts[text.key].markdown !== '') known.add(importKeyOf.text(text))
   return known.add(importKeyOf.site)
 }

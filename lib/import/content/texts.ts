@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { PlannedText, Verdict } from '#lib/import/model'
 import { renderMarkdown } from '#lib/markdown/render'
-import { createSite, readSite, readTexts, saveSite, saveSiteText } from '#lib/site/store'
+import { createSite, readSite, readSiteTexts, saveSite, saveSiteText } from '#lib/site/store'
 import { defaultSite, siteTextKind } from '#lib/site/view'
 import { defaultSiteTexts } from '#lib/site/view-default-texts'
 import { unwrapOrAbort, type WriteContext } from './writing.ts'
@@ -14,7 +14,7 @@ export async function skipExistingSiteTexts(
   verdicts: readonly Verdict<PlannedText>[],
   replaces: boolean,
 ): Promise<void> {
-  const [site, texts] = [await readSite(tx), await readTexts(tx)]
+  const [site, texts] = [await readSite(tx), await readSiteTexts(tx)]
   for (const verdict of verdicts) {
     const { field, text } = verdict.item
     const isSetting = field === 'name' || field === 'frequency' || field === 'topics'
