@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { mustRender } from '#lib/markdown/render'
-import { createSite, createTexts } from '#lib/site/store'
+import { createSite, createSiteTexts } from '#lib/site/store'
 import { type SiteTextKey, type SiteTexts, siteTextKeys } from '#lib/site/view'
 import { defaultSiteTexts } from '#lib/site/view-default-texts'
 import { unwrapLines } from '#prisma/seed/unwrap-lines'
@@ -8,7 +8,7 @@ import { unwrapLines } from '#prisma/seed/unwrap-lines'
 /** Creates the settings and default texts of a community. Returns false if there is one already. */
 export async function createEmptySite(tx: Tx, name: string): Promise<boolean> {
   if (!(await createSite(tx, { name, stage: 'empty' }))) return false
-  await createTexts(tx, renderTexts(defaultSiteTexts))
+  await createSiteTexts(tx, renderTexts(defaultSiteTexts))
   return true
 }
 

@@ -6,7 +6,7 @@ import { addResources } from '#lib/resources/store'
 import { createEntry } from '#lib/resources/store-entries'
 import { fillInTagDefinitions } from '#lib/resources/tags'
 import { stageOrder } from '#lib/resources/view-tags'
-import { createSite, createTexts, readSite } from '#lib/site/store'
+import { createSite, createSiteTexts, readSite } from '#lib/site/store'
 import { entries } from '#prisma/seed/entries'
 import { events } from '#prisma/seed/events'
 import { people } from '#prisma/seed/people'
@@ -32,7 +32,7 @@ export async function seedSample(now: Date = new Date()): Promise<void> {
 async function loadSample(tx: Tx, now: Date): Promise<void> {
   const { about, format, credits, problems, call, conduct, privacy, imprint, ...row } = sampleSite
   await createSite(tx, { ...row, stage: 'sample' })
-  await createTexts(tx, renderTexts({ about, format, credits, problems, call, conduct, privacy, imprint }))
+  await createSiteTexts(tx, renderTexts({ about, format, credits, problems, call, conduct, privacy, imprint }))
   await store.createPeople(tx, people)
   await addResources(
     tx,

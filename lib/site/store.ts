@@ -101,7 +101,7 @@ export async function saveSiteText(tx: Tx, key: SiteTextKey, text: SiteText): Pr
 }
 
 /** Creates the site’s longer texts. Existing ones are not overwritten. */
-export async function createTexts(tx: Tx, texts: SiteTexts): Promise<void> {
+export async function createSiteTexts(tx: Tx, texts: SiteTexts): Promise<void> {
   const data = siteTextKeys.map((key) => ({ key, markdown: texts[key].markdown, tree: json(texts[key].tree) }))
   await tx.siteText.createMany({ data, skipDuplicates: true })
 }
