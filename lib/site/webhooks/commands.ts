@@ -108,14 +108,14 @@ async function deliver(deliveryId: string, last: boolean): Promise<void> {
     (failure: unknown) => ({ outcome: 'failed' as const, error: deliveryErrorOf(failure), pausedUntil: null }),
   )
   if (outcome === 'sent') {
-    await store.markDelivery(deliveryId, { sentAt: new Date(), lastError: null })
+    await store.saveDeliveryResult(deliveryId, { sentAt: new Date(), lastError: null })
     if (message.kind === 'webhook.test') await store.restartWebhook(webhookId)
     return
   }
   if (outcome === 'gone') await store.stopWebhook(webhookId, error)
   if (pausedUntil) await store.pauseWebhook(webhookId, pausedUntil)
   const final = last || tries >= maxTries || outcome === 'gone'
-  await store.markDelivery(deliveryId, { lastError: error, ...(final && { failedAt: new Date() }) })
+  await store.saveDeliveryResult(deliveryId, { lastError: error, ...(final && { failedAt: new Date() }) })
   log().warn({ deliveryId, final }, 'a webhook did not take a message')
   if (!final) throw new Error(`webhook message ${deliveryId} was not accepted`)
 }

@@ -69,7 +69,7 @@ export async function beginDelivery(
 }
 
 /** Saves the result of an attempt. */
-export async function markDelivery(
+export async function saveDeliveryResult(
   id: string,
   result: { sentAt?: Date; failedAt?: Date; lastError: string | null },
 ): Promise<void> {
