@@ -39,7 +39,7 @@ function timeboxEvents(
       return [...resumed, { type: 'timebox-extended', byMs: -left, at }]
     }
     case 'continue-topic':
-      return continueCurrent(board, current, command.id, at)
+      return startNextTimebox(board, current, command.id, at)
     case 'finish-topic':
       return finishTopics(board, [current], at)
     case 'hold-outcome':
@@ -82,19 +82,26 @@ export function decideTimerCommand(board: Board, command: TimerCommand, at: Inst
     case 'outcome-due':
       if (round?.id !== command.roundId || round.actsAt !== command.actsAt) return refuse('timebox-gone')
       if (at < command.actsAt) return refuse('not-time-yet')
-      return ok(outcome(board, current, round, command.id, at))
+      return ok(applyVoteOutcome(board, current, round, command.id, at))
   }
 }
 
 function roundClosedEvent(board: Board, { timebox, table }: RunningTopic, round: Round, at: Instant): BoardEvent {
-  const outcome = thumbVoteOutcomeOf(round, timebox.number >= board.settings.ladder.length)
-  const actsAt = outcome === 'undecided' ? null : at + OVERRULE_MS
-  return { type: 'round-closed', roundId: round.id, outcome, actsAt, ...tableFieldOf(board, table), at }
+  const applyVoteOutcome = thumbVoteOutcomeOf(round, timebox.number >= board.settings.ladder.length)
+  const actsAt = applyVoteOutcome === 'undecided' ? null : at + OVERRULE_MS
+  return {
+    type: 'round-closed',
+    roundId: round.id,
+    outcome: applyVoteOutcome,
+    actsAt,
+    ...tableFieldOf(board, table),
+    at,
+  }
 }
 
-function outcome(board: Board, current: RunningTopic, round: Round, id: Id, at: Instant): BoardEvent[] {
+function applyVoteOutcome(board: Board, current: RunningTopic, round: Round, id: Id, at: Instant): BoardEvent[] {
   const continues = round.outcome === 'continue'
-  const events = continues ? continueCurrent(board, current, id, at) : finishTopics(board, [current], at)
+  const events = continues ? startNextTimebox(board, current, id, at) : finishTopics(board, [current], at)
   const kind = continues ? 'vote-continued' : 'vote-moved-on'
   return withUndoableEntry(
     board,
@@ -105,7 +112,7 @@ function outcome(board: Board, current: RunningTopic, round: Round, id: Id, at: 
 }
 
 /** Starts the topic's next timebox, with the length from the board's settings. */
-function continueCurrent(board: Board, { topicId, timebox }: RunningTopic, id: Id, at: Instant): BoardEvent[] {
+function startNextTimebox(board: Board, { topicId, timebox }: RunningTopic, id: Id, at: Instant): BoardEvent[] {
   const number = timebox.number + 1
   const next = newTimebox(id, number, timeboxSeconds(board.settings.ladder, number), at)
   return [{ type: 'topic-continued', topicId, timebox: next, at }]

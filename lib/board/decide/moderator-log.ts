@@ -12,8 +12,8 @@ import { evolveWithHiddenVotes as evolve } from './seal.ts'
 /** Prepends the event that adds a moderator's action to the log, with the data for undoing it. */
 export function withLogEntry(board: Board, command: Logged, by: Id, events: BoardEvent[], at: Instant): BoardEvent[] {
   if (events.length === 0) return events
-  const kind = kindOf(command, board, events.reduce(evolve, board))
-  const act = { kind, by: by || null, target: targetOf(command) }
+  const kind = logEntryKindOf(command, board, events.reduce(evolve, board))
+  const act = { kind, by: by || null, target: logEntryTargetOf(command) }
   // Splitting the room has no undo, since people choose tables afterwards. To reverse it, set the table count again.
   if (command.type === 'set-tables') return [{ type: 'acted', actId: command.id, ...act, undo: null, at }, ...events]
   // Closing the board finishes the topics at all tables, but is logged for the whole board.
@@ -91,7 +91,7 @@ export type ActKind =
   | 'moderator-back'
 
 /** The kind of log entry for a command: usually the command's type, sometimes refined by its fields. */
-function kindOf(command: Logged, before: Board, after: Board): ActKind {
+function logEntryKindOf(command: Logged, before: Board, after: Board): ActKind {
   switch (command.type) {
     case 'set-phase':
       return `phase-${command.phase}`
@@ -111,7 +111,7 @@ function kindOf(command: Logged, before: Board, after: Board): ActKind {
   }
 }
 
-function targetOf(command: Logged): Id | null {
+function logEntryTargetOf(command: Logged): Id | null {
   if ('topicId' in command) return command.topicId
   if ('participantId' in command) return command.participantId
   if ('targetId' in command) return command.targetId

@@ -16,7 +16,7 @@ export function evolveWithHiddenVotes(board: Board, event: BoardEvent): Board {
     case 'phase-set': {
       // Hidden paper votes set `sealed` only when the phase changes, because entering them can still be undone.
       const sealed = !votingHasEnded(event.phase) && (board.sealed || (votesAreHidden(board) && hasPaperVotes(board)))
-      return { ...next, sealed, topics: sealed ? next.topics : unsealed(next.topics) }
+      return { ...next, sealed, topics: sealed ? next.topics : revealEarlierVotes(next.topics) }
     }
     case 'topic-proposed':
       return { ...next, topics: withFields(next.topics, event.topicId, { sealedInterest: 0 }) }
@@ -42,7 +42,7 @@ const hasPaperVotes = ({ topics }: Board) => [...topics.values()].some(({ paperV
 const hasVotes = (board: Board) => board.ballots.size > 0 || hasPaperVotes(board)
 
 /** Makes each topic's hidden votes from before a reset (`sealedInterest`) visible. Call it once voting has ended. */
-function unsealed(topics: Board['topics']): Board['topics'] {
+function revealEarlierVotes(topics: Board['topics']): Board['topics'] {
   if (![...topics.values()].some(({ sealedInterest }) => sealedInterest)) return topics
   return new Map([...topics].map(([id, row]) => [id, row.sealedInterest ? { ...row, sealedInterest: 0 } : row]))
 }
