@@ -90,7 +90,7 @@ const OPEN_ROUND = { closedAt: null, outcome: null, actsAt: null } as const
 /**
  * The most time after a timebox's end that still counts as discussion, in ms. Capped because a board may be left open.
  */
-const OVERTIME_MS = 30 * 60 * 1000
+const MAX_OVERTIME_MS = 30 * 60 * 1000
 
 /** Adds the timebox's elapsed time to the topic's total, and closes its thumb vote if there is one. */
 function endTimebox(board: Board, current: Current, at: Instant): Board {
@@ -104,7 +104,7 @@ function addSpentTime(board: Board, current: Omit<Current, 'roundId'>, at: Insta
   const { topicId, timebox, clockStartedAt } = current
   const topic = board.topics.get(topicId)
   if (!topic || clockStartedAt === null) return board
-  const until = Math.min(at, (timebox.endsAt ?? at) + OVERTIME_MS)
+  const until = Math.min(at, (timebox.endsAt ?? at) + MAX_OVERTIME_MS)
   return withTopic(board, topicId, { spentMs: topic.spentMs + Math.max(0, until - clockStartedAt) })
 }
 

@@ -25,7 +25,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'acted':
       return appendLogEntry(board, event)
     case 'undone':
-      return undoAct(board, event)
+      return undoModeratorAction(board, event)
 
     case 'settings-changed': {
       const settings = { ...board.settings, ...event.settings }
@@ -44,7 +44,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
       const { phase, stage, proposing, voting, at } = event
       const lot = event.lot ?? board.lot
       const closedAt = stage === 'closed' ? at : null
-      const topics = event.byVotes ? withoutRanks(board.topics) : board.topics
+      const topics = event.byVotes ? withoutManualOrder(board.topics) : board.topics
       return resetWhenVotingOpens(
         { ...board, phase, stage, proposing, voting, lot, closedAt, clock: null, topics },
         board.phase,
@@ -194,7 +194,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
 }
 
 /** Undoes an action. Undoing a pause resumes the timebox now, so the paused time does not count. */
-function undoAct(board: Board, event: Extract<BoardEvent, { type: 'undone' }>): Board {
+function undoModeratorAction(board: Board, event: Extract<BoardEvent, { type: 'undone' }>): Board {
   const { actId, by = null, endsAt, at, whole = false } = event
   if (endsAt === undefined) return withActionUndone(board, actId, whole, by)
   const table = tableNumberOf(board.acts.get(actId))
@@ -253,10 +253,10 @@ const NEW_PARTICIPANT = {
 function resetWhenVotingOpens(board: Board, before: Board['phase']): Board {
   if (board.phase !== 'voting' || before === 'voting') return board
   const participants = mapValues(board.participants, (row) => (row.done ? { ...row, done: false } : row))
-  return { ...board, participants, topics: withoutRanks(board.topics) }
+  return { ...board, participants, topics: withoutManualOrder(board.topics) }
 }
 
-function withoutRanks(topics: Board['topics']): Board['topics'] {
+function withoutManualOrder(topics: Board['topics']): Board['topics'] {
   return mapValues(topics, (row) => (row.rank === null ? row : { ...row, rank: null }))
 }
 

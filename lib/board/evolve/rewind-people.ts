@@ -10,7 +10,8 @@ export function reassignGuestInUndo(
   memberId: Id | null,
 ): ReadonlyMap<Id, Act> {
   const matches = ({ path: [key, id], from, to }: FieldChange) =>
-    (key === 'ballots' && id === guestId) || (key === 'merged' && (has(from, guestId) || has(to, guestId)))
+    (key === 'ballots' && id === guestId) ||
+    (key === 'merged' && (includesParticipant(from, guestId) || includesParticipant(to, guestId)))
   const kept = (act: Act) =>
     act.undo?.some(matches) ? { ...act, undo: reassignVotes(act.undo, guestId, memberId) } : act
   return new Map([...acts].map(([id, act]) => [id, kept(act)]))
@@ -18,7 +19,7 @@ export function reassignGuestInUndo(
 
 /** Removes a departed person's roles and raised hand from the undo data, so that undo does not restore them. */
 export function removeRolesFromUndo(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<Id, Act> {
-  return dropFromUndo(removeHandAndSpeakerFromUndo(acts, id), ({ path: [key, of, field = ''], from }) => {
+  return removeUndoChanges(removeHandAndSpeakerFromUndo(acts, id), ({ path: [key, of, field = ''], from }) => {
     if (key === 'deputy') return (from as Deputy | null)?.id === id
     return key === 'participants' && of === id && ['removedAt', 'moderates'].includes(field)
   })
@@ -26,12 +27,15 @@ export function removeRolesFromUndo(acts: ReadonlyMap<Id, Act>, id: Id): Readonl
 
 /** Removes a participant's raised hand and speaker role from the undo data, after they have left their table. */
 export function removeHandAndSpeakerFromUndo(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<Id, Act> {
-  return dropFromUndo(acts, ({ path, from }) =>
+  return removeUndoChanges(acts, ({ path, from }) =>
     path.at(-1) === 'speakerId' ? from === id : path[1] === id && path[2] === 'handAt',
   )
 }
 
-function dropFromUndo(acts: ReadonlyMap<Id, Act>, matches: (change: FieldChange) => boolean): ReadonlyMap<Id, Act> {
+function removeUndoChanges(
+  acts: ReadonlyMap<Id, Act>,
+  matches: (change: FieldChange) => boolean,
+): ReadonlyMap<Id, Act> {
   const kept = (act: Act) =>
     act.undo?.some(matches) ? { ...act, undo: act.undo.filter((change) => !matches(change)) } : act
   return new Map([...acts].map(([actId, act]) => [actId, kept(act)]))
@@ -40,7 +44,7 @@ function dropFromUndo(acts: ReadonlyMap<Id, Act>, matches: (change: FieldChange)
 type FieldChange = UndoData[number]
 type People = [Id, unknown][]
 
-const has = (people: unknown, id: Id) => (people as People | null)?.some(([one]) => one === id) ?? false
+const includesParticipant = (people: unknown, id: Id) => (people as People | null)?.some(([one]) => one === id) ?? false
 
 function reassignVotes(undo: UndoData, guestId: Id, memberId: Id | null): UndoData {
   const ballotOf = (id: Id | null) => (change: FieldChange) => change.path[0] === 'ballots' && change.path[1] === id
@@ -49,11 +53,13 @@ function reassignVotes(undo: UndoData, guestId: Id, memberId: Id | null): UndoDa
   const kept = undo.some(ballotOf(memberId)) ? others : undo
   return kept.map((change) => {
     if (ballotOf(guestId)(change)) return { ...change, path: ['ballots', memberId] }
-    return change.path[0] === 'merged' ? { ...change, from: renamed(change.from), to: renamed(change.to) } : change
+    return change.path[0] === 'merged'
+      ? { ...change, from: withMemberId(change.from), to: withMemberId(change.to) }
+      : change
   })
 
-  function renamed(people: unknown): unknown {
-    if (!has(people, guestId)) return people
+  function withMemberId(people: unknown): unknown {
+    if (!includesParticipant(people, guestId)) return people
     const rest = (people as People).filter(([id]) => id !== memberId)
     return rest.map(([id, went]) => [id === guestId ? memberId : id, went])
   }

@@ -21,7 +21,7 @@ export function revertMerges(board: Board, undo: UndoData, unchanged: UndoData):
   const { ballots, merged } = next
   const touched = votersIn(undo)
   const back = votersIn(unchanged)
-  const places = unchanged.map((change) => {
+  const changes = unchanged.map((change) => {
     const { path, from } = change
     const movedVotes = path[0] === 'merged' && from !== null ? merged.get(path[1] ?? '') : undefined
     if (!movedVotes) return change
@@ -31,11 +31,11 @@ export function revertMerges(board: Board, undo: UndoData, unchanged: UndoData):
     const was = (from as [Id, MergedVotes][]).filter(([id]) => (touched.has(id) ? back.has(id) : !movedVotes.has(id)))
     return { ...change, from: [...since, ...was] }
   })
-  return { board: { ...board, ballots, merged }, places }
+  return { board: { ...board, ballots, merged }, places: changes }
 }
 
-const votersIn = (places: UndoData) =>
-  new Set(places.flatMap(({ path: [key, id = ''] }) => (key === 'ballots' ? id : [])))
+const votersIn = (changes: UndoData) =>
+  new Set(changes.flatMap(({ path: [key, id = ''] }) => (key === 'ballots' ? id : [])))
 
 /**
  * Cleans up after an undo: separates topics that are merged into removed ones, and deletes the votes of participants

@@ -34,10 +34,10 @@ type AnyFields = Record<string, unknown>
  * The fields that differ between two board states, with their old and new values. Omits texts and the moderator log.
  */
 export function undoDataOf(before: Board, after: Board): UndoData {
-  const places: { path: string[]; from: unknown; to: unknown }[] = []
+  const changes: { path: string[]; from: unknown; to: unknown }[] = []
   const record = (path: string[], from: unknown, to: unknown) => {
     if (from !== to && JSON.stringify(from) !== JSON.stringify(to))
-      places.push({ path, from: from ?? null, to: to ?? null })
+      changes.push({ path, from: from ?? null, to: to ?? null })
   }
   const was = before as unknown as AnyFields
   const is = after as unknown as AnyFields
@@ -52,7 +52,7 @@ export function undoDataOf(before: Board, after: Board): UndoData {
     for (const [id, row] of after[key] as ReadonlyMap<Id, object>)
       recordRowChanges(record, key, id, before[key].get(id), row)
   }
-  return places
+  return changes
 }
 
 function recordRowChanges(
@@ -77,7 +77,11 @@ function recordRowChanges(
  */
 export function mayUndo(board: Board, act: Act): boolean {
   if (!act.undo) return false
-  if (act.undo.some((change) => (!isVotes(change) || act.kind === 'fresh-ballots') && !isUnchangedSince(board, change)))
+  if (
+    act.undo.some(
+      (change) => (!isVoteChange(change) || act.kind === 'fresh-ballots') && !isUnchangedSince(board, change),
+    )
+  )
     return false
   const back = withActionUndone(board, act.id, true)
   if (votesConflictWith(board, back.settings)) return false
@@ -85,7 +89,7 @@ export function mayUndo(board: Board, act: Act): boolean {
 }
 
 type FieldChange = UndoData[number]
-const isVotes = ({ path: [key = ''] }: FieldChange) => (COMPARED_BY_ENTRY as readonly string[]).includes(key)
+const isVoteChange = ({ path: [key = ''] }: FieldChange) => (COMPARED_BY_ENTRY as readonly string[]).includes(key)
 const isUnchangedSince = (board: Board, { path, to }: FieldChange) =>
   canonicalJson(valueAt(board, path)) === canonicalJson(to)
 
@@ -113,7 +117,7 @@ function valueAt(board: Board, [key = '', id, field]: readonly string[]): unknow
 }
 
 /** Sets each field in `undo` back to the value that it had before the action. */
-function rewind(board: Board, undo: UndoData): Board {
+function restoreOldValues(board: Board, undo: UndoData): Board {
   const next = { ...board } as unknown as Record<string, ReadonlyMap<Id, unknown>>
   for (const { path, from } of undo) {
     const [key = '', id, field] = path
@@ -166,9 +170,11 @@ export function appendLogEntry(board: Board, event: Extract<BoardEvent, { type: 
 export function withActionUndone(board: Board, actId: Id, whole: boolean, by: Id | null = null): Board {
   const act = board.acts.get(actId)
   if (!act?.undo) return board
-  const unchanged = act.undo.filter((change) => !isVotes(change) || isUnchangedSince(board, change))
-  const { board: base, places } = whole ? revertMerges(board, act.undo, unchanged) : { board, places: unchanged }
-  const back = whole ? cleanUpAfterUndo(rewind(base, places), act.undo) : rewind(base, places)
+  const unchanged = act.undo.filter((change) => !isVoteChange(change) || isUnchangedSince(board, change))
+  const { board: base, places: changes } = whole
+    ? revertMerges(board, act.undo, unchanged)
+    : { board, places: unchanged }
+  const back = whole ? cleanUpAfterUndo(restoreOldValues(base, changes), act.undo) : restoreOldValues(base, changes)
   const returned = unchanged
     .filter(({ path, from, to }) => path[0] === 'topics' && to === 'removed' && !(whole && from === 'discussed'))
     .map(({ path }) => path[1] ?? '')
