@@ -8,7 +8,7 @@ import { encodeResumableFrame } from './frames.ts'
 type Patch = { from: number; about: ReadonlySet<Id>; bytes: Uint8Array }
 
 /** How many patches are buffered for clients that reconnect. */
-const ringSize = 256
+const maxBufferedPatches = 256
 
 /**
  * The stream of patches for one kind of viewer, such as moderators, shared by all those clients. The view is computed
@@ -20,7 +20,7 @@ export class Channel {
   /** Whether the event is canceled. When that changes, the channel is replaced. */
   readonly #cancelled: boolean
   #view: BoardView
-  #ring: Patch[] = []
+  #patches: Patch[] = []
   #snapshot: Uint8Array | null = null
 
   constructor(kind: ViewKind, board: Board, cancelled = false) {
@@ -39,9 +39,9 @@ export class Channel {
     const next = viewBoard(board, this.kind, this.#cancelled)
     const patch = diffViews(this.#view, next)
     const bytes = encodeResumableFrame('patch', patch, next.version, this.kind)
-    this.#forget(idsShownWithLess(this.#view, next))
-    this.#ring.push({ from: this.version, about: changedIdsOf(patch), bytes })
-    if (this.#ring.length > ringSize) this.#ring.shift()
+    this.#dropPatchesAbout(redactedIdsOf(this.#view, next))
+    this.#patches.push({ from: this.version, about: changedIdsOf(patch), bytes })
+    if (this.#patches.length > maxBufferedPatches) this.#patches.shift()
     this.#view = next
     this.#snapshot = null
     return bytes
@@ -51,16 +51,16 @@ export class Channel {
    * Drops the buffered patches up to the last one that touches any of these ids. Clients that would need them get a
    * snapshot instead.
    */
-  #forget(ids: readonly Id[]): void {
-    const last = this.#ring.findLastIndex(({ about }) => ids.some((id) => about.has(id)))
-    this.#ring.splice(0, last + 1)
+  #dropPatchesAbout(ids: readonly Id[]): void {
+    const last = this.#patches.findLastIndex(({ about }) => ids.some((id) => about.has(id)))
+    this.#patches.splice(0, last + 1)
   }
 
   /** The patches from this version to the current one, or null if they are not all available. */
   since(version: number): Uint8Array[] | null {
     if (version === this.version) return []
-    const first = this.#ring.findIndex((patch) => patch.from === version)
-    return first < 0 ? null : this.#ring.slice(first).map((patch) => patch.bytes)
+    const first = this.#patches.findIndex((patch) => patch.from === version)
+    return first < 0 ? null : this.#patches.slice(first).map((patch) => patch.bytes)
   }
 
   /** The whole view as a Server-Sent Event, serialized once per version. */
@@ -87,15 +87,15 @@ const textFields = ['title', 'details', 'text', 'name']
 const harmlessFields = ['hand', 'moderates', 'placed']
 
 /** The ids of items that the later view hides or shows with less detail, for example without votes. */
-function idsShownWithLess(before: BoardView, after: BoardView): Id[] {
+function redactedIdsOf(before: BoardView, after: BoardView): Id[] {
   return LISTS.flatMap((list) => {
     if (before[list] === after[list]) return []
     const now = new Map<Id, object>(after[list]?.map((item) => [item.id, item]))
-    return (before[list] ?? []).filter((item) => showsLess(item, now.get(item.id))).map(({ id }) => id)
+    return (before[list] ?? []).filter((item) => isRedacted(item, now.get(item.id))).map(({ id }) => id)
   })
 }
 
-function showsLess(before: object, after: object | undefined): boolean {
+function isRedacted(before: object, after: object | undefined): boolean {
   if (!after) return true
   const now = new Map<string, unknown>(Object.entries(after))
   return Object.entries(before).some(([key, value]) => {

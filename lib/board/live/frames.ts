@@ -48,7 +48,7 @@ const encoder = new TextEncoder()
 
 /** Formats a frame as a Server-Sent Event. JSON contains no line breaks, so one data line is enough. */
 export function encodeFrame<N extends keyof Frames>(name: N, data: Frames[N]): Uint8Array {
-  return encode(name, JSON.stringify(data), null)
+  return encodeServerSentEvent(name, JSON.stringify(data), null)
 }
 
 /** Formats a Server-Sent Event with an id, from which a client can resume after reconnecting. */
@@ -58,9 +58,9 @@ export function encodeResumableFrame<N extends 'snapshot' | 'patch'>(
   version: number,
   kind: ViewKind,
 ): Uint8Array {
-  return encode(name, JSON.stringify(data), formatStreamPosition({ version, kind }))
+  return encodeServerSentEvent(name, JSON.stringify(data), formatStreamPosition({ version, kind }))
 }
 
-function encode(name: string, json: string, id: string | null): Uint8Array {
+function encodeServerSentEvent(name: string, json: string, id: string | null): Uint8Array {
   return encoder.encode(`event: ${name}\n${id === null ? '' : `id: ${id}\n`}data: ${json}\n\n`)
 }

@@ -11,8 +11,8 @@ import { Room } from './room.ts'
 import { StreamLimits } from './stream-limits.ts'
 import { identifySession } from './viewers.ts'
 
-const presenceMs = 10_000
-const sessionsMs = 60_000
+const presenceIntervalMs = 10_000
+const sessionCheckIntervalMs = 60_000
 /** How long a board's `Room` stays in memory after its last stream has ended, in ms, so that clients can resume. */
 const idleRoomMs = 60_000
 
@@ -21,9 +21,9 @@ export class Hub {
   readonly streamLimits = new StreamLimits()
   readonly #rooms = new Map<Id, Room>()
   readonly #idleSince = new Map<Id, number>()
-  readonly #arrivals = new Set<Set<Id | null>>()
+  readonly #changeCollectors = new Set<Set<Id | null>>()
   readonly #presence: Presence
-  readonly #ends: (() => void)[]
+  readonly #cleanups: (() => void)[]
 
   constructor(people: Presence = presence()) {
     this.#presence = people
@@ -31,22 +31,22 @@ export class Hub {
       const timer = setInterval(work, ms).unref()
       return () => clearInterval(timer)
     }
-    this.#ends = [
+    this.#cleanups = [
       onBoardChange((boardId, board) => this.#rooms.get(boardId)?.live.accept(board)),
       listen(
         'quorum_board',
-        (payload) => this.#onNews(payload),
-        () => this.#onGap(),
+        (payload) => this.#onBoardNotification(payload),
+        () => this.#onMissedNotifications(),
       ),
       listen(
         'quorum_person',
-        (personId) => this.#onPerson(personId),
-        () => this.#recheck(null),
+        (personId) => this.#onPersonNotification(personId),
+        () => this.#recheckSessions(null),
       ),
-      every(heartbeatMs, () => this.#beat()),
+      every(heartbeatMs, () => this.#sendHeartbeat()),
       every(meetingHeartbeatMs, () => this.#pulse()),
-      every(presenceMs, () => void this.#keepPresence()),
-      every(sessionsMs, () => this.#recheck(null)),
+      every(presenceIntervalMs, () => void this.#syncPresence()),
+      every(sessionCheckIntervalMs, () => this.#recheckSessions(null)),
     ]
   }
 
@@ -68,11 +68,11 @@ export class Hub {
    */
   async trackChangesDuring<T>(work: (changedPeople: ReadonlySet<Id | null>) => Promise<T>): Promise<T> {
     const changedPeople = new Set<Id | null>()
-    this.#arrivals.add(changedPeople)
+    this.#changeCollectors.add(changedPeople)
     try {
       return await work(changedPeople)
     } finally {
-      this.#arrivals.delete(changedPeople)
+      this.#changeCollectors.delete(changedPeople)
     }
   }
 
@@ -86,32 +86,32 @@ export class Hub {
 
   /** Stops the hub's listeners and timers. It does not end the streams: the code that opened them does. */
   close(): void {
-    for (const end of this.#ends) end()
+    for (const end of this.#cleanups) end()
     for (const room of this.#rooms.values()) room.close()
     this.#rooms.clear()
   }
 
-  #onNews(payload: string): void {
+  #onBoardNotification(payload: string): void {
     const [boardId = '', version] = payload.split(':')
     this.#rooms.get(boardId)?.noteVersion(Number(version) || null)
   }
 
   /** Handles the notification that a person's sessions, role or name may have changed. */
-  #onPerson(personId: Id): void {
-    this.#recheck(personId)
+  #onPersonNotification(personId: Id): void {
+    this.#recheckSessions(personId)
     renameOnBoards(personId).catch((error: unknown) => log().warn({ err: error }, 'could not update a name on boards'))
   }
 
-  #onGap(): void {
+  #onMissedNotifications(): void {
     for (const room of this.#rooms.values()) room.noteVersion(null)
   }
 
-  #beat(): void {
+  #sendHeartbeat(): void {
     syncServerClock().catch(() => undefined)
     const bytes = encodeFrame('beat', { now: serverNow() })
     for (const [boardId, room] of this.#rooms) {
       room.broadcast(bytes)
-      this.#sweep(boardId, room)
+      this.#closeRoomIfIdle(boardId, room)
     }
   }
 
@@ -122,7 +122,7 @@ export class Hub {
     }
   }
 
-  #sweep(boardId: Id, room: Room): void {
+  #closeRoomIfIdle(boardId: Id, room: Room): void {
     if (room.readers.size > 0) {
       this.#idleSince.delete(boardId)
       return
@@ -139,7 +139,7 @@ export class Hub {
    * Saves who is connected to this process, for all boards in one statement, and reads who is connected to others. Also
    * detects missed notifications, newly published notes, and meetings that have started.
    */
-  async #keepPresence(): Promise<void> {
+  async #syncPresence(): Promise<void> {
     const boardIds = [...this.#rooms].filter(([, room]) => room.readers.size > 0).map(([boardId]) => boardId)
     if (boardIds.length === 0) return
     try {
@@ -160,8 +160,8 @@ export class Hub {
   }
 
   /** Checks the sessions behind one person's streams again, or behind all streams if null. Ends signed-out ones. */
-  #recheck(personId: Id | null): void {
-    for (const changedPeople of this.#arrivals) changedPeople.add(personId)
+  #recheckSessions(personId: Id | null): void {
+    for (const changedPeople of this.#changeCollectors) changedPeople.add(personId)
     for (const [boardId, room] of this.#rooms)
       for (const reader of room.readers.keys()) {
         const { who } = reader.viewer

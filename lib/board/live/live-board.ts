@@ -12,7 +12,7 @@ export class LiveBoard {
   readonly #onState: (board: Board) => void
   readonly #onStatus: (status: EventStatus) => void
   readonly #onMeeting: () => void
-  #wanted = 0
+  #latestKnownVersion = 0
   #stale = true
   #reading: Promise<void> | null = null
 
@@ -35,13 +35,13 @@ export class LiveBoard {
 
   /** Whether the database has, or may have, a newer state. */
   get isStale(): boolean {
-    return this.#stale || this.board === null || this.board.version < this.#wanted
+    return this.#stale || this.board === null || this.board.version < this.#latestKnownVersion
   }
 
   /** Records that the database has this version. Null marks the cached board as stale, after missed notifications. */
   noteVersion(version: number | null): void {
     if (version === null) this.#stale = true
-    else this.#wanted = Math.max(this.#wanted, version)
+    else this.#latestKnownVersion = Math.max(this.#latestKnownVersion, version)
   }
 
   /** Stores a committed state, unless the known state is at least as new. */

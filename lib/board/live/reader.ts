@@ -30,7 +30,7 @@ export function accessOf(board: Board, viewer: Viewer, over: boolean): ViewerAcc
   const id = who ? memberIdsOf(board).get(who.personId) : guest
   const found = id ? board.participants.get(id) : undefined
   const participant = who || found?.personId === null ? found : undefined
-  const moderator = moderates(board, viewer, participant)
+  const moderator = viewerModerates(board, viewer, participant)
   const kind = viewKind(
     board,
     { moderator, participant: participant ?? null, checkedIn: who?.checkedIn === true },
@@ -40,7 +40,7 @@ export function accessOf(board: Board, viewer: Viewer, over: boolean): ViewerAcc
 }
 
 /** Whether a viewer moderates: as a moderator of the event, of this board only, or as acting moderator. */
-function moderates(board: Board, { who }: Viewer, participant: Participant | undefined): boolean {
+function viewerModerates(board: Board, { who }: Viewer, participant: Participant | undefined): boolean {
   return who?.moderator === true || moderatesThisBoard(board, participant)
 }
 

@@ -19,7 +19,7 @@ import { accessOf, isModerator, Reader, type Sink, type Viewer } from './reader.
  */
 const readDelayMs = 5
 const retryMs = 1_000
-const presenceMs = 1_000
+const presenceDelayMs = 1_000
 /** If this process stalls, all its clients miss the heartbeat. Their reconnects are spread to this many per second. */
 const reconnectsPerSecond = 200
 
@@ -79,12 +79,12 @@ export class Room {
       this.#flushedVersion = board.version
       this.#scheduleTimers(board)
     }
-    this.readers.set(reader, { depart: this.#arrive(reader) })
-    if (this.#count(board)) this.#after('count', presenceMs, () => this.#sendPresence())
-    this.#welcomeBack(reader, board)
+    this.readers.set(reader, { depart: this.#trackPresence(reader) })
+    if (this.#updatePresentCount(board)) this.#scheduleOnce('count', presenceDelayMs, () => this.#sendPresence())
+    this.#handleModeratorReturn(reader, board)
     reader.begin(encodeFrame('presence', this.#presenceNow()))
-    if (this.#isMeeting()) reader.begin(this.#pulseFrame(true))
-    this.#catchUpSoon()
+    if (this.#isMeetingInProgress()) reader.begin(this.#pulseFrame(true))
+    this.#scheduleReload()
     return reader
   }
 
@@ -119,7 +119,7 @@ export class Room {
    */
   noteVersion(version: number | null): void {
     this.live.noteVersion(version)
-    if (this.readers.size > 0) this.#catchUpSoon()
+    if (this.readers.size > 0) this.#scheduleReload()
   }
 
   /** Updates the readers' access after sessions or roles have changed. */
@@ -131,7 +131,8 @@ export class Room {
   /** Counts who is connected, and sends the number if it changed. */
   recount(): void {
     const { board } = this.live
-    if (board && this.#count(board)) this.#after('count', presenceMs, () => this.#sendPresence())
+    if (board && this.#updatePresentCount(board))
+      this.#scheduleOnce('count', presenceDelayMs, () => this.#sendPresence())
   }
 
   /**
@@ -144,7 +145,7 @@ export class Room {
     if (away === this.#away && longAway === this.#longAway) return
     this.#away = away
     this.#longAway = longAway
-    this.#after('count', presenceMs, () => this.#sendPresence())
+    this.#scheduleOnce('count', presenceDelayMs, () => this.#sendPresence())
   }
 
   /** Hides the counts of early votes if the meeting has started. */
@@ -166,7 +167,7 @@ export class Room {
    * last heartbeat tells them not to expect more.
    */
   pulse(): void {
-    const isMeeting = this.#isMeeting()
+    const isMeeting = this.#isMeetingInProgress()
     if (isMeeting || this.#pulsing) this.broadcast(this.#pulseFrame(isMeeting))
   }
 
@@ -194,7 +195,7 @@ export class Room {
    * Whether the meeting is in progress: the board is open, and it is in the discussion phase or within the event's
    * hours.
    */
-  #isMeeting(): boolean {
+  #isMeetingInProgress(): boolean {
     const { board, meeting, status } = this.live
     if (!board || board.stage === 'closed' || status === 'cancelled') return false
     if (board.phase === 'discussing') return true
@@ -209,7 +210,7 @@ export class Room {
   }
 
   /** If this client is a moderator, ends the acting moderator's role and clears the "no moderator" notice. */
-  #welcomeBack(reader: Reader, board: Board): void {
+  #handleModeratorReturn(reader: Reader, board: Board): void {
     if (!isModerator(reader)) return
     this.noteModeratorAway(0)
     const { deputy } = board
@@ -240,7 +241,7 @@ export class Room {
     this.#clearTimers = scheduleNextTimer(this.live.boardId, board)
   }
 
-  #after(timer: Timer, ms: number, work: () => void): void {
+  #scheduleOnce(timer: Timer, ms: number, work: () => void): void {
     if (this.#timers.has(timer)) return
     const run = () => {
       this.#timers.delete(timer)
@@ -249,11 +250,11 @@ export class Room {
     this.#timers.set(timer, setTimeout(run, ms))
   }
 
-  #catchUpSoon(): void {
-    if (this.live.isStale) this.#after('read', readDelayMs, () => this.#catchUp())
+  #scheduleReload(): void {
+    if (this.live.isStale) this.#scheduleOnce('read', readDelayMs, () => this.#reloadIfStale())
   }
 
-  #catchUp(): void {
+  #reloadIfStale(): void {
     if (!this.live.isStale) return
     this.live.ready().then(
       (board) => {
@@ -262,7 +263,7 @@ export class Room {
       (error: unknown) => {
         log().warn({ err: error, boardId: this.live.boardId }, 'could not read a board, trying again')
         // Without readers there is no retry: the next reader loads the board anyway, and the room may be closed by now.
-        if (this.readers.size > 0) this.#after('read', retryMs, () => this.#catchUp())
+        if (this.readers.size > 0) this.#scheduleOnce('read', retryMs, () => this.#reloadIfStale())
       },
     )
   }
@@ -272,7 +273,7 @@ export class Room {
    * later ones are batched (`patchDelayMs`).
    */
   #flushSoon(): void {
-    this.#after('flush', Math.max(0, this.#nextFlushAt - performance.now()), () => this.#flush())
+    this.#scheduleOnce('flush', Math.max(0, this.#nextFlushAt - performance.now()), () => this.#flush())
   }
 
   #flush(): void {
@@ -286,7 +287,7 @@ export class Room {
       const { kind } = reader.access
       if (!patches.has(kind)) patches.set(kind, this.#channels.get(kind)?.advance(board) ?? null)
     }
-    const voters = this.#lastSent && votersBetween(this.#lastSent, board)
+    const voters = this.#lastSent && changedVotersOf(this.#lastSent, board)
     this.#lastSent = board
     for (const reader of [...this.readers.keys()]) {
       const { kind, participant } = reader.access
@@ -309,13 +310,13 @@ export class Room {
       // A guest who has signed in elsewhere reconnects with the new cookies.
       if (participant?.id !== before.participant.id) this.dismiss(reader, 'changed')
       else if (participant.removedAt !== null && before.participant.removedAt === null) this.dismiss(reader, 'removed')
-    } else if (participant) this.readers.set(reader, { depart: this.#arrive(reader) })
+    } else if (participant) this.readers.set(reader, { depart: this.#trackPresence(reader) })
     if (!this.readers.has(reader)) return
     const bytes = kind === before.kind ? patches.get(kind) : this.#channel(kind, board).snapshot()
     const sent = !bytes || reader.send(bytes)
     const me = sent ? reader.privateViewFrame(this.live.boardId, board) : null
     if (!sent || (me && !reader.send(me))) this.leave(reader)
-    else this.#welcomeBack(reader, board)
+    else this.#handleModeratorReturn(reader, board)
   }
 
   /**
@@ -329,13 +330,13 @@ export class Room {
     return channel
   }
 
-  #arrive(reader: Reader): () => void {
+  #trackPresence(reader: Reader): () => void {
     const { participant } = reader.access
     if (!participant || participant.removedAt !== null) return () => undefined
     return this.#presence.arrive(this.live.boardId, participant.id)
   }
 
-  #count(board: Board): boolean {
+  #updatePresentCount(board: Board): boolean {
     const counts = (id: Id) => board.participants.get(id)?.removedAt === null
     const present = this.#presence.count(this.live.boardId, counts)
     const differs = present !== this.#present
@@ -345,7 +346,7 @@ export class Room {
 
   #sendPresence(): void {
     const { board } = this.live
-    if (board) this.#count(board)
+    if (board) this.#updatePresentCount(board)
     this.broadcast(encodeFrame('presence', this.#presenceNow()))
   }
 
@@ -364,7 +365,7 @@ export class Room {
  * The participants whose votes differ between two states, or null if anything else differs too. A vote changes no one's
  * access, and only the voter's private view.
  */
-function votersBetween(before: Board, after: Board): ReadonlySet<Id> | null {
+function changedVotersOf(before: Board, after: Board): ReadonlySet<Id> | null {
   const voted: Board = { ...before, version: after.version, lastAt: after.lastAt, ballots: after.ballots }
   if ((Object.keys(after) as (keyof Board)[]).some((key) => voted[key] !== after[key])) return null
   const { put, gone } = diffMaps(before.ballots, after.ballots)

@@ -15,7 +15,7 @@ const secondMs = 1_000
  * reconnect within milliseconds.
  */
 export function batchIdentityLookups(read: Read): Identify {
-  const gathering = new Map<Id, PendingLookups>()
+  const pendingByBoard = new Map<Id, PendingLookups>()
   /** The time of each session's last look-up, oldest first. */
   const askedAt = new Map<Id, number>()
   let recentCount = 0
@@ -25,7 +25,7 @@ export function batchIdentityLookups(read: Read): Identify {
    * How many other sessions were looked up recently; older ones count less. Repeated requests of a session count once,
    * so that a single client never delays itself. Requests within the same millisecond count as one.
    */
-  function countOthers(sessionId: Id): number {
+  function countOtherRecentSessions(sessionId: Id): number {
     const now = performance.now()
     const weigh = (at: number) => Math.exp((at - now) / secondMs)
     const own = askedAt.get(sessionId)
@@ -42,7 +42,7 @@ export function batchIdentityLookups(read: Read): Identify {
     return others
   }
 
-  async function answer(boardId: Id, group: PendingLookups): Promise<void> {
+  async function resolveLookups(boardId: Id, group: PendingLookups): Promise<void> {
     try {
       const found = await read(boardId, [...group.keys()])
       for (const [sessionId, { resolve }] of group) resolve(found.get(sessionId) ?? null)
@@ -53,14 +53,14 @@ export function batchIdentityLookups(read: Read): Identify {
 
   return async (boardId, sessionId) => {
     if (sessionId === null) return null
-    const others = countOthers(sessionId)
-    const asked: PendingLookups = gathering.get(boardId) ?? new Map()
-    if (!gathering.has(boardId)) {
-      gathering.set(boardId, asked)
+    const others = countOtherRecentSessions(sessionId)
+    const asked: PendingLookups = pendingByBoard.get(boardId) ?? new Map()
+    if (!pendingByBoard.has(boardId)) {
+      pendingByBoard.set(boardId, asked)
       const wait = Math.min(batchDelayMs.most, batchDelayMs.least + batchDelayMs.each * others)
       setTimeout(() => {
-        gathering.delete(boardId)
-        void answer(boardId, asked)
+        pendingByBoard.delete(boardId)
+        void resolveLookups(boardId, asked)
       }, wait)
     }
     const waiting = asked.get(sessionId) ?? Promise.withResolvers<Identity | null>()
