@@ -40,8 +40,8 @@ export function sortTopics(
 ): Topic[] {
   const byVotes = votes !== null && (board.phase === 'discussing' || board.phase === 'closed')
   const had = byVotes ? discussedAuthors(board) : new Set<Id>()
-  const keys = new Map(topics.map((topic) => [topic.id, keyOf(topic)]))
-  function keyOf(topic: Topic): number[] {
+  const keys = new Map(topics.map((topic) => [topic.id, sortKeyOf(topic)]))
+  function sortKeyOf(topic: Topic): number[] {
     if (topic.discussedOrder !== null) return [2, topic.discussedOrder]
     if (topic.status === 'parked') return [1, topic.position]
     if (topic.rank !== null) return [0, 0, topic.rank]
@@ -49,7 +49,7 @@ export function sortTopics(
     const turn = !topic.anonymous && had.has(topic.authorId) ? 1 : 0
     return [0, 1, -(votes?.get(topic.id)?.all ?? 0), turn, tieBreakerOf(board.lot, topic.id), topic.position]
   }
-  return topics.toSorted((a, b) => compare(keys.get(a.id) ?? [], keys.get(b.id) ?? []))
+  return topics.toSorted((a, b) => compareSortKeys(keys.get(a.id) ?? [], keys.get(b.id) ?? []))
 }
 
 /** Whether an open topic has votes, including paper votes. */
@@ -86,7 +86,7 @@ function tieBreakerOf(lot: number, topicId: Id): number {
   return (hash ^ (hash >>> 13)) >>> 0
 }
 
-function compare(a: readonly number[], b: readonly number[]): number {
+function compareSortKeys(a: readonly number[], b: readonly number[]): number {
   for (const [index, one] of a.entries()) {
     const other = b[index] ?? 0
     if (one !== other) return one - other

@@ -18,7 +18,7 @@ const lineText = oneLine('The note')
 const lineKind = z.enum(['note', 'takeaway', 'decision', 'action', 'link'], 'Choose a kind of note.')
 
 /** False if a note of kind `link` contains no URL. */
-function linkIsAddress(line: { kind: string; text: string }): boolean {
+function linkHasUrl(line: { kind: string; text: string }): boolean {
   return line.kind !== 'link' || findUrls(line.text).length > 0
 }
 /** False if a line that is not an action has an owner or a due date. */
@@ -26,7 +26,7 @@ function onlyActionsAreAssigned(line: { kind: string; ownerId?: string | null; d
   return line.kind === 'action' || (!line.ownerId && !line.due)
 }
 const NOT_AN_ACTION = { path: ['kind'], error: 'Only actions can have an owner and a due date.' }
-const NOT_AN_ADDRESS = { path: ['text'], error: missingUrlMessage }
+const MISSING_URL = { path: ['text'], error: missingUrlMessage }
 
 /** An action's due date, as YYYY-MM-DD. */
 export const dueDate = z.iso.date('Write the date like 2026-11-30.')
@@ -173,11 +173,11 @@ export const boardCommand = z.discriminatedUnion(
 
     z
       .strictObject({ ...topicRef, type: z.literal('add-line'), kind: lineKind, text: lineText, ...assigned })
-      .refine(linkIsAddress, NOT_AN_ADDRESS)
+      .refine(linkHasUrl, MISSING_URL)
       .refine(onlyActionsAreAssigned, NOT_AN_ACTION),
     z
       .strictObject({ id, lineId: id, type: z.literal('edit-line'), kind: lineKind, text: lineText, ...assigned })
-      .refine(linkIsAddress, NOT_AN_ADDRESS)
+      .refine(linkHasUrl, MISSING_URL)
       .refine(onlyActionsAreAssigned, NOT_AN_ACTION),
     z.strictObject({ id, lineId: id, type: z.literal('remove-line') }),
 
