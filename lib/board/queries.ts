@@ -31,7 +31,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
     readConnectedParticipants(db(), boardId, locallyConnected(boardId)),
     syncServerClock(),
   ])
-  const first = existing ?? (await makeBoard(boardId, who?.organizer ?? false))
+  const first = existing ?? (await createAndReadBoard(boardId, who?.organizer ?? false))
   if (!first || (first.status === 'draft' && !who?.organizer)) return noSuchBoard()
   const claimed = await mergeSignedInGuest(claim, who, boardId, first.board)
   const settled =
@@ -103,7 +103,7 @@ export async function getTopicsOf(actor: Actor, eventId: Id): Promise<OpenTopics
   }
 }
 
-async function makeBoard(boardId: Id, byOrganizer: boolean): Promise<StoredBoard | null> {
+async function createAndReadBoard(boardId: Id, byOrganizer: boolean): Promise<StoredBoard | null> {
   await ensureBoard(db(), boardId, byOrganizer)
   return readBoard(db(), boardId)
 }

@@ -18,7 +18,7 @@ export function serverNow(): number {
 /** Measures the offset to the database's clock, at most once a minute. Only the first call waits for the result. */
 export async function syncServerClock(): Promise<void> {
   if (performance.now() - clock.measuredAt < syncIntervalMs && clock.measuredAt > 0) return
-  clock.measuring ??= measure().finally(() => {
+  clock.measuring ??= measureClockOffset().finally(() => {
     clock.measuring = null
   })
   if (clock.measuredAt === 0) await clock.measuring
@@ -29,7 +29,7 @@ export async function syncServerClock(): Promise<void> {
  * Measures the offset to the database's clock, using the fastest of a few queries. The error is at most half of that
  * query's round trip.
  */
-async function measure(): Promise<void> {
+async function measureClockOffset(): Promise<void> {
   let best = Number.POSITIVE_INFINITY
   for (let sample = 0; sample < samples; sample++) {
     const asked = performance.now()

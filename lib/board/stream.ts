@@ -35,13 +35,13 @@ export async function openBoardStream(
   boardHub: Hub = hub(),
 ): Promise<Result<ReadableStream<Uint8Array>>> {
   for (;;) {
-    const stream = await boardHub.trackChangesDuring((changedPeople) => tryToOpen(opening, boardHub, changedPeople))
+    const stream = await boardHub.trackChangesDuring((changedPeople) => tryOpenStream(opening, boardHub, changedPeople))
     if (stream) return stream
   }
 }
 
 /** Opens the stream. Returns null if the viewer's session or role has changed meanwhile. */
-async function tryToOpen(
+async function tryOpenStream(
   opening: StreamRequest,
   boardHub: Hub,
   changedPeople: ReadonlySet<Id | null>,
@@ -54,7 +54,7 @@ async function tryToOpen(
     syncServerClock(),
   ])
   const organizer = who?.organizer ?? false
-  const board = existing ?? (await makeBoard(room, organizer))
+  const board = existing ?? (await createAndLoadBoard(room, organizer))
   if (!board) boardHub.forget(boardId)
   if (!board || !(await room.mayRead(organizer))) return noSuchBoard()
   // An expired timebox is handled only after this client has connected, so that they count for the thumb vote's quorum.
@@ -67,7 +67,7 @@ async function tryToOpen(
 }
 
 /** Creates the event's board if it has none, and loads it into the room. */
-async function makeBoard(room: Room, byOrganizer: boolean): Promise<Board | null> {
+async function createAndLoadBoard(room: Room, byOrganizer: boolean): Promise<Board | null> {
   await ensureBoard(db(), room.live.boardId, byOrganizer)
   return room.live.ready()
 }
