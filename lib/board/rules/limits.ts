@@ -54,13 +54,13 @@ export function checkTextCapacity(shown: BoardSize, guest: boolean): 'full-for-g
 /** How many topics this participant may still propose. */
 export function topicsLeft(board: BoardWith<'topics'>, participantId: Id, moderator: boolean): number {
   const { topics } = participantLimitsOf({ moderator, guest: isGuest(board, participantId) })
-  return Math.max(0, topics - countOf(board.topics, participantId))
+  return Math.max(0, topics - countByAuthor(board.topics, participantId))
 }
 
 /** How many lines this participant may still write. Lines on removed topics count, removed lines do not. */
 export function linesLeft(board: BoardWith<'lines'>, participantId: Id, moderator: boolean): number {
   const { lines } = participantLimitsOf({ moderator, guest: isGuest(board, participantId) })
-  return Math.max(0, lines - countOf(board.lines, participantId))
+  return Math.max(0, lines - countByAuthor(board.lines, participantId))
 }
 
 type BoardWith<K extends 'topics' | 'lines'> = Pick<Board, K | 'participants'>
@@ -102,7 +102,7 @@ type Rows = ReadonlyMap<Id, { authorId: Id }>
 // The number of rows per author, cached per board state, since it is looked up for every connected client.
 const counted = new WeakMap<Rows, ReadonlyMap<Id, number>>()
 
-function countOf(rows: Rows, authorId: Id): number {
+function countByAuthor(rows: Rows, authorId: Id): number {
   const cached = counted.get(rows)
   if (cached) return cached.get(authorId) ?? 0
   const counts = new Map<Id, number>()

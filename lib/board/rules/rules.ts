@@ -276,10 +276,10 @@ function checkAddLine(situation: Situation, command: LineCommand<'add-line'>): R
   const { topic, me, shown } = situation
   if (!topic(command.topicId)) return 'no-such-topic'
   if ((me?.linesLeft ?? 0) <= 0) return 'too-many-lines'
-  return checkOwner(situation, command.ownerId) ?? checkBoardCapacity('lines', shown, me?.guest === true)
+  return checkAssignee(situation, command.ownerId) ?? checkBoardCapacity('lines', shown, me?.guest === true)
 }
 
-function checkOwner({ person }: Situation, ownerId: Id | null | undefined): RefusalCode | null {
+function checkAssignee({ person }: Situation, ownerId: Id | null | undefined): RefusalCode | null {
   return ownerId && !person(ownerId) ? 'no-such-participant' : null
 }
 
@@ -324,7 +324,7 @@ function checkChangeLine(situation: Situation, command: LineCommand<'edit-line' 
   const mayRemove = command.type === 'remove-line' && situation.me?.moderator === true
   if (!line.mine && !mayRemove) return 'not-yours'
   if (command.type === 'remove-line') return null
-  const refused = checkNotHidden(line) ?? checkOwner(situation, command.ownerId)
+  const refused = checkNotHidden(line) ?? checkAssignee(situation, command.ownerId)
   return refused ?? checkTextCapacity(situation.shown, situation.me?.guest === true)
 }
 
