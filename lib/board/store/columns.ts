@@ -234,7 +234,7 @@ function jsonRow(columns: SqlTypes, value: object): object {
 }
 
 /** SQL: the list of column names and types for the `AS` clause of `jsonb_to_record`. */
-const recordOf = (columns: SqlTypes) =>
+const columnDefinitionsSql = (columns: SqlTypes) =>
   Prisma.raw(
     Object.entries(columns)
       .map(([name, type]) => `${quoted(name)} ${type}`)
@@ -278,7 +278,7 @@ export function upsertSql<V extends object>(table: SqlTable<V>, boardId: Id, put
   return Prisma.sql`
     ${prepared} INSERT INTO ${Prisma.raw(`"${table.name}" ("boardId", ${names.map(quoted).join(', ')})`)}
     SELECT ${boardId}::uuid, r.*
-    FROM jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) AS r(${recordOf(table.columns)})
+    FROM jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) AS r(${columnDefinitionsSql(table.columns)})
     ON CONFLICT (${Prisma.raw(table.key.map(quoted).join(', '))})
     DO UPDATE SET ${Prisma.raw(updates.join(', '))}`
 }
@@ -290,7 +290,7 @@ export function boardUpdateSql(boardId: Id, board: Board): Prisma.Sql {
   const updates = Object.keys(columns).map((name) => `"${name}" = r."${name}"`)
   return Prisma.sql`
     UPDATE "Board" SET ${Prisma.raw(updates.join(', '))}
-    FROM jsonb_to_record(${JSON.stringify(row)}::jsonb) AS r(${recordOf(columns)})
+    FROM jsonb_to_record(${JSON.stringify(row)}::jsonb) AS r(${columnDefinitionsSql(columns)})
     WHERE "id" = ${boardId}::uuid`
 }
 

@@ -253,7 +253,7 @@ export async function readQuorumParticipants(tx: Tx, boardId: Id, here: readonly
 }
 
 /** SQL: whether a person is an organizer or a moderator of the event. `q` is Person, `m` is EventModerator. */
-const isAppointed = Prisma.sql`(m."personId" IS NOT NULL OR q."role" = 'organizer')`
+const isEventModeratorSql = Prisma.sql`(m."personId" IS NOT NULL OR q."role" = 'organizer')`
 
 /** SQL: how long no moderator has been connected, in ms, counted from the start of the meeting at the earliest. */
 const awayMs = Prisma.sql`(
@@ -262,7 +262,7 @@ const awayMs = Prisma.sql`(
   FROM "Participant" p LEFT JOIN "Person" q ON q."id" = p."personId"
     LEFT JOIN "EventModerator" m ON m."personId" = p."personId" AND m."eventId" = b."id"
   WHERE p."boardId" = b."id" AND p."removedAt" IS NULL
-    AND (p."moderates" OR p."id" = b."deputyId" OR ${isAppointed}))`
+    AND (p."moderates" OR p."id" = b."deputyId" OR ${isEventModeratorSql}))`
 
 /** How long no moderator has been connected to the board, in ms. Null before the meeting starts. */
 export async function readModeratorAwayMs(tx: Tx, boardId: Id): Promise<number | null> {
@@ -276,7 +276,7 @@ export async function readEventModerators(tx: Tx, boardId: Id): Promise<Readonly
   const rows = await tx.$queryRaw<{ id: Id }[]>`
     SELECT p."id" FROM "Participant" p JOIN "Person" q ON q."id" = p."personId"
       LEFT JOIN "EventModerator" m ON m."personId" = p."personId" AND m."eventId" = p."boardId"
-    WHERE p."boardId" = ${boardId}::uuid AND ${isAppointed}`
+    WHERE p."boardId" = ${boardId}::uuid AND ${isEventModeratorSql}`
   return new Set(rows.map(({ id }) => id))
 }
 

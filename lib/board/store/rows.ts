@@ -67,13 +67,13 @@ export type StoredBoardRow = {
 /** Builds a board from its rows. */
 export function boardFrom({ own, settings, parts, ...rows }: StoredBoardRow): Board {
   const { topics, votes, merged, rounds, thumbs, lines, participants, acts } = rows
-  const raised = nested<ThumbValue>(thumbs ?? [])
+  const raised = toNestedMap<ThumbValue>(thumbs ?? [])
   const moved = (merged ?? []).map(([topicId, participantId, count, released]): [Id, Id, MergedVotes] => [
     topicId,
     participantId,
     { moved: count, released },
   ])
-  const mergedVotes = nested(moved)
+  const mergedVotes = toNestedMap(moved)
   // A merged topic without votes has no MergedVote rows, but still needs an entry in `board.merged`.
   for (const { id, mergedInto } of topics ?? [])
     if (mergedInto !== null && !mergedVotes.has(id)) mergedVotes.set(id, new Map())
@@ -85,7 +85,7 @@ export function boardFrom({ own, settings, parts, ...rows }: StoredBoardRow): Bo
     current: currentFrom(parts),
     otherTables: otherTablesFrom(parts),
     topics: byId(topics),
-    ballots: nested(votes ?? []),
+    ballots: toNestedMap(votes ?? []),
     merged: mergedVotes,
     rounds: byId((rounds ?? []).map((round) => ({ ...round, thumbs: raised.get(round.id) ?? new Map() }))),
     lines: byId(lines),
@@ -149,7 +149,7 @@ function currentFrom(parts: CurrentColumns): Current | null {
   return { topicId, timebox, clockStartedAt: parts.clockStartedAt, roundId: parts.roundId }
 }
 
-function nested<V>(rows: readonly [Id, Id, V][]): Map<Id, Map<Id, V>> {
+function toNestedMap<V>(rows: readonly [Id, Id, V][]): Map<Id, Map<Id, V>> {
   const maps = new Map<Id, Map<Id, V>>()
   for (const [outer, inner, value] of rows) {
     const map = maps.get(outer) ?? new Map<Id, V>()

@@ -7,7 +7,7 @@ import { mergedTable, upsertRows, upsertSql, voteTable } from './columns.ts'
 type Nested<V> = ReadonlyMap<Id, ReadonlyMap<Id, V>>
 
 /** Compares two maps of maps. Returns the inner entries to write and those to delete, each with both of its keys. */
-function changedCells<V>(before: Nested<V>, after: Nested<V>): { put: [Id, Id, V][]; gone: [Id, Id][] } {
+function diffNestedMaps<V>(before: Nested<V>, after: Nested<V>): { put: [Id, Id, V][]; gone: [Id, Id][] } {
   const rows = diffMaps(before, after)
   const put: [Id, Id, V][] = []
   const gone: [Id, Id][] = []
@@ -24,20 +24,20 @@ function changedCells<V>(before: Nested<V>, after: Nested<V>): { put: [Id, Id, V
  * votes, so that the caller can include it in its last statement: most batches write nothing else.
  */
 export async function saveVotes(tx: Tx, boardId: Id, before: Board, after: Board): Promise<Prisma.Sql | null> {
-  const { put, gone } = changedCells(before.ballots, after.ballots)
+  const { put, gone } = diffNestedMaps(before.ballots, after.ballots)
   const taken = gone.map(([participantId, topicId]) => ({ participantId, topicId }))
   await deleteVoteRows(tx, 'Vote', boardId, taken)
   const given = put.map(([participantId, topicId, votes]) => ({ participantId, topicId, votes }))
-  return given.length > 0 ? upsertSql(voteTable, boardId, keyed(given)) : null
+  return given.length > 0 ? upsertSql(voteTable, boardId, withSortKeys(given)) : null
 }
 
 /** Saves the changes to the votes of merged topics (`board.merged`) between two states of a board. */
 export async function saveMergedVotes(tx: Tx, boardId: Id, before: Board, after: Board): Promise<void> {
-  const { put, gone } = changedCells(before.merged, after.merged)
+  const { put, gone } = diffNestedMaps(before.merged, after.merged)
   const back = gone.map(([topicId, participantId]) => ({ participantId, topicId }))
   await deleteVoteRows(tx, 'MergedVote', boardId, back)
   const mergedVotes = put.map(([topicId, participantId, counts]) => ({ topicId, participantId, ...counts }))
-  await upsertRows(tx, mergedTable, boardId, keyed(mergedVotes))
+  await upsertRows(tx, mergedTable, boardId, withSortKeys(mergedVotes))
 }
 
 type Cell = { participantId: Id; topicId: Id }
@@ -58,6 +58,6 @@ async function deleteVoteRows(
 }
 
 /** Adds the key by which `upsertRows` sorts. */
-function keyed<T extends Cell>(rows: readonly T[]): [Id, T][] {
+function withSortKeys<T extends Cell>(rows: readonly T[]): [Id, T][] {
   return rows.map((row) => [`${row.topicId} ${row.participantId}`, row])
 }

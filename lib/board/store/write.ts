@@ -40,10 +40,10 @@ export type CommandLogEntry = {
  */
 export async function ensureBoard(tx: Tx, eventId: Id, byOrganizer: boolean): Promise<void> {
   // Tries another join code if this one is taken, which is rare.
-  for (let tries = 0; tries < 3; tries++) if (await makeBoard(tx, eventId, byOrganizer)) return
+  for (let tries = 0; tries < 3; tries++) if (await tryInsertBoard(tx, eventId, byOrganizer)) return
 }
 
-async function makeBoard(tx: Tx, eventId: Id, byOrganizer: boolean): Promise<boolean> {
+async function tryInsertBoard(tx: Tx, eventId: Id, byOrganizer: boolean): Promise<boolean> {
   const joinCode = newShortCode()
   await tx.$executeRaw`
     INSERT INTO "Board" ("id", "votesEach", "stacking", "votesHidden", "votesNamed", "topicsHidden",
@@ -91,7 +91,7 @@ export async function saveBoard(
   await deleteBoardRows(tx, 'BoardAct', boardId, acts.gone)
   await upsertRows(tx, actTable, boardId, acts.put)
   await savePrivacy(tx, boardId, before.settings, after.settings)
-  await saveRow(tx, boardId, after, entries, votes)
+  await saveBoardRowAndNotify(tx, boardId, after, entries, votes)
 }
 
 async function saveTopics(tx: Tx, boardId: Id, before: Board, after: Board): Promise<void> {
@@ -134,7 +134,7 @@ async function saveThumbs(tx: Tx, boardId: Id, before: Board, rounds: readonly [
  * Writes the votes, the command log and the board's row, and notifies other processes. This is one statement, because
  * every batch runs it while holding the board's lock.
  */
-async function saveRow(
+async function saveBoardRowAndNotify(
   tx: Tx,
   boardId: Id,
   board: Board,
