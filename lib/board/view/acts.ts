@@ -4,7 +4,7 @@ import type { ActView } from './shape.ts'
 
 export type { ActView } from './shape.ts'
 
-const aboutPeople = (kind: string) =>
+const targetsPerson = (kind: string) =>
   kind.endsWith('participant') || kind.endsWith('moderator') || kind.endsWith('person')
 
 /**
@@ -15,7 +15,7 @@ const aboutPeople = (kind: string) =>
 export function viewModeratorLog(board: Board, kind: ViewKind, over: boolean): ActView[] {
   const showsName = ({ table }: Act) => kind !== 'public' && !(over && table !== null)
   const hidesTarget = (act: string) =>
-    (kind === 'public' && aboutPeople(act)) ||
+    (kind === 'public' && targetsPerson(act)) ||
     (kind !== 'moderator' && act === 'set-paper-votes' && votesAreHidden(board))
   return [...board.acts.values()].map((act) => ({
     id: act.id,

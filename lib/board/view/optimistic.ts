@@ -170,7 +170,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
     case 'move-topic':
       return { me, view: withTopicMoved(view, command.topicId, command.beforeId) }
     case 'sit':
-      return withSeat(view, me, command.table)
+      return withTableChosen(view, me, command.table)
     case 'thumb':
       return withThumb(view, me, command.value)
     case 'add-line': {
@@ -195,7 +195,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
     case 'remove-line': {
       const mine = view.lines.some((line) => line.id === command.lineId && line.authorId === me.id)
       const lines = view.lines.filter((line) => line.id !== command.lineId)
-      const next = { ...withoutHidden(me, [command.lineId]), linesLeft: me.linesLeft + (mine ? 1 : 0) }
+      const next = { ...withoutOwnHiddenTexts(me, [command.lineId]), linesLeft: me.linesLeft + (mine ? 1 : 0) }
       return { me: next, view: { ...view, lines } }
     }
     case 'hide':
@@ -295,13 +295,13 @@ function withTopicWithdrawn(view: BoardView, me: Me, topicId: Id): ClientState {
   const lines = view.lines.filter((line) => line.topicId === topicId)
   return {
     me: {
-      ...withoutSecret(withoutHidden(me, [topicId, ...lines.map(({ id }) => id)]), topicId),
+      ...withoutOwnSecretTopic(withoutOwnHiddenTexts(me, [topicId, ...lines.map(({ id }) => id)]), topicId),
       votes,
       votesLeft,
       topics: me.topics.filter((id) => id !== topicId),
     },
     view: {
-      ...withRounds(view, (round) => (round.topicId === topicId ? null : round)),
+      ...mapThumbVotes(view, (round) => (round.topicId === topicId ? null : round)),
       topics: view.topics.filter((topic) => topic.id !== topicId),
       lines: view.lines.filter((line) => line.topicId !== topicId),
     },
@@ -319,13 +319,13 @@ function lineTextOn(view: BoardView, topicId: Id, text: string): string {
   return secret ? SECRET_TEXT : text
 }
 
-function withoutSecret({ secrets, ...me }: Me, topicId: Id): Me {
+function withoutOwnSecretTopic({ secrets, ...me }: Me, topicId: Id): Me {
   const left = secrets?.filter(({ id }) => id !== topicId) ?? []
   return left.length > 0 ? { ...me, secrets: left } : me
 }
 
 /** Removes deleted items from the viewer's own hidden texts. */
-function withoutHidden({ hidden, ...me }: Me, ids: readonly Id[]): Me {
+function withoutOwnHiddenTexts({ hidden, ...me }: Me, ids: readonly Id[]): Me {
   const left = hidden?.filter(({ id }) => !ids.includes(id)) ?? []
   return left.length > 0 ? { ...me, hidden: left } : me
 }
@@ -354,7 +354,7 @@ function withoutIntro(view: BoardView, topicId: Id): BoardView {
 }
 
 /** Applies `change` to the thumb vote of each table. */
-function withRounds(view: BoardView, change: (round: RoundView) => RoundView | null): BoardView {
+function mapThumbVotes(view: BoardView, change: (round: RoundView) => RoundView | null): BoardView {
   const changed = <T extends { round: RoundView | null }>(at: T): T => ({ ...at, round: at.round && change(at.round) })
   return { ...changed(view), ...(view.tables && { tables: view.tables.map(changed) }) }
 }
@@ -369,14 +369,14 @@ function withThumb(view: BoardView, me: Me, value: ThumbValue | null): ClientSta
     if (tally && me.thumb) tally[me.thumb] -= 1
     return { ...round, thumbs, tally }
   }
-  const shown = withRounds(view, (round) => (round.id === own?.id && round.open ? counted(round) : round))
+  const shown = mapThumbVotes(view, (round) => (round.id === own?.id && round.open ? counted(round) : round))
   return { me: { ...me, thumb: value }, view: shown }
 }
 
 /**
  * Moves the viewer to a table, which lowers their hand and removes their thumb. The server updates the tables' counts.
  */
-function withSeat(view: BoardView, me: Me, table: number): ClientState {
+function withTableChosen(view: BoardView, me: Me, table: number): ClientState {
   const moves = (tableChosen({ view, me }) ?? 1) !== table
   const left = moves ? withThumb(withHand(view, me.id, false), me, null) : { view, me }
   const people = left.view.people.map((person) => (person.id === me.id ? { ...person, table } : person))

@@ -66,16 +66,16 @@ export function applyPatch(view: BoardView, patch: ViewPatch): BoardView | 'gap'
   if (patch.to <= view.version) return view
   if (patch.from !== view.version) return 'gap'
   const { tables: before = [], ...rest } = view
-  const tables = applyList(before, patch.tables)
+  const tables = applyListPatch(before, patch.tables)
   return {
-    ...(patch.closing ? withClosingRound(rest, applyList(view.closing ?? [], patch.closing)) : rest),
+    ...(patch.closing ? withClosingRound(rest, applyListPatch(view.closing ?? [], patch.closing)) : rest),
     ...patch.set,
     version: patch.to,
-    topics: applyList(view.topics, patch.topics),
-    lines: applyList(view.lines, patch.lines),
-    people: applyList(view.people, patch.people),
-    acts: applyList(view.acts, patch.acts),
-    removed: applyList(view.removed, patch.removed),
+    topics: applyListPatch(view.topics, patch.topics),
+    lines: applyListPatch(view.lines, patch.lines),
+    people: applyListPatch(view.people, patch.people),
+    acts: applyListPatch(view.acts, patch.acts),
+    removed: applyListPatch(view.removed, patch.removed),
     ...(tables.length > 0 && { tables }),
   }
 }
@@ -119,12 +119,12 @@ function diffList<T extends { id: Id }>(before: readonly T[], after: readonly T[
   if (put.length > 0) patch.put = put
   if (edit.length > 0) patch.edit = edit
   if (gone.length > 0) patch.gone = gone
-  const reached = applyList(before, patch)
+  const reached = applyListPatch(before, patch)
   if (after.some((item, index) => reached[index]?.id !== item.id)) patch.order = after.map((item) => item.id)
   return Object.keys(patch).length > 0 ? patch : null
 }
 
-function applyList<T extends { id: Id }>(list: readonly T[], patch: ListPatch<T> | undefined): T[] {
+function applyListPatch<T extends { id: Id }>(list: readonly T[], patch: ListPatch<T> | undefined): T[] {
   if (!patch) return list as T[]
   const items = new Map(list.map((item) => [item.id, item]))
   for (const id of patch.gone ?? []) items.delete(id)
@@ -140,11 +140,12 @@ function applyList<T extends { id: Id }>(list: readonly T[], patch: ListPatch<T>
 /** The fields of `after` whose values differ from those of `before`, or null if none do. */
 function changedFields<T extends object>(before: T, after: T): Partial<T> | null {
   const changes: Partial<T> = {}
-  for (const key of Object.keys(after) as (keyof T)[]) if (!same(before[key], after[key])) changes[key] = after[key]
+  for (const key of Object.keys(after) as (keyof T)[])
+    if (!isSameValue(before[key], after[key])) changes[key] = after[key]
   return Object.keys(changes).length > 0 ? changes : null
 }
 
-function same(a: unknown, b: unknown): boolean {
+function isSameValue(a: unknown, b: unknown): boolean {
   if (a === b) return true
   const bothObjects = typeof a === 'object' && typeof b === 'object'
   return bothObjects && JSON.stringify(a) === JSON.stringify(b)

@@ -19,12 +19,12 @@ type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 export type SimulatedCommand = WithoutId<BoardCommand>
 
 /** The participant id of the person who moderates the practice board. */
-export const practiceModeratorId: Id = idOf(0)
+export const practiceModeratorId: Id = practiceIdOf(0)
 
 const names = ['Ada', 'Ben', 'Chidi', 'Dora', 'Emre', 'Fatima', 'Goran', 'Hanna', 'Iris', 'Jun', 'Kofi', 'Lena']
 
 /** The simulated participants, in the order in which they joined. */
-export const simulatedIds: readonly Id[] = names.map((_, at) => idOf(at + 1))
+export const simulatedIds: readonly Id[] = names.map((_, at) => practiceIdOf(at + 1))
 
 /** Timeboxes on the practice board are shorter than on a real board by this factor. */
 const speedUp = 5
@@ -69,7 +69,7 @@ const takeaways = [
 ]
 
 /** A UUID that is the same on every practice board (version 8 of RFC 9562). */
-function idOf(number: number): Id {
+function practiceIdOf(number: number): Id {
   return `00000000-0000-8000-8000-${String(number).padStart(12, '0')}`
 }
 
@@ -97,24 +97,25 @@ const isGuest = (id: Id) => simulatedIds.indexOf(id) % 4 === 3
 export function nextSimulatedCommand(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const me = board.participants.get(id)
   if (!me || me.removedAt !== null) return null
-  if (board.stage === 'closed') return onceClosed(board, id, random)
+  if (board.stage === 'closed') return closingCommand(board, id, random)
   if (board.tableCount > 1 && me.table === null) return { type: 'sit', table: emptiestTable(board) }
-  if (board.phase === 'discussing') return runTable(board, tableNumberOf(me)) ?? whileDiscussing(board, id, random)
+  if (board.phase === 'discussing')
+    return tableControlCommand(board, tableNumberOf(me)) ?? discussionCommand(board, id, random)
   const wantsToVote = board.voting && (board.phase === 'voting' || random() < 0.3)
-  return wantsToVote ? whileVoting(board, id, random) : proposal(board, id, random)
+  return wantsToVote ? votingCommand(board, id, random) : proposeCommand(board, id, random)
 }
 
 function pick<T>(from: readonly T[], random: () => number): T | undefined {
   return from[Math.floor(random() * from.length)]
 }
 
-function onceClosed(board: Board, id: Id, random: () => number): SimulatedCommand | null {
+function closingCommand(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const text = takeaways[simulatedIds.indexOf(id)]
   if (text && !findClosingTakeaway(board, id)) return { type: 'set-takeaway', text }
   return board.participants.get(id)?.rating === null ? { type: 'rate', value: 3 + Math.floor(random() * 3) } : null
 }
 
-function proposal(board: Board, id: Id, random: () => number): SimulatedCommand | null {
+function proposeCommand(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   if (!board.proposing || board.topics.size >= maxTopics) return null
   const known = new Set([...board.topics.values()].map(({ title }) => title))
   const topic = pick(
@@ -127,7 +128,7 @@ function proposal(board: Board, id: Id, random: () => number): SimulatedCommand 
   return { type: 'propose', title, details, ...(random() < 0.15 && { anonymous: true as const }) }
 }
 
-function whileVoting(board: Board, id: Id, random: () => number): SimulatedCommand | null {
+function votingCommand(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const me = board.participants.get(id)
   if (votesSpent(board, id) >= board.settings.votesEach) return me?.done ? null : { type: 'set-done', done: true }
   const given = board.ballots.get(id)
@@ -148,7 +149,7 @@ function emptiestTable(board: Board): number {
  * The command that starts or finishes a topic at a table of simulated people, if one is due. Null for the moderator's
  * table.
  */
-function runTable(board: Board, table: number): SimulatedCommand | null {
+function tableControlCommand(board: Board, table: number): SimulatedCommand | null {
   if (table === tableNumberOf(board.participants.get(practiceModeratorId))) return null
   const { current } = tableOf(board, table)
   const round = thumbVoteAtTable(board, table)
@@ -161,7 +162,7 @@ function runTable(board: Board, table: number): SimulatedCommand | null {
   return topicId ? { type: 'start-topic', topicId, table } : null
 }
 
-function whileDiscussing(board: Board, id: Id, random: () => number): SimulatedCommand | null {
+function discussionCommand(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const table = tableNumberOf(board.participants.get(id))
   const { current } = tableOf(board, table)
   if (!current) return null

@@ -6,7 +6,7 @@ import type { RoundView } from './shape.ts'
 
 /** A table's current or latest thumb vote, as one kind of viewer sees it. Null if there is none. */
 export function viewThumbVote(board: Board, kind: ViewKind, table: number): RoundView | null {
-  const last = lastRound(board, table)
+  const last = lastThumbVote(board, table)
   if (!last || !findTopic(board, last.topicId)) return null
   const { id, topicId, endsAt, headCount, outcome, actsAt } = last
   const open = last.closedAt === null
@@ -28,7 +28,7 @@ export function viewThumbVote(board: Board, kind: ViewKind, table: number): Roun
  * The thumb vote on a table's current timebox, or else its latest one. If two opened at the same time, the higher id
  * wins.
  */
-function lastRound(board: Board, table: number): Round | undefined {
+function lastThumbVote(board: Board, table: number): Round | undefined {
   let last = thumbVoteAtTable(board, table)
   if (last) return last
   const rounds = [...board.rounds.values()].filter(({ topicId }) => tableNumberOf(board.topics.get(topicId)) === table)

@@ -16,7 +16,7 @@ import type { TopicView } from './shape.ts'
 export function viewTopics(board: Board, kind: ViewKind, cancelled: boolean): TopicView[] {
   const votes = votesAreHidden(board) ? null : countVotes(board)
   const topics = [...board.topics.values()].filter(({ status }) => status !== 'removed' && status !== 'merged')
-  const merged = mergedInto(board)
+  const merged = groupByMergeTarget(board)
   return sortTopics(topics, board, votes).map((topic) => viewTopic(topic, board, { kind, cancelled, votes, merged }))
 }
 
@@ -40,7 +40,7 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged 
   if (topic.anonymous) shown.anonymous = true
   else if (named && !unnamed) shown.authorId = topic.authorId
   const others = merged.get(id) ?? []
-  const interest = [topic, ...others].reduce((sum, other) => sum + shownInterest(other, votes !== null), 0)
+  const interest = [topic, ...others].reduce((sum, other) => sum + visibleEarlierVotes(other, votes !== null), 0)
   if (interest > 0) shown.interest = interest
   if (topic.rank !== null) shown.placed = true
   if (topic.dropped) shown.dropped = true
@@ -72,11 +72,11 @@ function textsOf({ title, details }: Topic, secret: boolean): Pick<TopicView, 't
 }
 
 /** The topic's votes from before a reset, except those that are still hidden. */
-function shownInterest({ interest, sealedInterest = 0 }: Topic, votesShown: boolean): number {
+function visibleEarlierVotes({ interest, sealedInterest = 0 }: Topic, votesShown: boolean): number {
   return votesShown ? interest : interest - sealedInterest
 }
 
-function mergedInto(board: Board): ReadonlyMap<Id, Topic[]> {
+function groupByMergeTarget(board: Board): ReadonlyMap<Id, Topic[]> {
   const found = new Map<Id, Topic[]>()
   for (const topic of board.topics.values())
     if (topic.status === 'merged' && topic.mergedInto)
