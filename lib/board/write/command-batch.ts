@@ -51,7 +51,7 @@ export class CommandBatch {
   readonly entries: CommandLogEntry[] = []
   readonly auditEntries: ContentModeration[] = []
   readonly #boardId: Id
-  readonly #request: ExtraFacts
+  readonly #extraFacts: ExtraFacts
   readonly #status: EventStatus
   readonly #now: Instant
   readonly #started: boolean
@@ -70,7 +70,7 @@ export class CommandBatch {
     known: ReadonlyMap<Id, AcceptedCommand>,
     extraFacts: ExtraFacts = {},
   ) {
-    this.#request = extraFacts
+    this.#extraFacts = extraFacts
     this.#boardId = boardId
     this.before = board
     this.#board = board
@@ -102,7 +102,7 @@ export class CommandBatch {
         if (who && this.#status !== 'cancelled') this.#claimGuest(who, request.claim)
         return ok(this.#answer(who && (this.#participant(who)?.id ?? null)))
       case 'due':
-        return this.#due(request.command)
+        return this.#decideDueCommand(request.command)
     }
   }
 
@@ -112,7 +112,7 @@ export class CommandBatch {
    */
   command(command: BoardCommand, who: Identity | null, claim: Claim): Result<Answer> {
     const hash = commandHashOf(command)
-    const earlierAnswer = this.#earlierAnswer(command.id, hash, this.#mine(who, claim))
+    const earlierAnswer = this.#earlierAnswer(command.id, hash, this.#senderIdsOf(who, claim))
     if (earlierAnswer) return earlierAnswer
     const bypassesChecks = isAllowedAnytime(command.type) && who?.moderator === true
     const closed = bypassesChecks && this.#status !== 'draft' ? null : checkEventStatus(this.#status, who)
@@ -125,20 +125,20 @@ export class CommandBatch {
     const addsTopic = command.type === 'propose' || command.type === 'carry-in'
     if (addsTopic && who?.unapproved && !moderator) return refuse('not-approved')
     const attendee = { checkedIn: who?.checkedIn === true, participant: me ?? null }
-    if (!moderator && this.#needsTakingPart(command) && !tookPart(attendee)) return refuse('did-not-take-part')
-    const standIn = { going: who?.going === true, awayMs: this.#request.awayMs ?? null }
-    const roles = { moderator, appointed: who?.moderator === true, office: this.#request.office ?? new Set<Id>() }
+    if (!moderator && this.#requiresAttendance(command) && !tookPart(attendee)) return refuse('did-not-take-part')
+    const standIn = { going: who?.going === true, awayMs: this.#extraFacts.awayMs ?? null }
+    const roles = { moderator, appointed: who?.moderator === true, office: this.#extraFacts.office ?? new Set<Id>() }
     const actorFacts = { ...roles, standIn, started: this.#started, sources: this.#sources }
     const isAnonymous = addsAnonymousTopic(command, who, this.#sources)
     // Two commands don't count as attending the meeting: `set-done`, which an early voter's page sends automatically
     // when it opens, and a topic submitted with an RSVP, which has neither session nor guest cookie.
-    const isOwnAct = command.type !== 'set-done' && (claim.sessionId ?? claim.guest) !== null
+    const countsAsAttendance = command.type !== 'set-done' && (claim.sessionId ?? claim.guest) !== null
     const by = (id: Id | null) =>
       isAnonymous && !this.before.participants.has(id ?? '')
         ? refuse('join-first')
-        : this.#decide(command, { ...actorFacts, id: id ?? '' }, hash, id, isOwnAct)
+        : this.#decide(command, { ...actorFacts, id: id ?? '' }, hash, id, countsAsAttendance)
     // Moderators can hide and remove texts without joining the board.
-    const done = me || bypassesChecks ? by(me?.id ?? null) : this.#joinedFirst(who as Identity, by)
+    const done = me || bypassesChecks ? by(me?.id ?? null) : this.#withAutoJoin(who as Identity, by)
     const moderation = done.ok && who && moderator ? contentModerationOf(command, before, me?.id ?? null) : null
     if (moderation && who) this.auditEntries.push({ personId: who.personId, ...moderation })
     return done
@@ -148,7 +148,7 @@ export class CommandBatch {
    * Whether only people who took part in the meeting may send this command. That includes `take-over` after a private
    * meeting, since an acting moderator could read the notes of a board that no one closed.
    */
-  #needsTakingPart({ type }: BoardCommand): boolean {
+  #requiresAttendance({ type }: BoardCommand): boolean {
     const { stage, settings } = this.#board
     if (type === 'take-over') return this.#over && isPrivate(settings)
     return type === 'set-takeaway' && stage === 'closed' && settings.notesHidden
@@ -162,7 +162,7 @@ export class CommandBatch {
   #join(request: Extract<BoardRequest, { type: 'join' }>, who: Identity | null): Result<Answer> {
     const { claim, id, browser } = request
     const hash = commandHashOf(who ? { id } : { id, name: request.name, browser })
-    const earlierAnswer = this.#earlierAnswer(id, hash, this.#mine(who, claim))
+    const earlierAnswer = this.#earlierAnswer(id, hash, this.#senderIdsOf(who, claim))
     if (earlierAnswer?.ok) return earlierAnswer
     const known = this.#known.get(id)
     // A guest whose join response was lost has no cookie for this board. The participant's id can't identify their
@@ -179,8 +179,8 @@ export class CommandBatch {
     const { name, code, watching = false } = request
     // Before the meeting, a member's page joins only when they start to write a topic. Showing them in the list of
     // people would reveal that they are an author.
-    const listed = !watching || this.#isOn() || who?.moderator === true
-    if (here) return this.#joinAgain(here, { listed, attends: !watching && this.#isOn() })
+    const listed = !watching || this.#isMeetingInProgress() || who?.moderator === true
+    if (here) return this.#joinAgain(here, { listed, attends: !watching && this.#isMeetingInProgress() })
     const command = joinCommandOf(this.#boardId, this.#board, who, { id, participantId: id, name, code, listed })
     const joined = this.#decide(command, { system: true }, hash, id, !watching)
     return joined.ok ? ok({ ...joined.value, joined: true }) : joined
@@ -199,16 +199,16 @@ export class CommandBatch {
   }
 
   /** Whether the meeting is in progress. A moderator may start it early. */
-  #isOn(): boolean {
+  #isMeetingInProgress(): boolean {
     const { stage } = this.#board
     return !this.#over && (stage === 'running' || (stage === 'before' && this.#started))
   }
 
-  #due(command: DueCommand): Result<Answer> {
+  #decideDueCommand(command: DueCommand): Result<Answer> {
     const hash = commandHashOf(command)
     const earlierAnswer = this.#earlierAnswer(command.id, hash, [null])
     if (earlierAnswer) return earlierAnswer
-    const counted = withHeadCount(command, this.#board, this.#request.room ?? [])
+    const counted = withHeadCount(command, this.#board, this.#extraFacts.room ?? [])
     return checkEventStatus(this.#status, null) ?? this.system(counted, hash, null)
   }
 
@@ -216,7 +216,7 @@ export class CommandBatch {
    * Adds the member to the board, then runs the callback. If the callback's command is refused, the join is rolled
    * back.
    */
-  #joinedFirst(who: Identity, work: (participantId: Id) => Result<Answer>): Result<Answer> {
+  #withAutoJoin(who: Identity, work: (participantId: Id) => Result<Answer>): Result<Answer> {
     const board = this.#board
     const length = this.entries.length
     const participantId = newId()
@@ -260,7 +260,7 @@ export class CommandBatch {
     return guest?.personId === null ? guest : undefined
   }
 
-  #mine(who: Identity | null, claim: Claim): (Id | null)[] {
+  #senderIdsOf(who: Identity | null, claim: Claim): (Id | null)[] {
     const member = who ? this.#participant(who) : undefined
     const mine = [claim.guest, member?.id ?? null].filter((id) => id !== null)
     // Moderators who have not joined send commands without a participant's id.
@@ -280,26 +280,29 @@ export class CommandBatch {
 
   /**
    * Decides a command, applies its events and adds it to the log.
-   * @param isOwnAct - the participant sent it themselves, so during the meeting it counts as taking part
+   * @param countsAsAttendance - the participant sent it themselves, so during the meeting it counts as taking part
    */
   #decide(
     command: BoardCommand | SystemCommand,
     by: BoardActor,
     bodyHash: string,
     participantId: Id | null,
-    isOwnAct = false,
+    countsAsAttendance = false,
   ): Result<Answer> {
-    const decided = decide(this.#board, command, by, this.#momentOf(command))
+    const decided = decide(this.#board, command, by, this.#timestampFor(command))
     if (!decided.ok) return decided
     const at = decided.value[0]?.at ?? Math.max(this.#now, this.#board.lastAt)
     const next = applyEvents(this.#board, decided.value, at)
     // Votes cast before the meeting are hidden in the same change, so that no vote cast after the start is ever shown.
     const seal = this.#started && !('system' in by) ? hideEarlyVoteCounts(next, at) : []
-    const attended = isOwnAct && participantId && this.#isOn() ? markAttended(next, participantId, at) : []
+    const attended =
+      countsAsAttendance && participantId && this.#isMeetingInProgress() ? markAttended(next, participantId, at) : []
     // Voting adds the participant to the list of people, since it shows only that they are present, not what they
     // wrote.
     const listed =
-      command.type === 'vote' && participantId && this.#isOn() ? markBoardOpened(next, participantId, at) : []
+      command.type === 'vote' && participantId && this.#isMeetingInProgress()
+        ? markBoardOpened(next, participantId, at)
+        : []
     const events = [...decided.value, ...seal, ...attended, ...listed]
     this.#board = events.length > decided.value.length ? applyEvents(this.#board, events, at) : next
     const { version } = this.#board
@@ -319,7 +322,7 @@ export class CommandBatch {
    * The timestamp for a command. Each join gets a distinct one, so that sorting by `joinedAt` gives the order of
    * joining.
    */
-  #momentOf(command: BoardCommand | SystemCommand): Instant {
+  #timestampFor(command: BoardCommand | SystemCommand): Instant {
     return command.type === 'join' ? Math.max(this.#now, this.#board.lastAt + 1) : this.#now
   }
 }

@@ -3,7 +3,7 @@ import { type PresenceRow, recordPresence } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
 
 /** How long a participant counts as connected after they were last seen, in ms. Must match the SQL in store/read.ts. */
-const presentMs = 20_000
+const presenceTimeoutMs = 20_000
 
 /**
  * The participants of one board. `here` counts their open streams in this process. `seenUntil` says until when the
@@ -31,7 +31,7 @@ export class Presence {
       if (open > 0) room.here.set(participantId, open)
       else {
         room.here.delete(participantId)
-        room.seenUntil.set(participantId, performance.now() + presentMs)
+        room.seenUntil.set(participantId, performance.now() + presenceTimeoutMs)
       }
     }
   }
@@ -60,7 +60,7 @@ export class Presence {
       const room = this.#rooms.get(boardId) ?? { here: new Map(), seenUntil: new Map() }
       this.#rooms.set(boardId, room)
       for (const [id, until] of room.seenUntil) if (until <= now) room.seenUntil.delete(id)
-      for (const [id, agoMs] of seen) if (!room.here.has(id)) room.seenUntil.set(id, now + presentMs - agoMs)
+      for (const [id, agoMs] of seen) if (!room.here.has(id)) room.seenUntil.set(id, now + presenceTimeoutMs - agoMs)
     }
     return rows
   }

@@ -23,7 +23,7 @@ const idleCacheMs = 60_000
  */
 class BoardQueue {
   #cached: Board | null = null
-  readonly #known = new Set<Id>()
+  readonly #acceptedIds = new Set<Id>()
   readonly #boardId: Id
   readonly #onCommit: (boardId: Id, board: Board) => void
   readonly #batches: Batcher<BoardRequest, Result<Answer>>
@@ -43,7 +43,7 @@ class BoardQueue {
 
   /** Whether this process has accepted this command recently. */
   hasAccepted(request: BoardRequest): boolean {
-    return this.#known.has(requestIdOf(request) ?? '')
+    return this.#acceptedIds.has(requestIdOf(request) ?? '')
   }
 
   push(request: BoardRequest): Promise<Result<Answer>> {
@@ -67,23 +67,23 @@ class BoardQueue {
     )
     this.#cached = board
     for (const [index, request] of requests.entries())
-      if (answers[index]?.ok) this.#rememberParticipant(requestIdOf(request))
+      if (answers[index]?.ok) this.#rememberAcceptedId(requestIdOf(request))
     if (board !== null && board.version !== cached?.version) this.#onCommit(this.#boardId, board)
     return answers
   }
 
-  #rememberParticipant(id: Id | null): void {
-    if (id !== null) this.#known.add(id)
-    if (this.#known.size <= maxCachedIds) return
-    const [oldest = ''] = this.#known
-    this.#known.delete(oldest)
+  #rememberAcceptedId(id: Id | null): void {
+    if (id !== null) this.#acceptedIds.add(id)
+    if (this.#acceptedIds.size <= maxCachedIds) return
+    const [oldest = ''] = this.#acceptedIds
+    this.#acceptedIds.delete(oldest)
   }
 }
 
 /** Holds the request queue of each board in this process, and applies the rate limits. */
 export class BoardQueues {
   readonly #queues = new Map<Id, BoardQueue>()
-  readonly #pace = new CommandRateLimiter()
+  readonly #rateLimiter = new CommandRateLimiter()
   readonly #onCommit: (boardId: Id, board: Board) => void
 
   /** @param onCommit - called with each state that this process commits */
@@ -96,7 +96,11 @@ export class BoardQueues {
    * not be decided; the client may then send the same command again. Clients that send too fast are refused.
    */
   async push(boardId: Id, request: BoardRequest): Promise<Result<Answer>> {
-    const admitted = await this.#pace.admit(boardId, request, this.#queues.get(boardId)?.hasAccepted(request) ?? false)
+    const admitted = await this.#rateLimiter.admit(
+      boardId,
+      request,
+      this.#queues.get(boardId)?.hasAccepted(request) ?? false,
+    )
     if (!admitted.ok) return admitted
     // Clients can send any board id, so this checks that the event exists before using a queue and a connection for it.
     const exists = this.#queues.has(boardId) || (await readEventStatus(db(), boardId)) !== null

@@ -21,7 +21,7 @@ export class CommandRateLimiter {
   readonly #burst = new RateLimiterMemory(burst)
   readonly #hour = new RateLimiterMemory(hour)
   readonly #guests = new RateLimiterMemory(guests)
-  readonly #neighbours = new RateLimiterMemory(guestsPerAddress)
+  readonly #guestsPerAddress = new RateLimiterMemory(guestsPerAddress)
 
   /**
    * Counts a request, or refuses it. Retries of accepted commands (`isRetry`) are counted separately, so that a client
@@ -34,23 +34,25 @@ export class CommandRateLimiter {
     // Without a session or guest cookie only joining is possible, which is limited by IP address.
     if (who === null) return ok(null)
     const key = `${boardId} ${who}`
-    const atOnce = await consume(
+    const atOnce = await consumeOrRefuse(
       this.#burst,
       `${key} ${isRetry ? 'again' : 'new'}`,
       'That was a lot at once. Please wait a moment.',
     )
     if (!atOnce.ok || isRetry) return atOnce
-    const spread = await consume(this.#hour, key, 'That was a lot in one hour. Please wait a while.')
+    const spread = await consumeOrRefuse(this.#hour, key, 'That was a lot in one hour. Please wait a while.')
     if (!spread.ok || sessionId !== null) return spread
     const message = 'Guests have sent a lot to this board. Sign in to go on, or wait a few minutes.'
     const from = request.type === 'command' ? request.from : undefined
     const near =
-      from === undefined ? spread : await consume(this.#neighbours, `${boardId} ${rateLimitKeyOf(from)}`, message)
-    return near.ok ? consume(this.#guests, boardId, message) : near
+      from === undefined
+        ? spread
+        : await consumeOrRefuse(this.#guestsPerAddress, `${boardId} ${rateLimitKeyOf(from)}`, message)
+    return near.ok ? consumeOrRefuse(this.#guests, boardId, message) : near
   }
 }
 
-async function consume(limiter: RateLimiterMemory, key: string, message: string): Promise<Result<null>> {
+async function consumeOrRefuse(limiter: RateLimiterMemory, key: string, message: string): Promise<Result<null>> {
   try {
     await limiter.consume(key)
     return ok(null)

@@ -47,7 +47,7 @@ export async function runBatch(
   // locked, and only an organizer may create a draft's board.
   const isSentByOrganizer = async () =>
     [...(await readIdentities(tx, boardId, [...new Set(sessions)])).values()].some(({ organizer }) => organizer)
-  const found = await lockAndRead(tx, boardId, cached, ids, isSentByOrganizer)
+  const found = await lockAndReadBoard(tx, boardId, cached, ids, isSentByOrganizer)
   if (!found) return { answers: requests.map(noSuchBoard), board: null }
   const people = await readIdentities(tx, boardId, [...new Set(sessions)])
   const timeUp = requests.some((request) => request.type === 'due' && request.command.type === 'time-up')
@@ -77,7 +77,7 @@ export async function runOnBoard<T>(
   ids: readonly Id[],
   work: (batch: CommandBatch) => Promise<T> | T,
 ): Promise<T | null> {
-  const found = await lockAndRead(tx, boardId, null, ids, async () => false)
+  const found = await lockAndReadBoard(tx, boardId, null, ids, async () => false)
   if (!found) return null
   const batch = new CommandBatch(boardId, found, found.known)
   const done = await work(batch)
@@ -86,7 +86,7 @@ export async function runOnBoard<T>(
 }
 
 /** Locks and reads a board, or creates it. `known` has the commands among `ids` that were accepted before. */
-async function lockAndRead(
+async function lockAndReadBoard(
   tx: Tx,
   boardId: Id,
   cached: Board | null,
@@ -115,7 +115,7 @@ async function saveBatch(tx: Tx, boardId: Id, { before, board, entries, auditEnt
       { kind: 'member', id: personId },
       { act, subject: 'event', subjectId: boardId, detail: { what } },
     )
-  const task = draftTask(before, board)
+  const task = draftNotesJobOf(before, board)
   if (task) await enqueueJob(tx, task, { boardId }, { key: `${task}:${boardId}` })
 }
 
@@ -123,7 +123,7 @@ async function saveBatch(tx: Tx, boardId: Id, { before, board, entries, auditEnt
  * The name of the job that updates the meeting's draft notes after this change, or null if none is needed. An open
  * board has no draft notes, and ratings don't affect them.
  */
-function draftTask(before: Board, after: Board): 'board-closed' | 'board-changed' | null {
+function draftNotesJobOf(before: Board, after: Board): 'board-closed' | 'board-changed' | null {
   if (before.stage !== 'closed') return after.stage === 'closed' ? 'board-closed' : null
   const parts = ['stage', 'settings', 'topics', 'lines', 'ballots'] as const
   const isRenamed = ([id, { name, hidden }]: [Id, Participant]) => {

@@ -22,10 +22,10 @@ export type ScheduledCommand = { at: Instant; command: DueCommand }
  */
 export function nextScheduledCommand(boardId: Id, board: TimerState): ScheduledCommand | null {
   const due = nextTimer(board)
-  return due && asCommand(boardId, due)
+  return due && timerCommandOf(boardId, due)
 }
 
-function asCommand(boardId: Id, due: NextTimer): ScheduledCommand {
+function timerCommandOf(boardId: Id, due: NextTimer): ScheduledCommand {
   const { at } = due
   const id = deterministicId(due.type, boardId, due.type === 'time-up' ? due.timeboxId : due.roundId, at)
   switch (due.type) {
@@ -45,16 +45,16 @@ function deterministicId(type: string, boardId: Id, about: Id, at: Instant): Id 
 }
 
 /** Sends the timer commands of all tables that are due at `now` together, so that they share a batch. */
-function sendDue(boardId: Id, board: Board, now: Instant): Promise<Result<unknown>[]> {
+function sendDueTimerCommands(boardId: Id, board: Board, now: Instant): Promise<Result<unknown>[]> {
   const dues = nextTimers(board).filter(({ at }) => at <= now)
   const push = (due: NextTimer) =>
-    boardQueues().push(boardId, { type: 'due', command: asCommand(boardId, due).command })
+    boardQueues().push(boardId, { type: 'due', command: timerCommandOf(boardId, due).command })
   return Promise.all(dues.map(push))
 }
 
 /** Sends the timer commands that are due at `now`, the database's time. Returns whether there were any. */
 export async function runDueTimers(boardId: Id, board: Board, now: Instant): Promise<boolean> {
-  return (await sendDue(boardId, board, now)).length > 0
+  return (await sendDueTimerCommands(boardId, board, now)).length > 0
 }
 
 /**
@@ -84,10 +84,12 @@ export function scheduleNextTimer(boardId: Id, board: Board): () => void {
   const fire = async () => {
     // Retries only if the first command fails. If it succeeds, the new board state reschedules the other tables'
     // timers.
-    const [result] = await sendDue(boardId, board, Math.max(due.at, serverNow())).catch((error: unknown) => {
-      log().warn({ err: error, boardId }, 'could not run what is due on a board, trying again')
-      return []
-    })
+    const [result] = await sendDueTimerCommands(boardId, board, Math.max(due.at, serverNow())).catch(
+      (error: unknown) => {
+        log().warn({ err: error, boardId }, 'could not run what is due on a board, trying again')
+        return []
+      },
+    )
     if (disarmed || result?.ok) return
     if (result && result.failure.code !== 'not-time-yet' && result.failure.kind !== 'overloaded') return
     arm(Math.max(due.at - serverNow() + slackMs, result?.failure.code === 'not-time-yet' ? 20 : retryMs))
