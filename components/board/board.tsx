@@ -159,7 +159,7 @@ function BoardShell({
         ) : phase === 'discussing' && !cancelled ? (
           <DiscussionLayout until={until} timeZone={event.timeZone} />
         ) : (
-          <ProposeAndVoteLayout idea={idea} still={cancelled} actions={actions} />
+          <ProposeAndVoteLayout idea={idea} isCancelled={cancelled} actions={actions} />
         )}
         <OwnVotesSummary />
         <div className="board-feet">
@@ -205,11 +205,11 @@ function useJoinDialog(slug: string, idea: string): void {
 /** The board while people propose and vote. The sidebar comes first, because there may be hundreds of topics. */
 function ProposeAndVoteLayout({
   idea,
-  still,
+  isCancelled,
   actions,
 }: {
   idea: string
-  still: boolean
+  isCancelled: boolean
   actions: ReactNode
 }): ReactNode {
   const proposing = useBoard(({ view, me }) => view.proposing && me !== null && !me.removed)
@@ -221,8 +221,8 @@ function ProposeAndVoteLayout({
   return (
     <div className="board-body board-choosing">
       <div className="board-side">
-        {still ? null : <PhaseProgress />}
-        {still ? null : <VotesLeft />}
+        {isCancelled ? null : <PhaseProgress />}
+        {isCancelled ? null : <VotesLeft />}
         {proposing ? (
           <Card as="section" aria-label="Propose a topic" className="side-propose needs-script">
             <TopicForm scope="side" idea={idea} />
@@ -232,11 +232,11 @@ function ProposeAndVoteLayout({
       <TopicList
         status="open"
         title="Topics"
-        aside={still ? undefined : voteVisibilityText(hidden, named)}
+        aside={isCancelled ? undefined : voteVisibilityText(hidden, named)}
         grid
         empty={
           <>
-            <p>{noTopicsText(still, others)}</p>
+            <p>{noTopicsText(isCancelled, others)}</p>
             {proposing ? (
               <Button className="propose-first needs-script mt-4" onClick={() => openDialog({ kind: 'propose' })}>
                 {others ? 'Propose a topic' : 'Propose the first topic'}
@@ -245,22 +245,22 @@ function ProposeAndVoteLayout({
           </>
         }
       />
-      <AlreadyDiscussed />
+      <DiscussedTopics />
       <ParkedTopics grid />
-      {still ? null : <EarlierTopics />}
+      {isCancelled ? null : <EarlierTopics />}
       {actions}
     </div>
   )
 }
 
 /** The text for an empty topic list. `others` is true if other people's topics are hidden until voting starts. */
-function noTopicsText(still: boolean, others: boolean): string {
+function noTopicsText(isCancelled: boolean, others: boolean): string {
   if (others)
-    return still ? 'You didn’t propose a topic.' : 'You haven’t proposed a topic yet. What should we talk about?'
-  return still ? 'No topics were proposed.' : 'No topics yet. What should we talk about?'
+    return isCancelled ? 'You didn’t propose a topic.' : 'You haven’t proposed a topic yet. What should we talk about?'
+  return isCancelled ? 'No topics were proposed.' : 'No topics yet. What should we talk about?'
 }
 
-function AlreadyDiscussed(): ReactNode {
+function DiscussedTopics(): ReactNode {
   const any = useBoard((state) => state.view.topics.some(({ status }) => status === 'discussed'))
   return any ? <TopicList status="discussed" title="Discussed" grid /> : null
 }

@@ -11,7 +11,7 @@ import type { BoardEvent } from './board-header.tsx'
  * Tells a participant what to do before the discussion. Empty for moderators, who get advice in the phase bar, and for
  * visitors, who get the join form.
  */
-function adviceOf({ view, me }: BoardState): string {
+function participantAdviceOf({ view, me }: BoardState): string {
   if (!me || me.removed || me.moderator) return ''
   if (view.phase === 'voting')
     return `Give your ${formatCount(view.settings.votesEach, 'vote')} to what you most want to talk about.`
@@ -26,7 +26,7 @@ function adviceOf({ view, me }: BoardState): string {
  */
 export function PhaseAdvice({ event }: { event: BoardEvent }): ReactNode {
   const choosing = useBoard(({ view }) => (view.phase === 'collecting' || view.phase === 'voting') && !view.cancelled)
-  const advice = useBoard(adviceOf)
+  const advice = useBoard(participantAdviceOf)
   if (!choosing) return null
   return (
     <div className="guide">

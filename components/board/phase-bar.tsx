@@ -36,7 +36,7 @@ export function PhaseBar({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAdd
           Close…
         </Button>
       </fieldset>
-      <NextPhase event={event} />
+      <NextPhaseButton event={event} />
       {phase === 'discussing' ? null : <UndoLastAction />}
       <BoardTools event={event} />
       <RefusalMessage place="phase" />
@@ -64,7 +64,7 @@ function PhaseButton({ to, now }: { to: Phase; now: boolean }): ReactNode {
 }
 
 /** The button for the next phase, with advice on when to press it. Not shown during the discussion. */
-function NextPhase({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
+function NextPhaseButton({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
   const phase = useBoard((state) => state.view.phase)
   const from = useBoard(pendingPhase)
   const hidden = useBoard((state) => state.view.votesHidden)
@@ -73,7 +73,7 @@ function NextPhase({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
   if (phase !== 'collecting' && phase !== 'voting') return null
   if (phase === 'collecting' && empty)
     return event?.joinAddress ? (
-      <InviteFirstStep slug={event.slug} address={event.joinAddress} />
+      <InvitePeoplePrompt slug={event.slug} address={event.joinAddress} />
     ) : (
       <p className="phase-advice">Ask everyone to add a topic.</p>
     )
@@ -93,7 +93,7 @@ function NextPhase({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
 }
 
 /** The moderator's first step on an empty board: invite people. */
-function InviteFirstStep({ slug, address }: { slug: string; address: string }): ReactNode {
+function InvitePeoplePrompt({ slug, address }: { slug: string; address: string }): ReactNode {
   const openDialog = useDialog()
   return (
     <div className="phase-next">
@@ -126,7 +126,7 @@ function useCloseBoard(): () => void {
   const from = useBoard(pendingPhase)
   const running = useBoard(activeTablesText)
   const startsAt = useBoard(({ meeting }) => meeting?.startsAt ?? '')
-  const early = () =>
+  const notStartedWarning = () =>
     Date.parse(startsAt) > Date.now()
       ? 'This event hasn’t started yet. It stays upcoming, but no one can add topics. '
       : ''
@@ -135,7 +135,7 @@ function useCloseBoard(): () => void {
     openDialog({
       kind: 'confirm',
       title: 'Close this board?',
-      text: `${early()}${running}This ends the discussion and starts the closing round: everyone can add one takeaway. We’ll draft the notes. A moderator can reopen the board later.`,
+      text: `${notStartedWarning()}${running}This ends the discussion and starts the closing round: everyone can add one takeaway. We’ll draft the notes. A moderator can reopen the board later.`,
       choices: [{ yes: 'Close board', command: { type: 'set-phase', phase: 'closed', from } }],
       place: 'phase',
     })

@@ -9,7 +9,7 @@ import { paths } from '#lib/paths'
 import { Board } from './board.tsx'
 import type { BoardEvent } from './board-header.tsx'
 
-const minutes = 15
+const practiceMinutes = 15
 
 /** A board to practice on alone, with simulated people. Nothing is saved. */
 export function PracticeBoard({
@@ -32,7 +32,7 @@ export function PracticeBoard({
     slug: '',
     title: 'Practice board',
     startsAt: new Date(now).toISOString(),
-    endsAt: new Date(now + minutes * 60_000).toISOString(),
+    endsAt: new Date(now + practiceMinutes * 60_000).toISOString(),
     timeZone,
     hasTime: true,
     hasNotes: false,
@@ -48,10 +48,10 @@ export function PracticeBoard({
     view: viewBoard(board, 'moderator'),
     me: privateView(board, practiceModeratorId, true),
   }
-  return <Board first={first} event={event} serve={() => createPracticeServer(board)} notice={<Notice />} />
+  return <Board first={first} event={event} serve={() => createPracticeServer(board)} notice={<PracticeNotice />} />
 }
 
-function Notice(): ReactNode {
+function PracticeNotice(): ReactNode {
   return (
     <aside className="board-notice" aria-label="Practice">
       You’re the moderator, and everyone else is simulated. Timers run five times as fast, and nothing is saved.{' '}
