@@ -68,9 +68,9 @@ function NotesButtons({ event }: { event: BoardEvent }): ReactNode {
   const { practice } = useBoardLive()
   const writes = useBoard(({ viewer }) => viewer.writesNotes === true)
   const publishes = useBoard(({ viewer }) => viewer.organizer === true)
-  const owesTakeaway = useBoard(({ me }) => !me?.takeaway)
+  const hasNoTakeaway = useBoard(({ me }) => !me?.takeaway)
   // A screen has only one primary button, and "Add takeaway" has priority over the notes buttons.
-  const buttonVariant = useMayWriteTakeaway() && owesTakeaway ? 'secondary' : 'primary'
+  const buttonVariant = useMayWriteTakeaway() && hasNoTakeaway ? 'secondary' : 'primary'
   if (practice)
     return <p className="mt-5 text-muted">On a real board, we’d draft the notes now. Practice boards aren’t saved.</p>
   return (

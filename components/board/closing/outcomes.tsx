@@ -21,15 +21,15 @@ export function Outcomes(): ReactNode {
       </h2>
       <div className="outcomes">
         {topics.map(({ topicId, title, lines }) => (
-          <Group key={topicId} title={title} lines={lines} />
+          <OutcomeGroup key={topicId} title={title} lines={lines} />
         ))}
-        {actions.length > 0 ? <Group title="Actions" lines={actions} /> : null}
+        {actions.length > 0 ? <OutcomeGroup title="Actions" lines={actions} /> : null}
       </div>
     </Card>
   )
 }
 
-function Group({ title, lines }: { title: string; lines: readonly LineView[] }): ReactNode {
+function OutcomeGroup({ title, lines }: { title: string; lines: readonly LineView[] }): ReactNode {
   return (
     <dl className="wrap-anywhere">
       <dt dir="auto" className="font-semibold">

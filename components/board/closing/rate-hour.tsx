@@ -7,7 +7,7 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { RATING_PERIOD_MS } from '#lib/board/rules/end'
 
-const values = [1, 2, 3, 4, 5]
+const ratingValues = [1, 2, 3, 4, 5]
 const endLabels: Readonly<Record<number, string>> = { 1: 'Not really', 5: 'Definitely' }
 
 /** Asks participants to rate the event for seven days after the board closes. With enough ratings, shows the result. */
@@ -41,7 +41,7 @@ function RatingScale({ values: counts }: { values: readonly number[] | null }): 
   const mine = useBoard((state) => state.me?.rating ?? null)
   return (
     <fieldset className="rate-row needs-script" aria-labelledby="rate-title">
-      {values.map((value) => (
+      {ratingValues.map((value) => (
         <label key={value} className="rate-value">
           <input
             type="radio"
