@@ -6,13 +6,16 @@ import type { Id, Instant } from '#lib/board/model/state'
 export type WatchedTimer = { id: Id; endsAt: Instant | null; lengthMs: number }
 
 /** The "one minute left" alert is skipped if its timeout fires at least this many ms late. */
-const lateMs = 10_000
+const maxAlertDelayMs = 10_000
 
 /**
  * Calls `onAlert` when a timer has one minute left, and when it ends. Each alert has its own timeout, because browsers
  * throttle chained timeouts in hidden tabs to one a minute.
  */
-export function createAlertScheduler(clock: Pick<BoardClock, 'now' | 'subscribe'>, call: (moment: AlertPoint) => void) {
+export function createAlertScheduler(
+  clock: Pick<BoardClock, 'now' | 'subscribe'>,
+  onAlert: (moment: AlertPoint) => void,
+) {
   let time: WatchedTimer = { id: '', endsAt: null, lengthMs: 0 }
   let over = false
   let timers: ReturnType<typeof setTimeout>[] = []
@@ -28,17 +31,17 @@ export function createAlertScheduler(clock: Pick<BoardClock, 'now' | 'subscribe'
     const was = over
     over = endsAt <= clock.now()
     // The timer was ended early, or ran out while the device was asleep.
-    if (over && !was) call('zero')
+    if (over && !was) onAlert('zero')
     timers = upcomingAlerts({ ...time, endsAt }, clock.now()).map(({ moment, at }) =>
-      setTimeout(fire, at - clock.now(), moment, at),
+      setTimeout(fireAlert, at - clock.now(), moment, at),
     )
   }
 
-  function fire(moment: AlertPoint, at: Instant): void {
+  function fireAlert(moment: AlertPoint, at: Instant): void {
     if (moment === 'zero') {
       over = true
-      call('zero')
-    } else if (clock.now() - at < lateMs) call('minute')
+      onAlert('zero')
+    } else if (clock.now() - at < maxAlertDelayMs) onAlert('minute')
   }
 
   const unsubscribe = clock.subscribe(schedule)

@@ -35,37 +35,43 @@ const alertTexts: Record<AlertKind, { label: string; hint: string; cannot: strin
   },
 }
 
-function unsupportedReason(signal: AlertKind): string {
-  const needsHttps = signal === 'notification' || signal === 'screen'
-  return needsHttps && globalThis.isSecureContext === false ? 'This only works over https.' : alertTexts[signal].cannot
+function unsupportedReason(alertKind: AlertKind): string {
+  const needsHttps = alertKind === 'notification' || alertKind === 'screen'
+  return needsHttps && globalThis.isSecureContext === false
+    ? 'This only works over https.'
+    : alertTexts[alertKind].cannot
 }
 
 /** The checkboxes that turn each kind of timer alert on or off in this browser. */
 export function AlertsForm(): ReactNode {
-  const [on, setOn] = useState(() => Object.fromEntries(alertKinds.map((signal) => [signal, isAlertEnabled(signal)])))
+  const [on, setOn] = useState(() =>
+    Object.fromEntries(alertKinds.map((alertKind) => [alertKind, isAlertEnabled(alertKind)])),
+  )
   const [refused, setRefused] = useState<AlertKind | null>(null)
-  const turn = async (signal: AlertKind, enabled: boolean): Promise<void> => {
-    const done = await setAlertEnabled(signal, enabled)
-    setRefused(done ? null : signal)
-    setOn((before) => ({ ...before, [signal]: done ? enabled : false }))
+  const toggleAlert = async (alertKind: AlertKind, enabled: boolean): Promise<void> => {
+    const done = await setAlertEnabled(alertKind, enabled)
+    setRefused(done ? null : alertKind)
+    setOn((before) => ({ ...before, [alertKind]: done ? enabled : false }))
   }
   return (
     <>
       <p>Get an alert in this browser when there’s one minute left, and when time’s up.</p>
       <div className="grid gap-4">
-        {alertKinds.map((signal) => (
+        {alertKinds.map((alertKind) => (
           <Checkbox
-            key={signal}
+            key={alertKind}
             scope="signals"
-            name={signal}
-            label={alertTexts[signal].label}
-            hint={isAlertSupported(signal) ? alertTexts[signal].hint : unsupportedReason(signal)}
+            name={alertKind}
+            label={alertTexts[alertKind].label}
+            hint={isAlertSupported(alertKind) ? alertTexts[alertKind].hint : unsupportedReason(alertKind)}
             errors={
-              refused === signal ? ['Your browser blocked this. Allow it in the browser’s settings for this site.'] : []
+              refused === alertKind
+                ? ['Your browser blocked this. Allow it in the browser’s settings for this site.']
+                : []
             }
-            disabled={!isAlertSupported(signal)}
-            checked={on[signal] === true}
-            onChange={(event) => void turn(signal, event.currentTarget.checked)}
+            disabled={!isAlertSupported(alertKind)}
+            checked={on[alertKind] === true}
+            onChange={(event) => void toggleAlert(alertKind, event.currentTarget.checked)}
           />
         ))}
       </div>

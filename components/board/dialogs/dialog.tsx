@@ -64,7 +64,7 @@ export function BoardDialog({
   }, [])
   const close = (): void => element.current?.close()
   // A text selection may end on the backdrop. Close only if the press also started on the backdrop.
-  const closeOutside = (event: MouseEvent): void => {
+  const closeOnBackdropClick = (event: MouseEvent): void => {
     if (event.target === element.current && pressed.current === element.current) close()
   }
   return (
@@ -77,13 +77,13 @@ export function BoardDialog({
       onPointerDown={({ target }) => {
         pressed.current = target
       }}
-      onClick={closeOutside}
+      onClick={closeOnBackdropClick}
     >
       <div className="dialog-body">
         <h2 ref={heading} id={titleId} tabIndex={-1} className="text-title">
           {titleOf(dialog)}
         </h2>
-        <Content dialog={dialog} close={close} />
+        <DialogContent dialog={dialog} close={close} />
         {dialogsWithoutForm.includes(dialog.kind) ? (
           <div className="dialog-foot">
             <Button variant="secondary" onClick={close}>
@@ -102,7 +102,7 @@ function titleOf(dialog: DialogKind): string {
   return dialog.kind === 'join' && dialog.voting ? 'Join to vote' : titles[dialog.kind]
 }
 
-function Content({ dialog, close }: { dialog: DialogKind; close: () => void }): ReactNode {
+function DialogContent({ dialog, close }: { dialog: DialogKind; close: () => void }): ReactNode {
   const { run } = useBoardLive()
   switch (dialog.kind) {
     case 'propose':
@@ -180,9 +180,9 @@ function LazySplitForm(props: { address: string | null; slug: string }): ReactNo
 
 /** Reloads the list of connected people on mount, and whenever someone joins or leaves. */
 function PresenceRefresher({ children }: { children: ReactNode }): ReactNode {
-  const { refreshPresence: lookAround } = useBoardLive()
+  const { refreshPresence: reloadPresence } = useBoardLive()
   const present = useBoard((state) => state.present)
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs when the number of people changes
-  useEffect(lookAround, [lookAround, present])
+  useEffect(reloadPresence, [reloadPresence, present])
   return children
 }

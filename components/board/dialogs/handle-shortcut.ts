@@ -12,7 +12,7 @@ const openDialogSelector = 'dialog[open]'
  */
 export function handleShortcut(
   event: ShortcutKeyPress & Pick<KeyboardEvent, 'target' | 'repeat' | 'defaultPrevented' | 'preventDefault'>,
-  showSheet: () => void,
+  showShortcutList: () => void,
 ): void {
   const pressed = findShortcut(event)
   const from = event.target instanceof Element ? event.target : document.body
@@ -20,7 +20,7 @@ export function handleShortcut(
   if (from.closest(textInputSelector) || document.querySelector(openDialogSelector)) return
   if (pressed.action === 'keys') {
     event.preventDefault()
-    showSheet()
+    showShortcutList()
     return
   }
   if (!areShortcutsEnabled()) return

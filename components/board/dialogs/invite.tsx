@@ -9,7 +9,7 @@ import { Button } from '#components/ui/button.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { paths } from '#lib/paths'
 
-const whoMayJoin = {
+const admissionTexts = {
   guests: 'Anyone can join. All they need is a name.',
   code: 'Anyone with the code or an RSVP can join.',
   members: 'Only members can join.',
@@ -26,7 +26,9 @@ export function InviteDialogContent({ address, slug }: { address: string; slug: 
   const linkWithCode = code ? `${address}#${code}` : address
   return (
     <>
-      <p>{locked ? 'This board is locked, so no one new can join. Anyone can follow along.' : whoMayJoin[admission]}</p>
+      <p>
+        {locked ? 'This board is locked, so no one new can join. Anyone can follow along.' : admissionTexts[admission]}
+      </p>
       <div className="invite">
         <QrCode text={linkWithCode} label={`QR code of ${withoutScheme(address)}`} className="invite-qr" />
         <div className="grid content-center gap-4">

@@ -21,7 +21,7 @@ export function PeopleList(): ReactNode {
       {people.length === 0 ? <p className="text-muted">Join the board to see who’s here.</p> : null}
       <ul className="people">
         {people.map((person) => (
-          <Person key={person.id} person={person} />
+          <PersonRow key={person.id} person={person} />
         ))}
       </ul>
       <RemovedPeople />
@@ -30,7 +30,7 @@ export function PeopleList(): ReactNode {
   )
 }
 
-function Person({ person }: { person: PersonView }): ReactNode {
+function PersonRow({ person }: { person: PersonView }): ReactNode {
   const { id, name, hidden, moderates } = person
   const mine = useBoard((state) => state.me?.id === id)
   const moderator = useBoard((state) => state.me?.moderator === true)

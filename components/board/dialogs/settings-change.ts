@@ -49,7 +49,8 @@ export function settingsErrors({ code, message, fields }: Refusal, sent: Partial
     return found
   }
   if (code === 'votes-spent') return { votesEach: [message] }
-  const ruled = (['stacking', 'selfVotes', 'votesNamed'] as const).filter((name) => name in sent)
-  if (code === 'votes-cast' && ruled.length > 0) return Object.fromEntries(ruled.map((name) => [name, [message]]))
+  const changedVotingRules = (['stacking', 'selfVotes', 'votesNamed'] as const).filter((name) => name in sent)
+  if (code === 'votes-cast' && changedVotingRules.length > 0)
+    return Object.fromEntries(changedVotingRules.map((name) => [name, [message]]))
   return { form: [message] }
 }
