@@ -25,12 +25,12 @@ export function upcomingAlerts(
   return marks.filter(({ at }) => at > now)
 }
 
-const keyOf = (signal: AlertKind) => `quorum board ${signal}`
+const storageKeyOf = (alertKind: AlertKind) => `quorum board ${alertKind}`
 
 /** Whether the user turned this alert on in this browser. All are off by default. */
-export function isAlertEnabled(signal: AlertKind): boolean {
+export function isAlertEnabled(alertKind: AlertKind): boolean {
   try {
-    return localStorage.getItem(keyOf(signal)) === 'on'
+    return localStorage.getItem(storageKeyOf(alertKind)) === 'on'
   } catch {
     return false
   }
@@ -45,8 +45,8 @@ export function subscribeToAlertSettings(listener: () => void): () => void {
 }
 
 /** Whether this browser supports the alert. Notifications and keeping the screen on need https or localhost. */
-export function isAlertSupported(signal: AlertKind): boolean {
-  switch (signal) {
+export function isAlertSupported(alertKind: AlertKind): boolean {
+  switch (alertKind) {
     case 'sound':
       return typeof AudioContext !== 'undefined'
     case 'vibration':
@@ -59,11 +59,11 @@ export function isAlertSupported(signal: AlertKind): boolean {
 }
 
 /** Turns an alert on or off in this browser. Returns false if permission is denied or storage is blocked. */
-export async function setAlertEnabled(signal: AlertKind, on: boolean): Promise<boolean> {
-  if (on && signal === 'notification' && !(await mayNotify())) return false
+export async function setAlertEnabled(alertKind: AlertKind, on: boolean): Promise<boolean> {
+  if (on && alertKind === 'notification' && !(await requestNotificationPermission())) return false
   try {
-    if (on) localStorage.setItem(keyOf(signal), 'on')
-    else localStorage.removeItem(keyOf(signal))
+    if (on) localStorage.setItem(storageKeyOf(alertKind), 'on')
+    else localStorage.removeItem(storageKeyOf(alertKind))
   } catch {
     return false
   }
@@ -74,17 +74,19 @@ export async function setAlertEnabled(signal: AlertKind, on: boolean): Promise<b
 }
 
 /** Asks for notification permission and tests it, because Chrome on Android has the API but throws when it is used. */
-async function mayNotify(): Promise<boolean> {
+async function requestNotificationPermission(): Promise<boolean> {
   const answer = await Promise.resolve(Notification.requestPermission()).catch(() => 'denied')
   if (answer !== 'granted') return false
-  return tryQuietly(() => new Notification('We’ll let you know like this when time’s up.', notificationOptions).close())
+  return runIgnoringErrors(() =>
+    new Notification('We’ll let you know like this when time’s up.', notificationOptions).close(),
+  )
 }
 
 /** Because all notifications have the same tag, each replaces the previous one. `renotify` alerts the user again. */
 const notificationOptions = { tag: 'quorum-time', renotify: true }
 
 /** Runs the callback and returns false if it throws, so that a failing alert cannot break the page. */
-function tryQuietly(work: () => void): boolean {
+function runIgnoringErrors(work: () => void): boolean {
   try {
     work()
     return true
@@ -100,15 +102,15 @@ export function hasBackgroundAlerts(): boolean {
 
 /** Plays every enabled alert. A notification is shown only while the tab is hidden, or for a test. */
 export function playAlerts(moment: AlertPoint, about: string, isTest = false): void {
-  if (isAlertEnabled('sound') && isAlertSupported('sound')) tryQuietly(() => playChime(moment))
+  if (isAlertEnabled('sound') && isAlertSupported('sound')) runIgnoringErrors(() => playChime(moment))
   if (isAlertEnabled('vibration') && isAlertSupported('vibration'))
-    tryQuietly(() => navigator.vibrate(moment === 'zero' ? [200, 100, 200] : 200))
+    runIgnoringErrors(() => navigator.vibrate(moment === 'zero' ? [200, 100, 200] : 200))
   if (
     isAlertEnabled('notification') &&
     isAlertSupported('notification') &&
     (isTest || document.visibilityState === 'hidden')
   )
-    tryQuietly(
+    runIgnoringErrors(
       () =>
         new Notification(moment === 'zero' ? 'Time’s up' : 'One minute left', { ...notificationOptions, body: about }),
     )
@@ -163,7 +165,7 @@ function playDing(context: AudioContext, at: number): void {
  */
 export function unlockAudio(): void {
   if (!isAlertEnabled('sound') || !isAlertSupported('sound')) return
-  tryQuietly(() => {
+  runIgnoringErrors(() => {
     audio ??= new AudioContext()
     void audio.resume()
   })

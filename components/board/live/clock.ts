@@ -26,7 +26,7 @@ export type BoardClock = {
 
 const samplesPerMeasurement = 5
 /** The clock is measured again if it is further than this from a server timestamp. Less may be only network delay. */
-const driftMs = 1_500
+const maxDriftMs = 1_500
 const noticeableChangeMs = 40
 
 /**
@@ -40,7 +40,7 @@ export function createClock(fetchTime: () => Promise<number>, local: () => numbe
   let offset = server - local()
   let measuring = false
 
-  function set(next: number | null): void {
+  function setOffset(next: number | null): void {
     if (next === null) return
     const changed = Math.abs(next - offset) > noticeableChangeMs
     offset = next
@@ -56,12 +56,12 @@ export function createClock(fetchTime: () => Promise<number>, local: () => numbe
         const asked = local()
         const answer = await fetchTime()
         samples.push({ asked, answered: local(), server: answer })
-        if (count === 0) set(clockOffsetOf(samples))
+        if (count === 0) setOffset(clockOffsetOf(samples))
       }
     } catch {
       // Use the samples so far. The clock is measured again when the tab becomes visible or a drift is noticed.
     }
-    set(clockOffsetOf(samples))
+    setOffset(clockOffsetOf(samples))
     measuring = false
   }
 
@@ -69,7 +69,7 @@ export function createClock(fetchTime: () => Promise<number>, local: () => numbe
     now: () => local() + offset,
     measure,
     checkDrift(time) {
-      if (Math.abs(time - (local() + offset)) > driftMs) void measure()
+      if (Math.abs(time - (local() + offset)) > maxDriftMs) void measure()
     },
     subscribe(listener) {
       listeners.add(listener)

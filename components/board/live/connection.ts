@@ -28,7 +28,7 @@ export type Connection = ReturnType<typeof createConnection>
 /** A stream without a frame for this long counts as dead. The server sends a heartbeat every 15 s. */
 export const silenceTimeoutMs = 40_000
 /** A stream that sends `pulse` heartbeats counts as stalled after two are missed and this time has passed twice. */
-const graceMs = 500
+const stallGraceMs = 500
 /** The longest delay between two connection attempts, for a visible tab and for a hidden one. */
 const maxRetryDelayMs = { visible: 5_000, hidden: 30_000 }
 /**
@@ -52,7 +52,7 @@ export function createConnection(port: StreamConnectionOptions) {
 
   const maxRetryDelay = (): number => (port.visible() ? maxRetryDelayMs.visible : maxRetryDelayMs.hidden)
 
-  function after(ms: number, work: () => void): void {
+  function runAfter(ms: number, work: () => void): void {
     timers.push(setTimeout(work, ms))
   }
 
@@ -68,7 +68,7 @@ export function createConnection(port: StreamConnectionOptions) {
     port.onState('reconnecting')
     const delayMs = Math.min(maxRetryDelay() / 1.5, 400 * 2 ** tries)
     tries += 1
-    after(delayMs * (0.5 + Math.random()), open)
+    runAfter(delayMs * (0.5 + Math.random()), open)
   }
 
   function closeAndRetry(): void {
@@ -78,36 +78,36 @@ export function createConnection(port: StreamConnectionOptions) {
 
   function open(kept = streams.at(-1)): void {
     closeAllExcept(kept)
-    attempt()
-    after(maxRetryDelay() * (1 - Math.random() / 5), () => {
+    addStream()
+    runAfter(maxRetryDelay() * (1 - Math.random() / 5), () => {
       port.onState('reconnecting')
       open()
     })
   }
 
   /** Starts the timeout for the stream's next frame, and reconnects if none arrives. */
-  function watch(stream: EventStream, { nextMs, spreadMs }: Frames['pulse']): void {
+  function startFrameTimeout(stream: EventStream, { nextMs, spreadMs }: Frames['pulse']): void {
     if (nextMs === null) {
-      after(silenceTimeoutMs, closeAndRetry)
+      runAfter(silenceTimeoutMs, closeAndRetry)
       return
     }
     const onStalled = () => {
       port.onState('reconnecting')
-      after(Math.random() * spreadMs, () => replace(stream, spreadMs, 1_000))
+      runAfter(Math.random() * spreadMs, () => replaceStalledStream(stream, spreadMs, 1_000))
     }
     // Use two chained timers: after the main thread was blocked, the first may fire before waiting frames are handled.
-    after(2 * nextMs + graceMs, () => after(graceMs, onStalled))
+    runAfter(2 * nextMs + stallGraceMs, () => runAfter(stallGraceMs, onStalled))
   }
 
   /** Opens new streams with backoff. The stalled stream stays open meanwhile, because the server may only be busy. */
-  function replace(silent: EventStream, spreadMs: number, waitMs: number): void {
+  function replaceStalledStream(silent: EventStream, spreadMs: number, waitMs: number): void {
     closeAllExcept(silent, streams.at(-1))
-    attempt()
-    after(waitMs + spreadMs, () => replace(silent, spreadMs, Math.min(maxRetryDelay(), 2 * waitMs)))
+    addStream()
+    runAfter(waitMs + spreadMs, () => replaceStalledStream(silent, spreadMs, Math.min(maxRetryDelay(), 2 * waitMs)))
   }
 
   /** Opens one more stream. The first stream to deliver a frame is kept, and the others are closed. */
-  function attempt(): void {
+  function addStream(): void {
     const opened = port.open(since)
     let pulse: Frames['pulse'] = { nextMs: null, spreadMs: 0 }
     streams.push(opened)
@@ -122,7 +122,7 @@ export function createConnection(port: StreamConnectionOptions) {
         if (!streams.includes(opened)) return
         closeAllExcept(opened)
         if (name === 'pulse') pulse = JSON.parse(String(data))
-        watch(opened, pulse)
+        startFrameTimeout(opened, pulse)
         if (lastEventId) since = lastEventId
         if (name === 'bye') {
           port.onFrame(name, String(data ?? ''))
@@ -137,7 +137,7 @@ export function createConnection(port: StreamConnectionOptions) {
 
   /** Retries in quick succession. The first attempt stays open throughout, in case the network is only slow. */
   function retryQuickly(attempts: number): void {
-    after(wakeRetries.apartMs, () => {
+    runAfter(wakeRetries.apartMs, () => {
       open(streams[0])
       if (attempts > 1) retryQuickly(attempts - 1)
     })

@@ -14,7 +14,7 @@ export function createLastSeenStore(gap: DisconnectionTracker, { boardId, who, v
 
   function save(): void {
     const { at, view: seen } = gap.seen(view())
-    storeTabDraft(name(), JSON.stringify({ at, view: outlineOf(seen) }))
+    storeTabDraft(name(), JSON.stringify({ at, view: idsAndStatusesOf(seen) }))
   }
 
   function saveIfHidden(): void {
@@ -40,7 +40,7 @@ export function createLastSeenStore(gap: DisconnectionTracker, { boardId, who, v
 
 const idOf = ({ id }: { id: Id }) => ({ id })
 
-function outlineOf({ phase, cancelled, topics, lines, acts = [] }: SeenView): SeenView {
+function idsAndStatusesOf({ phase, cancelled, topics, lines, acts = [] }: SeenView): SeenView {
   return {
     phase,
     cancelled,

@@ -35,7 +35,7 @@ export type InitialBoardState = Snapshot & {
 
 export type BoardLive = ReturnType<typeof createBoardLive>
 
-const noCookies = {
+const noCookiesRefusal = {
   code: 'no-cookies',
   message: 'Your browser is blocking cookies. Allow them for this site, then join again.',
 }
@@ -62,7 +62,7 @@ export function createBoardLive(
     send: server.send,
     onChange: store.setPending,
     onRefused: ({ place, command }, refusal) => store.refuse(place, membership.handleRefusal(refusal), command),
-    onSaved: catchUp,
+    onSaved: syncAfterSave,
     storage: server.practice ? null : tabStorage(),
     keys: () => viewerIdsOf(store.server().me, store.get().viewer).map((who) => `board ${boardId} ${who}`),
   })
@@ -79,15 +79,15 @@ export function createBoardLive(
       return server.open(whole ? null : since)
     },
     onFrame: bufferFrame,
-    onState: (link) => {
-      if (link !== 'live') gap.open(store.server().view)
-      store.setConnectionState(link)
+    onState: (nextState) => {
+      if (nextState !== 'live') gap.open(store.server().view)
+      store.setConnectionState(nextState)
     },
     visible: () => document.visibilityState !== 'hidden',
   })
 
   const gap = createDisconnectionTracker(store.setMissed)
-  const seen = createLastSeenStore(gap, {
+  const lastSeenStore = createLastSeenStore(gap, {
     boardId,
     who: () => viewerIdsOf(store.server().me, store.get().viewer)[0],
     view: () => store.server().view,
@@ -99,15 +99,15 @@ export function createBoardLive(
    * Brings the view up to date after a command is saved, in case the event stream doesn't: it fetches the board if the
    * stream is down, and reconnects if the command made this client a participant.
    */
-  function catchUp({ version }: PendingCommand): void {
+  function syncAfterSave({ version }: PendingCommand): void {
     const { view, me } = store.server()
     if (!me) connection.restart(true)
     else if (version !== null && view.version >= version) outbox.dropConfirmed(view.version)
-    else if (store.get().connectionState !== 'live') void refresh()
+    else if (store.get().connectionState !== 'live') void refetchBoard()
   }
 
   /** Fetches the whole board. Returns false if that fails, in which case the event stream sends a snapshot later. */
-  async function refresh(): Promise<boolean> {
+  async function refetchBoard(): Promise<boolean> {
     try {
       applyBoard(await server.read())
       hasReachedServer = true
@@ -276,7 +276,7 @@ export function createBoardLive(
     async join(name: string, code?: string): Promise<Outcome> {
       guestId ??= newId()
       // The server's first response sets a cookie, which lets it recognize a retried join after a lost response.
-      if (!hasReachedServer) await refresh()
+      if (!hasReachedServer) await refetchBoard()
       const { member } = store.get().viewer
       const who = member ? { name: member.name, member: true as const } : { name }
       const outcome = await server.join({ id: guestId, ...who, ...(code && { code }) })
@@ -285,7 +285,7 @@ export function createBoardLive(
         return outcome
       }
       // If the server still doesn't know us after joining, the browser has dropped the cookie.
-      if ((await refresh()) && !store.server().me) return { ok: false, refusal: noCookies }
+      if ((await refetchBoard()) && !store.server().me) return { ok: false, refusal: noCookiesRefusal }
       connection.restart(true)
       for (const [place, { code }] of Object.entries(store.get().refusals))
         if (code === 'not-admitted') store.clearRefusal(place)
@@ -297,7 +297,7 @@ export function createBoardLive(
     start(): () => void {
       store.setPending(outbox.list(), false)
       // A practice board restarts on each page load, so there is no last-seen state to remember.
-      const stopTrackingSeen = server.practice ? undefined : seen.start()
+      const stopTrackingSeen = server.practice ? undefined : lastSeenStore.start()
       void clock.measure()
       connection.start()
       outbox.start()

@@ -8,7 +8,7 @@ import type { BoardStore } from './store.ts'
 /** Members join automatically, so for a member these refusal codes mean that the session has ended. */
 const sessionEndedCodes = new Set(['signed-out', 'not-joined', 'not-admitted'])
 
-const justJoined = {
+const justJoinedRefusal = {
   code: 'join-first',
   message: 'You just joined, so people could have guessed this topic is yours. Send it again to post it.',
 }
@@ -16,12 +16,12 @@ const justJoined = {
 const signedOut = { code: 'signed-out', message: 'You’re signed out. Sign in and try again.' }
 
 /** An event counts as in progress from this long before its start, because people arrive early. */
-const earlyMs = 15 * 60_000
+const earlyArrivalMs = 15 * 60_000
 
 /** A margin for clock error, so that the join request does not reach the server before the event has started. */
 const clockSlackMs = 2_000
 
-function isEventOn(meeting: Meeting | null, now: number, beforeMs = earlyMs): boolean {
+function isEventInProgress(meeting: Meeting | null, now: number, beforeMs = earlyArrivalMs): boolean {
   if (!meeting?.hasTime) return false
   return now >= Date.parse(meeting.startsAt) - beforeMs && now < Date.parse(meeting.endsAt)
 }
@@ -49,10 +49,10 @@ export function createAutoJoin(
    * Adds this member to the list of people once the event has started. This is needed under the Chatham House Rule,
    * where the list omits a member who has only proposed a topic.
    */
-  async function showOnList(): Promise<void> {
+  async function addToPeopleList(): Promise<void> {
     const { view, me, meeting } = store.get()
     const hasStarted =
-      view.stage === 'running' || (view.stage === 'before' && isEventOn(meeting, now() - clockSlackMs, 0))
+      view.stage === 'running' || (view.stage === 'before' && isEventInProgress(meeting, now() - clockSlackMs, 0))
     if (askedForList || !view.settings.chathamHouse || !hasStarted || !me || me.removed) return
     if (view.people.some(({ id }) => id === me.id)) return
     askedForList = true
@@ -70,9 +70,9 @@ export function createAutoJoin(
     const name = viewer.member?.name
     // `me` is null if the board does not admit this member.
     if (!name || joinsLeft === 0 || !me) return
-    if (joined) return showOnList()
+    if (joined) return addToPeopleList()
     if (joining) return
-    const waits = view.stage === 'before' && !viewer.moderator && !isEventOn(meeting, now())
+    const waits = view.stage === 'before' && !viewer.moderator && !isEventInProgress(meeting, now())
     if (!writing && (view.stage === 'closed' || waits)) return
     joining = true
     const outcome = await server.join({ id: newId(), name, member: true, watching: true })
@@ -90,9 +90,9 @@ export function createAutoJoin(
      */
     handleRefusal({ code, message, fields }: Refusal): Refusal {
       if (isSessionEnded({ code, message })) endSession()
-      if (code === justJoined.code) {
+      if (code === justJoinedRefusal.code) {
         void join(true)
-        return justJoined
+        return justJoinedRefusal
       }
       const away = store.get().signedOut && sessionEndedCodes.has(code)
       return away ? signedOut : { code, message, ...(fields && { fields }) }

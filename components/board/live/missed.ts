@@ -27,7 +27,13 @@ export type MissedLine = { text: string; isStillTrue(view: BoardView, me: Me | n
  * shown once the phase changes.
  */
 export function summarizeMissedChanges(before: SeenView, after: BoardView): MissedLine[] {
-  const lines = [phaseLine, resetLine, topicLine, notesLine, proposedLine].flatMap((line) => line(before, after) ?? [])
+  const lines = [
+    describePhaseChange,
+    describeVoteReset,
+    describeDiscussedTopics,
+    describeNewNotes,
+    describeNewTopics,
+  ].flatMap((line) => line(before, after) ?? [])
   return lines.slice(0, maxLines).map(({ text, isStillTrue }) => ({
     text,
     isStillTrue: (view, me) =>
@@ -42,7 +48,7 @@ const phaseTexts = {
   closed: 'The board was closed.',
 }
 
-function phaseLine(before: SeenView, after: BoardView): MissedLine | null {
+function describePhaseChange(before: SeenView, after: BoardView): MissedLine | null {
   if (!before.cancelled && after.cancelled) return { text: 'This event was canceled.', isStillTrue: () => true }
   return before.phase === after.phase ? null : { text: phaseTexts[after.phase], isStillTrue: () => true }
 }
@@ -55,7 +61,7 @@ export function votesWereReset(before: SeenView['acts'], after: readonly ActView
   )
 }
 
-function resetLine(before: SeenView, { acts, voting, settings }: BoardView): MissedLine | null {
+function describeVoteReset(before: SeenView, { acts, voting, settings }: BoardView): MissedLine | null {
   if (!votesWereReset(before.acts, acts)) return null
   const isStillReset = (view: BoardView) => votesWereReset(before.acts, view.acts)
   if (!voting) return { text: 'Votes were reset.', isStillTrue: isStillReset }
@@ -67,13 +73,13 @@ function resetLine(before: SeenView, { acts, voting, settings }: BoardView): Mis
 }
 
 /** The line about discussed topics, such as "“Tea” and 2 more topics were discussed. Now it’s “Naps”." */
-function topicLine(before: SeenView, after: BoardView): MissedLine | null {
+function describeDiscussedTopics(before: SeenView, after: BoardView): MissedLine | null {
   const was = new Map(before.topics.map(({ id, status }) => [id, status]))
   const changedTo = (to: TopicView['status']) =>
     after.topics.filter(({ id, status }) => status === to && was.get(id) !== to)
   const done = changedTo('discussed')
   const now = changedTo('discussing').find(({ id }) => id === after.current?.topicId)
-  const text = [done.length > 0 && `${topicsAsSubject(done)} discussed.`, now && `Now it’s ${quoted(now)}.`]
+  const text = [done.length > 0 && `${topicsAsSubject(done)} discussed.`, now && `Now it’s ${quotedTitleOf(now)}.`]
     .filter(Boolean)
     .join(' ')
   const mentioned = now ? [...done, now] : done
@@ -85,17 +91,17 @@ function topicLine(before: SeenView, after: BoardView): MissedLine | null {
 function topicsAsSubject(topics: readonly TopicView[]): string {
   const [first, ...more] = topics
   if (!first) return ''
-  if (more.length === 0) return `${quoted(first)} was`
-  return `${quoted(first)} and ${formatCount(more.length, 'more topic')} were`
+  if (more.length === 0) return `${quotedTitleOf(first)} was`
+  return `${quotedTitleOf(first)} and ${formatCount(more.length, 'more topic')} were`
 }
 
-const quoted = ({ title }: TopicView) => `“${bidiIsolate(title)}”`
+const quotedTitleOf = ({ title }: TopicView) => `“${bidiIsolate(title)}”`
 
 /**
  * The sentence about new notes. It counts decisions, actions and takeaways, or all new notes if there are none of
  * those.
  */
-function notesLine(before: SeenView, after: BoardView): MissedLine | null {
+function describeNewNotes(before: SeenView, after: BoardView): MissedLine | null {
   const known = new Set(before.lines.map(({ id }) => id))
   const added = after.lines.filter(({ id }) => !known.has(id))
   if (added.length === 0) return null
@@ -105,22 +111,22 @@ function notesLine(before: SeenView, after: BoardView): MissedLine | null {
   const plain = `${formatCount(added.length, 'note')} ${added.length === 1 ? 'was' : 'were'} added.`
   return {
     text: agreed.length > 0 ? `New in the notes: ${agreed.join(', ')}.` : plain,
-    isStillTrue: ({ lines }) => allShown(added, lines),
+    isStillTrue: ({ lines }) => isVisibilityUnchanged(added, lines),
   }
 }
 
-function proposedLine(before: SeenView, after: BoardView): MissedLine | null {
+function describeNewTopics(before: SeenView, after: BoardView): MissedLine | null {
   const known = new Set(before.topics.flatMap(({ id, merged = [] }) => [id, ...merged.map((other) => other.id)]))
   const added = after.topics.filter(({ id, secret, hidden }) => !known.has(id) && !secret && !hidden)
   return added.length > 0
-    ? { text: `${topicsAsSubject(added)} proposed.`, isStillTrue: ({ topics }) => allShown(added, topics) }
+    ? { text: `${topicsAsSubject(added)} proposed.`, isStillTrue: ({ topics }) => isVisibilityUnchanged(added, topics) }
     : null
 }
 
 type Item = { id: Id; hidden?: true }
 
 /** Whether none of the `mentioned` topics or notes has since been removed, hidden or unhidden. */
-function allShown(mentioned: readonly Item[], now: readonly Item[]): boolean {
+function isVisibilityUnchanged(mentioned: readonly Item[], now: readonly Item[]): boolean {
   const hiddenNow = new Map(now.map(({ id, hidden }) => [id, hidden === true]))
   return mentioned.every(({ id, hidden = false }) => hiddenNow.get(id) === hidden)
 }

@@ -53,7 +53,7 @@ export function createOutbox(port: OutboxOptions) {
   let wake: (() => void) | null = null
   const waiting = new Map<Id, (outcome: Outcome) => void>()
 
-  function set(next: PendingCommand[]): void {
+  function setQueue(next: PendingCommand[]): void {
     pending = next
     const unsaved = pending.filter(({ state }) => state !== 'saved')
     const [key, ...others] = port.keys()
@@ -68,29 +68,29 @@ export function createOutbox(port: OutboxOptions) {
     port.onChange(pending, stuck)
   }
 
-  function change(id: Id, state: PendingCommand['state'], version: number | null = null): void {
-    set(pending.map((item) => (item.command.id === id ? { ...item, state, version } : item)))
+  function setCommandState(id: Id, state: PendingCommand['state'], version: number | null = null): void {
+    setQueue(pending.map((item) => (item.command.id === id ? { ...item, state, version } : item)))
   }
 
-  function finish(item: PendingCommand, outcome: Outcome): void {
+  function resolveCommand(item: PendingCommand, outcome: Outcome): void {
     waiting.get(item.command.id)?.(outcome)
     waiting.delete(item.command.id)
   }
 
   function refuse(item: PendingCommand, refusal: Refusal): void {
-    set(pending.filter((other) => other.command.id !== item.command.id))
+    setQueue(pending.filter((other) => other.command.id !== item.command.id))
     // The UI element that sent a command before a reload may be gone, so show its error at the top of the board.
     port.onRefused(waiting.has(item.command.id) ? item : { ...item, place: 'board' }, refusal)
-    finish(item, { ok: false, refusal })
+    resolveCommand(item, { ok: false, refusal })
   }
 
-  async function attempt(item: PendingCommand): Promise<void> {
+  async function attemptSend(item: PendingCommand): Promise<void> {
     await port.waitForPaint()
-    change(item.command.id, 'sending')
+    setCommandState(item.command.id, 'sending')
     const answer = await port.send(item.command)
     if (answer.kind === 'again') {
       stuck = true
-      change(item.command.id, 'waiting')
+      setCommandState(item.command.id, 'waiting')
       const backoffMs = Math.min(maxBackoffMs, 500 * 2 ** tries) * (0.75 + Math.random() / 2)
       tries += 1
       await pause(answer.afterMs ?? backoffMs)
@@ -102,9 +102,9 @@ export function createOutbox(port: OutboxOptions) {
       refuse(item, answer.refusal)
       return
     }
-    change(item.command.id, 'saved', answer.version)
+    setCommandState(item.command.id, 'saved', answer.version)
     port.onSaved(item)
-    finish(item, { ok: true })
+    resolveCommand(item, { ok: true })
   }
 
   function pause(ms: number): Promise<void> {
@@ -124,7 +124,7 @@ export function createOutbox(port: OutboxOptions) {
     for (;;) {
       const next = pending.find(({ state }) => state !== 'saved')
       if (!next || stopped) break
-      await attempt(next)
+      await attemptSend(next)
     }
     running = false
   }
@@ -135,14 +135,14 @@ export function createOutbox(port: OutboxOptions) {
     /** Resolves when the command is saved or refused. */
     add(command: BoardCommand, place: string): Promise<Outcome> {
       const done = new Promise<Outcome>((resolve) => waiting.set(command.id, resolve))
-      set([...pending, { command, place, state: 'waiting', version: null }])
+      setQueue([...pending, { command, place, state: 'waiting', version: null }])
       void drainQueue()
       return done
     },
     /** Removes the commands that the server's view already includes at this version. */
     dropConfirmed(version: number): void {
       const left = pending.filter((item) => item.version === null || item.version > version)
-      if (left.length < pending.length) set(left)
+      if (left.length < pending.length) setQueue(left)
     },
     /** Starts sending, including commands left unsent by an earlier page load. */
     start(): void {

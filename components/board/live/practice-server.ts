@@ -66,29 +66,29 @@ export function createPracticeServer(first: Board): BoardServer {
     )
   }
 
-  const present = () => [...board.participants.values()].filter(({ removedAt }) => removedAt === null).length
+  const countPresent = () => [...board.participants.values()].filter(({ removedAt }) => removedAt === null).length
 
-  function simulate(): void {
+  function simulateNextAction(): void {
     const id = simulatedIds[Math.floor(Math.random() * simulatedIds.length)] as Id
     const draft = nextSimulatedCommand(board, id, Math.random)
     if (draft) execute({ id: newId(), ...draft } as BoardCommand, { id, moderator: false })
     const { fewest, most } = simulationDelayMs
-    timers[0] = setTimeout(simulate, fewest + Math.random() * (most - fewest))
+    timers[0] = setTimeout(simulateNextAction, fewest + Math.random() * (most - fewest))
   }
 
-  function begin(): void {
+  function startSimulation(): void {
     emit('beat', { now: Date.now() })
     emit('snapshot', { kind: 'moderator', view: viewBoard(board, 'moderator') })
     emit('me', { version: board.version, me: ownPrivateView() })
-    emit('presence', { present: present(), away: false })
+    emit('presence', { present: countPresent(), away: false })
     timers = [
-      setTimeout(simulate, simulationDelayMs.most),
+      setTimeout(simulateNextAction, simulationDelayMs.most),
       setInterval(() => emit('beat', { now: Date.now() }), heartbeatMs),
     ]
     scheduleDueCommand()
   }
 
-  function end(): void {
+  function stopSimulation(): void {
     for (const timer of timers) clearTimeout(timer)
     clearTimeout(due)
     timers = []
@@ -106,7 +106,7 @@ export function createPracticeServer(first: Board): BoardServer {
       ...viewBoard(board, 'moderator'),
       me: ownPrivateView(),
       kind: 'moderator',
-      present: present(),
+      present: countPresent(),
       here: [...board.participants.keys()],
       now: Date.now(),
       checkedIn: false,
@@ -115,14 +115,14 @@ export function createPracticeServer(first: Board): BoardServer {
     }),
     time: async () => Date.now(),
     open: () => {
-      end()
+      stopSimulation()
       const streamListeners = new Map<FrameName, FrameListener>()
       listeners = streamListeners
       // Like a real stream, send the first frames asynchronously, after the caller has added its listeners.
-      setTimeout(() => listeners === streamListeners && begin())
+      setTimeout(() => listeners === streamListeners && startSimulation())
       return {
         addEventListener: (name, listener) => streamListeners.set(name as FrameName, listener),
-        close: () => streamListeners === listeners && end(),
+        close: () => streamListeners === listeners && stopSimulation(),
       }
     },
   }

@@ -96,9 +96,9 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
   let server: ClientState = { view: first.view, me: first.me }
 
   const tableOf = (seen: ClientState) => (seen.view.tables && fixedTable) ?? tableChosen(seen)
-  const atOwnTable = (view: BoardView) => viewForTable(view, tableOf({ view, me: server.me }) ?? 1)
+  const narrowToOwnTable = (view: BoardView) => viewForTable(view, tableOf({ view, me: server.me }) ?? 1)
 
-  function forPage(seen: ClientState): Pick<BoardState, 'view' | 'table'> {
+  function viewAndTableOf(seen: ClientState): Pick<BoardState, 'view' | 'table'> {
     const table = tableOf(seen)
     const view = viewForTable(withOwnTopics(seen.view, seen.me), table ?? 1)
     // Before the discussion, a viewer without a table sees all topics, not one table's queue.
@@ -106,7 +106,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     return { table, view: queue && !fixedTable ? sortTopicsForTable(view, queue) : view }
   }
 
-  const initialPage = forPage({ view: withOwnAuthorship(first.view, first.me), me: first.me })
+  const initialPage = viewAndTableOf({ view: withOwnAuthorship(first.view, first.me), me: first.me })
   let state: BoardState = {
     ...initialPage,
     runsTable: null,
@@ -140,7 +140,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
   let stale = false
   let hasPendingNotification = false
 
-  function set(change: Partial<BoardState>): void {
+  function setState(change: Partial<BoardState>): void {
     state = { ...state, ...change }
     hasPendingNotification = batchDepth > 0
     if (!hasPendingNotification) for (const listener of listeners) listener()
@@ -151,7 +151,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     const pending = change.pending ?? state.pending
     stale = batchDepth > 0
     if (stale) {
-      set(change)
+      setState(change)
       return
     }
     const commands = pending.map(({ command }) => command)
@@ -161,14 +161,14 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       commands,
       now(),
     )
-    const { view, table } = forPage(shown)
+    const { view, table } = viewAndTableOf(shown)
     const index = indexBoard(view, state)
     const refusals = withoutObsoleteRefusals(shown, change.refusals ?? state.refusals)
-    const missed = stillTrue(state.missed)
-    set({ ...change, refusals, missed, view, table, me: shown.me, joined: server.me !== null, index })
+    const missed = filterStillTrue(state.missed)
+    setState({ ...change, refusals, missed, view, table, me: shown.me, joined: server.me !== null, index })
   }
 
-  function stillTrue(missed: readonly MissedLine[]): readonly MissedLine[] {
+  function filterStillTrue(missed: readonly MissedLine[]): readonly MissedLine[] {
     const holding = missed.filter(({ isStillTrue: stillApplies }) => stillApplies(server.view, server.me))
     return holding.length === missed.length ? missed : holding
   }
@@ -180,7 +180,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
 
   /** Removes the refusals that no longer apply, because the board would now answer their command differently. */
   function withoutObsoleteRefusals(shown: ClientState, refusals: BoardState['refusals']): BoardState['refusals'] {
-    const over = Object.entries(refusals).filter(([place, { code }]) => {
+    const obsolete = Object.entries(refusals).filter(([place, { code }]) => {
       const about = refused.get(place)
       if (!about) return false
       const verdict = predictRefusalCode(about.command, shown)
@@ -190,13 +190,13 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       about.verdict = verdict
       return !stillApplies
     })
-    if (over.length === 0) return refusals
-    const gone = new Set(over.map(([place]) => place))
+    if (obsolete.length === 0) return refusals
+    const gone = new Set(obsolete.map(([place]) => place))
     return Object.fromEntries(Object.entries(refusals).filter(([place]) => !gone.has(place)))
   }
 
   function applyView(view: BoardView): void {
-    const text = boardAnnouncement(atOwnTable(server.view), atOwnTable(view))
+    const text = boardAnnouncement(narrowToOwnTable(server.view), narrowToOwnTable(view))
     server = { ...server, view }
     recompute(text === null ? {} : { news: announcement(text) })
   }
@@ -212,12 +212,12 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       batchDepth -= 1
       if (batchDepth > 0) return
       if (stale) recompute()
-      else if (hasPendingNotification) set({})
+      else if (hasPendingNotification) setState({})
     },
     /** The server's latest view, without pending commands. */
     server: (): ClientState => server,
     /** The server's latest view, narrowed to the viewer's table. */
-    atTable: (): BoardView => atOwnTable(server.view),
+    atTable: (): BoardView => narrowToOwnTable(server.view),
     subscribe(listener: () => void): () => void {
       listeners.add(listener)
       return () => listeners.delete(listener)
@@ -244,54 +244,54 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       recompute({ viewer, signedOut: true, news: announcement('You’re signed out.', 'own') })
     },
     setPending: (pending: readonly PendingCommand[], stuck: boolean): void => recompute({ pending, stuck }),
-    setConnectionState(link: ConnectionState): void {
-      if (link !== state.connectionState) set({ connectionState: link })
+    setConnectionState(nextState: ConnectionState): void {
+      if (nextState !== state.connectionState) setState({ connectionState: nextState })
     },
     setPresence({ present, away, longAway = false, meeting: nextMeeting }: Frames['presence']): void {
       const meeting =
         nextMeeting && JSON.stringify(nextMeeting) !== JSON.stringify(state.meeting) ? nextMeeting : state.meeting
       const known = present === state.present && away === state.away && longAway === state.longAway
       if (known && meeting === state.meeting) return
-      const alone = away && !state.away && state.view.stage === 'running'
-      set({
+      const hasModeratorLeft = away && !state.away && state.view.stage === 'running'
+      setState({
         present,
         away,
         longAway,
         meeting,
-        ...(alone && { news: announcement('The moderator has stepped away.') }),
+        ...(hasModeratorLeft && { news: announcement('The moderator has stepped away.') }),
       })
     },
-    setRunsTable: (runsTable: number | null): void => set({ runsTable }),
-    setHere: (here: readonly Id[]): void => set({ here }),
+    setRunsTable: (runsTable: number | null): void => setState({ runsTable }),
+    setHere: (here: readonly Id[]): void => setState({ here }),
     /** Shows and announces the "While you were away" lines. */
     setMissed(lines: readonly MissedLine[]): void {
-      const missed = stillTrue(lines)
+      const missed = filterStillTrue(lines)
       const texts = missed.map(({ text }) => text).join(' ')
-      set({ missed, ...(texts && { news: announcement(`While you were away: ${texts}`) }) })
+      setState({ missed, ...(texts && { news: announcement(`While you were away: ${texts}`) }) })
     },
     /** Announces a text to screen readers. */
-    announce: (text: string, kind: AnnouncementKind = 'own'): void => set({ news: announcement(text, kind) }),
+    announce: (text: string, kind: AnnouncementKind = 'own'): void => setState({ news: announcement(text, kind) }),
     /** Shows and announces a refusal. If `command` is given, the refusal is cleared once it no longer applies. */
     refuse(place: string, refusal: Refusal, command?: BoardCommand): void {
       if (command) refused.set(place, { command, verdict: predictRefusalCode(command, state) })
       else refused.delete(place)
-      set({ refusals: { ...state.refusals, [place]: refusal }, news: announcement(refusal.message, 'own') })
+      setState({ refusals: { ...state.refusals, [place]: refusal }, news: announcement(refusal.message, 'own') })
     },
 
     clearRefusal(place: string): void {
       if (!state.refusals[place]) return
       const { [place]: _gone, ...refusals } = state.refusals
-      set({ refusals })
+      setState({ refusals })
     },
     /** Moves an error message to the top of the board. Used when the dialog that would show it has closed. */
     moveRefusalToBoard(place: string): void {
       const { [place]: refusal, ...refusals } = state.refusals
-      if (refusal) set({ refusals: { ...refusals, board: refusal } })
+      if (refusal) setState({ refusals: { ...refusals, board: refusal } })
     },
-    askToJoin: (joinFor: BoardCommand['type']): void => set({ joinAsked: state.joinAsked + 1, joinFor }),
+    askToJoin: (joinFor: BoardCommand['type']): void => setState({ joinAsked: state.joinAsked + 1, joinFor }),
     /** Shows and announces the confirmation for a new topic. Null hides the confirmation. */
     setAdded(added: Id | null): void {
-      set(added === null ? { added } : { added, news: announcement('Your topic is on the board.', 'own') })
+      setState(added === null ? { added } : { added, news: announcement('Your topic is on the board.', 'own') })
     },
   }
 }
