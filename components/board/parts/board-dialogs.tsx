@@ -8,7 +8,7 @@ import { type DialogKind, LiveRegionHostContext, OpenDialogContext } from './dia
 
 /** Provides `useDialog` and renders the open dialog, one at a time. The dialog code is loaded on first use. */
 export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
-  const { store, run, wouldAccept: takes } = useBoardLive()
+  const { store, run, wouldAccept: wouldAcceptCommand } = useBoardLive()
   const [shown, show] = useState<{ dialog: DialogKind; Dialog: typeof BoardDialog } | null>(null)
   const [liveRegionHost, setLiveRegionHost] = useState<Element | null>(null)
   const opener = useRef<Element | null>(null)
@@ -16,7 +16,7 @@ export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
     (dialog: DialogKind) => {
       const asked = dialog.kind === 'confirm' ? dialog.choices[0]?.command : undefined
       // If the command would be refused, run it at once to show the reason, instead of asking for confirmation.
-      if (dialog.kind === 'confirm' && asked && !takes(asked)) {
+      if (dialog.kind === 'confirm' && asked && !wouldAcceptCommand(asked)) {
         void run(asked, dialog.askedAt ?? dialog.place)
         return
       }
@@ -32,7 +32,7 @@ export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
           }),
       )
     },
-    [store, run, takes],
+    [store, run, wouldAcceptCommand],
   )
   const close = (): void => {
     show(null)

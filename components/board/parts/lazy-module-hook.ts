@@ -4,7 +4,7 @@ import { use, useEffect, useSyncExternalStore } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 
-const unreachable = {
+const loadFailedRefusal = {
   code: 'unreachable',
   message: 'We couldn’t load part of this page. Check your connection, or reload the page.',
 }
@@ -33,7 +33,7 @@ export function createLazyModuleHook<Code extends object>(
   }
 
   // biome-ignore lint/correctness/noComponentHookFactories: each hook is made once, at module level
-  function useCode(): Code | null {
+  function useLazyModule(): Code | null {
     const { store } = useBoardLive()
     const wanted = useBoard(needed)
     const missingAt = useBoard((state) => (!code && needed(state) ? state.connectionState : null))
@@ -45,8 +45,8 @@ export function createLazyModuleHook<Code extends object>(
     useEffect(() => {
       if (!missingAt) return
       load().then(
-        () => store.get().refusals.board === unreachable && store.clearRefusal('board'),
-        () => store.refuse('board', unreachable),
+        () => store.get().refusals.board === loadFailedRefusal && store.clearRefusal('board'),
+        () => store.refuse('board', loadFailedRefusal),
       )
     }, [missingAt, store])
     if (awaited === true) first ??= load().catch(() => undefined)
@@ -55,5 +55,5 @@ export function createLazyModuleHook<Code extends object>(
     return wanted ? code : null
   }
 
-  return Object.assign(useCode, { load })
+  return Object.assign(useLazyModule, { load })
 }
