@@ -33,9 +33,9 @@ export function MainDiscussionButtons({ current }: { current: Current }): ReactN
       {['clock', 'next'].map((place) => (
         <RefusalMessage key={place} place={place} />
       ))}
-      {over ? <DecisionButtons current={current} /> : null}
+      {over ? <OverruleVoteButtons current={current} /> : null}
       <div className="bar-row bar-thirds">
-        <NextSpeaker topicId={current.topicId} />
+        <NextSpeakerButton topicId={current.topicId} />
         <CommandButton
           variant="secondary"
           data-key="go"
@@ -54,7 +54,7 @@ export function MainDiscussionButtons({ current }: { current: Current }): ReactN
 }
 
 /** Buttons that overrule the thumb vote: add time now, or stop the countdown until the vote's result takes effect. */
-function DecisionButtons({ current }: { current: Current }): ReactNode {
+function OverruleVoteButtons({ current }: { current: Current }): ReactNode {
   const more = useBoard((state) => nextExtensionSeconds(state.view))
   const actsAt = useBoard(({ view }) => (view.round?.id === current.roundId ? view.round?.actsAt : null) ?? null)
   const isCountingDown = useSecondsUntil(actsAt) > 0
@@ -80,7 +80,7 @@ function DecisionButtons({ current }: { current: Current }): ReactNode {
 }
 
 /** The button that calls on the first raised hand. If no hand is raised, it ends the current speaker's turn. */
-function NextSpeaker({ topicId }: { topicId: Id }): ReactNode {
+function NextSpeakerButton({ topicId }: { topicId: Id }): ReactNode {
   const next = useBoard(({ view, index }) => index.people.get(raisedHandsOf(view)[0]?.id ?? ''))
   const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? ''))
   const word = speaker && !next ? 'End turn' : 'Next speaker'
@@ -103,13 +103,13 @@ function NextSpeaker({ topicId }: { topicId: Id }): ReactNode {
 
 /** Reloads who is connected when raised hands or people change, so that no one who has left is called on. */
 function usePresenceRefresh(): void {
-  const { refreshPresence: lookAround } = useBoardLive()
+  const { refreshPresence: reloadPresence } = useBoardLive()
   const present = useBoard((state) => state.present)
   const hands = useBoard(({ view }) => view.counts.hands)
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs when someone comes or goes, too
   useEffect(() => {
-    if (hands > 0) lookAround()
-  }, [hands, present, lookAround])
+    if (hands > 0) reloadPresence()
+  }, [hands, present, reloadPresence])
 }
 
 /** The less frequently used buttons during a topic, such as "+1 min", "Start thumb vote" and "Park". */

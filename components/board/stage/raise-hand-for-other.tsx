@@ -13,12 +13,12 @@ export function RaiseHandForOther({ topicId }: { topicId: Id }): ReactNode {
   return (
     <details className="fold" onToggle={(event) => unfold(event.currentTarget.open)}>
       <summary>Raise a hand for someone</summary>
-      {open ? <RaiseForm topicId={topicId} /> : null}
+      {open ? <RaiseHandForm topicId={topicId} /> : null}
     </details>
   )
 }
 
-function RaiseForm({ topicId }: { topicId: Id }): ReactNode {
+function RaiseHandForm({ topicId }: { topicId: Id }): ReactNode {
   const here = useBoard(({ table }) => table ?? 1)
   const everyone = useBoard(({ index }) => index.people)
   const people = [...everyone.values()].filter(({ hand, table = 1 }) => !hand && table === here)

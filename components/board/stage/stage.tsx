@@ -69,7 +69,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
             <div className="stage-timebox text-muted">
               <p>
                 {timeboxText(timebox)}
-                {timebox.number > 1 ? <SpentSoFar current={current} spentMs={topic.spentMs} /> : null}
+                {timebox.number > 1 ? <TimeSpentOnTopic current={current} spentMs={topic.spentMs} /> : null}
               </p>
               <SoundButton />
               <KeepScreenOnButton />
@@ -96,7 +96,7 @@ function titleClass({ title, hidden }: TopicView): string {
 }
 
 /** The time spent on this topic, without pauses. */
-function SpentSoFar({ current, spentMs }: { current: Current; spentMs: number }): ReactNode {
+function TimeSpentOnTopic({ current, spentMs }: { current: Current; spentMs: number }): ReactNode {
   const { timebox, clockStartedAt } = current
   const left = useSecondsLeft(timebox) * 1000
   const running = timebox.endsAt === null || clockStartedAt === null ? 0 : timebox.endsAt - clockStartedAt - left

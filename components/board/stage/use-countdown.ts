@@ -5,7 +5,7 @@ import { useBoardLive } from '#components/board/live/context.tsx'
 import type { Instant, Timebox } from '#lib/board/model/state'
 
 /** Each tick is delayed by this much, because a timeout that fires early would show the same second twice. */
-const marginMs = 8
+const tickDelayMs = 8
 
 /** Whole seconds until `endsAt` by the server's clock, or 0 if it is null. Re-renders every second until then. */
 export function useSecondsUntil(endsAt: Instant | null): number {
@@ -23,7 +23,7 @@ export function useSecondsLeft({ endsAt, leftMs }: Pick<Timebox, 'endsAt' | 'lef
       const schedule = (): void => {
         clearTimeout(timer)
         const ms = endsAt - clock.now()
-        if (ms > 0) timer = setTimeout(tick, (ms % 1000) + marginMs)
+        if (ms > 0) timer = setTimeout(tick, (ms % 1000) + tickDelayMs)
       }
       const tick = (): void => {
         listener()
