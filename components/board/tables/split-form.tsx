@@ -61,12 +61,12 @@ export function SplitTablesForm({ slug, address }: { slug: string; address: stri
           There are {tables} tables. People tap theirs on their phones{address ? ', or scan its code' : ''}.
         </p>
       ) : null}
-      {tables > 1 && address ? <TableCodes slug={slug} address={address} tables={tables} /> : null}
+      {tables > 1 && address ? <TableQrCodes slug={slug} address={address} tables={tables} /> : null}
     </>
   )
 }
 
-function TableCodes({ slug, address, tables }: { slug: string; address: string; tables: number }): ReactNode {
+function TableQrCodes({ slug, address, tables }: { slug: string; address: string; tables: number }): ReactNode {
   const code = useBoard(({ me }) => (me?.code ? `#${me.code}` : ''))
   return (
     <ul className="table-codes">
