@@ -128,13 +128,13 @@ function timesText(count: number): string {
 /** Shows a topic's details in full if they are short, else as an expandable excerpt. `brief` limits it to one line. */
 function TopicDetails({ details, brief }: { details: string; brief: boolean }): ReactNode {
   const [unfolded, unfold] = useState(false)
-  const gist = detailsExcerptOf(details, brief ? 36 : 100)
-  if (gist === null) return <DetailsText details={details} />
+  const excerpt = detailsExcerptOf(details, brief ? 36 : 100)
+  if (excerpt === null) return <DetailsText details={details} />
   return (
     <details className="fold topic-gist" onToggle={(event) => unfold(event.currentTarget.open)}>
       <summary>
         <span className="gist">
-          {gist} <b>More</b>
+          {excerpt} <b>More</b>
         </span>
         <b className="less">Show less</b>
       </summary>

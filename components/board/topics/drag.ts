@@ -25,7 +25,7 @@ export function beginDrag(handle: Element, start: Pointer): Drag | null {
   let dragging = false
   let over: { card: HTMLElement; side: Drop['side'] } | null = null
 
-  function mark(next: typeof over): void {
+  function markDropTarget(next: typeof over): void {
     if (over) delete over.card.dataset.drop
     over = next
     if (over) over.card.dataset.drop = over.side
@@ -48,11 +48,11 @@ export function beginDrag(handle: Element, start: Pointer): Drag | null {
       if (clientY > innerHeight - autoScroll.near) scrollBy(0, autoScroll.step)
       card.dataset.dragged = 'true'
       card.style.translate = `${x}px ${y + scrollY - startScroll}px`
-      mark(dropTargetAt(clientX, clientY))
+      markDropTarget(dropTargetAt(clientX, clientY))
     },
     end() {
       const drop = over
-      mark(null)
+      markDropTarget(null)
       card.style.translate = ''
       // Keep `data-dragged` until the card is in its new position, so that the reorder animation skips this card.
       requestAnimationFrame(() => delete card.dataset.dragged)

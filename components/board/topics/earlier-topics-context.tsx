@@ -38,8 +38,8 @@ export function EarlierTopicsProvider({
 }): ReactNode {
   const { boardId, practice } = useBoardLive()
   const [earlier, setEarlier] = useState(first)
-  const named = useBoard(({ joined, me, view }) => joined && (me?.moderator === true || !authorsAreHidden(view)))
-  const [readAs, setReadAs] = useState(named)
+  const maySeeNames = useBoard(({ joined, me, view }) => joined && (me?.moderator === true || !authorsAreHidden(view)))
+  const [loadedWithNames, setReadAs] = useState(maySeeNames)
   const reload = useCallback(() => {
     if (!practice) fetchEarlierTopics(boardId).then(setEarlier, () => undefined)
   }, [boardId, practice])
@@ -56,10 +56,10 @@ export function EarlierTopicsProvider({
     return () => clearTimeout(timer)
   }, [unknown, reload])
   useEffect(() => {
-    if (named === readAs) return
-    setReadAs(named)
+    if (maySeeNames === loadedWithNames) return
+    setReadAs(maySeeNames)
     reload()
-  }, [named, readAs, reload])
+  }, [maySeeNames, loadedWithNames, reload])
   const known = useMemo(() => ({ waiting: earlier.waiting, origins, reload }), [earlier, origins, reload])
   return <EarlierContext value={known}>{children}</EarlierContext>
 }

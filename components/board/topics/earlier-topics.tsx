@@ -18,7 +18,7 @@ const initialCount = 4
 
 /** Lists the topics that earlier events did not get to, each with a button that adds it to this board. */
 export function EarlierTopics(): ReactNode {
-  const { joinOnTyping: writing } = useBoardLive()
+  const { joinOnTyping: joinEarly } = useBoardLive()
   const { waiting } = useEarlierTopics()
   const headId = useId()
   const proposing = useBoard(({ view, me }) => view.proposing && me?.removed !== true)
@@ -43,7 +43,7 @@ export function EarlierTopics(): ReactNode {
         data-home={headId}
         onToggle={(event) => {
           // Join the board now, because joining right before one's anonymous topic appears would reveal its author.
-          if (event.currentTarget.open && left.some(({ mine, anonymous }) => mine && anonymous)) writing()
+          if (event.currentTarget.open && left.some(({ mine, anonymous }) => mine && anonymous)) joinEarly()
         }}
       >
         <summary id={headId}>From earlier events · {left.length}</summary>

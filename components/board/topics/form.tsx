@@ -45,7 +45,7 @@ export function TopicForm({
   const [titleField, detailsField] = [useRef<HTMLInputElement>(null), useRef<HTMLTextAreaElement>(null)]
   const saveTitle = useDraft(topicId ? null : `topic ${boardId} title`, titleField, type)
   const saveDetails = useDraft(topicId ? null : `topic ${boardId} details`, detailsField)
-  const unnamed = useBoard(({ view }) => view.settings.chathamHouse)
+  const isChathamHouse = useBoard(({ view }) => view.settings.chathamHouse)
   const anonymousBox = useRef<HTMLInputElement>(null)
   const saveCheckbox = useDraft(topicId ? null : `topic ${boardId} anonymous`, anonymousBox)
   const saveAnonymous = (anonymous: boolean): void => saveCheckbox(anonymous ? checkedDraftValue : '')
@@ -64,14 +64,14 @@ export function TopicForm({
       const message = 'Enter a topic first.'
       setRefusal({ code: missingTitleCode, message, fields: { title: [message] } })
       store.announce(message)
-      focusOn(form, 'title')
+      focusField(form, 'title')
       return
     }
-    await run(form, { title, details, anonymous })
+    await submitTopic(form, { title, details, anonymous })
   }
 
   /** Sends the topic and clears the form optimistically. If the topic is refused, its text is put back. */
-  async function run(form: HTMLFormElement, { title, details, anonymous }: TopicFormValues): Promise<void> {
+  async function submitTopic(form: HTMLFormElement, { title, details, anonymous }: TopicFormValues): Promise<void> {
     setRefusal(null)
     const command = topicId
       ? { type: 'edit-topic' as const, topicId, title, details }
@@ -90,7 +90,7 @@ export function TopicForm({
     }
     setRefusal(outcome.refusal)
     if (!element.current) store.moveRefusalToBoard(place)
-    focusOn(form, outcome.refusal.fields?.details && !outcome.refusal.fields.title ? 'details' : 'title')
+    focusField(form, outcome.refusal.fields?.details && !outcome.refusal.fields.title ? 'details' : 'title')
     // Restore the text, unless something new has been typed already.
     restoreIfEmpty(form, 'title', title)
     type(String(new FormData(form).get('title')))
@@ -106,7 +106,7 @@ export function TopicForm({
   /** Proposes the popular topic that was clicked, together with any details already typed into the form. */
   function proposePopular(title: string): void {
     if (!element.current) return
-    void run(element.current, { ...readTopicForm(element.current), title })
+    void submitTopic(element.current, { ...readTopicForm(element.current), title })
   }
 
   /** Discards the draft after a vote for a similar topic. */
@@ -162,7 +162,7 @@ export function TopicForm({
         onInput={(event) => saveDetails(event.currentTarget.value)}
         errors={shown?.fields?.details}
       />
-      {topicId || unnamed ? null : (
+      {topicId || isChathamHouse ? null : (
         <Checkbox
           ref={anonymousBox}
           scope={scope}
@@ -206,7 +206,7 @@ function readTopicForm(form: HTMLFormElement): TopicFormValues {
 }
 
 /** Focuses a field, unless the user has moved on to something else. */
-function focusOn(form: HTMLFormElement, name: string): void {
+function focusField(form: HTMLFormElement, name: string): void {
   const field = form.elements.namedItem(name)
   const here = form.contains(document.activeElement) || document.activeElement === document.body
   if (here && field instanceof HTMLElement) field.focus()

@@ -11,13 +11,13 @@ import type { LineView } from '#lib/board/view/view'
 /** Fields for an action's owner and due date. */
 export function AssignmentFields({ ownerId, due }: { ownerId: Id | undefined; due: string | undefined }): ReactNode {
   const people = useBoard(({ index }) => index.people)
-  const unnamed = useBoard((state) => state.view.settings.chathamHouse)
-  const there = people.has(ownerId ?? '')
+  const isChathamHouse = useBoard((state) => state.view.settings.chathamHouse)
+  const isOwnerOnBoard = people.has(ownerId ?? '')
   return (
     <div className="line-assign">
-      {unnamed ? null : (
+      {isChathamHouse ? null : (
         <span className="select">
-          <select name="ownerId" aria-label="Owner" className="input" defaultValue={there ? ownerId : ''}>
+          <select name="ownerId" aria-label="Owner" className="input" defaultValue={isOwnerOnBoard ? ownerId : ''}>
             <option value="">No owner yet</option>
             {[...people.values()].map(({ id, name }) => (
               <option key={id} value={id}>

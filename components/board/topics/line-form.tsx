@@ -37,14 +37,14 @@ export function LineForm({
   const [refusal, setError] = useState<{ message: string; byBoard: boolean } | null>(null)
   const [kind, setKind] = useState<LineKind>(line?.kind ?? 'note')
   const [assigned, assign] = useState({ ownerId: line?.ownerId, due: line?.due, round: 0 })
-  const fill = useCallback(({ kind, text, ownerId, due }: LineDraft) => {
+  const restoreDraft = useCallback(({ kind, text, ownerId, due }: LineDraft) => {
     const field = input.current
     if (field?.value !== '') return
     field.value = text
     setKind(kind)
     assign(({ round }) => ({ ownerId, due, round: round + 1 }))
   }, [])
-  const saveLineDraft = useLineDraft(line ? null : `line ${topicId}`, fill)
+  const saveLineDraft = useLineDraft(line ? null : `line ${topicId}`, restoreDraft)
   const errorId = useId()
   const editing = line !== undefined
   const place = line ? `line ${line.id}` : `lines ${topicId}`
@@ -89,7 +89,7 @@ export function LineForm({
     if (!input.current) store.moveRefusalToBoard(place)
     if (field?.value !== '') return
     const refused = { kind, text, ...assignment }
-    fill(refused)
+    restoreDraft(refused)
     saveLineDraft(refused)
   }
 

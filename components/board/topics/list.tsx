@@ -56,7 +56,7 @@ export function TopicList({
   useReorderAnimation(list, ids)
   const opened = useAfterHydration()
   const whole = use(AllTopicsContext) || opened
-  const atOnce = whole ? ids.length : Math.min(ids.length, initialTopicCount)
+  const renderedCount = whole ? ids.length : Math.min(ids.length, initialTopicCount)
   const headingId = `list-${status}`
   return (
     <section aria-labelledby={headingId} data-home={headingId} className="topic-column">
@@ -74,15 +74,15 @@ export function TopicList({
       {status === 'open' ? <IntroduceHint /> : null}
       {chips}
       {ids.length === 0 ? <EmptyState className="py-6">{empty}</EmptyState> : null}
-      <ul ref={list} className={cx('topics', grid && 'topics-grid', atOnce >= longListLength && 'topics-many')}>
-        {ids.slice(0, atOnce).map((id, at) => (
+      <ul ref={list} className={cx('topics', grid && 'topics-grid', renderedCount >= longListLength && 'topics-many')}>
+        {ids.slice(0, renderedCount).map((id, at) => (
           <Fragment key={id}>
             {line?.below === at ? line.item : null}
             <TopicCard topicId={id} />
           </Fragment>
         ))}
       </ul>
-      {atOnce < ids.length ? (
+      {renderedCount < ids.length ? (
         <>
           <BlockPaintUntilParsed id={`below-${status}`} />
           <noscript id={`below-${status}`}>

@@ -22,7 +22,7 @@ export function MergedTopics({
   whole?: boolean
 }): ReactNode {
   const moderator = useBoard(({ me, view }) => !whole && me?.moderator === true && view.stage !== 'closed')
-  const words = useBoard(returnedVoteTextsOf, sameText)
+  const words = useBoard(returnedVoteTextsOf, hasSameJson)
   return (
     <ul className="merged" aria-label="Merged into this topic">
       {merged.map(({ id, title, details }) => {
@@ -74,7 +74,7 @@ function returnedVoteTextsOf(state: BoardState): Readonly<Record<Id, string>> {
   return Object.fromEntries((state.me?.released ?? []).map((item) => [item.topicId, returnedVotesText(state, item)]))
 }
 
-const sameText = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
+const hasSameJson = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
 
 type ReturnedVotes = Me['released'][number]
 

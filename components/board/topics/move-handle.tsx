@@ -22,7 +22,7 @@ export function MoveHandle({ topicId, title }: { topicId: Id; title: string }): 
   const move = useMoveTopic(topicId, title)
   const drag = useRef<Drag | null>(null)
   if (!moderator) return null
-  const press = (event: KeyboardEvent): void => {
+  const handleKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Escape' && drag.current) {
       drag.current.end()
       drag.current = null
@@ -56,7 +56,7 @@ export function MoveHandle({ topicId, title }: { topicId: Id; title: string }): 
       data-topic={topicId}
       aria-label={`Move ${title}: arrow keys, or drag`}
       onClick={({ currentTarget }) => currentTarget.focus()}
-      onKeyDown={press}
+      onKeyDown={handleKeyDown}
       onPointerDown={startDrag}
       onPointerMove={(event) => drag.current?.moveTo(event.nativeEvent)}
       onPointerUp={drop}

@@ -34,7 +34,7 @@ export function RemoveLineButton({ line, mine, author }: { line: LineView; mine:
     return () => clearTimeout(timer)
   }, [armed])
 
-  function press(): void {
+  function handleClick(): void {
     if (!mine) {
       const text = `“${bidiIsolate(line.text)}”${author ? ` by ${bidiIsolate(author)}` : ''} comes off the board and won’t be in the published notes.`
       openDialog({
@@ -64,7 +64,7 @@ export function RemoveLineButton({ line, mine, author }: { line: LineView; mine:
       className={armed ? 'armed' : ''}
       aria-busy={busy}
       aria-label={`${word}: ${line.text}`}
-      onClick={press}
+      onClick={handleClick}
       onBlur={() => arm(false)}
     >
       {word}

@@ -14,8 +14,8 @@ import { parseLineDraft } from './use-line-draft.ts'
 export function UnsentNote(): ReactNode {
   const { store } = useBoardLive()
   const current = useBoard(({ view }) => view.current?.topicId ?? null)
-  const [left, leave] = useState<{ topicId: Id; name: string; typing: boolean } | null>(null)
-  const title = useBoard(({ index }) => index.topics.get(left?.topicId ?? '')?.title)
+  const [unsent, setUnsent] = useState<{ topicId: Id; name: string; typing: boolean } | null>(null)
+  const title = useBoard(({ index }) => index.topics.get(unsent?.topicId ?? '')?.title)
   const mayWrite = useBoard(({ me, view }) => me !== null && !me.removed && view.stage !== 'closed')
   const last = useRef<Id | null | undefined>(undefined)
   const focused = useRef<EventTarget | null>(null)
@@ -31,31 +31,31 @@ export function UnsentNote(): ReactNode {
 
   useEffect(() => {
     const { view, me, viewer } = store.get()
-    const nameOf = (id: Id) => draftKey(viewerIdsOf(me, viewer)[0] ?? '', `line ${id}`)
+    const draftKeyOf = (id: Id) => draftKey(viewerIdsOf(me, viewer)[0] ?? '', `line ${id}`)
     const ended = last.current
     last.current = current
     // After a reload there is no record of which topic just ended, so look for a draft on any discussed topic.
-    const found = view.topics.find(({ id, status }) => status === 'discussed' && readTabDraft(nameOf(id)))
+    const found = view.topics.find(({ id, status }) => status === 'discussed' && readTabDraft(draftKeyOf(id)))
     const topicId = ended === undefined ? found?.id : ended
-    if (!topicId || topicId === current || !readTabDraft(nameOf(topicId))) return
+    if (!topicId || topicId === current || !readTabDraft(draftKeyOf(topicId))) return
     const field = focused.current
     const typing = field instanceof Element && !field.isConnected && document.activeElement === document.body
-    leave({ topicId, name: nameOf(topicId), typing })
+    setUnsent({ topicId, name: draftKeyOf(topicId), typing })
   }, [current, store])
 
   useEffect(() => {
-    if (left?.typing) form.current?.querySelector<HTMLInputElement>('[name=text]')?.focus()
-  }, [left])
+    if (unsent?.typing) form.current?.querySelector<HTMLInputElement>('[name=text]')?.focus()
+  }, [unsent])
 
-  if (!left || title === undefined || left.topicId === current) return null
-  const draft = readTabDraft(left.name)
+  if (!unsent || title === undefined || unsent.topicId === current) return null
+  const draft = readTabDraft(unsent.name)
   const discard = (
     <Button
       size="small"
       variant="quiet"
       onClick={() => {
-        storeTabDraft(left.name, '')
-        leave(null)
+        storeTabDraft(unsent.name, '')
+        setUnsent(null)
       }}
     >
       Discard
@@ -67,7 +67,7 @@ export function UnsentNote(): ReactNode {
         Your note on “{bidiIsolate(title)}” {mayWrite ? 'isn’t posted yet' : 'wasn’t posted'}
       </h2>
       {mayWrite ? (
-        <LineForm topicId={left.topicId} title={title} onDone={() => leave(null)} />
+        <LineForm topicId={unsent.topicId} title={title} onDone={() => setUnsent(null)} />
       ) : (
         <p dir="auto" className="wrap-anywhere">
           {draft ? parseLineDraft(draft).text : null}
