@@ -18,11 +18,11 @@ export function ownVotesByTopicOf({
   })
 }
 
-const sameText = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
+const hasSameJson = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
 
 /** Lists the viewer's own votes once voting is over. */
 export function OwnVotesSummary(): ReactNode {
-  const receipt = useBoard(ownVotesByTopicOf, sameText)
+  const receipt = useBoard(ownVotesByTopicOf, hasSameJson)
   const closed = useBoard((state) => state.view.stage === 'closed')
   if (!receipt) return null
   const all = receipt.reduce((sum, { votes }) => sum + votes, 0)
