@@ -47,7 +47,7 @@ export function ProposeAndVoteWall({ address, table }: { address: string; table:
         ) : null}
       </AutoFitPages>
       <div className="wall-side">
-        <Progress voting={voting} />
+        <WallProgress voting={voting} />
         <HowToJoin address={address} table={table} />
       </div>
     </div>
@@ -55,7 +55,7 @@ export function ProposeAndVoteWall({ address, table }: { address: string; table:
 }
 
 /** Shows the timer for proposing or voting, if any, and the number of topics or of people who are done voting. */
-function Progress({ voting }: { voting: boolean }): ReactNode {
+function WallProgress({ voting }: { voting: boolean }): ReactNode {
   const topics = useBoard((state) => waitingTopicsOf(state.view).length)
   const done = useBoard((state) => votingProgressOf(state).done)
   const people = useBoard((state) => votingProgressOf(state).people)

@@ -24,7 +24,7 @@ export function AutoFitPages({
   const [pages, setPages] = useState(1)
   const [page, setPage] = useState(0)
   if (page >= pages) setPage(0)
-  useLayoutEffect(() => (flow.current ? keepFitted(flow.current, setPages) : undefined), [])
+  useLayoutEffect(() => (flow.current ? refitTextOnChange(flow.current, setPages) : undefined), [])
   const rotates = pages > 1
   useEffect(() => {
     if (!rotates) return
@@ -51,14 +51,14 @@ export function AutoFitPages({
 }
 
 /** Refits the text whenever its content, box size or font changes. Returns a function that stops observing. */
-function keepFitted(flow: HTMLElement, onPages: (pages: number) => void): () => void {
+function refitTextOnChange(flow: HTMLElement, onPages: (pages: number) => void): () => void {
   // CSS columns that don't fit overflow to the right of the box, so `scrollWidth` gives the page count.
-  const pagesAt = (fit: number): number => {
+  const pageCountAt = (fit: number): number => {
     flow.style.setProperty('--fit', String(fit))
     const { width } = flow.getBoundingClientRect()
     return width > 0 ? Math.max(1, Math.ceil((flow.scrollWidth - 2) / width)) : 1
   }
-  const refit = () => onPages(pagesAt(findBestTextSize(pagesAt)))
+  const refit = () => onPages(pageCountAt(findBestTextSize(pageCountAt)))
   const [space, text] = [new ResizeObserver(refit), new MutationObserver(refit)]
   space.observe(flow)
   text.observe(flow, { childList: true, characterData: true, subtree: true })

@@ -14,8 +14,8 @@ const wideCharacters =
  * The number of steps by which a title's font must shrink to fit above the timer. Wide and capital letters count extra.
  */
 export function titleShrinkSteps(title: string): 0 | 1 | 2 {
-  const counted = (signs: RegExp) => title.match(signs)?.length ?? 0
-  const letters = [...title].length + counted(wideCharacters) + counted(/\p{Lu}/gu) / 2
+  const countMatches = (signs: RegExp) => title.match(signs)?.length ?? 0
+  const letters = [...title].length + countMatches(wideCharacters) + countMatches(/\p{Lu}/gu) / 2
   return letters >= longest ? 2 : letters >= long ? 1 : 0
 }
 
