@@ -13,22 +13,22 @@ export type Autosaver = {
 }
 
 // The delays before an autosave. They keep an hour of typing within the user's hourly rate limit.
-const pauseMs = { first: 1_000, between: 5_000, afterFailure: 15_000 }
+const saveDelayMs = { first: 1_000, between: 5_000, afterFailure: 15_000 }
 
 /** Calls `save` after changes, one call at a time, and again after a failure. */
 export function createAutosaver(save: () => Promise<Result<null>>, report: (state: AutosaveState) => void): Autosaver {
   let timer: ReturnType<typeof setTimeout> | undefined
   let [isChanged, isSaving, lastAt] = [false, false, Number.NEGATIVE_INFINITY]
 
-  const wait = (ms: number) => {
+  const scheduleSave = (ms: number) => {
     timer ??= setTimeout(flush, ms)
   }
-  const stopWaiting = () => {
+  const cancelScheduledSave = () => {
     clearTimeout(timer)
     timer = undefined
   }
   async function flush(): Promise<void> {
-    stopWaiting()
+    cancelScheduledSave()
     if (!isChanged || isSaving) return
     ;[isChanged, isSaving, lastAt] = [false, true, Date.now()]
     const saved = await save()
@@ -38,18 +38,18 @@ export function createAutosaver(save: () => Promise<Result<null>>, report: (stat
       isChanged ||= saved.failure.kind !== 'invalid'
       report({ is: 'failed', message: saved.failure.message })
     } else if (!isChanged) report({ is: 'kept' })
-    if (isChanged) wait(saved.ok ? pauseMs.between : pauseMs.afterFailure)
+    if (isChanged) scheduleSave(saved.ok ? saveDelayMs.between : saveDelayMs.afterFailure)
   }
   return {
     flush,
     changed: () => {
       isChanged = true
       report({ is: 'typing' })
-      wait(Math.max(pauseMs.first, lastAt + pauseMs.between - Date.now()))
+      scheduleSave(Math.max(saveDelayMs.first, lastAt + saveDelayMs.between - Date.now()))
     },
     cancel: () => {
       isChanged = false
-      stopWaiting()
+      cancelScheduledSave()
     },
   }
 }
