@@ -36,7 +36,7 @@ export function startFormRecovery(): void {
     true,
   )
   const stored = readStoredForm()
-  if (stored?.path === location.pathname) fillIn(stored.fields)
+  if (stored?.path === location.pathname) restoreFields(stored.fields)
 }
 
 /** Call after an error. Stores the last submitted form's values, and returns the fields that are not empty. */
@@ -72,7 +72,7 @@ function fieldsOf(form: HTMLFormElement): TypedField[] {
 }
 
 /** Fills in the form once it exists and React has hydrated it, since hydration could reset the values. */
-function fillIn(fields: readonly TypedField[]): void {
+function restoreFields(fields: readonly TypedField[]): void {
   const began = Date.now()
   const timer = setInterval(() => {
     const form = [...document.forms].find((one) =>

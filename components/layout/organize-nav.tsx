@@ -49,7 +49,11 @@ type OrganizePage = { key: string; label: string; href: string }
 /** The navigation of the organizer area. Subpages, such as one person's page, pass their parent page as `active`. */
 export function OrganizeNav({ active }: { active: OrganizePageKey }): ReactNode {
   const { name, pages } = sections.find((one) => one.pages.some(({ key }) => key === active)) ?? sections[0]
-  return <Nav open={name}>{pages.length > 1 ? <PageLinks label={name} pages={pages} active={active} /> : null}</Nav>
+  return (
+    <SectionNav open={name}>
+      {pages.length > 1 ? <PageLinks label={name} pages={pages} active={active} /> : null}
+    </SectionNav>
+  )
 }
 
 /** The navigation on an event's organizer pages. Moderators see only the pages that they may open. */
@@ -64,14 +68,14 @@ export function EventNav({ id, active, edits }: { id: string; active: EventPageK
     ...(edits ? [{ key: 'edit', label: 'Edit', href: paths.organizeEdit(id) }] : []),
   ]
   return (
-    <Nav open={edits ? 'Events' : null}>
+    <SectionNav open={edits ? 'Events' : null}>
       <PageLinks label="This event" pages={pages} active={active} />
-    </Nav>
+    </SectionNav>
   )
 }
 
 /** Lists the sections, with `children` below the open one. If no section is open, renders only `children`. */
-function Nav({ open, children }: { open: string | null; children: ReactNode }): ReactNode {
+function SectionNav({ open, children }: { open: string | null; children: ReactNode }): ReactNode {
   return (
     <div className="organize-side">
       <nav aria-label="Organize" className="organize-nav">

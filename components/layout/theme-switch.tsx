@@ -25,7 +25,7 @@ export function ThemeSwitch({ theme }: { theme: ThemeName }): ReactNode {
     event.preventDefault()
     const next = button.value as ThemeName
     setChosen(next)
-    showTheme(next)
+    applyTheme(next)
     const sent = await fetch(form.action, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
@@ -49,7 +49,7 @@ export function ThemeSwitch({ theme }: { theme: ThemeName }): ReactNode {
   )
 }
 
-function showTheme(theme: ThemeName): void {
+function applyTheme(theme: ThemeName): void {
   if (theme === 'system') delete document.documentElement.dataset.theme
   else document.documentElement.dataset.theme = theme
 }
