@@ -100,7 +100,7 @@ function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image 
   const {
     kicker,
     title,
-    fallbackTitle: instead,
+    fallbackTitle: fallback,
     lines,
     count,
     total,
@@ -108,7 +108,7 @@ function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image 
     accent = colors.rim,
     rim = colors.rim,
   } = facts
-  const heading = toDrawableText(title) ?? instead
+  const heading = toDrawableText(title) ?? fallback
   const [day, ...below] = lines.map(toDrawableText).filter((line) => line !== null && line !== heading)
   const topics = (facts.topics ?? []).flatMap((topic) => toDrawableText(topic) ?? [])
   const shown = topics.slice(0, 3)
@@ -126,7 +126,7 @@ function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image 
         ) : (
           <QuorumLogo rim={rim} />
         )}
-        <Clamped
+        <LineClampedText
           lines={4}
           style={{
             ...headingStyle,
@@ -137,19 +137,19 @@ function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image 
           }}
         >
           {name}
-        </Clamped>
+        </LineClampedText>
       </div>
       <div style={column}>
-        <Clamped
+        <LineClampedText
           lines={brief ? 2 : 5}
           style={{ ...headingStyle, paddingBottom: 6, fontSize: titleSize(heading, brief) }}
         >
           {heading}
-        </Clamped>
+        </LineClampedText>
         <div style={{ ...row, alignItems: 'stretch', gap: 16, marginTop: brief ? 8 : 22 }}>
           <div style={{ width: 8, borderRadius: 4, background: accent }} />
           <div style={{ ...column, flex: 1 }}>
-            <Clamped
+            <LineClampedText
               lines={below.length > 0 ? 2 : 4}
               style={{
                 ...headingStyle,
@@ -159,18 +159,18 @@ function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image 
               }}
             >
               {day ?? ''}
-            </Clamped>
+            </LineClampedText>
             {below.map((line) => (
-              <Clamped key={line} lines={1} style={{ fontSize: 26, lineHeight: 1.35, color: colors.muted }}>
+              <LineClampedText key={line} lines={1} style={{ fontSize: 26, lineHeight: 1.35, color: colors.muted }}>
                 {line}
-              </Clamped>
+              </LineClampedText>
             ))}
           </div>
         </div>
       </div>
-      {brief ? <Topics titles={shown} /> : null}
+      {brief ? <TopicStrips titles={shown} /> : null}
       <div style={{ ...row, gap: 14, height: brief ? 30 : 44, fontSize: brief ? 22 : 26, color: colors.muted }}>
-        {count && !brief ? <Seats total={total} filled={filled} rim={rim} /> : null}
+        {count && !brief ? <SeatDots total={total} filled={filled} rim={rim} /> : null}
         {foot}
       </div>
     </div>
@@ -180,7 +180,7 @@ function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image 
 const stickyNoteColors = ['#ffe9a0', '#d2f0de', '#dbe5ff']
 
 /** Lists topics as strips in the colors of sticky notes. */
-function Topics({ titles }: { titles: readonly string[] }): ReactNode {
+function TopicStrips({ titles }: { titles: readonly string[] }): ReactNode {
   return (
     <div style={{ ...column, gap: 8 }}>
       {titles.map((title, at) => (
@@ -188,9 +188,9 @@ function Topics({ titles }: { titles: readonly string[] }): ReactNode {
           key={stickyNoteColors[at]}
           style={{ ...column, padding: '7px 14px', borderRadius: '4px 4px 16px 4px', background: stickyNoteColors[at] }}
         >
-          <Clamped lines={2} style={{ fontSize: 22, lineHeight: 1.15 }}>
+          <LineClampedText lines={2} style={{ fontSize: 22, lineHeight: 1.15 }}>
             {title}
-          </Clamped>
+          </LineClampedText>
         </div>
       ))}
     </div>
@@ -198,7 +198,7 @@ function Topics({ titles }: { titles: readonly string[] }): ReactNode {
 }
 
 /** One dot per seat. If there are many seats, ten dots show the share that is taken. */
-function Seats({ total, filled, rim }: { total: number; filled: number; rim: string }): ReactNode {
+function SeatDots({ total, filled, rim }: { total: number; filled: number; rim: string }): ReactNode {
   const count = total > maxDots ? 10 : total
   const taken = Math.floor((Math.min(filled, total) * count) / total)
   const [side, across] = count > 12 ? [14, Math.ceil(count / 2)] : [16, count]
@@ -255,7 +255,15 @@ const headingStyle: CSSProperties = {
   lineHeight: 1.04,
 }
 
-function Clamped({ lines, style, children }: { lines: number; style: CSSProperties; children: ReactNode }): ReactNode {
+function LineClampedText({
+  lines,
+  style,
+  children,
+}: {
+  lines: number
+  style: CSSProperties
+  children: ReactNode
+}): ReactNode {
   return <div style={{ display: 'block', lineClamp: lines, wordBreak: 'break-word', ...style }}>{children}</div>
 }
 

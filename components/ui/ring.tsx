@@ -3,7 +3,7 @@ import { maxDots } from './dots.tsx'
 
 const radius = 88
 
-function rounded(value: number): number {
+function roundToTwoDecimals(value: number): number {
   return Math.round(value * 100) / 100
 }
 
@@ -11,10 +11,14 @@ function rounded(value: number): number {
  * The centers and radius of `total` dots on a ring in a 200 × 200 box, clockwise from the top. Many dots are smaller.
  */
 export function ringDots(total: number): { x: number; y: number; r: number }[] {
-  const r = rounded(Math.min(7.6, ((2 * Math.PI * radius) / Math.max(total, 1)) * 0.27))
+  const r = roundToTwoDecimals(Math.min(7.6, ((2 * Math.PI * radius) / Math.max(total, 1)) * 0.27))
   return Array.from({ length: total }, (_, at) => {
     const angle = (at / total) * 2 * Math.PI
-    return { x: rounded(100 + radius * Math.sin(angle)), y: rounded(100 - radius * Math.cos(angle)), r }
+    return {
+      x: roundToTwoDecimals(100 + radius * Math.sin(angle)),
+      y: roundToTwoDecimals(100 - radius * Math.cos(angle)),
+      r,
+    }
   })
 }
 
@@ -43,7 +47,7 @@ export function DotRing({ total, filled }: { total: number; filled: number }): R
       key={`${dot.x} ${dot.y}`}
       cx={dot.x}
       cy={dot.y}
-      r={rounded(dot.r - 1.1)}
+      r={roundToTwoDecimals(dot.r - 1.1)}
       strokeWidth="2.2"
       className={at < filled ? 'dot on' : 'dot'}
     />

@@ -8,7 +8,7 @@ import { DotRing } from './ring.tsx'
  * A change in the time left is animated only above this many thousandths of the total. A normal one-second tick is
  * less, even on a one-minute timer.
  */
-const jumpThreshold = 50
+const animationThreshold = 50
 
 /**
  * A timer drawn as coffee that drains clockwise, with `label` ("3:06") in the middle and a dot for each person.
@@ -35,7 +35,7 @@ export function TimerCup({
   className?: string
 }): ReactNode {
   const left = Math.round(Math.min(1, Math.max(0, fraction)) * 1000)
-  const pours = useHasLevelJumped(left)
+  const shouldAnimate = useShouldAnimateCup(left)
   const under = total > maxDots ? `${filled} of ${total}` : note
   return (
     <svg viewBox="0 0 200 200" role="img" aria-label={text} className={className}>
@@ -43,8 +43,8 @@ export function TimerCup({
       <circle cx="100" cy="100" r="60" fill="none" strokeWidth="27" className="stroke-rim-soft" />
       {over ? <circle cx="100" cy="100" r="72" fill="none" strokeWidth="3" className="stroke-now" /> : null}
       <g fill="none" transform="rotate(-90 100 100)">
-        <CoffeeArc left={left} pours={pours} r={60} width={27} className="stroke-coffee" />
-        <CoffeeArc left={left} pours={pours} r={72.4} width={2.2} className="stroke-crema" />
+        <CoffeeArc left={left} shouldAnimate={shouldAnimate} r={60} width={27} className="stroke-coffee" />
+        <CoffeeArc left={left} shouldAnimate={shouldAnimate} r={72.4} width={2.2} className="stroke-crema" />
       </g>
       <text
         x="100"
@@ -69,10 +69,10 @@ export function TimerCup({
  * Whether the time left just changed by a large step, such as an added minute, and should be animated. Normal
  * one-second ticks are not animated, because that would keep a phone rendering for the whole event.
  */
-function useHasLevelJumped(left: number): boolean {
+function useShouldAnimateCup(left: number): boolean {
   const [levels, setLevels] = useState({ now: left, before: left })
   if (levels.now !== left) setLevels({ now: left, before: levels.now })
-  return Math.abs(levels.now - levels.before) > jumpThreshold
+  return Math.abs(levels.now - levels.before) > animationThreshold
 }
 
 /** The font size of the timer's label. "12:00" and longer labels get a smaller size, to fit inside the cup. */
@@ -82,13 +82,13 @@ function labelFontSize(label: string): number {
 
 function CoffeeArc({
   left,
-  pours,
+  shouldAnimate,
   r,
   width,
   className,
 }: {
   left: number
-  pours: boolean
+  shouldAnimate: boolean
   r: number
   width: number
   className: string
@@ -102,7 +102,7 @@ function CoffeeArc({
       strokeWidth={width}
       pathLength="1000"
       strokeDasharray={`${left} 1000`}
-      className={`coffee-left ${pours ? 'pours ' : ''}${className}`}
+      className={`coffee-left ${shouldAnimate ? 'pours ' : ''}${className}`}
     />
   )
 }

@@ -5,11 +5,11 @@ import { latestToast, subscribeToToasts } from './toasts.ts'
 
 // The code that renders toasts is loaded when the first toast is shown.
 const ToastArea = lazy(() => import('./toast-area.tsx'))
-const nothing = () => null
+const noToast = () => null
 
 /** Shows toasts. Use it once per page. */
 export function Toaster(): ReactNode {
-  const message = useSyncExternalStore(subscribeToToasts, latestToast, nothing)
+  const message = useSyncExternalStore(subscribeToToasts, latestToast, noToast)
   return message ? (
     <Suspense>
       <ToastArea message={message} />

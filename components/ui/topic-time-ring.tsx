@@ -49,9 +49,9 @@ export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[];
         <circle cx="100" cy="100" r="80" fill="none" strokeWidth="24" className="stroke-rim-soft" />
         {ringArcsOf(parts, wholeMs).map(({ from, length, notches }) => (
           <g key={from} fill="none">
-            <circle {...arc(from, length)} strokeWidth="24" className="stroke-coffee" />
+            <circle {...arcProps(from, length)} strokeWidth="24" className="stroke-coffee" />
             {notches.map((notch) => (
-              <circle key={notch} {...arc(notch - 2, 4)} strokeWidth="24" className="stroke-now" />
+              <circle key={notch} {...arcProps(notch - 2, 4)} strokeWidth="24" className="stroke-now" />
             ))}
           </g>
         ))}
@@ -85,7 +85,7 @@ export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[];
   )
 }
 
-function arc(from: number, length: number) {
+function arcProps(from: number, length: number) {
   return {
     cx: 100,
     cy: 100,

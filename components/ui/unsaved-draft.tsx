@@ -127,11 +127,12 @@ export function UnsavedDraft({
       }
       setRestored(true)
     }
-    let onServer: string | null = null
+    let autosavedText: string | null = null
     const storeChanges = (event?: Event): void => {
-      if (event instanceof CustomEvent) onServer = event.detail
+      if (event instanceof CustomEvent) autosavedText = event.detail
       const now = changesOf({ ...valuesOf(form), ...restoredBaseVersion.current }, before)
-      const [field] = controlsOf(form).find(([, { name, value }]) => name === 'markdown' && value === onServer) ?? []
+      const [field] =
+        controlsOf(form).find(([, { name, value }]) => name === 'markdown' && value === autosavedText) ?? []
       const mark = field && { autosavedField: field, autosavedOn: pageId() }
       storeTabDraft(key, now ? JSON.stringify({ ...now, ...mark }) : '')
     }
@@ -139,7 +140,7 @@ export function UnsavedDraft({
     const addBaseVersion = ({ formData }: FormDataEvent): void => {
       for (const [name, value] of Object.entries(restoredBaseVersion.current)) formData.set(name, value)
     }
-    const send = (): void => {
+    const handleSubmit = (): void => {
       markDraftSubmitted(key)
       // Clear the restored base version once this submission has read the form. The response brings a new base version.
       setTimeout(() => {
@@ -149,7 +150,7 @@ export function UnsavedDraft({
     const stop = new AbortController()
     form.addEventListener('formdata', addBaseVersion, stop)
     for (const type of ['input', 'change', autosavedEvent]) form.addEventListener(type, storeChanges, stop)
-    form.addEventListener('submit', send, stop)
+    form.addEventListener('submit', handleSubmit, stop)
     return () => stop.abort()
   }, [key])
 
@@ -162,7 +163,7 @@ export function UnsavedDraft({
     storeTabDraft(key, '')
     setRestored(false)
   }
-  const press = autosave
+  const discardButtonProps = autosave
     ? ({ type: 'submit', formNoValidate: true, name: 'intent', value: 'discard' } as const)
     : ({ type: 'button', onClick: discard } as const)
   return (
@@ -172,7 +173,7 @@ export function UnsavedDraft({
           <p>
             {autosave?.resumedAt && !restored ? <>They’re from {autosave.resumedAt}. </> : null}
             Save them below, or{' '}
-            <button {...press} className={buttonClass({ variant: 'quiet', size: 'small' })}>
+            <button {...discardButtonProps} className={buttonClass({ variant: 'quiet', size: 'small' })}>
               Discard changes
             </button>
           </p>

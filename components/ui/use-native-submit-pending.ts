@@ -10,16 +10,16 @@ export function useNativeSubmitPending(): [RefObject<HTMLButtonElement | null>, 
   useEffect(() => {
     // Listen on window, so that React handles the event first. React prevents the default for forms with an action, and
     // those are ignored here.
-    const leave = (event: SubmitEvent): void => {
+    const handleSubmit = (event: SubmitEvent): void => {
       const own = event.target === button.current?.form && (event.submitter ?? button.current) === button.current
       if (own && !event.defaultPrevented) setLeaving(true)
     }
-    const back = (): void => setLeaving(false)
-    window.addEventListener('submit', leave)
-    window.addEventListener('pageshow', back)
+    const handlePageShow = (): void => setLeaving(false)
+    window.addEventListener('submit', handleSubmit)
+    window.addEventListener('pageshow', handlePageShow)
     return () => {
-      window.removeEventListener('submit', leave)
-      window.removeEventListener('pageshow', back)
+      window.removeEventListener('submit', handleSubmit)
+      window.removeEventListener('pageshow', handlePageShow)
     }
   }, [])
   return [button, leaving]
