@@ -21,7 +21,7 @@ import type { InvitationView, RememberedSeat } from './view.ts'
 
 // Invitations get forwarded, so their link can only create an RSVP. Links that manage it go to the guest's own inbox.
 
-const scopeOf = (eventId: string, email: string): TokenScope => ({
+const tokenScopeOf = (eventId: string, email: string): TokenScope => ({
   purpose: 'invitation',
   subject: `${eventId} ${email}`,
   generation: 0,
@@ -29,7 +29,7 @@ const scopeOf = (eventId: string, email: string): TokenScope => ({
 
 /** The token of one subscriber's invitation to one event. */
 export function invitationToken(event: { id: string; endsAt: Date }, { id, email }: Recipient): string {
-  return `${event.id}.${makeToken(id, linkExpiry(event.endsAt), scopeOf(event.id, email))}`
+  return `${event.id}.${makeToken(id, linkExpiry(event.endsAt), tokenScopeOf(event.id, email))}`
 }
 
 type Invited = { eventId: string; subscriptionId: string; email: string; name: string }
@@ -42,21 +42,21 @@ async function resolveInvitation(tokenText: string): Promise<Invited | null> {
   const [eventId = '', ...rest] = tokenText.split('.')
   const token = readToken(rest.join('.'))
   const subscriber = token && (await db().subscription.findUnique({ where: { id: token.id } }))
-  if (!subscriber || checkToken(token, scopeOf(eventId, subscriber.email), new Date()) === 'bad') return null
+  if (!subscriber || checkToken(token, tokenScopeOf(eventId, subscriber.email), new Date()) === 'bad') return null
   return { eventId, subscriptionId: subscriber.id, email: subscriber.email, name: subscriber.name ?? '' }
 }
 
 /**
  * The signed-in member if the invitation is addressed to someone else, otherwise null. The RSVP is then the member's.
  */
-const otherMember = (actor: Actor, { email }: Invited): Member | null =>
+const forwardedMemberOf = (actor: Actor, { email }: Invited): Member | null =>
   actor.kind === 'member' && !isOwnEmail(actor, email) ? actor : null
 
 /** The data for an invitation's page. Writes nothing. */
 export async function getInvitation(actor: Actor, tokenText: string): Promise<Result<InvitationView>> {
   const invited = await resolveInvitation(tokenText)
   if (!invited) return badLink()
-  const member = otherMember(actor, invited)
+  const member = forwardedMemberOf(actor, invited)
   const guest = member ?? invited
   const [event, { name, state }] = await Promise.all([
     readEventById(invited.eventId),
@@ -140,7 +140,7 @@ export async function rsvpByInvitation(
   input: InvitationInput,
 ): Promise<Result<{ created: boolean }>> {
   const invited = actor.kind === 'member' && (await resolveInvitation(tokenText))
-  const member = invited && otherMember(actor, invited)
+  const member = invited && forwardedMemberOf(actor, invited)
   if (!member) return acceptInvitation(tokenText, input)
   if (await findRsvp(db(), invited.eventId, member.id)) return ok({ created: false })
   const done = await rsvpAsMember(member, invited.eventId, input)

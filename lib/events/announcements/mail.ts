@@ -16,12 +16,12 @@ import { approvedTeaser } from './previewed-topics.ts'
 import { checkAnnouncement } from './rules.ts'
 import { isRecipient, type Recipient } from './store.ts'
 
-const seatLabel = (event: Event) => (event.approves ? 'Ask for a seat' : 'Save my seat')
+const rsvpButtonLabel = (event: Event) => (event.approves ? 'Ask for a seat' : 'Save my seat')
 
 /** The invitation's RSVP button. Without a recipient, its link is a placeholder for the preview. */
 export function rsvpButton(event: Event, recipient: Recipient | null): { link: MailLink } {
   const url = env().siteUrl + paths.invitation(recipient ? invitationToken(event, recipient) : 'preview')
-  return { link: { label: seatLabel(event), url } }
+  return { link: { label: rsvpButtonLabel(event), url } }
 }
 
 /**
@@ -81,7 +81,7 @@ export async function announcementMail(
 function testMail(event: Event, teaser: MailBlock[]): Promise<RenderedMail> {
   return renderInvitation(event, teaser, {
     subject: '[Test] You’re invited',
-    button: { link: { label: seatLabel(event), url: env().siteUrl + paths.event(event.slug) } },
+    button: { link: { label: rsvpButtonLabel(event), url: env().siteUrl + paths.event(event.slug) } },
     last: { small: 'This is a test. Each subscriber gets a personal button, and a link to unsubscribe.' },
     why: organizerFooter,
   })

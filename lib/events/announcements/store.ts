@@ -11,12 +11,14 @@ const recipientsOf = (eventId: string) => Prisma.sql`
     SELECT 1 FROM "Person" p JOIN "Rsvp" r ON r."personId" = p."id"
      WHERE p."email" = s."email" AND r."eventId" = ${eventId}::uuid)`
 
-const uninvited = (eventId: string) =>
+const uninvitedRecipientsOf = (eventId: string) =>
   Prisma.sql`${recipientsOf(eventId)} AND NOT ${eventId}::uuid = ANY(s."invitedTo")`
 
 /** The number of subscribers who would get the announcement now. */
 export async function countRecipients(tx: Tx, eventId: string): Promise<number> {
-  const rows = await tx.$queryRaw<{ count: number }[]>`SELECT count(*)::int AS count FROM ${uninvited(eventId)}`
+  const rows = await tx.$queryRaw<
+    { count: number }[]
+  >`SELECT count(*)::int AS count FROM ${uninvitedRecipientsOf(eventId)}`
   return rows[0]?.count ?? 0
 }
 
@@ -29,7 +31,7 @@ export async function claimRecipients(
 ): Promise<Recipient[]> {
   const rest = after === null ? Prisma.empty : Prisma.sql`AND s."id" > ${after}::uuid`
   return tx.$queryRaw<Recipient[]>`
-    WITH batch AS (SELECT s."id", s."email" FROM ${uninvited(eventId)} ${rest} ORDER BY s."id" LIMIT ${limit} FOR NO KEY UPDATE),
+    WITH batch AS (SELECT s."id", s."email" FROM ${uninvitedRecipientsOf(eventId)} ${rest} ORDER BY s."id" LIMIT ${limit} FOR NO KEY UPDATE),
       marked AS (UPDATE "Subscription" SET "invitedTo" = "invitedTo" || ${eventId}::uuid WHERE "id" IN (SELECT "id" FROM batch))
     SELECT * FROM batch ORDER BY "id"`
 }
