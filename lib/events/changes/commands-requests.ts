@@ -32,8 +32,8 @@ export async function changesForRequest(tx: Tx, id: string, request: ChangeReque
   if (!seats) return noSuchEvent()
   const change =
     request.action === 'edit'
-      ? editOf(seats, request, hasGuests(seats.plan) || (await hasSentInvitations(tx, id)))
-      : statusChangeOf(seats, request, series, series ? await listTitlesLike(tx, series.title) : [])
+      ? changeForEdit(seats, request, hasGuests(seats.plan) || (await hasSentInvitations(tx, id)))
+      : changeForStatusRequest(seats, request, series, series ? await listTitlesLike(tx, series.title) : [])
   if (!change.ok) return change
   if (!change.value) return ok([])
   const { event, row } = change.value
@@ -45,7 +45,7 @@ async function hasSentInvitations(tx: Tx, id: string): Promise<boolean> {
   return (await readDependencies(tx, [id])).get(id)?.includes('invitations') ?? false
 }
 
-function editOf({ event, now }: LockedSeats, { revision, input }: Edit, hasAudience: boolean): Result<Change> {
+function changeForEdit({ event, now }: LockedSeats, { revision, input }: Edit, hasAudience: boolean): Result<Change> {
   const row = toEventRow(input)
   if (!row.ok) return row
   if (event.revision !== revision) return editConflict('saved this event')
@@ -61,7 +61,7 @@ function editOf({ event, now }: LockedSeats, { revision, input }: Edit, hasAudie
   return possible.ok ? ok({ event, row: { ...row.value, ...mergeSettings(input, event) } }) : possible
 }
 
-function statusChangeOf(
+function changeForStatusRequest(
   { event, now }: LockedSeats,
   request: Exclude<ChangeRequest, Edit>,
   series: Series | null,

@@ -67,7 +67,7 @@ export async function applyChanges(
     await store.saveChange(tx, change, plan.after, now)
     await applyConsequences(tx, plan, now, async (more) => void mails.push(more))
     // Skipping or restoring a date is logged for the series, not for the event.
-    if (actor && plan.before.skippedFrom === plan.after.skippedFrom) await recordChange(tx, actor, plan)
+    if (actor && plan.before.skippedFrom === plan.after.skippedFrom) await recordChangeInAuditLog(tx, actor, plan)
   }
   mails.push(deletionMails(done))
   const all = changes.length > 1 ? await mergeByRecipient(tx, mails.flat(), now) : mails.flat()
@@ -132,7 +132,7 @@ async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMai
   }
 }
 
-function recordChange(tx: Tx, actor: Actor, { before, after, changes }: Consequences): Promise<void> {
+function recordChangeInAuditLog(tx: Tx, actor: Actor, { before, after, changes }: Consequences): Promise<void> {
   const about = { subject: 'event', subjectId: after.id } as const
   if (before.status === after.status)
     return recordAuditEntry(tx, actor, {

@@ -27,9 +27,9 @@ import { getSite } from '#lib/site/queries'
 import { readInviteeParts } from './mail-invited.ts'
 import { summarizeChanges } from './rules-notices.ts'
 
-const becauseOfRole = 'You got this email because of your role at this event.'
+const roleFooterReason = 'You got this email because of your role at this event.'
 
-const wontTakePlace = (title: string) => `${isolateBidi(title)} won’t take place. Thank you for offering to help.`
+const deletedEventText = (title: string) => `${isolateBidi(title)} won’t take place. Thank you for offering to help.`
 
 const paragraphs = (...texts: (string | null | undefined)[]) => texts.flatMap((text) => (text ? [{ text }] : []))
 
@@ -113,8 +113,8 @@ export const changeMails: Pick<
     renderMail(
       subjectOf('Canceled', { title }),
       await getSite(visitor),
-      [{ news: [wontTakePlace(title)] }, upcomingEventsButton()],
-      becauseOfRole,
+      [{ news: [deletedEventText(title)] }, upcomingEventsButton()],
+      roleFooterReason,
     ),
   'role-news': async ({ eventId, news, before, note }, to) => {
     const found = await findRoleHolder(eventId, to)
@@ -134,7 +134,7 @@ export const changeMails: Pick<
         subjectOf(subject, event),
         site,
         [...blocks, { small: 'If it’s back on, we’ll email you.' }],
-        becauseOfRole,
+        roleFooterReason,
       )
     }
     const moderates = roles.includes('moderator') && !invited
@@ -157,7 +157,7 @@ export const changeMails: Pick<
         { link: { label: 'Event details', url: eventUrl(event) } },
         { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
       ],
-      becauseOfRole,
+      roleFooterReason,
     )
   },
 }
@@ -170,7 +170,7 @@ const rsvpStateTexts: Partial<Record<string, string>> = {
 }
 
 /** One event of a merged email, with the recipient's RSVP, invitation or role. */
-async function entryOf({ kind, payload }: MailPart, to: string) {
+async function readMergedMailEntry({ kind, payload }: MailPart, to: string) {
   const rsvp = 'rsvpId' in payload && payload.rsvpId ? await rsvpForMail(payload.rsvpId, to) : null
   const event = rsvp?.event ?? ('eventId' in payload ? await findEvent(payload.eventId) : null)
   if (!event) return null
@@ -198,7 +198,7 @@ export async function mergedSeriesMail(
   const current = []
   for (const part of parts) {
     const mail = await templates[part.kind](part.payload as never, to)
-    const entry = mail && (await entryOf(part, to))
+    const entry = mail && (await readMergedMailEntry(part, to))
     if (mail && entry) current.push({ ...entry, part, mail })
   }
   const [first] = current
@@ -232,7 +232,7 @@ export async function mergedSeriesMail(
       { news: [`These events ${opening}.`] },
       ...paragraphs(first.event.cancelReason, ...editsAndNotesOf(parts).notes),
       ...(await Promise.all(blocks)).flat(),
-      ...paragraphs(deleted && wontTakePlace(deleted.title)),
+      ...paragraphs(deleted && deletedEventText(deleted.title)),
       ...(moreCalendars.length > 0
         ? [{ small: 'If your calendar doesn’t update all of them, open the attached files.' }]
         : []),

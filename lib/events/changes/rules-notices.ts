@@ -104,12 +104,12 @@ function placeChangeText(before: EventBefore, current: CurrentEvent): string {
 
 /**
  * Describes the changes that affect one recipient.
- * @param knowsLink - whether the recipient may see the meeting link, as guests with a seat may
+ * @param maySeeJoinLink - whether the recipient may see the meeting link, as guests with a seat may
  */
 function changeTextsOf(
   before: EventBefore,
   current: CurrentEvent,
-  knowsLink: boolean,
+  maySeeJoinLink: boolean,
   hourCycle: HourCycle,
 ): ChangeText[] {
   const { title = current.title, mode = current.mode, timeZone } = before
@@ -130,9 +130,9 @@ function changeTextsOf(
   if (before.place !== current.place) news.push({ name: 'place', detail: placeChangeText(before, current) })
   if (mode !== current.mode || (before.choice && current.separateSeats))
     news.push({ name: 'way to join', detail: modeChangeText(mode, current) })
-  if (knowsLink && before.link && (current.mode !== 'in-person' || !current.separateSeats))
+  if (maySeeJoinLink && before.link && (current.mode !== 'in-person' || !current.separateSeats))
     news.push({ name: 'link to join', detail: linkChangeText(before, current) })
-  if (knowsLink && before.details && joinDetailsOf(current))
+  if (maySeeJoinLink && before.details && joinDetailsOf(current))
     news.push({ name: 'details for joining online', detail: 'There are new details for joining online.' })
   return news
 }
@@ -141,10 +141,10 @@ function changeTextsOf(
 export function summarizeChanges(
   before: EventBefore,
   current: CurrentEvent,
-  knowsLink: boolean,
+  maySeeJoinLink: boolean,
   hourCycle: HourCycle,
 ): { headline: string; details: string[] } | null {
-  const news = changeTextsOf(before, current, knowsLink, hourCycle)
+  const news = changeTextsOf(before, current, maySeeJoinLink, hourCycle)
   if (news.length === 0) return null
   const names = joinWithAnd(news.map(({ name }) => name))
   return { headline: `The ${names} changed.`, details: news.map(({ detail }) => detail) }

@@ -23,7 +23,7 @@ const blockersByRemoval: Record<Removal, readonly Blocker[]> = {
 
 const cancelInstead = 'Cancel the event instead, so they hear about it.'
 
-const reasons: Record<Blocker, { published: string; draft?: string }> = {
+const blockerMessages: Record<Blocker, { published: string; draft?: string }> = {
   guests: { published: 'People have already RSVP’d. Cancel the event instead, so they get an email.' },
   invitations: {
     published: `People were invited, and their button needs this event. ${cancelInstead}`,
@@ -73,6 +73,6 @@ export function removalRefusalOf(
   }
   const blocker = blockersByRemoval[removal].find((one) => isPresent[one])
   if (!blocker) return null
-  const { published, draft = published } = reasons[blocker]
+  const { published, draft = published } = blockerMessages[blocker]
   return fail('conflict', 'people-come', event.status === 'draft' ? draft : published).failure
 }

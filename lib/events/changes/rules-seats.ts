@@ -35,7 +35,7 @@ export function seatModeAfterChange(before: EventVersion, after: EventVersion, m
 }
 
 const idsOf = (rsvps: readonly { id: string }[]) => rsvps.map(({ id }) => id)
-const sizeOf = ({ plusOnes }: Guest) => 1 + plusOnes
+const partySizeOf = ({ plusOnes }: Guest) => 1 + plusOnes
 
 /** Computes which guests lose, keep or get a seat or a seat offer when an event changes. */
 export function seatChangesOf(
@@ -56,14 +56,15 @@ export function seatChangesOf(
   /** Takes the seats that a guest needs, if there are enough. */
   const tryTakeSeats = (guest: Guest): boolean => {
     const seats = seatsIn(wanted(guest))
-    if (seats.capacity !== null && seats.taken + sizeOf(guest) > seats.capacity) return false
-    seats.taken += sizeOf(guest)
+    if (seats.capacity !== null && seats.taken + partySizeOf(guest) > seats.capacity) return false
+    seats.taken += partySizeOf(guest)
     return true
   }
   const { displaced = [], staying = [] } = Object.groupBy(guests, ({ mode }) =>
-    isDisplaced(before, after, mode) ? 'displaced' : 'staying',
+    losesSeatMode(before, after, mode) ? 'displaced' : 'staying',
   )
-  for (const guest of staying) if (guest.status === 'going') seatsIn(poolOf(after, guest.mode)).taken += sizeOf(guest)
+  for (const guest of staying)
+    if (guest.status === 'going') seatsIn(poolOf(after, guest.mode)).taken += partySizeOf(guest)
   const isResized = before.capacity !== after.capacity || before.onlineSeats !== after.onlineSeats
   const excess = Object.values(pools).reduce(
     (sum, { capacity, taken }) => sum + Math.max(0, taken - (capacity ?? taken)),
@@ -79,14 +80,14 @@ export function seatChangesOf(
   const waiting = staying.filter((guest) => guest.status === 'waitlisted' && !guest.awaitsApproval && !held.has(guest))
   const first = after.mode === 'hybrid' || !mayOffer ? [] : waiting.filter(tryTakeSeats)
   const unseated = displaced.filter((guest) => guest.status === 'going' && !tryTakeSeats(guest))
-  for (const guest of first) seatsIn(wanted(guest)).taken -= sizeOf(guest)
+  for (const guest of first) seatsIn(wanted(guest)).taken -= partySizeOf(guest)
   const requeued = [...unseated, ...displaced.filter(({ status }) => status !== 'going')]
 
   const approved = before.approves && !after.approves ? guests.filter(({ awaitsApproval }) => awaitsApproval) : []
   const partyOf = (guest: Guest) => ({
     id: guest.id,
     pool: wanted(guest),
-    size: sizeOf(guest),
+    size: partySizeOf(guest),
     from: guest.wantedMode ? poolOf(after, guest.mode) : null,
     offeredUntil: held.has(guest) ? guest.offeredUntil : null,
   })
@@ -107,7 +108,7 @@ export function seatChangesOf(
 }
 
 /** Whether the change removes a guest's kind of seat (in person or online), so that they need the other kind. */
-function isDisplaced(before: EventVersion, after: EventVersion, mode: string | null): boolean {
+function losesSeatMode(before: EventVersion, after: EventVersion, mode: string | null): boolean {
   const [was, is] = [asAttendedBy(before, mode).mode, asAttendedBy(after, mode).mode]
   if (was === is || was === 'hybrid') return false
   return is !== 'hybrid' || (before.separateSeats && was === 'online')

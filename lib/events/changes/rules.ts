@@ -67,7 +67,7 @@ export type Consequences = {
   webhook: WebhookKind | null
 }
 
-function versionAfter(
+function eventAfterChange(
   { event, row, cancelReason, removal, ...change }: Change,
   { closedAt }: ChangeContext,
 ): EventVersion {
@@ -109,7 +109,7 @@ function changeKindOf(before: EventVersion, after: EventVersion, now: Date): Cha
 /** Every consequence of a change to an event, whether it comes from a form, the API or a series. */
 export function consequencesOf(change: Change, found: ChangeContext, choices: Choices = {}): Consequences {
   const { event: before, removal } = change
-  const after = versionAfter(change, found)
+  const after = eventAfterChange(change, found)
   const situation = removal === 'skip' ? { ...found, guests: [] } : found
   const { now, guests, messages, knownPlaces } = situation
   const headline = changeKindOf(before, after, now)

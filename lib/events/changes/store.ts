@@ -91,9 +91,9 @@ export async function moveToWaitlistEnd(tx: Tx, ids: readonly string[], now: Dat
       FROM unnest(${[...ids]}::uuid[]) WITH ORDINALITY AS n(id, place) WHERE r."id" = n.id`
 }
 
-/** Marks these seated guests to get another calendar invitation shortly before the event, if it starts after `near`. */
-export async function markInvitationsDue(tx: Tx, ids: readonly string[], near: Date): Promise<void> {
-  const where = { id: { in: [...ids] }, status: 'going' as const, event: { startsAt: { gt: near } } }
+/** Marks these seated guests to get another calendar invitation shortly before the event, if it starts after `startsAfter`. */
+export async function markInvitationsDue(tx: Tx, ids: readonly string[], startsAfter: Date): Promise<void> {
+  const where = { id: { in: [...ids] }, status: 'going' as const, event: { startsAt: { gt: startsAfter } } }
   await tx.rsvp.updateMany({ where, data: { invitationDue: true } })
 }
 
