@@ -38,14 +38,14 @@ export const countsTowardAttendance: Prisma.Sql = Prisma.sql`(NOT ${hasCheckIns}
 
 const boardAttendance = Prisma.sql`(SELECT count(*) FROM "Participant" a WHERE a."boardId" = e."id" AND ${attendedOnBoard})`
 
-const byCheckInOrLink = Prisma.sql`((SELECT coalesce(sum(1 + c."plusOnes"), 0) FROM "Rsvp" c
+const attendanceByCheckInOrLink = Prisma.sql`((SELECT coalesce(sum(1 + c."plusOnes"), 0) FROM "Rsvp" c
   WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL) + ${walkIns})`
 
 /** SQL: whether anyone is recorded as having attended event `e`, or has rated it on the board. */
-export const hasAttendance: Prisma.Sql = Prisma.sql`(${byCheckInOrLink} > 0
+export const hasAttendance: Prisma.Sql = Prisma.sql`(${attendanceByCheckInOrLink} > 0
   OR EXISTS (SELECT FROM "Participant" a WHERE a."boardId" = e."id" AND (a."attended" OR a."rating" IS NOT NULL)))`
 
-const knownPeople = Prisma.sql`(SELECT count(*) FROM (
+const knownAttendeeCount = Prisma.sql`(SELECT count(*) FROM (
   SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = e."id" AND ${countsTowardAttendance}
   UNION
   SELECT c."personId" FROM "Rsvp" c JOIN "Participant" a ON a."boardId" = c."eventId" AND a."id" = c."participantId"
@@ -63,7 +63,7 @@ export const isAttendanceKnown: Prisma.Sql = Prisma.sql`(${hasCheckIns} OR ${boa
  * participants. It can be too low, but counts no one twice, except a guest with two browsers.
  */
 const recordedAttendance = Prisma.sql`CASE WHEN e."overAt" <= clock_timestamp() AND ${isAttendanceKnown}
-  THEN greatest(${knownPeople}, ${byCheckInOrLink}, ${boardAttendance})::int END`
+  THEN greatest(${knownAttendeeCount}, ${attendanceByCheckInOrLink}, ${boardAttendance})::int END`
 
 /**
  * SQL: the attendance of event `e`; null if it is not over or wasn't counted. A number in published notes overrides it.
@@ -73,7 +73,7 @@ export const attendanceCount: Prisma.Sql = Prisma.sql`coalesce(
 
 /** SQL: the recorded attendance of event `e`, if that number depends on the board's participants. Otherwise null. */
 export const boardDependentAttendance: Prisma.Sql = Prisma.sql`CASE WHEN ${boardAttendance} > 0
-  AND (${recordedAttendance} > ${byCheckInOrLink} OR NOT ${hasCheckIns}) THEN ${recordedAttendance} END`
+  AND (${recordedAttendance} > ${attendanceByCheckInOrLink} OR NOT ${hasCheckIns}) THEN ${recordedAttendance} END`
 
 /** An event's attendance; null if it is not over or wasn't counted. */
 export async function countAttendance(tx: Tx, eventId: string): Promise<number | null> {

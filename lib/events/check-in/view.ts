@@ -75,14 +75,14 @@ export function removeSavedCheckIn(
 }
 
 /** The number of people, including plus-ones. */
-const peopleIn = (guests: readonly CheckInGuest[]) => guests.reduce((sum, { plusOnes }) => sum + 1 + plusOnes, 0)
+const headcountOf = (guests: readonly CheckInGuest[]) => guests.reduce((sum, { plusOnes }) => sum + 1 + plusOnes, 0)
 
 /** A summary such as "12 of 40 here, 5 of them online". It counts plus-ones, and walk-ins without a seat. */
 export function checkInSummary(guests: readonly CheckInGuest[]): string {
   const came = guests.filter((guest) => guest.came)
-  const here = peopleIn(came)
-  const expected = peopleIn(guests.filter((guest) => guest.came || guest.state === 'going'))
-  const online = peopleIn(came.filter((guest) => guest.online))
+  const here = headcountOf(came)
+  const expected = headcountOf(guests.filter((guest) => guest.came || guest.state === 'going'))
+  const online = headcountOf(came.filter((guest) => guest.online))
   const all = `${here} of ${expected} here`
   return online === 0 || online === here ? all : `${all}, ${online} of them online`
 }
