@@ -29,7 +29,7 @@ async function readChangedGuest(tx: Tx, eventId: string, person: Person): Promis
 }
 
 /** Runs `work` for an organizer, with the Person and Event rows locked. Does nothing if the person has no RSVP. */
-async function withGuest(
+async function withLockedGuest(
   actor: Actor,
   eventId: string,
   personId: string,
@@ -91,7 +91,7 @@ export async function addGuest(
  * if the RSVP isn't awaiting approval.
  */
 export async function approveGuest(actor: Actor, eventId: string, personId: string): Promise<Result<ChangedGuest>> {
-  return withGuest(actor, eventId, personId, async (tx, { seats, state }) => {
+  return withLockedGuest(actor, eventId, personId, async (tx, { seats, state }) => {
     if (state !== 'to-approve') return ok(null)
     const open = checkTakesRsvps(seats.event, seats.now)
     if (!open.ok) return open
@@ -126,7 +126,7 @@ export async function approveGuests(
  * waitlist no longer advances automatically. Idempotent.
  */
 export async function seatGuest(actor: Actor, eventId: string, personId: string): Promise<Result<ChangedGuest>> {
-  return withGuest(actor, eventId, personId, async (tx, { seats, person, rsvp, state }) => {
+  return withLockedGuest(actor, eventId, personId, async (tx, { seats, person, rsvp, state }) => {
     if (!isOnWaitlist(state)) return ok(null)
     const open = checkTakesRsvps(seats.event, seats.now)
     if (!open.ok) return open
@@ -153,7 +153,7 @@ export async function removeGuest(
   personId: string,
   reason?: string,
 ): Promise<Result<ChangedGuest>> {
-  return withGuest(actor, eventId, personId, (tx, guest) => cancelByOrganizer(tx, actor, guest, reason))
+  return withLockedGuest(actor, eventId, personId, (tx, guest) => cancelByOrganizer(tx, actor, guest, reason))
 }
 
 /** As `removeGuest`, but refused if another organizer has approved the RSVP in the meantime. */
@@ -163,7 +163,7 @@ export async function declineGuest(
   personId: string,
   reason?: string,
 ): Promise<Result<ChangedGuest>> {
-  return withGuest(actor, eventId, personId, async (tx, guest) =>
+  return withLockedGuest(actor, eventId, personId, async (tx, guest) =>
     guest.state === 'going' || isOnWaitlist(guest.state)
       ? editConflict('approved this RSVP', 'Reload the page to remove the guest.')
       : cancelByOrganizer(tx, actor, guest, reason),

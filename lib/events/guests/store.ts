@@ -51,10 +51,10 @@ export async function listGuestsPage(
   const person = personJoinSql(viewer)
   const counts = await countGuests(eventId)
   const named = personMatchesSql(Prisma.sql`p`, search)
-  const exact = search ? await countWhere(eventId, show, person, named) : counts[show]
+  const exact = search ? await countMatchingGuests(eventId, show, person, named) : counts[show]
   const isSimilar = search !== '' && exact === 0
   const where = isSimilar ? hasSimilarNameSql(Prisma.sql`p`, search) : named
-  const found = isSimilar ? await countWhere(eventId, show, person, where) : exact
+  const found = isSimilar ? await countMatchingGuests(eventId, show, person, where) : exact
   const pages = Math.max(1, Math.ceil(found / pageSize))
   const at = Math.min(page, pages)
   const before = (at - 1) * pageSize
@@ -66,7 +66,7 @@ export async function listGuestsPage(
   return { guests, page: at, pages, found, similar: isSimilar && found > 0, counts, unconfirmed, before }
 }
 
-async function countWhere(
+async function countMatchingGuests(
   eventId: string,
   show: GuestListFilter,
   person: Prisma.Sql,
