@@ -40,7 +40,7 @@ type EventForMail = RsvpForMail['event']
 /** The guest’s time zone: the one in their settings, or else that of the browser in which they confirmed the RSVP. */
 export const guestTimeZoneOf = (rsvp: RsvpForMail): string | null => rsvp.person.timeZone ?? rsvp.timeZone
 
-function placeLines(event: EventForMail, joinUrl: string | null | false): (string | MailLink)[] {
+function cardLocationLines(event: EventForMail, joinUrl: string | null | false): (string | MailLink)[] {
   const place = event.place ? [event.place] : []
   if (event.mode === 'in-person') return place
   if (joinUrl) return [...place, { label: event.place ? 'Or join online' : 'Join online', url: joinUrl }]
@@ -74,7 +74,7 @@ export async function eventCard(
       : null
   return {
     title: event.title,
-    facts: [when, ...(theirs ? [theirs] : []), ...placeLines(event, joinUrl)],
+    facts: [when, ...(theirs ? [theirs] : []), ...cardLocationLines(event, joinUrl)],
     tile: dateTileOf(event.startsAt, event.timeZone),
     // A draft's cover is not public, and a canceled event's cover would distract from the cancellation.
     cover: event.status === 'published' ? await mailCover(event) : undefined,

@@ -74,7 +74,7 @@ export async function getEventCalendar(
   const event = await findEventBySlug(slug)
   if (!event || event.status === 'draft') return null
   const { name } = await getSite(actor)
-  const rsvp = event.status === 'published' ? await findSeat(actor, event.id, token) : null
+  const rsvp = event.status === 'published' ? await findSeatedRsvp(actor, event.id, token) : null
   if (!rsvp) return { method: 'PUBLISH', text: publicIcsOf(event, name) }
   return { method: 'REQUEST', text: await invitationIcsOf({ ...rsvp, event: asAttendedBy(event, rsvp.mode) }, name) }
 }
@@ -88,7 +88,7 @@ export async function getAddToCalendarLinks(actor: Actor, link: RsvpLinkView): P
 }
 
 /** The RSVP of the token's owner, or else of the signed-in member. Null unless that RSVP has a seat. */
-async function findSeat(actor: Actor, eventId: string, token?: string) {
+async function findSeatedRsvp(actor: Actor, eventId: string, token?: string) {
   const personId = (token && (await personIdOfToken(eventId, token))) || (actor.kind === 'member' ? actor.id : null)
   const rsvp = personId && (await findRsvpWithPerson(eventId, personId))
   return rsvp && rsvp.status === 'going' ? rsvp : null

@@ -99,7 +99,7 @@ export function reviseQuestions(before: readonly Question[], text: string): Ques
 }
 
 /** The stems of a text's meaningful words, so that "allergy" matches "allergies". */
-function keyWords(text: string): string[] {
+function wordStemsOf(text: string): string[] {
   const words = foldText(text)
     .split(' ')
     .filter((word) => word !== '' && !isCommonWord(word))
@@ -115,7 +115,7 @@ const isNegative = (text: string) => /\b(?:no|not|never|without|mind|object)\b|n
  */
 function isRewording(old: WrittenQuestion, line: WrittenQuestion): boolean {
   if (isNegative(old.text) !== isNegative(line.text)) return false
-  const [was, is] = [keyWords(old.text), keyWords(line.text)]
+  const [was, is] = [wordStemsOf(old.text), wordStemsOf(line.text)]
   const shared = was.filter((word) => is.includes(word)).length
   const fewest = Math.max(1, Math.min(was.length, is.length))
   if (shared >= fewest) return true
@@ -155,21 +155,21 @@ export function checkRsvpAnswers(
     // form.
     const shown = asked.find((one) => hasWording(one, given[`question${slot}`]))
     if (!answer && shown?.required && (blank === 'clears' || !answerTo(shown, answers)))
-      return refuse(slot, 'Please answer this question.')
+      return invalidAnswer(slot, 'Please answer this question.')
     if (!read || (!answer && blank === 'keeps')) continue
     const question = questions.find((one) => hasWording(one, read))
-    if (!question) return refuse(slot, 'This event doesn’t ask that question.')
+    if (!question) return invalidAnswer(slot, 'This event doesn’t ask that question.')
     const before = answerTo(question, answers)
     if (answer === before?.answer) continue
     if (answer && question.choices.length > 0 && !question.choices.includes(answer))
-      return refuse(slot, 'Choose one of the answers.')
+      return invalidAnswer(slot, 'Choose one of the answers.')
     answers = [...answers.filter((one) => one !== before), ...(answer ? [{ question: read, answer }] : [])]
   }
   const position = (answer: Answer) => asked.findIndex((question) => hasWording(question, answer.question))
   return ok(answers.toSorted((one, other) => position(one) - position(other)))
 }
 
-const refuse = (slot: number, message: string) =>
+const invalidAnswer = (slot: number, message: string) =>
   fail('invalid', 'invalid', message, { fields: { [`answer${slot}`]: [message] } })
 
 /** The fields that a form would send with these answers filled in. */

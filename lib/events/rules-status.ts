@@ -16,11 +16,13 @@ export function checkReschedule(
   if (before.status !== 'published' || !hasAudience) return ok(null)
   const [wasOver, isOver] = [before.endsAt <= now, after.endsAt <= now]
   if (!wasOver && isOver)
-    return wrongDay(
+    return invalidDate(
       'That time has passed, and people have already RSVP’d or were invited. Choose a later time, or cancel the event.',
     )
   if (wasOver && !isOver)
-    return wrongDay('This event is over. Copy it for another day, so that people who had a seat aren’t invited again.')
+    return invalidDate(
+      'This event is over. Copy it for another day, so that people who had a seat aren’t invited again.',
+    )
   return ok(null)
 }
 
@@ -29,7 +31,7 @@ export function isPostponed(before: { startsAt: Date; endsAt: Date }, after: { s
   return before.startsAt <= now && now < after.startsAt && before.endsAt <= after.startsAt
 }
 
-const wrongDay = (message: string) => fail('invalid', 'invalid', message, { fields: { date: [message] } })
+const invalidDate = (message: string) => fail('invalid', 'invalid', message, { fields: { date: [message] } })
 
 /** Whether an event can be canceled or restored. */
 export function checkMayCancelOrRestore(event: EventState, now: Date): Result<null> {

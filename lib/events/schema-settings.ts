@@ -35,11 +35,11 @@ const textOrNull = { answer: text.answer.optional(), stored: storableText(600).n
 const countOrNull = { answer: count.answer.optional(), stored: count.stored.nullable(), initial: null }
 
 const yesOrNo = (error: string) => z.union([z.boolean(), z.stringbool()], error).optional()
-const upTo = (most: number, error = `Enter a number from 0 to ${most}.`) =>
+const integerUpTo = (most: number, error = `Enter a number from 0 to ${most}.`) =>
   z.coerce.number(error).int(error).min(0, error).max(most, error)
 
 /** A number of plus-ones: a guest's own, or an event's limit. */
-export const plusOnes = upTo(20)
+export const plusOnes = integerUpTo(20)
 
 const seats = z.coerce
   .number('Enter a number.')
@@ -50,7 +50,7 @@ const seats = z.coerce
 /** The definition of a setting for how many people a role needs. A blank field means none. */
 function wantedRoleSetting(people: string) {
   const words = { saved: `number of ${people}`, own: `number of ${people}` }
-  return { ...count, input: upTo(20).optional(), visibility: 'derived', group: 'roles', words } as const
+  return { ...count, input: integerUpTo(20).optional(), visibility: 'derived', group: 'roles', words } as const
 }
 
 /** The definitions of all settings. Each is a column of both `Event` and `Series`, documented in the Prisma schema. */
@@ -109,7 +109,7 @@ export const eventSettings = {
     ...countOrNull,
     input: z.preprocess(
       (value) => (value === 'end' ? null : value),
-      upTo(720, 'Choose a number of hours from 0 to 720.').nullable().optional(),
+      integerUpTo(720, 'Choose a number of hours from 0 to 720.').nullable().optional(),
     ),
     stored: count.stored.max(100_000).nullable(),
     visibility: 'derived',

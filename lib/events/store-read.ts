@@ -111,7 +111,7 @@ function toView(row: ViewRow): EventView {
   }
 }
 
-function toPage(row: PageRow): EventPageView {
+function toEventPageView(row: PageRow): EventPageView {
   const { summary, summaryTree, cancelReason, rsvpsClosed, moderates, mine, seriesId, regular } = row
   return {
     ...toView(row),
@@ -252,13 +252,13 @@ export async function readEvent(slug: string, personId: string | null): Promise<
   const [row] = await db().$queryRaw<PageRow[]>`
     ${prepared} SELECT ${pageColumns(personId)} WHERE e."id" = coalesce(
       (SELECT "id" FROM "Event" WHERE "slug" = ${slug}), (SELECT "eventId" FROM "FormerSlug" WHERE "slug" = ${slug}))`
-  return row ? toPage(row) : null
+  return row ? toEventPageView(row) : null
 }
 
 /** The event with this id, as visitors get it; null if there is none. */
 export async function readEventById(id: string): Promise<EventPageView | null> {
   const [row] = await db().$queryRaw<PageRow[]>`${prepared} SELECT ${pageColumns(null)} WHERE e."id" = ${id}::uuid`
-  return row ? toPage(row) : null
+  return row ? toEventPageView(row) : null
 }
 
 /** The next published event, or the one that is running; null if there is none. */
@@ -266,7 +266,7 @@ export async function readNextEvent(personId: string | null): Promise<EventPageV
   const [row] = await db().$queryRaw<PageRow[]>`
     ${prepared} SELECT ${pageColumns(personId)} WHERE e."status" = 'published' AND ${isUpcoming}
      ORDER BY e."startsAt", e."id" LIMIT 1`
-  return row ? toPage(row) : null
+  return row ? toEventPageView(row) : null
 }
 
 export type MyRsvp = {

@@ -16,13 +16,13 @@ import { isSlugFree } from './store-slugs.ts'
  */
 export async function lockSeats(tx: Tx, eventId: string): Promise<Seats | null> {
   const [event] = await tx.$queryRaw<Event[]>`SELECT * FROM "Event" WHERE "id" = ${eventId}::uuid FOR NO KEY UPDATE`
-  return event ? withSeats(tx, event) : null
+  return event ? readSeatsOf(tx, event) : null
 }
 
 /** Reads an event's seats and waitlist without locking. Only for display, not for decisions. */
 export async function readSeats(tx: Tx, eventId: string): Promise<Seats | null> {
   const event = await tx.event.findUnique({ where: { id: eventId } })
-  return event && withSeats(tx, event)
+  return event && readSeatsOf(tx, event)
 }
 
 /** An event's seats at the database's time `now`. `queueEnd` is a `queuedAt` time after everyone on the waitlist. */
@@ -42,7 +42,7 @@ type SeatRows = {
 }
 
 /** Reads seats and waitlist in one statement, because it runs under the event's lock while other RSVPs wait. */
-async function withSeats(tx: Tx, event: Event): Promise<Seats> {
+async function readSeatsOf(tx: Tx, event: Event): Promise<Seats> {
   const [rows] = await tx.$queryRaw<[SeatRows]>`
     SELECT clock_timestamp() AS "now", (SELECT count(*)::int FROM "WalkIn" WHERE "eventId" = ${event.id}::uuid) AS "walkIns",
       (SELECT coalesce(json_agg(g), '[]') FROM (
