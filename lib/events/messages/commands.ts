@@ -135,11 +135,11 @@ export async function runMessageAction(
  * interrupted job resumes without duplicates.
  */
 export async function queueMessageMails(messageId: string): Promise<void> {
-  while (await sendBatch(messageId));
+  while (await queueMessageMailBatch(messageId));
 }
 
 /** Queues the next batch of emails. Returns whether there may be more. */
-function sendBatch(messageId: string): Promise<boolean> {
+function queueMessageMailBatch(messageId: string): Promise<boolean> {
   return transaction(async (tx) => {
     const message = await store.lockMessage(tx, messageId)
     const now = await clockTimestamp(tx)
@@ -149,7 +149,7 @@ function sendBatch(messageId: string): Promise<boolean> {
     const mails = next.map((addressee) => ({
       kind: 'guest-message' as const,
       to: addressee.email,
-      payload: { messageId, ...reasonFor(addressee), ...published },
+      payload: { messageId, ...recipientReasonOf(addressee), ...published },
     }))
     await enqueueMails(tx, mails, { bulk: true })
     const last = next.length < mailBatchSize
@@ -160,7 +160,7 @@ function sendBatch(messageId: string): Promise<boolean> {
 }
 
 /** The payload fields that record why someone gets a message. */
-function reasonFor({ rsvpId, subscriptionId, tagged }: store.MessageRecipient) {
+function recipientReasonOf({ rsvpId, subscriptionId, tagged }: store.MessageRecipient) {
   if (rsvpId) return { rsvpId }
   if (subscriptionId) return { subscriptionId }
   return tagged ? { tagged } : {}

@@ -72,7 +72,7 @@ async function recipientPartsOf(
 }
 
 /** The email's button: the RSVP button for a subscriber who can still RSVP, otherwise a link to the event. */
-async function buttonFor(event: Event, { subscriber }: RecipientParts): Promise<MailBlock> {
+async function messageButtonFor(event: Event, { subscriber }: RecipientParts): Promise<MailBlock> {
   const isOpen = checkTakesRsvps(event, new Date()).ok && checkRsvpDeadline(event, new Date()).ok
   if (isOpen && subscriber && (await isRecipient(event.id, subscriber))) return rsvpButton(event, subscriber)
   return { link: { label: 'Event details', url: env().siteUrl + paths.event(event.slug) } }
@@ -93,7 +93,7 @@ export async function messageMail(
       ...(event
         ? [
             await eventCard(recipient.attended ?? event, site, recipient.joinUrl ?? false, recipient.zone),
-            await buttonFor(event, recipient),
+            await messageButtonFor(event, recipient),
           ]
         : []),
       ...recipient.blocks,

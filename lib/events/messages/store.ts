@@ -18,7 +18,7 @@ export type MessageRecipient = {
 const hasNotUnsubscribed = Prisma.sql`NOT has_unsubscribed(p."email")`
 
 // SQL for the previous event: the latest of the same series if there is one, or else the latest of the site.
-const lastEvent = (eventId: string | null) => Prisma.sql`
+const previousEventSql = (eventId: string | null) => Prisma.sql`
   (SELECT l."id" FROM "Event" l, "Event" e WHERE e."id" = ${eventId}::uuid AND l."id" <> e."id"
       AND l."status" = 'published' AND l."overAt" < least(e."startsAt", clock_timestamp())
     ORDER BY (l."seriesId" = e."seriesId") DESC NULLS LAST, l."overAt" DESC LIMIT 1)`
@@ -31,10 +31,10 @@ const isInPool = (pool: string | null) =>
         FROM "Event" e WHERE e."id" = r."eventId") IN (${pool}, 'hybrid')`
 
 // SQL for the attendees of the previous event. If it had no check-ins, everyone who had a seat counts.
-const cameLastTime = (eventId: string | null) => Prisma.sql`(
-  SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = ${lastEvent(eventId)}
+const previousAttendeesSql = (eventId: string | null) => Prisma.sql`(
+  SELECT v."personId" FROM ${knownVisits} v WHERE v."eventId" = ${previousEventSql(eventId)}
   UNION SELECT r."personId" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
-   WHERE e."id" = ${lastEvent(eventId)} AND r."status" = 'going' AND NOT ${hasCheckIns})`
+   WHERE e."id" = ${previousEventSql(eventId)} AND r."status" = 'going' AND NOT ${hasCheckIns})`
 
 // SQL for a message's recipients, with duplicates. People who unsubscribed are left out, except this event's own
 // guests.
@@ -45,7 +45,7 @@ const recipientsOf = (eventId: string | null, audience: readonly string[]) => Pr
       AND (r."status" = 'going' AND 'going' = ANY(${audience}) OR ${onWaitlistSql('r')} AND 'waitlist' = ANY(${audience}))
       AND ${isInPool(audienceFilterOf(audience, 'pool'))}
    UNION ALL
-   SELECT p."email", NULL, NULL, false FROM ${cameLastTime(eventId)} c JOIN "Person" p ON p."id" = c."personId"
+   SELECT p."email", NULL, NULL, false FROM ${previousAttendeesSql(eventId)} c JOIN "Person" p ON p."id" = c."personId"
     WHERE 'last' = ANY(${audience}) AND p."removedAt" IS NULL AND ${hasNotUnsubscribed}
    UNION ALL
    SELECT p."email", NULL, NULL, true FROM "Person" p
