@@ -58,7 +58,7 @@ function roleChangeTexts(
   return { news: `You have a ${names}`, text, button }
 }
 
-const becauseRole = 'You got this email because an organizer gave you a role at this event.'
+const assignedRoleFooterReason = 'You got this email because an organizer gave you a role at this event.'
 
 /** The emails about roles at events, to organizers and to the people who have them. */
 export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-role-removed' | 'event-roles-changed'> =
@@ -87,7 +87,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
           { link: { label: hasSeat ? 'Open the event' : 'Save a seat', url: env().siteUrl + paths.event(event.slug) } },
           { small: 'Can’t do it? Give it back on the event’s page, so we can ask someone else.' },
         ],
-        becauseRole,
+        assignedRoleFooterReason,
       )
     },
     'event-role-removed': async ({ eventId, role }, to) => {

@@ -36,7 +36,7 @@ export async function changeOffer(
   actor: Actor,
   input: SeenOffer & { state: OfferState | 'open' },
 ): Promise<Result<null>> {
-  return moveOffer(actor, input, ({ answer, eventId }) => {
+  return updateOfferPlan(actor, input, ({ answer, eventId }) => {
     const open = answer === null ? 'new' : 'talking'
     return { state: input.state === 'open' ? open : input.state, eventId }
   })
@@ -47,14 +47,14 @@ export async function planOffer(
   actor: Actor,
   input: SeenOffer & { eventId?: string | null | undefined },
 ): Promise<Result<null>> {
-  return moveOffer(actor, input, () => ({ state: 'planned', eventId: input.eventId ?? null }))
+  return updateOfferPlan(actor, input, () => ({ state: 'planned', eventId: input.eventId ?? null }))
 }
 
 /**
  * Saves an offer's state and event. If it is a planned talk, the speaker gets the speaker role and a seat at that
  * event, and loses the role at the event it was planned for before.
  */
-async function moveOffer(actor: Actor, seen: SeenOffer, planOf: (offer: Offer) => Plan): Promise<Result<null>> {
+async function updateOfferPlan(actor: Actor, seen: SeenOffer, planOf: (offer: Offer) => Plan): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('answer offers')
   return allOrNothing<null>(async (tx) => {
     // Read without a lock first: to avoid deadlocks, the person and the events must be locked before the offer (rule
@@ -73,7 +73,7 @@ async function moveOffer(actor: Actor, seen: SeenOffer, planOf: (offer: Offer) =
     const to = events.get(plan.eventId)
     if (plan.eventId && !to) return noSuchOfferEvent()
     if (speaks && person?.removedAt) return fail('conflict', 'removed', 'That person is blocked. Unblock them first.')
-    const saved = await savePlan(tx, actor, offer, plan, seen)
+    const saved = await saveOfferStateAndEvent(tx, actor, offer, plan, seen)
     if (!saved.ok || !person) return saved
     const from = events.get(eventIdOfTalk(offer))
     if (from && !(await listTalks(tx, from.event.id)).some(({ speaker }) => speaker.id === person.id))
@@ -92,7 +92,7 @@ async function lockEvents(tx: Tx, ids: readonly (string | null)[]): Promise<Map<
   return events
 }
 
-async function savePlan(
+async function saveOfferStateAndEvent(
   tx: Tx,
   actor: Actor,
   offer: Offer,
