@@ -85,7 +85,7 @@ export async function admitGuests<G extends Guest>(
     const answers = checkRsvpAnswers(questionsOf(event), guest, (known?.answers ?? []) as Answer[], 'keeps')
     if (!answers.ok) return answers
     if (known && known.status !== 'cancelled') {
-      await saveDetails(tx, known.id, answers.value, timeZone)
+      await saveAnswersAndTimeZone(tx, known.id, answers.value, timeZone)
       admitted.push({ ...guest, rsvpId: known.id, status: known.status, isNew: false })
       continue
     }
@@ -98,7 +98,7 @@ export async function admitGuests<G extends Guest>(
     const queuedAt = new Date(queueEnd.getTime() + index)
     if (known) {
       await setRsvpStatus(tx, id, status, { ...seat, queuedAt, named: false })
-      await saveDetails(tx, id, answers.value, timeZone)
+      await saveAnswersAndTimeZone(tx, id, answers.value, timeZone)
       if (!seat.awaitsApproval) await releaseHeldTopics(tx, [known])
     } else
       rows.push({ id, eventId: event.id, personId, status, ...seat, answers: answers.value, timeZone, queuedAt, now })
@@ -147,7 +147,12 @@ const partyOf = (event: LockedSeats['event'], { mode, plusOnes }: Pick<Seat, 'mo
   size: 1 + plusOnes,
 })
 
-async function saveDetails(tx: Tx, id: string, answers: readonly Answer[], timeZone: string | null): Promise<void> {
+async function saveAnswersAndTimeZone(
+  tx: Tx,
+  id: string,
+  answers: readonly Answer[],
+  timeZone: string | null,
+): Promise<void> {
   if (answers.length > 0) await saveAnswers(tx, id, answers)
   if (timeZone) await saveGuestTimeZone(tx, id, timeZone)
 }

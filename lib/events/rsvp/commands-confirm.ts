@@ -41,7 +41,7 @@ type ConfirmAttempt = LinkContext & {
   address: string | null
 }
 
-const confirmBatched = batchByEvent(confirmAll)
+const confirmBatched = batchByEvent(confirmRsvpBatch)
 
 /**
  * Turns an RSVP request into an RSVP: gives a seat or a place on the waitlist, sends the invitation, proposes the
@@ -63,7 +63,7 @@ export async function confirmRsvp(
 }
 
 /** Confirms the requests of different people in this order, or returns the first refusal. */
-async function confirmAll(
+async function confirmRsvpBatch(
   tx: Tx,
   eventId: string,
   attempts: readonly ConfirmAttempt[],
@@ -89,7 +89,7 @@ async function confirmAll(
     // A form filled in under another name must not overwrite the choices of the guest who has the seat.
     const typed =
       earlier && isOtherName(person, request.name) ? { ...request, answers: null, subscribe: false } : request
-    guests.push({ ...guestOf(seats, typed, person.id, answers), press: attempt, request: typed, earlier })
+    guests.push({ ...guestOf(seats, typed, person.id, answers), attempt, request: typed, earlier })
   }
   const admitted = await admitGuests(tx, seats, guests)
   if (!admitted.ok) return admitted
@@ -101,7 +101,7 @@ async function confirmAll(
   )
   const sessions: NewSession[] = []
   const done = new Map<string, RsvpActionResult>()
-  for (const { press: attempt, request, earlier, isNew: first } of admitted.value) {
+  for (const { attempt, request, earlier, isNew: first } of admitted.value) {
     const { actor, person, email, topics, userAgent, address } = attempt
     const answers = { ...attempt.answers, name: person.name || attempt.answers.name }
     if (earlier) {

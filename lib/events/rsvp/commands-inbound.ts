@@ -52,13 +52,14 @@ async function handleCalendarReply(reply: CalendarReply, from: string | null): P
   const latest = rsvp.repliedTo !== null && rsvp.sequence === rsvp.repliedLeft ? rsvp.repliedTo : rsvp.sequence
   if (reply.sequence < latest || (rsvp.repliedAt !== null && reply.at <= rsvp.repliedAt)) return 'ignored'
   if (from !== rsvp.person.email) {
-    if (reply.answer === 'declined' && rsvp.status !== 'cancelled') await askToCancel(rsvp.event, rsvp.person.email)
+    if (reply.answer === 'declined' && rsvp.status !== 'cancelled')
+      await askToConfirmDecline(rsvp.event, rsvp.person.email)
     return 'ignored'
   }
   const done = await applyCalendarReply(reply, rsvp.status, rsvpToken(rsvp))
   if (done === 'ignored') return done
   const repliedLeft = await readSequence(rsvp.id)
-  await saveReply(rsvp.id, { repliedAt: reply.at, repliedTo: latest, repliedLeft })
+  await saveCalendarReply(rsvp.id, { repliedAt: reply.at, repliedTo: latest, repliedLeft })
   return done
 }
 
@@ -74,7 +75,7 @@ async function applyCalendarReply({ answer }: CalendarReply, status: string, lin
 /**
  * Emails a guest to confirm a “No” that came from another address. Some calendars send those, but they could be forged.
  */
-async function askToCancel(event: { id: string; overAt: Date }, to: string): Promise<void> {
+async function askToConfirmDecline(event: { id: string; overAt: Date }, to: string): Promise<void> {
   await transaction(async (tx) => {
     if ((await clockTimestamp(tx)) >= event.overAt) return
     await enqueueMail(tx, { kind: 'rsvp-link', to, payload: { eventId: event.id, declined: true }, limit: 'request' })
@@ -94,7 +95,7 @@ async function findRsvpForReply(uid: string, email: string) {
 /**
  * Records the last calendar reply: its time, and the RSVP's SEQUENCE before (`repliedTo`) and after it (`repliedLeft`).
  */
-async function saveReply(
+async function saveCalendarReply(
   id: string,
   reply: { repliedAt: Date; repliedTo: number; repliedLeft: number },
 ): Promise<void> {
