@@ -130,8 +130,8 @@ export function statusAfterUndo(
 ): SeatStatus {
   if (rsvp.awaitsApproval) return 'waitlisted'
   const party = { pool: poolOf(event, rsvp.mode), size: 1 + rsvp.plusOnes }
-  const isTheirs = rsvp.cancelledFrom === 'going' && waitlistStageOf(plan.startsAt, now) === 'kept'
-  return isTheirs && party.size <= freeSeats(plan, party.pool) ? 'going' : decideSeatStatus(plan, party)
+  const mayReclaimSeat = rsvp.cancelledFrom === 'going' && waitlistStageOf(plan.startsAt, now) === 'kept'
+  return mayReclaimSeat && party.size <= freeSeats(plan, party.pool) ? 'going' : decideSeatStatus(plan, party)
 }
 
 /** The changes to make to the waitlist now. Each list is in waitlist order. */
