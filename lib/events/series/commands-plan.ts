@@ -17,7 +17,7 @@ import type { SeriesPlan } from './view.ts'
 /**
  * How many days ahead a series is checked for times that daylight saving skips or repeats: two years of clock changes.
  */
-const checkedDays = 2 * 366
+const clockChangeCheckDays = 2 * 366
 
 /** The refusal for a series without upcoming dates. */
 export const allDatesPassed = () =>
@@ -39,7 +39,7 @@ export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.Se
   let last: string | undefined
   for (const date of recurrenceDays(rule, firstDate)) {
     if (date < today) continue
-    last ??= addDays(date, checkedDays)
+    last ??= addDays(date, clockChangeCheckDays)
     if (date > last) break
     const refusal = checkClockChange({ ...fields, date })
     if (refusal) return refusal

@@ -52,7 +52,7 @@ export function settingsPhrase(names: readonly OwnSetting[]): string {
 }
 
 /** Whether a setting applies to an event in this mode (in person, online or hybrid). */
-function applies(name: OwnSetting, mode: unknown): boolean {
+function settingAppliesToMode(name: OwnSetting, mode: unknown): boolean {
   if (name === 'place') return mode !== 'online'
   if (name === 'onlineSeats') return mode === 'hybrid'
   return settings[name].group !== 'link' || mode !== 'in-person'
@@ -63,7 +63,7 @@ type Values = Readonly<Partial<Record<Field, unknown>>>
 /** The settings that an edit changes. Those that don't apply to the new mode are ignored. */
 export function editedSettings(before: Values, after: Values): OwnSetting[] {
   return ownSettingNames.filter(
-    (name) => applies(name, after.mode) && fieldsOf(name).some((field) => before[field] !== after[field]),
+    (name) => settingAppliesToMode(name, after.mode) && fieldsOf(name).some((field) => before[field] !== after[field]),
   )
 }
 
@@ -79,13 +79,13 @@ export function applySeriesSettings(
   now: Date,
   titles: readonly string[] = [],
 ): { row: Result<EventRow>; keeps: OwnSetting[] } {
-  const own = new Set(ownSettingsOf(event).filter((name) => name !== 'cover' && applies(name, event.mode)))
+  const own = new Set(ownSettingsOf(event).filter((name) => name !== 'cover' && settingAppliesToMode(name, event.mode)))
   // An event with its own place stays in person when the series moves online.
   if (own.has('place') && series.mode === 'online') own.add('mode')
   const values = { ...series, date: day ?? event.date, title: titleInSeries(series.title, event.title, titles) }
   const saved = eventRowOf(event)
   const merged = (): typeof saved => {
-    const followed = ownSettingNames.filter((name) => !own.has(name) && applies(name, series.mode))
+    const followed = ownSettingNames.filter((name) => !own.has(name) && settingAppliesToMode(name, series.mode))
     return {
       ...saved,
       ...Object.fromEntries(followed.flatMap((name) => fieldsOf(name).map((field) => [field, values[field]]))),
@@ -95,7 +95,7 @@ export function applySeriesSettings(
   const startsAt = day && dayInPeriod(series, day) === day ? timesOf(merged())?.startsAt : null
   if (!startsAt || startsAt <= now) own.add('date').add('time')
   const next = merged()
-  const place = applies('place', next.mode) ? next.place : null
-  const joinUrl = applies('joinUrl', next.mode) ? next.joinUrl : null
+  const place = settingAppliesToMode('place', next.mode) ? next.place : null
+  const joinUrl = settingAppliesToMode('joinUrl', next.mode) ? next.joinUrl : null
   return { row: toEventRow({ ...next, place, joinUrl }), keeps: ownSettingNames.filter((name) => own.has(name)) }
 }

@@ -20,7 +20,7 @@ const seriesFields = eventFields.omit({ date: true, links: true }).extend({
 })
 
 /** Adds the validation that involves several fields of a series: it needs a place, and can't end before it starts. */
-function withChecks<S extends z.ZodType<z.output<typeof seriesFields>>>(fields: S): z.ZodPreprocess<S> {
+function withCrossFieldChecks<S extends z.ZodType<z.output<typeof seriesFields>>>(fields: S): z.ZodPreprocess<S> {
   return z.preprocess(
     withoutUnusedFields,
     fields.refine(hasPlace, placeMissing).refine(({ from, until }) => !until || until >= from, {
@@ -31,7 +31,7 @@ function withChecks<S extends z.ZodType<z.output<typeof seriesFields>>>(fields: 
 }
 
 /** The form of a series: the fields of an event without a date, and how it repeats. */
-export const seriesBody = withChecks(seriesFields)
+export const seriesBody = withCrossFieldChecks(seriesFields)
 export type SeriesInput = z.output<typeof seriesBody>
 
 /** Turns a member's status as a regular of a series on or off. */
@@ -41,13 +41,13 @@ export const regularSwitch = z.object({ seriesId: id, to: z.enum(['on', 'off']) 
 export const seriesDateBody = z.object({ id, date: day })
 
 /** A new series in the API. Its events get the cover picture and privacy of the event `copyOf`. */
-export const newSeriesBody = withChecks(seriesFields.extend({ copyOf: id.optional() }))
+export const newSeriesBody = withCrossFieldChecks(seriesFields.extend({ copyOf: id.optional() }))
 
 /** An edit of a series in the API, with the revision that it is based on. */
-export const seriesEditBody = withChecks(seriesFields.extend({ revision: revisionNumber, ...choiceFields }))
+export const seriesEditBody = withCrossFieldChecks(seriesFields.extend({ revision: revisionNumber, ...choiceFields }))
 
 /** A series to preview in the API. With an id, it is an edit of that series. */
-export const seriesPreviewBody = withChecks(seriesFields.extend({ id: optional(id) }))
+export const seriesPreviewBody = withCrossFieldChecks(seriesFields.extend({ id: optional(id) }))
 
 export const seriesParams = z.object({ seriesId: id })
 
