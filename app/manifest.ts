@@ -12,7 +12,7 @@ export default async function manifest(): Promise<MetadataRoute.Manifest> {
   return {
     id: '/',
     name: externalSiteName(site),
-    short_name: shortName(name),
+    short_name: homeScreenName(name),
     ...(tagline && { description: tagline }),
     start_url: '/',
     display: 'minimal-ui',
@@ -34,7 +34,7 @@ export default async function manifest(): Promise<MetadataRoute.Manifest> {
 }
 
 /** The name below the icon: as many words as fit into twelve characters, but at least one. */
-function shortName(name: string): string {
+function homeScreenName(name: string): string {
   const words = name.split(' ')
   const fitting = words.findLastIndex((_, at) => words.slice(0, at + 1).join(' ').length <= 12)
   return words

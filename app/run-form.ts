@@ -12,7 +12,7 @@ import type { Failure, Result } from '#lib/result'
  */
 type Conflict = { fields?: Record<string, string[]>; values: FormValues }
 
-type Steps<Input, Value> = {
+type FormActionSteps<Input, Value> = {
   command: (actor: Actor, input: Input) => Promise<Result<Value>>
   /** Runs after a success. Usually redirects. */
   done: (input: Input, value: Value, values: FormValues) => FormState | Promise<FormState>
@@ -32,7 +32,7 @@ type Steps<Input, Value> = {
 export async function runForm<Input, Value>(
   form: FormData,
   schema: z.ZodType<Input>,
-  { command, done, stale, refused = (state) => state }: Steps<Input, Value>,
+  { command, done, stale, refused = (state) => state }: FormActionSteps<Input, Value>,
 ): Promise<FormState> {
   const values = formValues(form)
   const input = parse(schema, values)

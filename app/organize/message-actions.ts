@@ -9,7 +9,7 @@ import { messageBody, messageRef } from '#lib/events/messages/schema'
 import { paths } from '#lib/paths'
 
 // The timestamp gives each success its own URL, so that the page resets the form.
-const done = (eventId: string | null, id: string, what: string) =>
+const redirectToMessage = (eventId: string | null, id: string, what: string) =>
   redirect(`${paths.organizeMessage(eventId, id)}?done=${what}&at=${Date.now()}`)
 
 /** Saves a message and, depending on the button, sends a test to the organizer or sends it to its recipients. */
@@ -18,7 +18,7 @@ export async function write(_before: FormState, form: FormData): Promise<FormSta
     command: saveOrSendMessage,
     done: ({ eventId, id, intent, date }) => {
       const send = date ? 'message-scheduled' : 'message-sent'
-      return done(eventId, id, { save: 'saved', try: 'message-tried', send }[intent])
+      return redirectToMessage(eventId, id, { save: 'saved', try: 'message-tried', send }[intent])
     },
     stale: async (actor, { eventId, id }, values) => {
       const theirs = await getMessage(actor, { eventId, id, page: 1 })
@@ -32,6 +32,6 @@ export async function write(_before: FormState, form: FormData): Promise<FormSta
 export async function stop(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, messageRef, {
     command: (actor, { id, eventId }) => stopMessage(actor, id, eventId),
-    done: ({ id, eventId }) => done(eventId, id, 'message-stopped'),
+    done: ({ id, eventId }) => redirectToMessage(eventId, id, 'message-stopped'),
   })
 }

@@ -18,7 +18,7 @@ async function discardAutosave(text: TextRef, values: FormValues): Promise<Resul
   return own.ok ? clearAutosaves(await currentActor(), text, own.value) : own
 }
 
-function reopen(path: string, done: string): never {
+function redirectToEditor(path: string, done: string): never {
   // Without a refresh, the browser's Back button would show the page with the unsaved text again.
   refresh()
   // The timestamp makes the URL new each time, so that the page resets the form.
@@ -33,7 +33,7 @@ export async function redirectAfterTextSave(
   done: string,
 ): Promise<never> {
   await discardAutosave(text, values)
-  reopen(path, done)
+  redirectToEditor(path, done)
 }
 
 /** Handles the buttons that save nothing: discard, preview, compare and restore. Null for any other button. */
@@ -45,7 +45,7 @@ export async function handleEditorButton(
   const { intent, compare, restore } = values
   if (intent === 'discard') {
     const ended = await discardAutosave(text, values)
-    return ended.ok ? reopen(path, 'discarded') : { failure: ended.failure, values }
+    return ended.ok ? redirectToEditor(path, 'discarded') : { failure: ended.failure, values }
   }
   if (intent !== 'preview' && !compare && !restore) return null
   const step = await runAction(async (actor): Promise<Result<Partial<TextFormState>>> => {

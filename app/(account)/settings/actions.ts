@@ -23,7 +23,7 @@ import { addressBody, findableBody, profileBody, sessionBody } from '#lib/people
 import { switchSubscription } from '#lib/people/subscriptions/commands'
 import { subscriptionSwitch } from '#lib/people/subscriptions/schema'
 
-function showSection(part: string): never {
+function redirectToSection(part: string): never {
   // Without a refresh, a redirect that changes only the hash would show stale content.
   refresh()
   redirect(`${paths.settings()}#${part}`)
@@ -62,7 +62,7 @@ export async function callOffAddress(): Promise<void> {
 export async function switchInvitations(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, subscriptionSwitch, {
     command: (actor, { to }) => switchSubscription(actor, to),
-    done: () => showSection('invitations'),
+    done: () => redirectToSection('invitations'),
   })
 }
 
@@ -70,7 +70,7 @@ export async function switchInvitations(_before: FormState, form: FormData): Pro
 export async function switchRegular(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, regularSwitch, {
     command: (actor, { seriesId, to }) => setOwnRegularStatus(actor, seriesId, to),
-    done: () => showSection('series'),
+    done: () => redirectToSection('series'),
   })
 }
 
@@ -78,13 +78,13 @@ export async function switchRegular(_before: FormState, form: FormData): Promise
 export async function switchFindable(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, findableBody, {
     command: (actor, { to }) => setFindable(actor, to === 'on'),
-    done: () => showSection('search'),
+    done: () => redirectToSection('search'),
   })
 }
 
 /** Replaces the secret URL of the member's personal calendar feed. */
 export async function replaceCalendar(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, z.object({}), { command: resetCalendarUrl, done: () => showSection('calendar') })
+  return runForm(form, z.object({}), { command: resetCalendarUrl, done: () => redirectToSection('calendar') })
 }
 
 /** Signs out one device. */

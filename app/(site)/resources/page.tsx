@@ -35,7 +35,7 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
   const listQuery = parseLibraryQuery(await searchParams)
   if (!listQuery) return notFoundPage('Our library has no section like that.')
   const actor = await currentActor()
-  const search = await searchFor(actor, listQuery.q ?? '')
+  const search = await searchLibraryWithLimit(actor, listQuery.q ?? '')
   const [library, choices] = await Promise.all([getLibrary(actor, listQuery, search?.ids), getLibraryChoices(actor)])
   const isEmpty = library.found === 0 && !isFiltered(listQuery)
   return (
@@ -90,7 +90,7 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
 }
 
 /** Searches the library. Has the same rate limit as the search page. */
-async function searchFor(actor: Actor, typed: string): Promise<Filter | null> {
+async function searchLibraryWithLimit(actor: Actor, typed: string): Promise<Filter | null> {
   if (typed.trim() === '') return null
   const limited = await limitTypeaheadRequests(actor.kind === 'member' ? actor.id : null, requestContext().address)
   if (!limited.ok) return { ids: new Set(), similar: false, problem: limited.failure.message }

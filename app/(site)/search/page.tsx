@@ -20,7 +20,7 @@ export default async function SearchPage({ searchParams }: PageProps<'/search'>)
   const asked = await searchParams
   const first = (value: string | string[] | undefined) => (Array.isArray(value) ? value[0] : value)
   const { q, page } = searchQuery.parse({ q: first(asked.q), page: first(asked.page) })
-  const found = q.trim() === '' ? null : await find(q, page)
+  const found = q.trim() === '' ? null : await searchWithRateLimit(q, page)
   return (
     <Page width="text">
       <PageHeader title="Search" />
@@ -57,7 +57,7 @@ export default async function SearchPage({ searchParams }: PageProps<'/search'>)
   )
 }
 
-async function find(typed: string, page: number) {
+async function searchWithRateLimit(typed: string, page: number) {
   const actor = await currentActor()
   const limited = await limitTypeaheadRequests(actor.kind === 'member' ? actor.id : null, requestContext().address)
   return limited.ok ? searchSite(actor, typed, page) : limited

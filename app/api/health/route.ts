@@ -12,7 +12,7 @@ import * as api from '#lib/site/api'
 export const GET = handle(api.readHealth, async ({ request }) => {
   const health = await readHealth()
   const { status } = health
-  const shown: api.ShownHealth = (await maySeeDetails(request)) ? health : { status }
+  const shown: api.ShownHealth = (await maySeeHealthDetails(request)) ? health : { status }
   const serves = status === 'ok' || status === 'degraded'
   return Response.json(shown, {
     status: serves ? 200 : 503,
@@ -21,7 +21,7 @@ export const GET = handle(api.readHealth, async ({ request }) => {
 })
 
 /** Only requests from localhost and from organizers get details. While the database is down, only localhost does. */
-async function maySeeDetails(request: Request): Promise<boolean> {
+async function maySeeHealthDetails(request: Request): Promise<boolean> {
   if (requestContext().loopback) return true
   return isOrganizer(await actorOf(request.headers.get('cookie')).catch(() => visitor))
 }

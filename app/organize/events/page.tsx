@@ -55,7 +55,7 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
         <EmptyState>Nothing found. Try fewer words, or different ones.</EmptyState>
       ) : null}
       {pastPage > 1 || (filter && ahead.total === 0) ? null : (
-        <Section title="Upcoming" aside={count(ahead.total)}>
+        <Section title="Upcoming" aside={eventCountText(ahead.total)}>
           <EventTable
             caption="Upcoming events"
             events={ahead.events}
@@ -77,7 +77,7 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
         </Section>
       )}
       {aheadPage > 1 || (filter && past.total === 0) ? null : (
-        <Section title="Past" aside={count(past.total)}>
+        <Section title="Past" aside={eventCountText(past.total)}>
           <EventTable
             caption="Past events"
             events={past.events}
@@ -100,7 +100,7 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
   )
 }
 
-function count(events: number): string | null {
+function eventCountText(events: number): string | null {
   if (events === 0) return null
   return formatCount(events, 'event')
 }

@@ -35,7 +35,7 @@ export async function revokeToken(_before: FormState, form: FormData): Promise<F
 }
 
 /** Runs a command on the webhook or delivery whose id is in the form, then shows the confirmation `done`. */
-async function runWithId(
+async function runWebhookCommand(
   form: FormData,
   command: (actor: Actor, id: string) => Promise<Result<null>>,
   done: SuccessMessageKey,
@@ -56,15 +56,15 @@ export async function addHook(_before: FormState, form: FormData): Promise<FormS
 
 /** Removes a webhook. */
 export async function removeHook(_before: FormState, form: FormData): Promise<FormState> {
-  return runWithId(form, removeWebhook, 'webhook-removed')
+  return runWebhookCommand(form, removeWebhook, 'webhook-removed')
 }
 
 /** Sends a test message to a webhook, and waits for the answer. */
 export async function testHook(_before: FormState, form: FormData): Promise<FormState> {
-  return runWithId(form, testWebhook, 'webhook-tested')
+  return runWebhookCommand(form, testWebhook, 'webhook-tested')
 }
 
 /** Resends a failed webhook delivery. */
 export async function resendMessage(_before: FormState, form: FormData): Promise<FormState> {
-  return runWithId(form, resendWebhook, 'webhook-resent')
+  return runWebhookCommand(form, resendWebhook, 'webhook-resent')
 }

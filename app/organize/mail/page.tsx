@@ -37,7 +37,7 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
   return (
     <Page>
       <OrganizeNav active="mail" />
-      <PageHeader title="Email" lead={mails.value.mails.length > 0 ? stopped : null} />
+      <PageHeader title="Email" lead={mails.value.mails.length > 0 ? failedMailsText : null} />
       <SuccessNotice done={query.done} />
       <RetryingMailsNotice held={held.ok ? held.value : []} tryNow={tryNow} />
       <ResendAll count={mails.value.resendable} action={allAgain} />
@@ -71,4 +71,5 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
   )
 }
 
-const stopped = 'These emails failed, and we’ve stopped trying. Fix the cause, then resend. Outdated ones won’t go out.'
+const failedMailsText =
+  'These emails failed, and we’ve stopped trying. Fix the cause, then resend. Outdated ones won’t go out.'

@@ -36,7 +36,7 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
       <PeopleSearch listQuery={listQuery} similar={people.value.similar} counts={counts} />
       <PeopleTable
         people={people.value.people}
-        caption={caption(people.value, listQuery)}
+        caption={peopleTableCaption(people.value, listQuery)}
         self={actor.id}
         zone={actor.timeZone ?? timeZone}
       />
@@ -45,14 +45,14 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
   )
 }
 
-const nouns: Record<PeopleFilter, [one: string, several: string]> = {
+const filterNouns: Record<PeopleFilter, [one: string, several: string]> = {
   everybody: ['person', 'people'],
   organizers: ['organizer', 'organizers'],
   subscribers: ['subscriber', 'subscribers'],
   removed: ['blocked', 'blocked'],
 }
 
-function caption({ found, similar }: Found, { search, show }: PeopleQuery): string {
-  const people = formatCount(found, ...nouns[search ? 'everybody' : show])
+function peopleTableCaption({ found, similar }: Found, { search, show }: PeopleQuery): string {
+  const people = formatCount(found, ...filterNouns[search ? 'everybody' : show])
   return search ? `${people} with ${similar ? 'a name like ' : ''}“${search}”` : people
 }

@@ -34,7 +34,7 @@ export async function saveSettings(_before: FormState, form: FormData): Promise<
   })
 }
 
-function seenLogo(form: FormData): number | undefined {
+function logoVersionInForm(form: FormData): number | undefined {
   const { seen } = formValues(form)
   return seen === undefined ? undefined : Number(seen)
 }
@@ -44,14 +44,14 @@ export async function changeLogo(_before: FormState, form: FormData): Promise<Fo
   const bytes = await readUpload(form, 'logo')
   const saved = await runActionWithFile(async (actor) => {
     const logo = await prepareLogo(actor, bytes)
-    return logo.ok ? saveLogo(actor, logo.value, seenLogo(form)) : logo
+    return logo.ok ? saveLogo(actor, logo.value, logoVersionInForm(form)) : logo
   })
   return saved.ok ? done('logo') : { failure: saved.failure, values: {} }
 }
 
 /** Deletes the logo. */
 export async function takeLogoAway(_before: FormState, form: FormData): Promise<FormState> {
-  const removed = await runAction((actor) => removeLogo(actor, seenLogo(form)))
+  const removed = await runAction((actor) => removeLogo(actor, logoVersionInForm(form)))
   return removed.ok ? done('no-logo') : { failure: removed.failure, values: {} }
 }
 

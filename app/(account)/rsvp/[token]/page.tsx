@@ -41,12 +41,15 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const past = isPast(event, new Date())
   const board = await getTopicsOf(actor, event.id)
   const { personId, mayActForGuest, state } = link.value
-  const asks = personId !== null && !past && event.status === 'published' && (state === 'going' || isOnWaitlist(state))
-  const questions = asks ? await getCarryQuestions(actor, { eventId: event.id, personId, mayActForGuest }) : null
+  const showsCarryOver =
+    personId !== null && !past && event.status === 'published' && (state === 'going' || isOnWaitlist(state))
+  const questions = showsCarryOver
+    ? await getCarryQuestions(actor, { eventId: event.id, personId, mayActForGuest })
+    : null
   const draft = await currentFormDraft('rsvp-link', draftId)
   const access = await getLinkAccess(actor, link.value)
   const directions = access ? await getDirections(actor, attended) : ''
-  const add = past ? null : await getAddToCalendarLinks(actor, link.value)
+  const calendarLinks = past ? null : await getAddToCalendarLinks(actor, link.value)
   const photo = access ? await getVenuePhoto(actor, attended) : null
   const confirmed = state !== 'unconfirmed'
   const soon = reminderTime('hour', new Date(event.startsAt)) <= new Date()
@@ -97,7 +100,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
               ...(directions || photo
                 ? [{ label: 'Getting there', value: <Directions text={directions} photo={photo} /> }]
                 : []),
-              ...(add ? [{ label: 'Calendar', value: <AddToCalendar links={add} /> }] : []),
+              ...(calendarLinks ? [{ label: 'Calendar', value: <AddToCalendar links={calendarLinks} /> }] : []),
               {
                 label: 'You',
                 value: (

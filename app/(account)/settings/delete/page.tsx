@@ -16,7 +16,7 @@ import { deleteMe } from './actions.ts'
 export const metadata: Metadata = { title: 'Delete my account', robots: { index: false } }
 
 export default async function DeletePage({ searchParams }: PageProps<'/settings/delete'>): Promise<ReactNode> {
-  if ((await currentActor()).kind === 'visitor' && (await searchParams).done) return <Deleted />
+  if ((await currentActor()).kind === 'visitor' && (await searchParams).done) return <AccountDeletedPage />
   const actor = await requireMember(paths.forgetMe())
   const { recent, lastOrganizer, isContact } = await getDeletionStatus(actor)
   return (
@@ -67,7 +67,7 @@ export default async function DeletePage({ searchParams }: PageProps<'/settings/
   )
 }
 
-function Deleted(): ReactNode {
+function AccountDeletedPage(): ReactNode {
   return (
     <Page width="narrow">
       <PageHeader

@@ -24,7 +24,7 @@ import type { Result } from '#lib/result'
 import { storedSlug } from '#lib/slugs'
 import { id, optional, optionalBoolean } from '#lib/text'
 
-const Form = z.object({
+const rsvpForm = z.object({
   eventId: id,
   slug: storedSlug,
   mode: z.enum(seatModes).optional(),
@@ -69,7 +69,7 @@ async function runRsvpCommand(
   choice: 'yes' | 'no',
   command: (actor: Actor, eventId: string, input: SeatChoices) => Promise<Result<unknown>>,
 ): Promise<never> {
-  const read = Form.safeParse(Object.fromEntries(form))
+  const read = rsvpForm.safeParse(Object.fromEntries(form))
   if (!read.success) redirect(paths.events())
   const { eventId, slug, subscribe, series, ...input } = read.data
   const done = await runAction(async (actor) => {
@@ -90,8 +90,8 @@ async function runRsvpCommand(
   redirect(paths.eventAnswered(slug, !done.ok && done.failure.kind === 'limited' ? 'later' : choice))
 }
 
-const Role = z.object({ eventId: id, slug: storedSlug, role: eventRole, named: z.enum(['on', 'off']).optional() })
-type Role = z.output<typeof Role>
+const RoleForm = z.object({ eventId: id, slug: storedSlug, role: eventRole, named: z.enum(['on', 'off']).optional() })
+type RoleForm = z.output<typeof RoleForm>
 
 /** Claims a role at the event. */
 export async function claim(_before: FormState, form: FormData): Promise<FormState> {
@@ -110,9 +110,9 @@ export async function showName(_before: FormState, form: FormData): Promise<Form
 
 async function changeRole(
   form: FormData,
-  command: (actor: Actor, input: Role) => Promise<Result<null>>,
+  command: (actor: Actor, input: RoleForm) => Promise<Result<null>>,
 ): Promise<FormState> {
-  return runForm(form, Role, {
+  return runForm(form, RoleForm, {
     command,
     done: ({ slug }) => {
       // Without a refresh, a redirect that changes only the hash would show stale content.

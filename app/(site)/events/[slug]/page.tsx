@@ -101,7 +101,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     formDraft,
     againDraft,
     link,
-    known,
+    eventAccess,
     joinPath,
     directions,
     photo,
@@ -131,7 +131,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   // After an RSVP was submitted, the page shows its result instead of the seat that a cookie remembers.
   const remembered =
     over || formDraft || sent === '1' ? null : await getRememberedSeat(actor, await currentCookies(), event.id)
-  const access = known && { ...known, joinUrl: joinPath ?? known.joinUrl }
+  const access = eventAccess && { ...eventAccess, joinUrl: joinPath ?? eventAccess.joinUrl }
   const live = !over && board?.stage === 'running'
   const card: RsvpCardProps = {
     event,

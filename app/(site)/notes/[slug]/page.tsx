@@ -26,10 +26,10 @@ import { pageNumber } from '#lib/text'
 
 type Props = PageProps<'/notes/[slug]'>
 
-const notesOf = cache(async (slug: string) => getNotes(await currentActor(), slug))
+const getCachedNotes = cache(async (slug: string) => getNotes(await currentActor(), slug))
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
-  const notes = await notesOf((await params).slug)
+  const notes = await getCachedNotes((await params).slug)
   if (!notes) return { title: 'Not found' }
   return {
     title: `Notes: ${escapeTitle(notes.event.title)}`,
@@ -46,12 +46,12 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 
 export default async function NotesPage({ params, searchParams }: Props): Promise<ReactNode> {
   const { slug } = await params
-  const notes = await notesOf(slug)
+  const notes = await getCachedNotes(slug)
   if (!notes) return notFoundPage('We can’t find those notes. They may not be published yet.')
   if (notes.event.slug !== slug) redirect(paths.notes(notes.event.slug))
   const actor = await currentActor()
   const { event, extras, status, mayEdit } = notes
-  const [{ tree, backlinks }, hour, privacy, next] = await Promise.all([
+  const [{ tree, backlinks }, discussedTopics, privacy, next] = await Promise.all([
     getLinkedNotes(actor, notes, pageNumber.parse((await searchParams).page)),
     getDiscussedTopics(actor, event.id),
     getPrivacy(actor, event.id),
@@ -86,7 +86,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
           <NotesText {...{ tree, known }} next={status === 'published' ? next : null} />
         </article>
         <NotesAside
-          {...{ event, extras, discussedTopics: hour, privacy, next }}
+          {...{ event, extras, discussedTopics, privacy, next }}
           when={<EventDateTime event={event} past />}
         />
       </div>

@@ -25,10 +25,10 @@ import { pageNumber } from '#lib/text'
 type Props = PageProps<'/resources/[slug]'>
 
 // Cached, because `generateMetadata` and the page component both load the library page.
-const entryOf = cache(async (slug: string) => getEntry(await currentActor(), decodePathParam(slug)))
+const getCachedEntry = cache(async (slug: string) => getEntry(await currentActor(), decodePathParam(slug)))
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
-  const entry = await entryOf((await params).slug)
+  const entry = await getCachedEntry((await params).slug)
   if (!entry) return { title: 'Not found' }
   return {
     title: escapeTitle(entry.title),
@@ -40,7 +40,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 
 export default async function EntryPage({ params, searchParams }: Props): Promise<ReactNode> {
   const actor = await currentActor()
-  const entry = await entryOf((await params).slug)
+  const entry = await getCachedEntry((await params).slug)
   if (!entry) return notFoundPage('We can’t find that page in our library. It may have been taken down.')
   const { kind, title, description, author, day, words, status, tree, ideas, sources, newer, older } = entry
   const [next, backlinks] = await Promise.all([

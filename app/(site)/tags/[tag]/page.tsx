@@ -19,10 +19,10 @@ import { getTag, getTagPage } from '#lib/resources/tags'
 type Props = PageProps<'/tags/[tag]'>
 
 // Cached, because metadata and page both need the tag.
-const tagOf = cache(async (name: string) => getTag(await currentActor(), decodePathParam(name)))
+const getCachedTag = cache(async (name: string) => getTag(await currentActor(), decodePathParam(name)))
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
-  const tag = await tagOf((await params).tag)
+  const tag = await getCachedTag((await params).tag)
   if (!tag) return { title: 'Not found' }
   return {
     title: escapeTitle(`Tag: ${tag.name}`),
@@ -33,7 +33,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 
 export default async function TagPage({ params, searchParams }: Props): Promise<ReactNode> {
   const actor = await currentActor()
-  const tag = await tagOf((await params).tag)
+  const tag = await getCachedTag((await params).tag)
   if (!tag) return notFoundPage('Nothing in our library has that tag.')
   const { discussions, shelves } = await getTagPage(actor, tag)
   const mayEdit = mayEditLibrary(actor)

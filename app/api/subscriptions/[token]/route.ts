@@ -4,15 +4,15 @@ import { answerSubscription } from '#lib/people/api'
 import { applySubscriptionLinkAction } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
 
-const pageOf = (token: string, action: string | undefined) =>
+const subscriptionPagePath = (token: string, action: string | undefined) =>
   action === 'confirm' ? paths.subscribeLink(token) : paths.unsubscribe(token)
 
 /** Confirms, ends or restores a subscription, using the token from an emailed link. */
 export const POST = handleForm(
   answerSubscription,
-  { name: 'subscription-link', back: ({ token }, { action }) => pageOf(token, action) },
+  { name: 'subscription-link', back: ({ token }, { action }) => subscriptionPagePath(token, action) },
   async ({ params, body }) => {
     const done = await applySubscriptionLinkAction(params.token, body.action)
-    return done.ok ? ok({ to: pageOf(params.token, body.action), json: { done: body.action } }) : done
+    return done.ok ? ok({ to: subscriptionPagePath(params.token, body.action), json: { done: body.action } }) : done
   },
 )

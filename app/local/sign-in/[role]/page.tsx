@@ -20,7 +20,7 @@ export default async function LocalSignInPage({ params }: PageProps<'/local/sign
   const person = await getLocalPerson(role)
   const site = await currentSite()
   if (!person && role === 'organizer' && site.stage === 'empty') redirect(paths.welcome())
-  if (!person) return <NobodyYet role={role} />
+  if (!person) return <NoAccountYet role={role} />
   markTokenPage()
   return (
     <Page width="narrow">
@@ -44,7 +44,7 @@ export default async function LocalSignInPage({ params }: PageProps<'/local/sign
 }
 
 /** Explains how to create an organizer or a member, for a site without the sample community. */
-function NobodyYet({ role }: { role: 'organizer' | 'member' }): ReactNode {
+function NoAccountYet({ role }: { role: 'organizer' | 'member' }): ReactNode {
   const organizer = (
     <>
       <code>npm run organizer -- you@example.org</code> makes someone an organizer and prints a link to sign in.

@@ -23,8 +23,8 @@ import type { Failure } from '#lib/result'
 import { id, revisionNumber } from '#lib/text'
 
 const seriesIdForm = z.object({ id })
-const Edit = seriesIdForm.extend({ revision: revisionNumber })
-const End = seriesEndBody.extend({ id })
+const seriesRevisionForm = seriesIdForm.extend({ revision: revisionNumber })
+const seriesEndForm = seriesEndBody.extend({ id })
 
 /** Previews an edit of a series. Saves it once the organizer has seen the preview. */
 export async function saveSeries(_before: SeriesState, form: FormData): Promise<SeriesState> {
@@ -32,7 +32,7 @@ export async function saveSeries(_before: SeriesState, form: FormData): Promise<
   if (read.failure) return read
   const { values, extras } = read
   const refused = (failure: Failure): SeriesState => ({ failure, values, plan: null })
-  const which = parse(Edit, values)
+  const which = parse(seriesRevisionForm, values)
   if (!which.ok) return refused(which.failure)
   const series = parse(seriesBody, values)
   if (!series.ok) return refused(series.failure)
@@ -44,13 +44,14 @@ export async function saveSeries(_before: SeriesState, form: FormData): Promise<
   const saved = await runAction((actor) =>
     editSeries(actor, which.value.id, which.value.revision, series.value, choices.value, extras),
   )
-  if (!saved.ok && saved.failure.code === 'edited-meanwhile') return withConflict(values, which.value.id, saved.failure)
+  if (!saved.ok && saved.failure.code === 'edited-meanwhile')
+    return mergeWithSavedSeries(values, which.value.id, saved.failure)
   if (!saved.ok) return refused(saved.failure)
-  return showSaved(which.value.id)
+  return redirectToSeries(which.value.id)
 }
 
 /** After an edit conflict, merges the series that another organizer has saved into the form's values. */
-async function withConflict(typed: FormValues, seriesId: string, failure: Failure): Promise<SeriesState> {
+async function mergeWithSavedSeries(typed: FormValues, seriesId: string, failure: Failure): Promise<SeriesState> {
   const found = await getManagedSeries(await currentActor(), seriesId)
   if (!found.ok) return { failure: found.failure, values: typed, plan: null }
   const extras = await getCoverAndVenue(await currentActor(), { of: 'series', id: seriesId }, found.value.place)
@@ -58,7 +59,7 @@ async function withConflict(typed: FormValues, seriesId: string, failure: Failur
 }
 
 // The timestamp gives each success its own URL, so that the page resets its forms.
-const showSaved = (id: string, done = 'series-saved') =>
+const redirectToSeries = (id: string, done = 'series-saved') =>
   redirect(`${paths.organizeSeries(id)}?done=${done}&at=${Date.now()}`)
 
 /** Publishes the upcoming drafts of a series. */
@@ -88,13 +89,13 @@ async function changeDate(form: FormData, command: typeof skipSeriesDate, done: 
 
 /** Ends a series, after the organizer has seen the consequences. */
 export async function end(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, End, {
+  return runForm(form, seriesEndForm, {
     command: (actor, input) => previewSeriesEnd(actor, input.id, input),
     done: (_input, confirmation, values) => {
       if (values.seen !== JSON.stringify(confirmation)) return { failure: null, values, confirmation }
-      return runForm(form, End, {
+      return runForm(form, seriesEndForm, {
         command: (actor, input) => endSeries(actor, input.id, input),
-        done: ({ id }) => showSaved(id, 'series-ended'),
+        done: ({ id }) => redirectToSeries(id, 'series-ended'),
       })
     },
   })

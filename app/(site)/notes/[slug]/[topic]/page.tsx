@@ -22,17 +22,17 @@ import { pageNumber } from '#lib/text'
 
 type Props = PageProps<'/notes/[slug]/[topic]'>
 
-const cached = cache(async (eventSlug: string, slug: string, page: number) =>
+const getCachedTopic = cache(async (eventSlug: string, slug: string, page: number) =>
   getTopic(await currentActor(), { eventSlug, slug }, page),
 )
 
-async function topicOf({ params, searchParams }: Props) {
+async function loadTopic({ params, searchParams }: Props) {
   const { slug, topic } = await params
-  return cached(slug, topic, pageNumber.parse((await searchParams).page))
+  return getCachedTopic(slug, topic, pageNumber.parse((await searchParams).page))
 }
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
-  const topic = await topicOf(props)
+  const topic = await loadTopic(props)
   if (!topic) return { title: 'Not found' }
   const { event } = topic
   return {
@@ -48,7 +48,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 
 export default async function TopicPage(props: Props): Promise<ReactNode> {
   const [actor, asked] = await Promise.all([currentActor(), props.params])
-  const [topic, next] = await Promise.all([topicOf(props), getNextEventAcceptingTopics(actor)])
+  const [topic, next] = await Promise.all([loadTopic(props), getNextEventAcceptingTopics(actor)])
   if (!topic) {
     const notes = await getWikiLinkPath(actor, paths.notes(asked.slug))
     return notFoundPage(

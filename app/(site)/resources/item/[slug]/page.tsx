@@ -21,14 +21,14 @@ import { pageNumber } from '#lib/text'
 
 type Props = PageProps<'/resources/item/[slug]'>
 
-const cached = cache(async (slug: string, page: number) => getResourcePage(await currentActor(), slug, page))
+const getCachedResource = cache(async (slug: string, page: number) => getResourcePage(await currentActor(), slug, page))
 
-async function resourceOf({ params, searchParams }: Props) {
-  return cached(decodePathParam((await params).slug), pageNumber.parse((await searchParams).page))
+async function loadResource({ params, searchParams }: Props) {
+  return getCachedResource(decodePathParam((await params).slug), pageNumber.parse((await searchParams).page))
 }
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
-  const resource = await resourceOf(props)
+  const resource = await loadResource(props)
   if (!resource) return { title: 'Not found' }
   return {
     title: escapeTitle(resource.title),
@@ -38,7 +38,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 }
 
 export default async function ResourcePage(props: Props): Promise<ReactNode> {
-  const [resource, next] = await Promise.all([resourceOf(props), getNextEventAcceptingTopics(await currentActor())])
+  const [resource, next] = await Promise.all([loadResource(props), getNextEventAcceptingTopics(await currentActor())])
   if (!resource) return notFoundPage('We can’t find that in our library. It may have been removed.')
   const { id, slug, kind, title, author, year, line, url, tags, mentions, related } = resource
   if (slug !== decodePathParam((await props.params).slug)) redirect(paths.resource(slug))

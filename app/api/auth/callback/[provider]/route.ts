@@ -34,7 +34,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   const to = returnPath.parse(pending?.returnTo)
 
   /** Returns to the sign-in form, with the error and the provider's email address. */
-  const refuse = async (failure: Failure, email?: unknown) => {
+  const redirectWithFailure = async (failure: Failure, email?: unknown) => {
     const form = { name: 'sign-in', body: signInBody, params: undefined, back: () => paths.signIn(to) }
     const answer = await redirectToForm(form, undefined, { email }, browser, failure, cookies === null)
     answer.headers.append('set-cookie', clearPendingSignInCookie())
@@ -42,21 +42,21 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   }
 
   // The request that starts a sign-in sets the browser's cookie. If it is missing now, the browser blocks cookies.
-  if (browser.cookie) return refuse(cookiesNeeded().failure)
+  if (browser.cookie) return redirectWithFailure(cookiesNeeded().failure)
   const limited = await limitProviderSignIns(address)
   const answered = limited.ok ? await readProviderProfile(provider, query, pending) : limited
-  if (!answered.ok) return refuse(answered.failure)
+  if (!answered.ok) return redirectWithFailure(answered.failure)
   const checked = checkProviderProfile(answered.value, provider.name)
   if (!checked.ok) {
     log().warn(
       { provider: provider.id, code: checked.failure.code },
       'a sign-in provider did not verify the email address',
     )
-    return refuse(checked.failure, answered.value.email)
+    return redirectWithFailure(checked.failure, answered.value.email)
   }
   const userAgent = request.headers.get('user-agent') ?? ''
   const done = await signInByProvider({ email: checked.value.email, to }, browser.hash, userAgent)
-  if (!done.ok) return refuse(done.failure)
+  if (!done.ok) return redirectWithFailure(done.failure)
   if ('link' in done.value) {
     const values = { name: checked.value.name ?? '' }
     const draft = await saveRejectedForm(browser.hash, 'provider-name', { values, failure: nameNeeded().failure })

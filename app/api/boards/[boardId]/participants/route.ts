@@ -16,7 +16,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
   if (!limited.ok) return limited
   const guests = (await actorOf(cookies)).kind === 'visitor' ? await limitGuestsPerNetwork(boardId, address) : null
   if (guests && !guests.ok) return guests
-  let came = false
+  let isNewParticipant = false
   try {
     // After too many wrong join codes, the code is ignored. Existing participants, and boards that need no code, are
     // not affected.
@@ -29,7 +29,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
       return joined.failure.code === 'code-needed' && !codes.ok ? codes : joined
     }
     const { guest, joined: isNew, ...answer } = joined.value
-    came = isNew === true
+    isNewParticipant = isNew === true
     const headers = new Headers({ 'cache-control': 'no-store' })
     if (guest && answer.participantId) {
       headers.append('set-cookie', guestCookie(boardId, answer.participantId))
@@ -37,6 +37,6 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
     }
     return Response.json(answer, { headers })
   } finally {
-    if (!came) await guests?.value()
+    if (!isNewParticipant) await guests?.value()
   }
 })

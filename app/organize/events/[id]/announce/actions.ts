@@ -10,14 +10,14 @@ import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { id } from '#lib/text'
 
-const Announcement = z.preprocess(
+const announcementForm = z.preprocess(
   (values: FormValues) => ({ ...values, action: values.intent ?? 'send' }),
   announcementBody.extend({ id }),
 )
 
 /** Announces the event to subscribers, saves the invitation for later, or sends a test. */
 export async function announce(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, Announcement, {
+  return runForm(form, announcementForm, {
     command: (actor, input) => announceEvent(actor, input.id, input),
     done: ({ id, action }) =>
       action === 'save' || action === 'try'

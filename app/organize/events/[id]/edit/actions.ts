@@ -18,7 +18,7 @@ import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { id, revisionNumber } from '#lib/text'
 
-const Edit = z.object({ id, revision: revisionNumber })
+const eventRevisionForm = z.object({ id, revision: revisionNumber })
 
 /**
  * Saves an edited event. If someone else saved in the meantime, returns the form with their changes merged in. An edit
@@ -28,7 +28,7 @@ export async function saveEvent(_before: FormState, form: FormData): Promise<For
   const read = await readEventForm(form, formValues(form))
   if (read.failure) return read
   const { values, extras } = read
-  const which = parse(Edit, values)
+  const which = parse(eventRevisionForm, values)
   if (!which.ok) return { failure: which.failure, values }
   const actor = await currentActor()
   const before = await getManagedEvent(actor, which.value.id)
@@ -44,12 +44,13 @@ export async function saveEvent(_before: FormState, form: FormData): Promise<For
   const choices = parse(choicesBody, values)
   if (!choices.ok) return { failure: choices.failure, values, ...(confirmation && { confirmation }) }
   const saved = await runAction(() => editEvent(actor, eventId, revision, event.value, choices.value, extras))
-  if (!saved.ok && saved.failure.code === 'edited-meanwhile') return withConflict(values, which.value.id, saved.failure)
+  if (!saved.ok && saved.failure.code === 'edited-meanwhile')
+    return mergeWithSavedEvent(values, which.value.id, saved.failure)
   if (!saved.ok) return { failure: saved.failure, values }
   redirect(`${paths.organizeEvent(which.value.id)}?done=saved`)
 }
 
-async function withConflict(
+async function mergeWithSavedEvent(
   typed: FormValues,
   eventId: string,
   failure: NonNullable<FormState['failure']>,

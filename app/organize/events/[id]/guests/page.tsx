@@ -40,17 +40,17 @@ export default async function GuestsPage({
   if (!list.ok) return refusedPage(list.failure)
   const event = found.value
   const guests = list.value
-  const leaving = await getRemovableGuest(actor, id, asked.remove)
+  const guestToRemove = await getRemovableGuest(actor, id, asked.remove)
   const now = new Date()
   const past = event.overAt <= now
   const edits = mayEditEvents(actor)
-  const changes = edits && !past && event.status === 'published'
+  const mayChangeGuests = edits && !past && event.status === 'published'
   const addresses = maySeeAddresses(actor)
   const copied = addresses && guests.counts.all <= maxCopiedAddresses ? await getAllGuests(actor, id) : null
   const going = copied?.ok ? copied.value.guests.filter(({ state }) => state === 'going') : []
   const walkIns = await getWalkIns(actor, id)
-  const declines = leaving?.state === 'to-approve'
-  const toApprove = past || leaving ? [] : await getGuestsToApprove(actor, id)
+  const declines = guestToRemove?.state === 'to-approve'
+  const toApprove = past || guestToRemove ? [] : await getGuestsToApprove(actor, id)
   const { search: q, show, sort } = listQuery
   const href = (page: number) => paths.organizeGuests(id, { q, show, sort, page })
   return (
@@ -59,23 +59,23 @@ export default async function GuestsPage({
         event={event}
         guests={toApprove}
         total={guests.counts['to-approve']}
-        approve={changes ? approve : null}
+        approve={mayChangeGuests ? approve : null}
       />
-      {changes && leaving ? (
-        <Section title={`${declines ? 'Decline' : 'Remove'} ${guestDisplayName(leaving)}?`} className="mb-12">
+      {mayChangeGuests && guestToRemove ? (
+        <Section title={`${declines ? 'Decline' : 'Remove'} ${guestDisplayName(guestToRemove)}?`} className="mb-12">
           <RemoveGuestForm
-            key={leaving.id}
+            key={guestToRemove.id}
             who={actor.id}
             action={declines ? decline : remove}
             declines={declines}
             eventId={id}
-            guest={leaving}
+            guest={guestToRemove}
             back={href(listQuery.page)}
           />
         </Section>
       ) : null}
       {guests.counts.all === 0 ? (
-        <EmptyState>{nobody(event.status, past)}</EmptyState>
+        <EmptyState>{noGuestsText(event.status, past)}</EmptyState>
       ) : (
         <>
           <GuestFilter eventId={id} listQuery={listQuery} found={guests} past={past} addresses={addresses} />
@@ -85,7 +85,7 @@ export default async function GuestsPage({
             listQuery={listQuery}
             zone={event.timeZone}
             past={past}
-            seat={changes ? seat : null}
+            seat={mayChangeGuests ? seat : null}
             addresses={addresses}
           />
           <Pager page={guests.page} pages={guests.pages} href={href} />
@@ -124,7 +124,7 @@ export default async function GuestsPage({
           Import guests
         </ButtonLink>
       ) : null}
-      {changes ? (
+      {mayChangeGuests ? (
         <Section title="Add a guest" className="mt-12">
           <AddGuestForm action={add} eventId={id} separate={event.separateSeats} />
         </Section>
@@ -133,7 +133,7 @@ export default async function GuestsPage({
   )
 }
 
-function nobody(status: string, past: boolean): string {
+function noGuestsText(status: string, past: boolean): string {
   if (past || status === 'cancelled') return 'No one RSVP’d.'
   return status === 'draft' ? 'Publish the event, and people can RSVP.' : 'No RSVPs yet. Share the event’s page.'
 }

@@ -12,13 +12,13 @@ import { paths } from '#lib/paths'
 import { id } from '#lib/text'
 
 const eventIdForm = z.object({ id })
-const Choice = eventIdForm.extend(roleAssignment.shape)
-const Removal = eventIdForm.extend(roleRemoval.shape)
-const Invitation = eventIdForm.extend(moderatorBody.shape)
+const assignmentForm = eventIdForm.extend(roleAssignment.shape)
+const removalForm = eventIdForm.extend(roleRemoval.shape)
+const invitationForm = eventIdForm.extend(moderatorBody.shape)
 
 /** Gives someone a role by email address, or accepts a member who wants to moderate. */
 export async function assign(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, Choice, {
+  return runForm(form, assignmentForm, {
     command: (actor, input) => assignRole(actor, input.id, input),
     done: ({ id }) => redirectWithConfirmation(paths.organizeModerators(id), 'chosen'),
   })
@@ -26,7 +26,7 @@ export async function assign(_before: FormState, form: FormData): Promise<FormSt
 
 /** Takes a role from someone. */
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, Removal, {
+  return runForm(form, removalForm, {
     command: (actor, input) => removeRole(actor, input.id, input),
     done: ({ id }) => redirectWithConfirmation(paths.organizeModerators(id), 'released'),
   })
@@ -34,7 +34,7 @@ export async function remove(_before: FormState, form: FormData): Promise<FormSt
 
 /** Withdraws the invitation of a moderator who has never signed in. */
 export async function uninvite(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, Invitation, {
+  return runForm(form, invitationForm, {
     command: (actor, { id, email }) => withdrawModeratorInvitation(actor, id, email),
     done: ({ id }) => redirectWithConfirmation(paths.organizeModerators(id), 'released'),
   })

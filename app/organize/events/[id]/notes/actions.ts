@@ -54,13 +54,13 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
   const saved = await runAction((actor) => commands[intent](actor, eventId, input.value))
   if (saved.ok) return redirectAfterTextSave(text, values, paths.organizeNotes(eventId), done[intent])
   const answer = await refused(saved.failure)
-  const organizer =
+  const savedNotes =
     saved.failure.code === 'edited-meanwhile' ? await getNotesForEditor(await currentActor(), eventId) : null
-  if (!organizer?.ok || !organizer.value.notes) return answer
+  if (!savedNotes?.ok || !savedNotes.value.notes) return answer
   return stateAfterTextConflict(
     text,
     { failure: answer.failure, values },
-    notesValues(organizer.value.notes),
+    notesValues(savedNotes.value.notes),
     mergeNotesEdit,
   )
 }
@@ -87,10 +87,10 @@ async function unpublishDespiteError(
   if (!done.ok) return { failure, values }
   refresh()
   const message = 'The notes are unpublished, so only their editors can see them. Your changes aren’t saved yet.'
-  const organizer = await getNotesForEditor(await currentActor(), eventId)
+  const savedNotes = await getNotesForEditor(await currentActor(), eventId)
   return {
     failure: { ...failure, message },
-    values: valuesAfterUnpublishing(values, organizer.ok ? organizer.value.notes : null),
+    values: valuesAfterUnpublishing(values, savedNotes.ok ? savedNotes.value.notes : null),
   }
 }
 

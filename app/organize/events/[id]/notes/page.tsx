@@ -36,16 +36,16 @@ export default async function EditNotesPage({
 }: PageProps<'/organize/events/[id]/notes'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeNotes(id))
-  const organizer = await getNotesForEditor(actor, id)
-  if (!organizer.ok) return refusedPage(organizer.failure)
-  const { event, notes, mayPublish, hiddenWords, recap } = organizer.value
+  const editorData = await getNotesForEditor(actor, id)
+  if (!editorData.ok) return refusedPage(editorData.failure)
+  const { event, notes, mayPublish, hiddenWords, recap } = editorData.value
   // Note-takers may not open the event's other Organize pages, so they get no navigation.
-  const hosts = (await getManagedEvent(actor, id)).ok
+  const managesEvent = (await getManagedEvent(actor, id)).ok
   const { done, at } = await searchParams
   const confirmation = typeof done === 'string' && Object.hasOwn(confirmations, done) ? confirmations[done] : null
   return (
     <Page>
-      {hosts ? <EventNav id={id} active="notes" edits={mayEditEvents(actor)} /> : null}
+      {managesEvent ? <EventNav id={id} active="notes" edits={mayEditEvents(actor)} /> : null}
       {confirmation ? <FlashMessage key={String(at)} title={confirmation} className="mb-8" /> : null}
       <PageHeader
         kicker={`Notes · ${formatDay(new Date(event.startsAt), event.timeZone)}`}
@@ -92,7 +92,7 @@ export default async function EditNotesPage({
       <ResetOnSave at={at}>
         <NotesWorkspace
           who={actor.id}
-          loaded={organizer.value}
+          loaded={editorData.value}
           history={await getTextHistory(actor, { textKind: 'notes', textId: event.id })}
           record={await getBoardPrivacyInfo(actor, id)}
           write={writeNotes}
