@@ -22,10 +22,10 @@ function loadQueue(key: string): PendingCheckIn[] {
   }
 }
 
-function saveQueue(key: string, ticks: readonly PendingCheckIn[]): void {
+function saveQueue(key: string, checkIns: readonly PendingCheckIn[]): void {
   try {
-    if (ticks.length === 0) localStorage.removeItem(key)
-    else localStorage.setItem(key, JSON.stringify(ticks))
+    if (checkIns.length === 0) localStorage.removeItem(key)
+    else localStorage.setItem(key, JSON.stringify(checkIns))
   } catch {
     // If storage is full or blocked, a reload loses the check-ins that were not sent yet.
   }
@@ -36,19 +36,19 @@ type Problem = { code?: string; detail?: string }
 /** Posts a check-in. `personId` is the id that the server gave a walk-in guest, or else null. */
 async function postCheckIn(
   eventId: string,
-  tick: PendingCheckIn,
+  checkIn: PendingCheckIn,
 ): Promise<{ answer: Response; personId: string | null }> {
-  const answer = await fetch('personId' in tick ? paths.api.checkIn(eventId) : paths.api.walkIns(eventId), {
+  const answer = await fetch('personId' in checkIn ? paths.api.checkIn(eventId) : paths.api.walkIns(eventId), {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
-    body: JSON.stringify(tick),
+    body: JSON.stringify(checkIn),
     signal: AbortSignal.timeout(10_000),
   })
-  const created = answer.ok && !('personId' in tick) ? ((await answer.json()) as { personId: string }) : null
+  const created = answer.ok && !('personId' in checkIn) ? ((await answer.json()) as { personId: string }) : null
   return { answer, personId: created?.personId ?? null }
 }
 
-type Door = {
+type CheckInState = {
   shown: CheckInGuest[]
   /** How many check-ins are not saved yet. */
   waiting: number
@@ -56,7 +56,7 @@ type Door = {
   signedOut: boolean
   /** Why the server rejected the last check-in, or null if it accepted it. */
   refused: string | null
-  setCheckedIn: (tick: { personId: string; came: boolean }) => void
+  setCheckedIn: (checkIn: { personId: string; came: boolean }) => void
   /** Adds someone who came without an RSVP. Returns a temporary person id, with which the check-in can be undone. */
   add: (who: Omit<WalkInInput, 'id'>) => string
 }
@@ -65,10 +65,10 @@ type Door = {
  * The guest list for check-in. Check-ins are queued in localStorage until the server has saved them, so they survive a
  * lost connection or an expired session.
  */
-export function useCheckIns(eventId: string, initialGuests: readonly CheckInGuest[]): Door {
+export function useCheckIns(eventId: string, initialGuests: readonly CheckInGuest[]): CheckInState {
   const key = `door ${eventId}`
   const [guests, setGuests] = useState(initialGuests)
-  const [ticks, setTicks] = useState<readonly PendingCheckIn[]>([])
+  const [checkIns, setCheckIns] = useState<readonly PendingCheckIn[]>([])
   const [signedOut, setSignedOut] = useState(false)
   const [refused, setRefused] = useState<string | null>(null)
   const pending = useRef<readonly PendingCheckIn[]>([])
@@ -76,11 +76,11 @@ export function useCheckIns(eventId: string, initialGuests: readonly CheckInGues
   /** Maps the temporary ids of walk-in guests added on this page to the ids that the server gave them. */
   const serverIds = useRef(new Map<string, string>())
 
-  const set = useCallback(
+  const updateQueue = useCallback(
     (next: readonly PendingCheckIn[]) => {
       pending.current = next
       saveQueue(key, next)
-      setTicks(next)
+      setCheckIns(next)
     },
     [key],
   )
@@ -90,22 +90,22 @@ export function useCheckIns(eventId: string, initialGuests: readonly CheckInGues
     busy.current = true
     try {
       for (let sent = pending.current[0]; sent; sent = pending.current[0]) {
-        const tick = sent
-        const { answer, personId } = await postCheckIn(eventId, tick)
+        const checkIn = sent
+        const { answer, personId } = await postCheckIn(eventId, checkIn)
         if (answer.status >= 500 || answer.status === 429) return
         setSignedOut(answer.status === 401)
         if (answer.status === 401) return
         if (!answer.ok) {
           const { code, detail = 'That check-in wasn’t saved.' } = (await answer.json()) as Problem
-          setRefused('name' in tick ? `${tick.name}: ${detail}` : detail)
+          setRefused('name' in checkIn ? `${checkIn.name}: ${detail}` : detail)
           // Keep the queue: someone without permission to save check-ins may have signed in on this device.
           if (code === 'organizers-only') return
-        } else if ('personId' in tick) setGuests((all) => withPendingCheckIns(all, [tick]))
+        } else if ('personId' in checkIn) setGuests((all) => withPendingCheckIns(all, [checkIn]))
         else if (personId) {
-          serverIds.current.set(tick.id, personId)
-          setGuests((all) => withPendingCheckIns(all, [{ ...tick, id: personId }]))
+          serverIds.current.set(checkIn.id, personId)
+          setGuests((all) => withPendingCheckIns(all, [{ ...checkIn, id: personId }]))
         }
-        set(removeSavedCheckIn(pending.current, tick, personId))
+        updateQueue(removeSavedCheckIn(pending.current, checkIn, personId))
       }
       const answer = await fetch(paths.api.checkIn(eventId), {
         cache: 'no-store',
@@ -118,10 +118,10 @@ export function useCheckIns(eventId: string, initialGuests: readonly CheckInGues
     } finally {
       busy.current = false
     }
-  }, [eventId, set])
+  }, [eventId, updateQueue])
 
   useEffect(() => {
-    set(loadQueue(key))
+    updateQueue(loadQueue(key))
     void sync()
     const timer = setInterval(sync, syncIntervalMs)
     addEventListener('online', sync)
@@ -129,16 +129,16 @@ export function useCheckIns(eventId: string, initialGuests: readonly CheckInGues
       clearInterval(timer)
       removeEventListener('online', sync)
     }
-  }, [key, set, sync])
+  }, [key, updateQueue, sync])
 
-  const queue = (tick: PendingCheckIn) => {
+  const queue = (checkIn: PendingCheckIn) => {
     setRefused(null)
-    set(addPendingCheckIn(pending.current, tick))
+    updateQueue(addPendingCheckIn(pending.current, checkIn))
     void sync()
   }
   return {
-    shown: withPendingCheckIns(guests, ticks),
-    waiting: ticks.length,
+    shown: withPendingCheckIns(guests, checkIns),
+    waiting: checkIns.length,
     signedOut,
     refused,
     setCheckedIn: ({ personId, came }) => queue({ personId: serverIds.current.get(personId) ?? personId, came }),
