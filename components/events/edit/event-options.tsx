@@ -13,7 +13,7 @@ import { PictureFields } from './picture-fields.tsx'
 import { QuestionRows } from './question-rows.tsx'
 
 /** Joins the non-empty parts with commas, and capitalizes the result. */
-function summaryOf(parts: readonly (string | false | undefined)[], none = 'None'): string {
+function joinSummaryParts(parts: readonly (string | false | undefined)[], none = 'None'): string {
   const text = parts.filter(Boolean).join(', ') || none
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
@@ -52,7 +52,7 @@ export function EventOptions({
       <div className="group-has-[option[value=online]:checked]/event:hidden">
         <CollapsibleFields
           title="Getting there"
-          summary={isElsewhere ? 'Another place' : summaryOf(directionParts)}
+          summary={isElsewhere ? 'Another place' : joinSummaryParts(directionParts)}
           open={hasError('directions', 'doorCode', 'photo')}
         >
           <p className="field-hint">
@@ -93,7 +93,7 @@ export function EventOptions({
       </div>
       <CollapsibleFields
         title="RSVPs"
-        summary={summaryOf(rsvps, 'Open to everyone')}
+        summary={joinSummaryParts(rsvps, 'Open to everyone')}
         open={hasError('separateSeats', 'onlineSeats', 'rsvpHours', 'approves', 'plusOnes')}
       >
         <div className="group/pools hidden gap-5 group-has-[option[value=hybrid]:checked]/event:grid">

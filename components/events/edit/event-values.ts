@@ -9,13 +9,13 @@ import { type EventSettings, eventSettings, mapSettings } from '#lib/events/sche
 import { type EventView, modeLabel } from '#lib/events/view'
 import type { Failure } from '#lib/result'
 
-type Shared = Pick<
+type EventAndSeriesFields = Pick<
   ManagedEvent,
   'id' | 'revision' | 'title' | 'summary' | 'startTime' | 'endTime' | 'timeZone' | 'mode'
 >
 
 /** The values that the forms of an event and of a series share. */
-export function eventAndSeriesValues(saved: Shared & EventSettings): FormValues {
+export function eventAndSeriesValues(saved: EventAndSeriesFields & EventSettings): FormValues {
   return {
     id: saved.id,
     revision: String(saved.revision),
