@@ -22,7 +22,7 @@ const brandingOf = ({ accent, logoVersion }: PreviewSite) => {
 /**
  * The preview image's attendance text and seat dots. Without a seat limit, it has one dot per guest, and at least 7.
  */
-function dotsOf(event: PreviewEvent, past: boolean): Pick<LinkPreviewContent, 'count' | 'total' | 'filled'> {
+function seatDotsOf(event: PreviewEvent, past: boolean): Pick<LinkPreviewContent, 'count' | 'total' | 'filled'> {
   const { going, came, capacity } = event
   if (past && came !== null) return { count: `${peopleText(came)} came`, total: Math.max(came, 7), filled: came }
   if (past) return { count: going > 0 ? rsvpCountText(going) : '', total: Math.max(going, 7), filled: going }
@@ -46,7 +46,7 @@ export function eventPreviewContent(event: PreviewEvent, site: PreviewSite, past
     title: event.title,
     fallbackTitle: day,
     lines: cancelled ? ['Canceled', day] : [day, [time, modeLabel(event.mode)].filter(Boolean).join(', ')],
-    ...(cancelled ? { count: '', total: 7, filled: 0 } : dotsOf(event, past)),
+    ...(cancelled ? { count: '', total: 7, filled: 0 } : seatDotsOf(event, past)),
   }
 }
 

@@ -17,9 +17,9 @@ export function SeatAvailability({ event }: { event: PoolView & { pools: Pools |
     <>
       <div className="fact grid gap-1 text-muted">
         {pools ? (
-          seatModes.map((mode) => <PoolSeats key={mode} seats={pools[mode]} name={`${modeNames[mode]}: `} />)
+          seatModes.map((mode) => <SeatCountLine key={mode} seats={pools[mode]} name={`${modeNames[mode]}: `} />)
         ) : (
-          <PoolSeats seats={event} name="" />
+          <SeatCountLine seats={event} name="" />
         )}
       </div>
       {hasWaitlist ? <p className="basis-full text-fine text-muted">{waitlistExplanation}</p> : null}
@@ -27,7 +27,7 @@ export function SeatAvailability({ event }: { event: PoolView & { pools: Pools |
   )
 }
 
-function PoolSeats({ seats, name }: { seats: PoolView; name: string }): ReactNode {
+function SeatCountLine({ seats, name }: { seats: PoolView; name: string }): ReactNode {
   const { going, capacity, waiting } = seats
   return (
     <p className="flex flex-wrap items-center gap-x-3 gap-y-1 [&_.fact]:hidden">
