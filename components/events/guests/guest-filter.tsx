@@ -39,9 +39,9 @@ export function GuestFilter({
   addresses: boolean
 }): ReactNode {
   const words = filterLabels(past)
-  const kept = { show: show === 'all' ? '' : show, sort: sort === 'order' ? '' : sort }
+  const otherFilters = { show: show === 'all' ? '' : show, sort: sort === 'order' ? '' : sort }
   const href = (change: Partial<Record<'q' | 'show' | 'sort', string>>) =>
-    paths.organizeGuests(eventId, { q, ...kept, ...change })
+    paths.organizeGuests(eventId, { q, ...otherFilters, ...change })
   return (
     <>
       <ListFilter
@@ -49,7 +49,7 @@ export function GuestFilter({
         typed={q}
         filter={{ similar, problem: null }}
         action={paths.organizeGuests(eventId)}
-        otherFilters={Object.fromEntries(Object.entries(kept).filter(([, value]) => value))}
+        otherFilters={Object.fromEntries(Object.entries(otherFilters).filter(([, value]) => value))}
         all={href({ q: '' })}
         maxLength={100}
       />

@@ -47,7 +47,7 @@ export function GuestTable({
   const hasPlusOnes = found.guests.some(({ plusOnes }) => plusOnes > 0)
   return (
     <Table
-      caption={caption(found, listQuery)}
+      caption={guestTableCaption(found, listQuery)}
       middle
       showCaption={found.found > 0}
       empty={<EmptyState>{q ? 'No guest found. Try a part of the name.' : 'No one here.'}</EmptyState>}
@@ -79,7 +79,7 @@ export function GuestTable({
                 </span>,
               ]
             : []),
-          <Status key="status" guest={guest} past={past} counted={found.counts.absent > 0} />,
+          <GuestStatus key="status" guest={guest} past={past} counted={found.counts.absent > 0} />,
           ...(separate
             ? [
                 <span key="mode">
@@ -121,7 +121,7 @@ export function GuestTable({
   )
 }
 
-function Status({
+function GuestStatus({
   guest: { state, came, cameOnline, stillComing },
   past,
   counted,
@@ -143,7 +143,7 @@ function Status({
   return <span className="text-muted">{guestStateLabels[state]}</span>
 }
 
-function caption({ found, similar }: GuestsPage, { search, show }: GuestListOptions): string {
+function guestTableCaption({ found, similar }: GuestsPage, { search, show }: GuestListOptions): string {
   const rsvps = formatCount(found, 'RSVP')
   if (search) return `${rsvps} with ${similar ? 'a name like ' : ''}“${search}”`
   if (show === 'waitlisted') return `${rsvps} on the waitlist, next first`
