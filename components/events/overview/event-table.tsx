@@ -51,7 +51,7 @@ export function EventTable({
               </>
             ) : null}
           </EventName>,
-          <When key="when" event={event} />,
+          <EventDateCell key="when" event={event} />,
           <span key="state">
             <StatusBadge event={event} now={now} />
             {event.status === 'published' && announced?.has(event.id) === false ? (
@@ -81,7 +81,7 @@ export function EventName({ event, children }: { event: EventView; children: Rea
   )
 }
 
-function When({ event: { startsAt, timeZone, hasTime } }: { event: EventView }): ReactNode {
+function EventDateCell({ event: { startsAt, timeZone, hasTime } }: { event: EventView }): ReactNode {
   const at = new Date(startsAt)
   return (
     <span>

@@ -50,7 +50,7 @@ export function TurnoutTable({ events, children }: { events: readonly Turnout[];
             <EventName key="name" event={event}>
               {formatTimestamp(new Date(event.startsAt), event.timeZone, null)}
             </EventName>,
-            event.came ? <Bar key="bar" came={event.came} people={people} most={most} /> : null,
+            event.came ? <AttendanceBar key="bar" came={event.came} people={people} most={most} /> : null,
             event.going || unknownCell,
             event.came ?? (
               <span key="came" className="fact whitespace-nowrap text-muted">
@@ -84,7 +84,7 @@ export function TurnoutTable({ events, children }: { events: readonly Turnout[];
   )
 }
 
-function Bar({ came, people, most }: { came: number; people: Turnout['people']; most: number }): ReactNode {
+function AttendanceBar({ came, people, most }: { came: number; people: Turnout['people']; most: number }): ReactNode {
   const { returning = 0, first = 0 } = people ?? {}
   const counts = { returning, first, unknown: came - returning - first }
   const shown = barSegments.filter(([part]) => counts[part] > 0)
