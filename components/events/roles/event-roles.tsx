@@ -33,12 +33,16 @@ export function EventRoles({
       ) : (
         <ul className="border-line border-t">
           {people.map((person) => (
-            <Row key={`${person.role} ${person.personId}`} name={guestDisplayName(person)} detail={detailOf(person)}>
+            <RoleHolderRow
+              key={`${person.role} ${person.personId}`}
+              name={guestDisplayName(person)}
+              detail={roleHolderDetails(person)}
+            >
               {actions ? <RoleButtons eventId={eventId} person={person} actions={actions} /> : null}
-            </Row>
+            </RoleHolderRow>
           ))}
           {invited.map((email) => (
-            <Row key={email} name={email} detail="Becomes a moderator when they first sign in">
+            <RoleHolderRow key={email} name={email} detail="Becomes a moderator when they first sign in">
               {actions ? (
                 <RemoveRoleButton
                   action={actions.uninvite}
@@ -47,7 +51,7 @@ export function EventRoles({
                   duty="moderator"
                 />
               ) : null}
-            </Row>
+            </RoleHolderRow>
           ))}
         </ul>
       )}
@@ -66,14 +70,14 @@ export function EventRoles({
   )
 }
 
-function detailOf({ role, name, email, waits, hasSeat }: RoleHolderView): string {
+function roleHolderDetails({ role, name, email, waits, hasSeat }: RoleHolderView): string {
   const what = waits && role === 'moderator' ? 'Wants to moderate' : roleNames[role].one
   const claimed = waits && role === 'host' ? 'can check guests in once accepted' : null
   const seat = hasSeat || role === 'moderator' ? null : 'no seat yet'
   return [what, claimed, seat, name ? email : null].filter(Boolean).join(' · ')
 }
 
-function Row({ name, detail, children }: { name: string; detail: string; children: ReactNode }): ReactNode {
+function RoleHolderRow({ name, detail, children }: { name: string; detail: string; children: ReactNode }): ReactNode {
   return (
     <li className="flex flex-wrap items-center justify-between gap-x-4 gap-y-2 border-line border-b py-4">
       <span className="min-w-0">
