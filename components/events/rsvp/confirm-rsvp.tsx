@@ -30,7 +30,7 @@ function confirmExplanation(event: EventPageView, mode: string | null, plusOnes:
 }
 
 /** The submitted RSVP details as lines to display. Each line is a value, or a label and a value. */
-function summaryOf({
+function rsvpSummaryLines({
   event,
   mayActForGuest,
   name,
@@ -56,14 +56,14 @@ function summaryOf({
  * Whether the unconfirmed RSVP has everything the event requires. Answers can be missing if it was imported, or the
  * event was edited since.
  */
-function isComplete({ event, name, mode, plusOnes, answers }: RsvpLinkView): boolean {
+function hasRequiredAnswers({ event, name, mode, plusOnes, answers }: RsvpLinkView): boolean {
   const { questions } = event
   if (!name || (event.pools && !mode) || plusOnes > event.plusOnes) return false
   return answers ? checkRsvpAnswers(questions, answerFields(questions, answers)).ok : questions.length === 0
 }
 
 /** Whether this email address already has an RSVP, and that RSVP has room for another plus-one. */
-function canBringMore({ known, event }: RsvpLinkView): boolean {
+function canAddPlusOne({ known, event }: RsvpLinkView): boolean {
   return !event.rsvpsClosed && (known?.rsvp?.plusOnes ?? Number.POSITIVE_INFINITY) < event.plusOnes
 }
 
@@ -79,7 +79,7 @@ export function ConfirmRsvp(props: Props): ReactNode {
       <KnownEmailNotice name={link.name} {...known} />
       {known.rsvp && known.otherName ? (
         <>
-          {canBringMore(link) ? (
+          {canAddPlusOne(link) ? (
             <RsvpActionForm token={token} action="confirm">
               <input type="hidden" name="asPlusOne" value="on" />
               <SubmitButton wide>Add a guest to my RSVP</SubmitButton>
@@ -126,13 +126,13 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
       {link.mayActForGuest ? null : <SignInToEdit link={link} />}
       <div className="group/details grid gap-2">
         <ul className="font-semibold wrap-anywhere group-has-open/details:hidden">
-          {summaryOf(shown).map(([first, second]) => (
+          {rsvpSummaryLines(shown).map(([first, second]) => (
             <li key={`${first} ${second}`}>
               <bdi>{first}</bdi> {second ? <bdi>{second}</bdi> : null}
             </li>
           ))}
         </ul>
-        <details className="fold not-has-[input,select]:hidden" open={draft !== null || !isComplete(link)}>
+        <details className="fold not-has-[input,select]:hidden" open={draft !== null || !hasRequiredAnswers(link)}>
           <summary>Change details</summary>
           <div className="mt-3 grid gap-5">
             {isNew && link.event.pools ? (
@@ -171,7 +171,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
           </div>
         </details>
       </div>
-      {canBringMore(link) ? (
+      {canAddPlusOne(link) ? (
         <Checkbox
           name="asPlusOne"
           label="Add a guest to my RSVP"

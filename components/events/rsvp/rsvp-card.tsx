@@ -159,7 +159,7 @@ function RsvpCardBody({
         </Notice>
       ) : null}
       {undo ? (
-        <Undo event={event} undo={undo} act={member.acts.undo} />
+        <UndoCancelForm event={event} undo={undo} act={member.acts.undo} />
       ) : (
         <MemberRsvp event={event} member={member} full={full} draft={draft} />
       )}
@@ -248,7 +248,7 @@ function MemberRsvp({
 }
 
 /** Lets a member who canceled restore their RSVP, instead of making a new one at the end of the waitlist. */
-function Undo({
+function UndoCancelForm({
   event,
   undo,
   act,

@@ -73,7 +73,7 @@ export function RsvpLinkCard(props: RsvpLinkCardProps): ReactNode {
       ) : isActiveRsvp(link.state) ? (
         <ManageRsvp {...props} />
       ) : (
-        <Undo {...props} />
+        <UndoCancelForm {...props} />
       )}
     </Card>
   )
@@ -219,7 +219,7 @@ function RsvpDetailsForm({ token, link, draft }: RsvpLinkCardProps): ReactNode {
   )
 }
 
-function Undo({ token, link: { undo, state } }: RsvpLinkCardProps): ReactNode {
+function UndoCancelForm({ token, link: { undo, state } }: RsvpLinkCardProps): ReactNode {
   if (undo === null)
     return (
       <>

@@ -17,7 +17,7 @@ export function SeatSwitch({ token, event }: { token: string; event: EventPageVi
   const seated = mine.state === 'going'
   if (wanted)
     return (
-      <Switch
+      <SeatSwitchForm
         token={token}
         mode={mode}
         text={`You’re joining ${modeLabel(mode)}, and you’re #${place ?? 1} on the waitlist to join ${modeLabel(wanted)}. You keep your seat until then.`}
@@ -27,10 +27,10 @@ export function SeatSwitch({ token, event }: { token: string; event: EventPageVi
   const currentSeatText = seated ? `You’re joining ${modeLabel(mode)}.` : `You’re waiting for an ${mode} seat.`
   const full = isFull(pools[other]) || pools[other].waiting > 0
   if (!full)
-    return <Switch token={token} mode={other} text={currentSeatText} button={`Switch to ${modeLabel(other)}`} />
+    return <SeatSwitchForm token={token} mode={other} text={currentSeatText} button={`Switch to ${modeLabel(other)}`} />
   const consequenceText = seated ? 'You’d keep your seat until you get one.' : 'You’d go to the end of that waitlist.'
   return (
-    <Switch
+    <SeatSwitchForm
       token={token}
       mode={other}
       wait
@@ -40,7 +40,7 @@ export function SeatSwitch({ token, event }: { token: string; event: EventPageVi
   )
 }
 
-function Switch({
+function SeatSwitchForm({
   token,
   mode,
   wait = false,
