@@ -41,7 +41,7 @@ export function SeriesDates({
         key: date.date,
         cells: [
           <Timestamp key="when" at={date.startsAt} zone={date.timeZone} />,
-          <Name key="name" date={date} />,
+          <EventTitleCell key="name" date={date} />,
           date.event ? (
             <StatusBadge
               key="status"
@@ -66,7 +66,7 @@ export function SeriesDates({
   )
 }
 
-function Name({ date: { event, skippedEvent, timeZone } }: { date: SeriesDate }): ReactNode {
+function EventTitleCell({ date: { event, skippedEvent, timeZone } }: { date: SeriesDate }): ReactNode {
   if (skippedEvent)
     return (
       <TextLink href={paths.organizeEvent(skippedEvent.id)} className="wrap-anywhere">

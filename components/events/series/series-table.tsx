@@ -20,7 +20,7 @@ export function SeriesTable({ series }: { series: readonly SeriesView[] }): Reac
       rows={series.map((one) => ({
         key: one.id,
         cells: [
-          <Name key="name" series={one} />,
+          <SeriesNameCell key="name" series={one} />,
           one.next ? <Timestamp key="next" at={one.next} zone={one.timeZone} /> : 'No more dates',
           one.upcoming,
         ],
@@ -29,7 +29,7 @@ export function SeriesTable({ series }: { series: readonly SeriesView[] }): Reac
   )
 }
 
-function Name({ series }: { series: SeriesView }): ReactNode {
+function SeriesNameCell({ series }: { series: SeriesView }): ReactNode {
   return (
     <>
       <TextLink href={paths.organizeSeries(series.id)} className="title-link font-semibold wrap-anywhere">
