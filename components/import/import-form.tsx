@@ -46,7 +46,7 @@ export function ImportForm({
   useEffect(() => () => request.current?.abort(), [])
   const updateOptions = (part: ImportOptions) => setOptions((before) => ({ ...before, ...part }))
 
-  async function send(upload: Upload, next: ImportOptions, step: 'preview' | 'import') {
+  async function requestImport(upload: Upload, next: ImportOptions, step: 'preview' | 'import') {
     request.current?.abort()
     request.current = new AbortController()
     const { signal } = request.current
@@ -65,14 +65,14 @@ export function ImportForm({
     setShown({ upload, report: answer.value, asked, imported: step === 'import' })
   }
 
-  async function open(files: File[]) {
+  async function previewFiles(files: File[]) {
     const upload = await encodeFiles(files)
     const { source, message } = options
-    if (upload.ok) await send(upload.value, { eventId, source, message }, 'preview')
+    if (upload.ok) await requestImport(upload.value, { eventId, source, message }, 'preview')
     else setFailure(upload.failure)
   }
 
-  function back() {
+  function returnToUpload() {
     request.current?.abort()
     setBusy(null)
     setFailure(null)
@@ -86,8 +86,8 @@ export function ImportForm({
       </div>
     )
 
-  function previewOf({ upload, report, asked }: ShownReport): ReactNode {
-    const onChange = (part: ImportOptions) => send(upload, { ...options, ...part }, 'preview')
+  function renderPreview({ upload, report, asked }: ShownReport): ReactNode {
+    const onChange = (part: ImportOptions) => requestImport(upload, { ...options, ...part }, 'preview')
     const fields = { report, options, onChange }
     const isPeople = report.items.length === 0
     const hasNew = isPeople
@@ -98,7 +98,7 @@ export function ImportForm({
       <form
         onSubmit={(event) => {
           event.preventDefault()
-          void send(upload, { ...options, ...board }, 'import')
+          void requestImport(upload, { ...options, ...board }, 'import')
         }}
       >
         <fieldset disabled={busy === 'import'} className="grid min-w-0 gap-6">
@@ -126,7 +126,7 @@ export function ImportForm({
                   : 'Import'}
               </Button>
             ) : null}
-            <Button variant="secondary" onClick={back}>
+            <Button variant="secondary" onClick={returnToUpload}>
               {isPeople ? 'Change the list' : 'Choose other files'}
             </Button>
           </div>
@@ -139,9 +139,9 @@ export function ImportForm({
     <div className="grid max-w-[44rem] gap-6">
       <ErrorSummary failure={failure} scope="field" />
       <div hidden={shown !== null}>
-        <UploadFields onlyPeople={eventId !== undefined} onFiles={open} />
+        <UploadFields onlyPeople={eventId !== undefined} onFiles={previewFiles} />
       </div>
-      {shown ? previewOf(shown) : null}
+      {shown ? renderPreview(shown) : null}
       {busy ? (
         <label className="sticky bottom-4 card card-small grid gap-2">
           {progress

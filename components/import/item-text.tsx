@@ -4,7 +4,7 @@ import type { ReportText } from '#lib/import/view'
 import { renderMarkdown } from '#lib/markdown/render'
 
 /** Links open in a new tab, so that the preview stays open. */
-function OutsideLink(props: ComponentProps<'a'>): ReactNode {
+function NewTabLink(props: ComponentProps<'a'>): ReactNode {
   return <MarkdownLink {...props} target="_blank" />
 }
 
@@ -15,7 +15,7 @@ export default function ItemText({ text: { label, markdown, kind } }: { text: Re
     <div dir="auto" className="grid min-w-0 gap-1">
       <p className="eyebrow">{label}</p>
       {rendered.ok ? (
-        <Markdown tree={rendered.value.tree} shift={1} className="min-w-0" components={{ a: OutsideLink }} />
+        <Markdown tree={rendered.value.tree} shift={1} className="min-w-0" components={{ a: NewTabLink }} />
       ) : (
         <p className="whitespace-pre-line">{markdown}</p>
       )}

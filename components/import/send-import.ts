@@ -6,7 +6,7 @@ import { fail, ok, type Result } from '#lib/result'
 type Problem = { code: string; detail: string; fields?: Record<string, string[]> }
 type Line = { progress: Progress } | { result: Report } | { problem: Problem }
 
-const refusalOf = ({ code, detail, fields }: Problem) => fail('invalid', code, detail, fields && { fields })
+const failureFromProblem = ({ code, detail, fields }: Problem) => fail('invalid', code, detail, fields && { fields })
 
 /** A file to import. `file` is its content in base64. */
 export type Upload = { file: string; fileName: string }
@@ -55,10 +55,10 @@ export async function sendImport(
         'list-too-large',
         'This file is too large for your server. Import it on the command line.',
       )
-    if (!response.ok || !response.body) return refusalOf(await response.json())
-    for await (const line of linesOf(response.body.pipeThrough(new TextDecoderStream()))) {
+    if (!response.ok || !response.body) return failureFromProblem(await response.json())
+    for await (const line of readJsonLines(response.body.pipeThrough(new TextDecoderStream()))) {
       if ('result' in line) return ok(line.result)
-      if ('problem' in line) return refusalOf(line.problem)
+      if ('problem' in line) return failureFromProblem(line.problem)
       onProgress(line.progress)
     }
     return disconnected
@@ -69,7 +69,7 @@ export async function sendImport(
 
 const disconnected = fail('overloaded', 'unavailable', 'We lost the connection. Try again: nothing is imported twice.')
 
-async function* linesOf(stream: ReadableStream<string>): AsyncGenerator<Line> {
+async function* readJsonLines(stream: ReadableStream<string>): AsyncGenerator<Line> {
   const reader = stream.getReader()
   let rest = ''
   for (let part = await reader.read(); !part.done; part = await reader.read()) {
