@@ -29,9 +29,9 @@ const kindLabels = {
 const kindOf = ({ line }: MissingItem) => line?.kind ?? 'topic'
 
 /** Counts the items by kind, such as "2 topics and 1 decision". */
-function summaryOf(offers: readonly MissingItem[]): string {
+function itemCountsText(items: readonly MissingItem[]): string {
   const counts = Object.keys(kindLabels).map(
-    (kind) => [offers.filter((offer) => kindOf(offer) === kind).length, kind] as const,
+    (kind) => [items.filter((item) => kindOf(item) === kind).length, kind] as const,
   )
   return joinWithAnd(counts.filter(([count]) => count > 0).map(([count, kind]) => formatCount(count, kind)))
 }
@@ -43,25 +43,19 @@ const maxExpandedItems = 4
  * Lists the board's items that are missing from the saved notes, with buttons that insert them into the editor. A row
  * stays after it is inserted, so that nothing moves or loses focus.
  */
-export function MissingBoardItems({
-  items: offers,
-  typed,
-}: {
-  items: readonly MissingItem[]
-  typed: FormValues
-}): ReactNode {
+export function MissingBoardItems({ items, typed }: { items: readonly MissingItem[]; typed: FormValues }): ReactNode {
   const [markdown, setMarkdown] = useState(typed.markdown ?? '')
   const containerRef = useFormData<HTMLDivElement>(typed, (data) => setMarkdown(String(data.get('markdown'))))
   const text = useDeferredValue(markdown)
   const missing = useMemo(() => {
     const has = createNotesMatcher(text)
-    return new Set(offers.filter((offer) => !has(offer)))
-  }, [offers, text])
+    return new Set(items.filter((item) => !has(item)))
+  }, [items, text])
   const add = (wanted: readonly MissingItem[]) => {
     const field = containerRef.current?.closest('form')?.querySelector<HTMLTextAreaElement>('[name="markdown"]')
     if (!field) return
     const has = createNotesMatcher(field.value)
-    const fresh = wanted.filter((offer) => !has(offer))
+    const fresh = wanted.filter((item) => !has(item))
     if (fresh.length > 0) setFieldValue(field, withMissingItems(field.value, fresh))
   }
   return (
@@ -73,18 +67,18 @@ export function MissingBoardItems({
           </h2>
           <p role="status" className="text-muted">
             {missing.size > 0
-              ? `Not in these notes: ${summaryOf([...missing])}.`
+              ? `Not in these notes: ${itemCountsText([...missing])}.`
               : 'It’s all in your text. Save to keep it.'}
           </p>
         </div>
-        <AddButton label="Add all" variant="secondary" isAdded={missing.size === 0} onClick={() => add(offers)} />
+        <AddButton label="Add all" variant="secondary" isAdded={missing.size === 0} onClick={() => add(items)} />
       </div>
-      <details className="fold" open={offers.length <= maxExpandedItems} suppressHydrationWarning>
+      <details className="fold" open={items.length <= maxExpandedItems} suppressHydrationWarning>
         <summary>Choose what to add</summary>
         <ul className="divide-y divide-line">
-          {offers.map((offer, at) => (
+          {items.map((item, at) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: texts can repeat, and rows have no state
-            <Row key={at} offer={offer} isAdded={!missing.has(offer)} onAdd={() => add([offer])} />
+            <MissingItemRow key={at} offer={item} isAdded={!missing.has(item)} onAdd={() => add([item])} />
           ))}
         </ul>
       </details>
@@ -92,21 +86,29 @@ export function MissingBoardItems({
   )
 }
 
-function Row({ offer, isAdded, onAdd }: { offer: MissingItem; isAdded: boolean; onAdd: () => void }): ReactNode {
-  const text = textOfMissingItem(offer)
+function MissingItemRow({
+  offer: item,
+  isAdded,
+  onAdd,
+}: {
+  offer: MissingItem
+  isAdded: boolean
+  onAdd: () => void
+}): ReactNode {
+  const text = textOfMissingItem(item)
   return (
     <li className="flex items-center justify-between gap-4 py-2">
       <div className="min-w-0 wrap-anywhere">
         <p className="text-fine text-muted">
-          {kindLabels[kindOf(offer)]}
-          {offer.line ? (
+          {kindLabels[kindOf(item)]}
+          {item.line ? (
             <>
               {' · '}
-              <bdi>{offer.topic?.title ?? 'Closing round'}</bdi>
+              <bdi>{item.topic?.title ?? 'Closing round'}</bdi>
             </>
           ) : null}
         </p>
-        <p dir="auto" className={cx(!offer.line && 'font-semibold', isAdded && 'text-muted')}>
+        <p dir="auto" className={cx(!item.line && 'font-semibold', isAdded && 'text-muted')}>
           {text}
         </p>
       </div>

@@ -14,7 +14,7 @@ import type { NotesEvent, NotesExtras } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import type { NextBoard } from '#lib/resources/mentions/view'
 
-function NextTime({ next: { slug, startsAt, timeZone } }: { next: NextBoard }): ReactNode {
+function NextEventCard({ next: { slug, startsAt, timeZone } }: { next: NextBoard }): ReactNode {
   return (
     <Card as="section" tone="act" aria-labelledby="next-time" className="grid gap-4 print:hidden">
       <div className="flex items-center gap-3">
@@ -89,7 +89,7 @@ export function NotesAside({
           />
         </Card>
       ) : null}
-      {next ? <NextTime next={next} /> : null}
+      {next ? <NextEventCard next={next} /> : null}
     </aside>
   )
 }

@@ -42,7 +42,7 @@ export function NotesText({ tree, known, next }: Text & { next: NextBoard | null
       <Takeaways {...summary} />
       {chapters.map(({ topic, parts }, at) => {
         const key = `chapter ${at}`
-        const text = <Parts parts={parts} shift={shift} />
+        const text = <NotesSections parts={parts} shift={shift} />
         if (!topic)
           return (
             <div key={key} className={cx('notes-parts', !hasTopics && 'card')}>
@@ -76,7 +76,7 @@ export function TopicText({ tree, known }: Text): ReactNode {
   return (
     <Card className="notes-parts">
       <TopicFacts {...facts} />
-      <Parts parts={parts} shift={headingShiftOf(tree)} />
+      <NotesSections parts={parts} shift={headingShiftOf(tree)} />
       {parts.length === 0 ? <p className="text-muted">No one wrote anything down about this topic.</p> : null}
     </Card>
   )
@@ -129,10 +129,10 @@ function TopicFacts({ votes, facts }: Omit<TopicBody, 'parts'>): ReactNode {
 
 const icons = { takeaways: Lightbulb, decisions: Gavel, actions: ListChecks }
 
-function Parts({ parts, shift }: { parts: readonly ShownPart[]; shift: number }): ReactNode {
+function NotesSections({ parts, shift }: { parts: readonly ShownPart[]; shift: number }): ReactNode {
   return parts.map((part, at) => {
     const key = `part ${at}`
-    if (part.kind === 'entries') return <Entries key={key} entries={part.entries} />
+    if (part.kind === 'entries') return <LinkedLibraryItems key={key} entries={part.entries} />
     const { kind, blocks, isTitled } = part
     const text = { tree: rootOf(blocks), shift }
     const classes = cx('entry', isTitled && 'notes-label')
@@ -147,7 +147,7 @@ function Parts({ parts, shift }: { parts: readonly ShownPart[]; shift: number })
   })
 }
 
-function Entries({ entries }: { entries: readonly LinkedLibraryItem[] }): ReactNode {
+function LinkedLibraryItems({ entries }: { entries: readonly LinkedLibraryItem[] }): ReactNode {
   return (
     <ul aria-label="In our library" className="notes-entries">
       {entries.map(({ item, href, said }, at) => {
