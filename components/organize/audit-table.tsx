@@ -36,14 +36,14 @@ export function AuditTable({
           <span key="what" className="wrap-anywhere">
             {auditActionLabel(row)}
           </span>,
-          <Subject key="to" row={row} />,
+          <AuditSubjectCell key="to" row={row} />,
         ],
       }))}
     />
   )
 }
 
-function Subject({ row: { subject, subjectId, title, detail } }: { row: AuditRow }): ReactNode {
+function AuditSubjectCell({ row: { subject, subjectId, title, detail } }: { row: AuditRow }): ReactNode {
   const known = title === null ? null : <bdi className="wrap-anywhere">{title || 'No name yet'}</bdi>
   if (subject === 'report') return <TextLink href={paths.organizeReports()}>a report</TextLink>
   if (subject === 'offer' && subjectId) return <TextLink href={paths.organizeOffer(subjectId)}>an offer</TextLink>

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { FlashMessage } from '#components/ui/flash-message.tsx'
 import { newId } from '#lib/ids'
 
-const doneMessages = {
+const successMessages = {
   created: 'Draft saved.',
   saved: 'Saved.',
   discarded: 'Changes discarded.',
@@ -71,18 +71,18 @@ const doneMessages = {
   member: 'They are no longer an organizer.',
 }
 
-export type SuccessMessageKey = keyof typeof doneMessages
+export type SuccessMessageKey = keyof typeof successMessages
 
 /**
  * The success message that the URL's `?done=` parameter selects. On a page with the class `group/organize`, CSS hides
  * it once a later action fails.
  */
 export function SuccessNotice({ done }: { done: string | string[] | undefined }): ReactNode {
-  if (typeof done !== 'string' || !Object.hasOwn(doneMessages, done)) return null
+  if (typeof done !== 'string' || !Object.hasOwn(successMessages, done)) return null
   return (
     <FlashMessage
       key={newId()}
-      title={doneMessages[done as SuccessMessageKey]}
+      title={successMessages[done as SuccessMessageKey]}
       className="mb-8 group-has-[:is(.notice-error,[aria-invalid])]/organize:hidden"
     />
   )
