@@ -34,7 +34,9 @@ export function OfferForm({
     defaultValue: ownDraft?.values[name] ?? (name === 'topic' ? topic : undefined),
     errors: ownDraft?.failure.fields?.[name],
   })
-  const renderField = (field: OfferField) => <OfferInput key={field.name} field={field} tie={fieldProps(field.name)} />
+  const renderField = (field: OfferField) => (
+    <OfferInput key={field.name} field={field} fieldProps={fieldProps(field.name)} />
+  )
   const folded = kind === 'host' ? fields.filter(({ optional }) => optional) : []
   return (
     <form method="post" action={paths.api.offers()} className="grid gap-6">
@@ -78,9 +80,9 @@ export function OfferForm({
 
 type FieldState = { scope: string; name: string; defaultValue: string | undefined; errors: string[] | undefined }
 
-function OfferInput({ field, tie: fieldProps }: { field: OfferField; tie: FieldState }): ReactNode {
-  const { label, hint, long, count, day, checkbox: tick, optional = false, max } = field
-  if (tick) {
+function OfferInput({ field, fieldProps }: { field: OfferField; fieldProps: FieldState }): ReactNode {
+  const { label, hint, long, count, day, checkbox: isCheckbox, optional = false, max } = field
+  if (isCheckbox) {
     const { defaultValue, ...same } = fieldProps
     return <Checkbox {...same} label={label} hint={hint} defaultChecked={defaultValue !== undefined} />
   }
