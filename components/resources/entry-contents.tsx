@@ -9,18 +9,18 @@ export function EntryContents({ contents }: { contents: TableOfContentsItems }):
       <details className="fold entry-contents-fold">
         <summary>Contents</summary>
         <nav aria-label="Contents, collapsed">
-          <List contents={contents} />
+          <ContentsList contents={contents} />
         </nav>
       </details>
       <nav aria-label="Contents" className="entry-contents">
         <p className="eyebrow mb-3">Contents</p>
-        <List contents={contents} />
+        <ContentsList contents={contents} />
       </nav>
     </>
   )
 }
 
-function List({ contents }: { contents: TableOfContentsItems }): ReactNode {
+function ContentsList({ contents }: { contents: TableOfContentsItems }): ReactNode {
   return (
     <ol>
       {contents.map(({ id, text, parts }) => (

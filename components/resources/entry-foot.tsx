@@ -59,13 +59,13 @@ export function AdjacentPageLinks({ newer, older }: Pick<EntryView, 'newer' | 'o
   if (!newer && !older) return null
   return (
     <nav aria-label="More from the library" className="entry-neighbours">
-      {newer ? <Neighbour word="Newer" entry={newer} /> : null}
-      {older ? <Neighbour word="Older" entry={older} /> : null}
+      {newer ? <AdjacentPageLink word="Newer" entry={newer} /> : null}
+      {older ? <AdjacentPageLink word="Older" entry={older} /> : null}
     </nav>
   )
 }
 
-function Neighbour({ word, entry }: { word: string; entry: { slug: string; title: string } }): ReactNode {
+function AdjacentPageLink({ word, entry }: { word: string; entry: { slug: string; title: string } }): ReactNode {
   return (
     <p>
       <span className="fact block text-muted">{word}</span>

@@ -12,7 +12,7 @@ import { resourceKinds } from '#lib/resources/view'
 
 const listClass = 'border-line border-t'
 
-function Row({
+function SuggestedLinkRow({
   title,
   url,
   buttons,
@@ -43,7 +43,7 @@ function Row({
   )
 }
 
-function Dismiss({ url, decline }: { url: string; decline: FormAction }): ReactNode {
+function DismissButton({ url, decline }: { url: string; decline: FormAction }): ReactNode {
   return (
     <ActionForm action={decline} fields={{ url }}>
       <SubmitButton size="small" variant="quiet">
@@ -58,7 +58,7 @@ export function OwnSuggestions({ suggestions }: { suggestions: readonly Suggesti
   return (
     <ul className={listClass}>
       {suggestions.map(({ id, title, url }) => (
-        <Row key={id} title={title} url={url} />
+        <SuggestedLinkRow key={id} title={title} url={url} />
       ))}
     </ul>
   )
@@ -77,7 +77,7 @@ export function SuggestionList({
   return (
     <ul className={listClass}>
       {suggestions.map(({ id, title, url, kind, author, year, line, tags, by }) => (
-        <Row
+        <SuggestedLinkRow
           key={id}
           title={title}
           url={url}
@@ -91,7 +91,7 @@ export function SuggestionList({
               <ButtonLink href={paths.organizeNewResource(url)} size="small" variant="quiet">
                 Edit first<span className="sr-only">: {title}</span>
               </ButtonLink>
-              <Dismiss url={url} decline={decline} />
+              <DismissButton url={url} decline={decline} />
             </>
           }
         >
@@ -104,7 +104,7 @@ export function SuggestionList({
               Suggested by <bdi>{by}</bdi>
             </p>
           )}
-        </Row>
+        </SuggestedLinkRow>
       ))}
     </ul>
   )
@@ -115,7 +115,7 @@ export function NotesLinks({ links, decline }: { links: readonly LinkNotInLibrar
   return (
     <ul className={listClass}>
       {links.map(({ url, label, said, topic, event }) => (
-        <Row
+        <SuggestedLinkRow
           key={url}
           title={label}
           url={url}
@@ -128,7 +128,7 @@ export function NotesLinks({ links, decline }: { links: readonly LinkNotInLibrar
               >
                 Add to library<span className="sr-only">: {url}</span>
               </ButtonLink>
-              <Dismiss url={url} decline={decline} />
+              <DismissButton url={url} decline={decline} />
             </>
           }
         >
@@ -137,7 +137,7 @@ export function NotesLinks({ links, decline }: { links: readonly LinkNotInLibrar
             {topic ? <bdi>{topic}, </bdi> : null}
             <TextLink href={paths.notes(event.slug)}>{event.title}</TextLink>
           </p>
-        </Row>
+        </SuggestedLinkRow>
       ))}
     </ul>
   )
