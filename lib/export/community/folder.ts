@@ -9,7 +9,7 @@ const stagingFolder = '.unfinished-export'
 /** Files that don't count when checking that a folder is empty: ours, and those that operating systems create. */
 const ignoredFiles = [stagingFolder, '.DS_Store', 'Thumbs.db', 'desktop.ini', 'lost+found']
 
-const refuse = (message: string) => fail('conflict', 'folder-unusable', message)
+const folderUnusable = (message: string) => fail('conflict', 'folder-unusable', message)
 
 /**
  * Writes files into a new or empty folder, all or none, and returns their number. First removes what an interrupted
@@ -23,41 +23,43 @@ export async function saveFolder(
   try {
     await mkdir(folder, { recursive: true })
     if ((await readdir(folder)).some((name) => !ignoredFiles.includes(name)))
-      return refuse(`${folder} is not empty. Name a new or empty folder, so that nothing is overwritten.`)
-    const draft = join(folder, stagingFolder)
-    const owner = await readFile(join(draft, 'owner'), 'utf8').catch(() => null)
+      return folderUnusable(`${folder} is not empty. Name a new or empty folder, so that nothing is overwritten.`)
+    const stagingPath = join(folder, stagingFolder)
+    const owner = await readFile(join(stagingPath, 'owner'), 'utf8').catch(() => null)
     if (owner && isSignatureAlive(owner))
-      return refuse(`Another export is writing to ${folder}. Wait for it, or name another folder.`)
-    await rm(draft, { recursive: true, force: true })
-    await mkdir(draft, { mode: 0o700 })
+      return folderUnusable(`Another export is writing to ${folder}. Wait for it, or name another folder.`)
+    await rm(stagingPath, { recursive: true, force: true })
+    await mkdir(stagingPath, { mode: 0o700 })
     return ok(
-      await writeAndMove(folder, draft, write, signal).finally(() => rm(draft, { recursive: true, force: true })),
+      await writeStagedFiles(folder, stagingPath, write, signal).finally(() =>
+        rm(stagingPath, { recursive: true, force: true }),
+      ),
     )
   } catch (error) {
     const advice = fileErrorMessage((error as NodeJS.ErrnoException).code, folder)
-    if (advice) return refuse(advice)
+    if (advice) return folderUnusable(advice)
     throw error
   }
 }
 
-async function writeAndMove(
+async function writeStagedFiles(
   folder: string,
-  draft: string,
+  stagingPath: string,
   write: (save: SaveFile) => Promise<void>,
   signal?: AbortSignal,
 ): Promise<number> {
-  await writeFile(join(draft, 'owner'), processSignature(process.pid))
+  await writeFile(join(stagingPath, 'owner'), processSignature(process.pid))
   // Only the owner may open private/, so that other system users, such as a web server, can't read personal data.
-  await mkdir(join(draft, 'private'), { mode: 0o700 })
-  const tops = new Set<string>()
+  await mkdir(join(stagingPath, 'private'), { mode: 0o700 })
+  const topLevelNames = new Set<string>()
   let count = 0
   await write(async ({ path, content }) => {
-    await mkdir(dirname(join(draft, path)), { recursive: true })
-    await writeFile(join(draft, path), content, { flag: 'wx', signal })
-    tops.add(path.split('/')[0] ?? path)
+    await mkdir(dirname(join(stagingPath, path)), { recursive: true })
+    await writeFile(join(stagingPath, path), content, { flag: 'wx', signal })
+    topLevelNames.add(path.split('/')[0] ?? path)
     count += 1
   })
-  for (const name of tops) await rename(join(draft, name), join(folder, name))
+  for (const name of topLevelNames) await rename(join(stagingPath, name), join(folder, name))
   return count
 }
 

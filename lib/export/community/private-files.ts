@@ -20,7 +20,7 @@ export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const logo = await readLogo(tx)
   yield { path: 'site.json', content: prettyJson(site && { ...site, logo: logo && logoFile(logo.type) }) }
   if (logo) yield { path: logoFile(logo.type), content: logo.bytes }
-  yield* listFiles(tx)
+  yield* recordFiles(tx)
   yield { path: 'people.csv', content: streamBatches(store.listPeople(tx), peopleCsv) }
   yield { path: 'subscribers.csv', content: streamBatches(store.listRecords(tx, 'subscribers'), subscriptionsCsv) }
   yield { path: 'rsvps.csv', content: streamBatches(store.listRsvps(tx), rsvpsCsv) }
@@ -34,24 +34,25 @@ export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
   yield { path: manifestFile, content: prettyJson(manifest) }
 }
 
-function draftFile(name: string, sheet: StaticPage): ExportFile {
-  return { path: `drafts/${name}.md`, content: markdownOf({ ...sheet, path: `drafts/${name}` }) }
+function draftFile(name: string, staticPage: StaticPage): ExportFile {
+  return { path: `drafts/${name}.md`, content: markdownOf({ ...staticPage, path: `drafts/${name}` }) }
 }
 
 /** Yields one JSON file per list of records (people.json, events.json, …), then the pictures that they refer to. */
-async function* listFiles(tx: Tx): AsyncGenerator<ExportFile> {
+async function* recordFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const unused = new Map((await Array.fromAsync(store.listRecords(tx, 'pictures'))).flat().map((one) => [one.id, one]))
   const all = [...unused.values()]
   async function* linesOf(name: ListName): AsyncGenerator<string[]> {
     for await (const batch of store.listRecords(tx, name, boardDependentAttendance)) {
-      const lines = batch.map((record) => JSON.stringify(completeRecord(record)))
+      const lines = batch.map((record) => JSON.stringify(toExportRecord(record)))
       for (const [id] of lines.join().matchAll(/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g)) unused.delete(id)
       yield lines
     }
   }
-  for (const name of listNames) if (name !== 'pictures') yield { path: `${name}.json`, content: asArray(linesOf(name)) }
+  for (const name of listNames)
+    if (name !== 'pictures') yield { path: `${name}.json`, content: streamJsonArray(linesOf(name)) }
   const used = all.filter(({ id }) => !unused.has(id))
-  yield { path: 'pictures.json', content: asArray([used.map((picture) => JSON.stringify(picture))]) }
+  yield { path: 'pictures.json', content: streamJsonArray([used.map((picture) => JSON.stringify(picture))]) }
   for (const { id } of used)
     for (const size of ['large', 'small'] as const) {
       const content = await readPicture(tx, id, size)
@@ -63,7 +64,7 @@ async function* listFiles(tx: Tx): AsyncGenerator<ExportFile> {
  * Prepares a row for export: fills in an event's default UID, and strips hidden comments from its Markdown, since an
  * import would publish them.
  */
-function completeRecord({ shown, ...found }: store.RecordRow<ListName>): object {
+function toExportRecord({ shown, ...found }: store.RecordRow<ListName>): object {
   const record: Record<string, unknown> = found
   if (record.uid === null) record.uid = `${record.id}@${calendarHost()}`
   if (shown) record[shown.field] = withoutHiddenComments({ markdown: String(record[shown.field]), tree: shown.tree })
@@ -71,7 +72,7 @@ function completeRecord({ shown, ...found }: store.RecordRow<ListName>): object 
 }
 
 /** A JSON array with a record on each line, for `grep` and `diff`. */
-async function* asArray(batches: AsyncIterable<string[]> | Iterable<string[]>): AsyncGenerator<string> {
+async function* streamJsonArray(batches: AsyncIterable<string[]> | Iterable<string[]>): AsyncGenerator<string> {
   let before = '[\n'
   for await (const lines of batches) {
     if (lines.length === 0) continue

@@ -39,21 +39,21 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
     await store.listResources(tx),
     await store.listTags(tx),
   )
-  const frame: PageLayout = { name: site.name, logo: logo && logoFile(logo.type), smallPrint: staticLegalPages(texts) }
-  const known = knownFiles(library, frame)
+  const layout: PageLayout = { name: site.name, logo: logo && logoFile(logo.type), smallPrint: staticLegalPages(texts) }
+  const known = filesByFixedPath(library, layout)
   const pictures = new Set<string>()
 
   async function* filesOf(written: StaticPage[]): AsyncGenerator<ExportFile> {
-    const sheets = await Array.fromAsync(written, (sheet) => withBoundLinks(tx, sheet))
-    const files = await linkedFiles(tx, sheets, known)
-    for (const sheet of sheets) {
-      for (const id of pictureIdsOf(sheet)) pictures.add(id)
-      yield { path: `${sheet.path}.html`, content: renderPageHtml(sheet, frame, files) }
-      yield { path: `${sheet.path}.md`, content: markdownOf(sheet) }
+    const staticPages = await Array.fromAsync(written, (staticPage) => withResolvedLinks(tx, staticPage))
+    const files = await filesByLinkPath(tx, staticPages, known)
+    for (const staticPage of staticPages) {
+      for (const id of pictureIdsOf(staticPage)) pictures.add(id)
+      yield { path: `${staticPage.path}.html`, content: renderPageHtml(staticPage, layout, files) }
+      yield { path: `${staticPage.path}.md`, content: markdownOf(staticPage) }
     }
   }
 
-  yield* filesOf([staticHomePage(site, texts, events), ...frame.smallPrint, ...staticEventLists(events), ...library])
+  yield* filesOf([staticHomePage(site, texts, events), ...layout.smallPrint, ...staticEventLists(events), ...library])
   for await (const batch of store.listEvents(tx, 'published', attendanceCount))
     yield* filesOf(batch.map((event) => staticEventPage(event, site.hourCycle)))
   for await (const batch of store.listPages(tx, 'published')) yield* filesOf(batch.map(staticLibraryPage))
@@ -67,7 +67,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
 }
 
 /** Maps the site's fixed paths, and the ids of resources, to their exported files. */
-function knownFiles(library: readonly StaticPage[], { smallPrint }: PageLayout): Map<string, string> {
+function filesByFixedPath(library: readonly StaticPage[], { smallPrint }: PageLayout): Map<string, string> {
   const resources = library.flatMap(({ path, sections }) =>
     sections
       .flatMap((section) => ('items' in section ? section.items : []))
@@ -86,26 +86,26 @@ function knownFiles(library: readonly StaticPage[], { smallPrint }: PageLayout):
 }
 
 /** Resolves the `[[links]]` in a page's texts to the paths of their targets. */
-async function withBoundLinks(tx: Tx, sheet: StaticPage): Promise<StaticPage> {
-  const sections = await Array.fromAsync(sheet.sections, async (section) => {
+async function withResolvedLinks(tx: Tx, staticPage: StaticPage): Promise<StaticPage> {
+  const sections = await Array.fromAsync(staticPage.sections, async (section) => {
     if (!('text' in section)) return section
     return {
       ...section,
       text: { ...section.text, tree: await resolveTreeLinks(tx, section.text.tree, section.source) },
     }
   })
-  return { ...sheet, sections }
+  return { ...staticPage, sections }
 }
 
 const textsOf = ({ sections }: StaticPage) => sections.flatMap((section) => ('text' in section ? section.text : []))
 
 /** Maps each internal link in these pages to its exported file. Links to anything that isn't public are left out. */
-async function linkedFiles(
+async function filesByLinkPath(
   tx: Tx,
-  sheets: readonly StaticPage[],
+  staticPages: readonly StaticPage[],
   known: ReadonlyMap<string, string>,
 ): Promise<Map<string, string>> {
-  const links = sheets.flatMap(textsOf).flatMap(({ tree }) => linksIn(tree))
+  const links = staticPages.flatMap(textsOf).flatMap(({ tree }) => linksIn(tree))
   const places = [...new Set(links.flatMap((link) => internalPathOf(link) ?? []))]
   const targets = places.length > 0 ? await findLinkTargets(tx, places) : null
   const fileOf = (place: string) => {
@@ -121,10 +121,10 @@ async function linkedFiles(
   return files
 }
 
-function pictureIdsOf(sheet: StaticPage): string[] {
-  const placed = sheet.sections.flatMap((section) => ('pictures' in section ? section.pictures : []))
-  const inTexts = textsOf(sheet).flatMap(({ tree }) => picturesOf(tree))
-  return [sheet.cover, ...placed, ...inTexts].flatMap((picture) => picture?.id ?? [])
+function pictureIdsOf(staticPage: StaticPage): string[] {
+  const placed = staticPage.sections.flatMap((section) => ('pictures' in section ? section.pictures : []))
+  const inTexts = textsOf(staticPage).flatMap(({ tree }) => picturesOf(tree))
+  return [staticPage.cover, ...placed, ...inTexts].flatMap((picture) => picture?.id ?? [])
 }
 
 /**
@@ -134,10 +134,10 @@ function calendarOf(name: string, events: readonly EventItem[]): AsyncGenerator<
   async function* batches() {
     for (let at = 0; at < events.length; at += 100) yield nextTurn(events.slice(at, at + 100))
   }
-  return streamBatches(batches(), (some) => toCalendarFeed(name, some.map(entryOf), null), 'END:VCALENDAR\r\n')
+  return streamBatches(batches(), (some) => toCalendarFeed(name, some.map(feedEventOf), null), 'END:VCALENDAR\r\n')
 }
 
-function entryOf(event: EventItem): FeedEvent {
+function feedEventOf(event: EventItem): FeedEvent {
   return {
     uid: uidOf(event),
     sequence: event.sequence,

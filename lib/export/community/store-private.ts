@@ -14,16 +14,18 @@ type ListQuery = { order: string; rest?: string; fields?: Record<string, string>
 
 // Sort in byte order, which is the same in every database.
 const byEmail = '"email" COLLATE "C"'
-const ofPerson = (order: string, fields: ListQuery['fields'] = {}): ListQuery => ({
+const queryWithPersonEmail = (order: string, fields: ListQuery['fields'] = {}): ListQuery => ({
   order: `${order}, p.${byEmail}`,
   rest: 'JOIN "Person" p ON p."id" = t."personId"',
   fields: { email: 'p."email"', ...fields },
 })
 
-const ofEvent = (column: string, id: string) => `(SELECT e."${column}" FROM "Event" e WHERE e."id" = t."${id}")`
+const eventColumnSql = (column: string, id: string) => `(SELECT e."${column}" FROM "Event" e WHERE e."id" = t."${id}")`
 
 /** SQL condition: neither the topic with the alias `name` nor the one it was merged into is hidden or removed. */
-const isShown = (name: string) => `NOT EXISTS (SELECT FROM "Topic" gone WHERE gone."boardId" = ${name}."boardId"
+const topicIsVisibleSql = (
+  name: string,
+) => `NOT EXISTS (SELECT FROM "Topic" gone WHERE gone."boardId" = ${name}."boardId"
   AND gone."id" IN (${name}."id", ${name}."mergedInto") AND (gone."hidden" OR gone."status" = 'removed'))`
 
 // The SQL version of `votesAreHidden`: votes that organizers can't see on the board yet are not exported.
@@ -35,7 +37,7 @@ const boundLinks = (kind: string, id: string) => `(SELECT coalesce(jsonb_object_
   FROM "LinkBinding" b WHERE b."source" = '${kind}:' || t."${id}" AND b."targetId" IS NOT NULL)`
 const notesTopics = `(SELECT coalesce(json_agg(json_build_object('id', "id", 'title', "title", 'slug', "slug", 'formerSlugs', "formerSlugs")
   ORDER BY "position"), '[]') FROM "NotesTopic" WHERE "eventId" = t."eventId")`
-const keysOfRank = (rank: number) =>
+const libraryKeysSql = (rank: number) =>
   `ARRAY(SELECT k."key" FROM "LibraryKey" k WHERE k."resourceId" = t."id" AND k."rank" = ${rank} ORDER BY k."key" COLLATE "C")`
 
 // Use the account's name if there is one, as the list of subscribers does; otherwise the subscription's name.
@@ -55,7 +57,7 @@ const listQueries: Record<ListName, ListQuery> = {
   bounces: { order: byEmail },
   venues: { order: '"place" COLLATE "C"' },
   series: { order: '"id"' },
-  regulars: ofPerson('"seriesId"'),
+  regulars: queryWithPersonEmail('"seriesId"'),
   events: {
     order: '"startsAt", "id"',
     fields: {
@@ -70,27 +72,27 @@ const listQueries: Record<ListName, ListQuery> = {
     fields: { boundLinks: boundLinks('notes', 'eventId'), topics: notesTopics },
     tree: ['markdown', 'tree'],
   },
-  rsvps: ofPerson('"eventId", "queuedAt"', {
-    heldTopics: `CASE WHEN ${ofEvent('chathamHouse', 'eventId')} THEN '{}' ELSE t."heldTopics" END`,
+  rsvps: queryWithPersonEmail('"eventId", "queuedAt"', {
+    heldTopics: `CASE WHEN ${eventColumnSql('chathamHouse', 'eventId')} THEN '{}' ELSE t."heldTopics" END`,
   }),
   'walk-ins': { order: '"eventId", "cameAt", "id"' },
-  moderators: ofPerson('"eventId"'),
-  roles: ofPerson('"eventId", t."role"'),
+  moderators: queryWithPersonEmail('"eventId"'),
+  roles: queryWithPersonEmail('"eventId", t."role"'),
   boards: {
     order: '"id"',
     fields: {
       eventId: '"id"',
-      chathamHouse: ofEvent('chathamHouse', 'id'),
-      notesHidden: ofEvent('notesHidden', 'id'),
+      chathamHouse: eventColumnSql('chathamHouse', 'id'),
+      notesHidden: eventColumnSql('notesHidden', 'id'),
     },
   },
   topics: {
     order: 't."boardId", t."position"',
-    rest: `JOIN "Board" b ON b."id" = t."boardId" WHERE ${isShown('t')}`,
+    rest: `JOIN "Board" b ON b."id" = t."boardId" WHERE ${topicIsVisibleSql('t')}`,
     fields: {
       eventId: 't."boardId"',
       // Under the Chatham House Rule, hide the time: comparing it with RSVP times would reveal the author.
-      proposedAt: `CASE WHEN ${ofEvent('chathamHouse', 'boardId')} THEN ${ofEvent('createdAt', 'boardId')} ELSE t."proposedAt" END`,
+      proposedAt: `CASE WHEN ${eventColumnSql('chathamHouse', 'boardId')} THEN ${eventColumnSql('createdAt', 'boardId')} ELSE t."proposedAt" END`,
       status: `CASE t."status" WHEN 'discussing' THEN 'discussed' ELSE t."status" END`,
       // Export votes cast before the meeting as `interest`: voters are not exported, so they could vote again.
       votes: `CASE b."stage" WHEN 'before' THEN 0 ELSE ${votes} END`,
@@ -101,14 +103,14 @@ const listQueries: Record<ListName, ListQuery> = {
   'board-notes': {
     order: 't."boardId", t."position"',
     rest: `LEFT JOIN "Topic" topic ON topic."boardId" = t."boardId" AND topic."id" = t."topicId"
-      WHERE NOT t."hidden" AND NOT t."removed" AND ${isShown('topic')}`,
+      WHERE NOT t."hidden" AND NOT t."removed" AND ${topicIsVisibleSql('topic')}`,
     fields: { eventId: 't."boardId"' },
   },
   resources: {
     order: '"slug" COLLATE "C"',
     fields: {
-      formerKeys: keysOfRank(formerKeyRank),
-      mergedKeys: keysOfRank(mergedKeyRank),
+      formerKeys: libraryKeysSql(formerKeyRank),
+      mergedKeys: libraryKeysSql(mergedKeyRank),
     },
   },
   pages: { order: '"slug" COLLATE "C"', fields: { boundLinks: boundLinks('page', 'id') }, tree: ['markdown', 'tree'] },

@@ -31,27 +31,27 @@ export function picturesOf(node: Root | RootContent): Picture[] {
 }
 
 /** Renders a page as static HTML that needs no server and no script. */
-export function renderPageHtml(sheet: StaticPage, frame: PageLayout, files: Context['files']): string {
-  const { title, lead, facts = [], cover } = sheet
-  const up = pathToRoot(sheet)
+export function renderPageHtml(staticPage: StaticPage, layout: PageLayout, files: Context['files']): string {
+  const { title, lead, facts = [], cover } = staticPage
+  const up = pathToRoot(staticPage)
   const link = (file: string, ...words: (string | Element | null)[]) => h('a', { href: up + file }, words)
   const known = facts.filter(([, value]) => value)
   const head = h('head', [
     h('meta', { charset: 'utf-8' }),
     h('meta', { name: 'viewport', content: 'width=device-width, initial-scale=1' }),
     h('meta', { httpEquiv: 'content-security-policy', content: contentSecurityPolicy }),
-    h('title', title === frame.name ? title : `${title} · ${frame.name}`),
+    h('title', title === layout.name ? title : `${title} · ${layout.name}`),
     h('link', { rel: 'stylesheet', href: `${up}style.css` }),
   ])
   const body = h('body', [
     h('header', [
-      link('index.html', frame.logo ? h('img', { src: up + frame.logo, alt: '' }) : null, frame.name),
+      link('index.html', layout.logo ? h('img', { src: up + layout.logo, alt: '' }) : null, layout.name),
       h('nav', [link('events.html', 'Events'), link('library.html', 'Library')]),
     ]),
     h(
       'main',
       [
-        cover ? pictureOf(cover, up) : null,
+        cover ? renderPicture(cover, up) : null,
         h('h1', { dir: 'auto' }, title),
         lead ? h('p.lead', { dir: 'auto' }, lead) : null,
         known.length > 0
@@ -60,39 +60,39 @@ export function renderPageHtml(sheet: StaticPage, frame: PageLayout, files: Cont
               known.flatMap(([name, value]) => [h('dt', name), h('dd', value)]),
             )
           : null,
-        nonEmptySections(sheet).map((section) =>
-          h('section', [section.heading ? h('h2', section.heading) : null, ...contentOf(section, { up, files })]),
+        nonEmptySections(staticPage).map((section) =>
+          h('section', [section.heading ? h('h2', section.heading) : null, ...renderSection(section, { up, files })]),
         ),
       ].flat(),
     ),
     h('footer', [
-      link(`${sheet.path}.md`, 'This page as Markdown'),
+      link(`${staticPage.path}.md`, 'This page as Markdown'),
       link('calendar.ics', 'Calendar'),
-      ...frame.smallPrint.map((other) => link(`${other.path}.html`, other.title)),
+      ...layout.smallPrint.map((other) => link(`${other.path}.html`, other.title)),
     ]),
   ])
   return `<!doctype html>\n${toHtml(h('html', { lang: 'en' }, [head, body]))}\n`
 }
 
-function contentOf(section: Section, context: Context): ElementContent[] {
+function renderSection(section: Section, context: Context): ElementContent[] {
   if ('items' in section)
     return [
       h(
         'ul.items',
-        section.items.map((item) => itemOf(item, context.up)),
+        section.items.map((item) => renderListItem(item, context.up)),
       ),
     ]
-  if ('pictures' in section) return section.pictures.map((picture) => pictureOf(picture, context.up))
+  if ('pictures' in section) return section.pictures.map((picture) => renderPicture(picture, context.up))
   const { tree } = section.text
-  const shift = (section.heading ? 3 : 2) - topLevelOf(tree)
-  return tree.children.flatMap((node) => adaptNode(node, shift, context))
+  const shift = (section.heading ? 3 : 2) - topHeadingLevelOf(tree)
+  return tree.children.flatMap((node) => toStaticNode(node, shift, context))
 }
 
-function pictureOf({ id, alt }: Picture, up: string): Element {
+function renderPicture({ id, alt }: Picture, up: string): Element {
   return h('img', { src: up + pictureFile(id), alt, loading: 'lazy' })
 }
 
-function itemOf({ id, title, url, path, facts, line }: Item, up: string): Element {
+function renderListItem({ id, title, url, path, facts, line }: Item, up: string): Element {
   const href = path ? `${up}${path}.html` : url
   return h('li', { id, dir: 'auto' }, [
     href ? h('a', { href }, title) : title,
@@ -101,17 +101,17 @@ function itemOf({ id, title, url, path, facts, line }: Item, up: string): Elemen
   ])
 }
 
-const levelOf = (node: RootContent) =>
+const headingLevelOf = (node: RootContent) =>
   node.type === 'element' && /^h[1-6]$/.test(node.tagName) ? Number(node.tagName[1]) : null
-const topLevelOf = ({ children }: Root) => Math.min(6, ...children.flatMap((node) => levelOf(node) ?? []))
+const topHeadingLevelOf = ({ children }: Root) => Math.min(6, ...children.flatMap((node) => headingLevelOf(node) ?? []))
 
 /** Adapts a node for the static site: demotes its headings, and points its links and pictures at exported files. */
-function adaptNode(node: RootContent, shift: number, context: Context): ElementContent[] {
+function toStaticNode(node: RootContent, shift: number, context: Context): ElementContent[] {
   if (node.type !== 'element') return node.type === 'text' ? [node] : []
-  const children = node.children.flatMap((child) => adaptNode(child, shift, context))
-  const level = levelOf(node)
+  const children = node.children.flatMap((child) => toStaticNode(child, shift, context))
+  const level = headingLevelOf(node)
   if (level !== null) return [{ ...node, tagName: `h${Math.max(2, Math.min(6, level + shift))}`, children }]
-  if (node.tagName === 'img') return picturesOf(node).map((picture) => pictureOf(picture, context.up))
+  if (node.tagName === 'img') return picturesOf(node).map((picture) => renderPicture(picture, context.up))
   if (/^(?:pre|table)$/.test(node.tagName)) return [h('.scrolls', { tabIndex: 0 }, { ...node, children })]
   const place = node.tagName === 'a' ? internalPathOf(node) : null
   if (place === null) return [{ ...node, children }]

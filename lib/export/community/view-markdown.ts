@@ -5,27 +5,27 @@ import { pictureMarkdown } from '#lib/markdown/links'
 import { pictureFile } from './schema.ts'
 import { type Item, nonEmptySections, type Picture, pathToRoot, type Section, type StaticPage } from './view-pages.ts'
 
-const label = (text: string) => text.replace(/\s+/g, ' ').replace(/[\\[\]*_`<&~]/g, '\\$&')
+const escapeLinkText = (text: string) => text.replace(/\s+/g, ' ').replace(/[\\[\]*_`<&~]/g, '\\$&')
 
 /** Renders a page as Markdown with front matter. Texts stay as typed, but pictures point at the exported files. */
-export function markdownOf(sheet: StaticPage): string {
-  const { title, lead = '', facts = [], data, cover } = sheet
-  const up = pathToRoot(sheet)
+export function markdownOf(staticPage: StaticPage): string {
+  const { title, lead = '', facts = [], data, cover } = staticPage
+  const up = pathToRoot(staticPage)
   const blocks = [
     `---\n${stringify({ title, ...data }, { lineWidth: 0 })}---`,
     `# ${escapeMarkdown(title)}`,
     escapeMarkdown(lead),
     cover ? pictureLine(cover, up) : '',
     facts.flatMap(([name, value]) => (value ? `- **${name}:** ${escapeMarkdown(value)}` : [])).join('\n'),
-    ...nonEmptySections(sheet).flatMap((section) => [
+    ...nonEmptySections(staticPage).flatMap((section) => [
       section.heading ? `## ${section.heading}` : '',
-      bodyOf(section, up),
+      sectionMarkdown(section, up),
     ]),
   ]
   return `${blocks.filter(Boolean).join('\n\n')}\n`
 }
 
-function bodyOf(section: Section, up: string): string {
+function sectionMarkdown(section: Section, up: string): string {
   if ('items' in section) return section.items.map((item) => itemLine(item, up)).join('\n')
   if ('pictures' in section) return section.pictures.map((picture) => pictureLine(picture, up)).join('\n\n')
   return withoutHiddenComments(section.text)
@@ -39,6 +39,6 @@ function pictureLine({ id, alt }: Picture, up: string): string {
 
 function itemLine({ title, url, path, facts, line }: Item, up: string): string {
   const target = path ? `${up}${path}.md` : url?.replace(/[()<>\\]/g, '\\$&')
-  const name = target ? `[${label(title)}](${target})` : escapeMarkdown(title)
+  const name = target ? `[${escapeLinkText(title)}](${target})` : escapeMarkdown(title)
   return `- ${name}${facts ? ` (${escapeMarkdown(facts)})` : ''}${line ? `: ${escapeMarkdown(line)}` : ''}`
 }

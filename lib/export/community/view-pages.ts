@@ -62,9 +62,9 @@ export function fileNameOf({ id, slug }: Named): string {
 export const eventPath = (event: Named): string => `events/${fileNameOf(event)}`
 export const pagePath = (page: Named): string => `pages/${fileNameOf(page)}`
 
-const joined = (...parts: (string | number | null | false)[]) => parts.filter(Boolean).join(' · ')
+const joinWithDots = (...parts: (string | number | null | false)[]) => parts.filter(Boolean).join(' · ')
 export const dayInWords = (day: string): string => formatDay(new Date(`${day}T00:00:00Z`), 'UTC')
-const linkTo = ({ label, url }: { label: string; url: string | null }): Item => ({ title: label, url })
+const linkItem = ({ label, url }: { label: string; url: string | null }): Item => ({ title: label, url })
 
 const itemsPerPage = 250
 
@@ -92,7 +92,11 @@ function paginate<Row>(
 }
 
 function eventItem(event: EventItem): Item {
-  const facts = joined(dayInWords(event.date), event.status === 'cancelled' && 'Canceled', event.hasNotes && 'Notes')
+  const facts = joinWithDots(
+    dayInWords(event.date),
+    event.status === 'cancelled' && 'Canceled',
+    event.hasNotes && 'Notes',
+  )
   return { title: event.title, path: eventPath(event), facts }
 }
 
@@ -106,7 +110,7 @@ export function staticHomePage(site: SiteView, texts: SiteTexts, events: readonl
     title: site.name,
     lead: site.tagline,
     facts: [
-      ['We meet', joined(site.frequency, zoneName(site.timeZone))],
+      ['We meet', joinWithDots(site.frequency, zoneName(site.timeZone))],
       ['Hosted by', site.hosts],
       ['Contact', site.contactEmail],
     ],
@@ -172,7 +176,7 @@ export function staticEventPage(event: EventRow, hourCycle: HourCycle): StaticPa
       { text: event.summary, source: `event:${event.id}` },
       ...(notes ? [{ heading: 'Notes', text: notes, source: `notes:${event.id}` as const }] : []),
       { heading: 'Photos', pictures: event.photos.map(({ url, alt }) => ({ id: pictureIdOf(url), alt })) },
-      { heading: 'Links', items: [...extras.filter(({ url }) => url), ...event.links].map(linkTo) },
+      { heading: 'Links', items: [...extras.filter(({ url }) => url), ...event.links].map(linkItem) },
     ],
   }
 }
@@ -192,18 +196,18 @@ export function staticLibraryPage({ title, description, author, day, tags, ...pa
     sections: [
       { text: page.text, source: `page:${page.id}` },
       { heading: 'Open questions', items: page.ideas.map((idea) => ({ title: idea })) },
-      { heading: 'Sources', items: page.sources.map(linkTo) },
+      { heading: 'Sources', items: page.sources.map(linkItem) },
     ],
   }
 }
 
 function pageItem(page: PageItem): Item {
-  const facts = joined(entryKinds[page.kind], page.author, dayInWords(page.day))
+  const facts = joinWithDots(entryKinds[page.kind], page.author, dayInWords(page.day))
   return { title: page.title, path: pagePath(page), facts, line: page.description }
 }
 
 function resourceItem({ id, title, url, author, year, line, tags }: ResourceRow): Item {
-  return { id, title, url, facts: joined(author, year, tags.join(', ')), line }
+  return { id, title, url, facts: joinWithDots(author, year, tags.join(', ')), line }
 }
 
 function tagItem({ name, definition, source, stage }: TagRow): Item {

@@ -23,7 +23,7 @@ export type RsvpRow = Pick<RecordOf<'events'>, 'title' | 'date' | 'slug'> &
 const dateOf = (instant: string | null) => (instant === null ? null : new Date(instant))
 const timeCellOf = (instant: string | null) => instant && spreadsheetTime(new Date(instant))
 
-function stateOf({ removedAt, unsubscribed, bounced }: PersonRow): string {
+function emailStateOf({ removedAt, unsubscribed, bounced }: PersonRow): string {
   if (removedAt) return 'blocked'
   if (unsubscribed) return 'unsubscribed'
   return bounced ? 'undeliverable' : 'active'
@@ -33,7 +33,7 @@ function stateOf({ removedAt, unsubscribed, bounced }: PersonRow): string {
 export function peopleCsv(people: readonly PersonRow[]): string {
   const rows = people.map((person) => ({
     ...person,
-    state: stateOf(person),
+    state: emailStateOf(person),
     tags: person.tags.join(', '),
     'joined at (UTC)': timeCellOf(person.createdAt),
   }))
