@@ -22,7 +22,7 @@ export type BoardFile = { name: string; type: string; text: string }
 export async function getBoardFile(claim: Claim, boardId: string, format: ExportFormat): Promise<Result<BoardFile>> {
   const board = await getBoard(claim, boardId)
   if (!board.ok) return board
-  const meeting = await readMeetingOf(db(), boardId)
+  const meeting = await readBoardEvent(db(), boardId)
   if (!meeting) return fail('not-found', 'no-such-board', 'We can’t find this board.')
   const { title, date, slug } = meeting
   const copy = exportedBoardOf(board.value, { title, date, address: env().siteUrl + paths.event(slug) })
@@ -76,6 +76,6 @@ export async function getSubscribersFile(actor: Actor): Promise<Result<string>> 
 }
 
 /** The event of a board; null if there is none. */
-async function readMeetingOf(tx: Tx, boardId: string): Promise<{ title: string; date: string; slug: string } | null> {
+async function readBoardEvent(tx: Tx, boardId: string): Promise<{ title: string; date: string; slug: string } | null> {
   return tx.event.findUnique({ where: { id: boardId }, select: { title: true, date: true, slug: true } })
 }

@@ -29,9 +29,11 @@ export function exportedBoardOf(seen: VisibleBoard, event: BoardCopy['event']): 
       const { kind, text, authorId, ownerId, due } = maskIfHidden(line, line.hidden === true, false)
       return { kind, text, by: nameOf(authorId), owner: nameOf(ownerId), due: due ?? null }
     })
-    const merged = (topic.merged ?? []).map((other) => mergedCopy(maskIfHidden(other, 'hidden' in other, false), topic))
+    const merged = (topic.merged ?? []).map((other) =>
+      exportedMergedTopicOf(maskIfHidden(other, 'hidden' in other, false), topic),
+    )
     const named = { proposedBy: unnamed ? null : nameOf(topic.authorId), introducedBy: nameOf(topic.introducerId) }
-    return [{ ...topicCopy(topic, seen.me), ...named, lines: under }, ...merged]
+    return [{ ...exportedTopicOf(topic, seen.me), ...named, lines: under }, ...merged]
   })
   const closing = seen.closing?.map((line) => ({
     text: maskIfHidden(line, line.hidden === true, false).text,
@@ -40,7 +42,10 @@ export function exportedBoardOf(seen: VisibleBoard, event: BoardCopy['event']): 
   return { event, phase: seen.phase, topics, ...(closing && { closing }) }
 }
 
-function topicCopy(topic: TopicView, me: VisibleBoard['me']): Omit<TopicCopy, 'proposedBy' | 'introducedBy' | 'lines'> {
+function exportedTopicOf(
+  topic: TopicView,
+  me: VisibleBoard['me'],
+): Omit<TopicCopy, 'proposedBy' | 'introducedBy' | 'lines'> {
   const { id, title, details, anonymous, votes, status, discussedOrder, spentMs, continued } = topic
   return {
     title,
@@ -56,7 +61,7 @@ function topicCopy(topic: TopicView, me: VisibleBoard['me']): Omit<TopicCopy, 'p
   }
 }
 
-const mergedCopy = ({ title }: { title: string }, into: TopicView): TopicCopy => ({
+const exportedMergedTopicOf = ({ title }: { title: string }, into: TopicView): TopicCopy => ({
   ...{
     title,
     details: '',
@@ -70,12 +75,18 @@ const mergedCopy = ({ title }: { title: string }, into: TopicView): TopicCopy =>
   ...{ order: null, minutes: 0, extensions: 0, mergedInto: into.title, lines: [] },
 })
 
-const kinds = { note: 'notes', takeaway: 'takeaways', decision: 'decisions', action: 'actions', link: 'links' } as const
+const columnByLineKind = {
+  note: 'notes',
+  takeaway: 'takeaways',
+  decision: 'decisions',
+  action: 'actions',
+  link: 'links',
+} as const
 
 /** A board as CSV, with one row per topic. The takeaways of the closing round go in an extra last row. */
 export function toCsv({ topics, closing }: BoardCopy): string {
   const rows = topics.map((topic) => {
-    const of = Object.entries(kinds).map(([kind, column]) => {
+    const of = Object.entries(columnByLineKind).map(([kind, column]) => {
       const texts = topic.lines.filter((line) => line.kind === kind).map(lineText)
       return [column, texts.join('\n')]
     })
@@ -99,7 +110,7 @@ export function toCsv({ topics, closing }: BoardCopy): string {
 
 const columns = [
   ...['topic', 'details', 'proposed by', 'votes', 'status', 'order', 'minutes', 'extensions'],
-  ...[...Object.values(kinds), 'merged into', 'introduced by'],
+  ...[...Object.values(columnByLineKind), 'merged into', 'introduced by'],
 ]
 
 /** A note with its owner and due date, such as "Measure it (Ana, 2026-12-01)". */
@@ -113,7 +124,7 @@ export function toMarkdown({ event, phase, topics, closing = [] }: BoardCopy): s
   const drafts: DraftTopic[] = []
   for (const topic of topics) {
     const last = drafts.at(-1)
-    if (topic.mergedInto === null) drafts.push(draftOf(topic))
+    if (topic.mergedInto === null) drafts.push(draftTopicOf(topic))
     else if (last) last.merged = [...(last.merged ?? []), topic.title]
   }
   const left = phase === 'closed' ? 'Not reached' : 'Not discussed yet'
@@ -126,7 +137,7 @@ export function toMarkdown({ event, phase, topics, closing = [] }: BoardCopy): s
   return body ? `${head}\n${body}` : head
 }
 
-function draftOf({ title, details, votes, minutes, order, lines }: TopicCopy): DraftTopic {
+function draftTopicOf({ title, details, votes, minutes, order, lines }: TopicCopy): DraftTopic {
   return {
     title,
     questions: details ? [details] : [],
