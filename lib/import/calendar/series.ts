@@ -13,7 +13,7 @@ import { type CalendarTime, type CalendarZones, calendarTimesOf } from './times.
  * One occurrence of a recurring event. `planned` follows the rule. `actual` is the same event, a modified one, or null
  * if the calendar excludes that date.
  */
-type Slot = { planned: PlannedEvent; actual: PlannedEvent | null }
+type Occurrence = { planned: PlannedEvent; actual: PlannedEvent | null }
 
 /**
  * Reads a recurring entry as events, up to a year ahead. If its upcoming dates fit a series pattern, it also becomes a
@@ -42,12 +42,13 @@ export async function readRecurringEntry(
     return []
   }
   const goesOn = dates.goesOn && !endsSooner
-  const isInTime = (moment: CalendarTime) =>
+  const isBeforeRuleEnd = (moment: CalendarTime) =>
     !until ||
     (until.endsWith('Z') && moment.time ? zones.instantOf(moment, line) <= Date.parse(until) : moment.date <= until)
-  if (!isInTime(start)) reading.warn(line, `“${title}” stops repeating before it starts. We kept its first date.`)
+  if (!isBeforeRuleEnd(start))
+    reading.warn(line, `“${title}” stops repeating before it starts. We kept its first date.`)
   const starts = [
-    ...dates.days.map((date) => ({ ...start, date })).filter((moment, at) => at === 0 || isInTime(moment)),
+    ...dates.days.map((date) => ({ ...start, date })).filter((moment, at) => at === 0 || isBeforeRuleEnd(moment)),
     ...calendarTimesOf(event, 'rdate'),
   ]
 
@@ -58,7 +59,7 @@ export async function readRecurringEntry(
     changes.map((change) => [idOf(calendarTimesOf(change.event, 'recurrence-id')[0] ?? change.start), change]),
   )
   const eventAt = eventBuilder(main, zones, reading)
-  const slots: Slot[] = []
+  const occurrences: Occurrence[] = []
   for (const moment of starts) {
     await yieldIfBusy()
     const [id, planned] = [idOf(moment), eventAt(moment, `${key}:${moment.date}`)]
@@ -66,7 +67,7 @@ export async function readRecurringEntry(
     changed.delete(id)
     changed.delete(moment.date)
     const isExcluded = excluded.has(id) || excluded.has(moment.date)
-    slots.push({
+    occurrences.push({
       planned,
       actual: change ? eventBuilder(change, zones, reading)(change.start, planned.key) : isExcluded ? null : planned,
     })
@@ -75,7 +76,7 @@ export async function readRecurringEntry(
     eventBuilder(change, zones, reading)(change.start, `${key}:${change.start.date}`),
   )
 
-  const upcoming = slots.filter(({ planned }) => planned.date > today)
+  const upcoming = occurrences.filter(({ planned }) => planned.date > today)
   const series = seriesOf(
     upcoming,
     key,
@@ -84,16 +85,16 @@ export async function readRecurringEntry(
   if (!series) {
     if (goesOn)
       reading.warn(line, `A series can’t repeat like “${title}”, so we made events up to ${dateInWords(horizon)}.`)
-    return [...slots.flatMap(({ actual }) => actual ?? []), ...unmatchedChanges]
+    return [...occurrences.flatMap(({ actual }) => actual ?? []), ...unmatchedChanges]
   }
   const later = new Set(upcoming.filter(({ planned, actual }) => actual === planned).slice(seriesEventsAhead))
-  const events = slots
+  const events = occurrences
     .filter((slot) => !later.has(slot))
     .flatMap(({ planned, actual }) => (actual ? { ...actual, series: { key: series.key, date: planned.date } } : []))
   return [series, ...events, ...unmatchedChanges]
 }
 
-function seriesOf(upcoming: readonly Slot[], key: string, until: string | null): PlannedSeries | null {
+function seriesOf(upcoming: readonly Occurrence[], key: string, until: string | null): PlannedSeries | null {
   const {
     kind: _kind,
     links: _links,
