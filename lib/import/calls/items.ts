@@ -56,7 +56,7 @@ export async function extractCallDetails(
     const reported = new Set<string>()
     for (const item of own) {
       await yieldIfBusy()
-      const remark = extractFromItem(item, setting)
+      const remark = extractCallFromItem(item, setting)
       // All dates of a recurring event come from one line of the file, so report each warning once.
       if (!remark || reported.has(`${item.line} ${remark.message}`)) continue
       reported.add(`${item.line} ${remark.message}`)
@@ -66,7 +66,7 @@ export async function extractCallDetails(
   }
 }
 
-function extractFromItem(item: Item, setting: CallContext): Remark | null {
+function extractCallFromItem(item: Item, setting: CallContext): Remark | null {
   const search = new CallExtractor({ secrets: setting.secrets, hasCall: false })
   if (item.kind === 'event' || item.kind === 'series') return moveCallToGuestFields(item, search, setting)
   if (

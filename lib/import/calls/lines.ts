@@ -19,12 +19,12 @@ export type CallClues = {
 }
 
 const wordStart = String.raw`(?<![\p{sc=Latin}\p{sc=Cyrillic}])`
-const codeWord = `${wordStart}(?:pass(?:code|word|wort|phrase)|pwd?|pin|access code|(?:meeting|conference|webinar)[ -](?:id|number|code)|kenn(?:code|wort)|zugangscode|code secret|code d['’]accès|mot de passe|id de (?:la )?r[ée]uni\\p{L}+|contraseña|código de acc?ess?o|codice d(?:i |['’])accesso|senha|wachtwoord|hasło|kod dostępu|heslo|[şs]ifre(?:si)?|parola|geçiş kodu|lösenord(?:et)?|passord(?:et)?|adgangskoden?|salasana|jelszó|合言葉|пароль|код доступа|密[码碼]|パス(?:コード|ワード)|암호|비밀번호)`
-const namedCode = new RegExp(String.raw`${codeWord}\s*[:：=#]\s*(?:\d[\d -]{3,}|\S+\s*$)`, 'iu')
-const mentionedCode = new RegExp(
+const passcodeWord = `${wordStart}(?:pass(?:code|word|wort|phrase)|pwd?|pin|access code|(?:meeting|conference|webinar)[ -](?:id|number|code)|kenn(?:code|wort)|zugangscode|code secret|code d['’]accès|mot de passe|id de (?:la )?r[ée]uni\\p{L}+|contraseña|código de acc?ess?o|codice d(?:i |['’])accesso|senha|wachtwoord|hasło|kod dostępu|heslo|[şs]ifre(?:si)?|parola|geçiş kodu|lösenord(?:et)?|passord(?:et)?|adgangskoden?|salasana|jelszó|合言葉|пароль|код доступа|密[码碼]|パス(?:コード|ワード)|암호|비밀번호)`
+const labeledPasscode = new RegExp(String.raw`${passcodeWord}\s*[:：=#]\s*(?:\d[\d -]{3,}|\S+\s*$)`, 'iu')
+const mentionedPasscode = new RegExp(
   [
-    String.raw`${codeWord}(?:\s*[:：=#は]|\s+(?:\p{L}+\s+){0,2}(?:is|ist|est|es|lautet|to|è|é|är|er)\s+\S+\s*$|\s+(?:\p{L}{1,6}\s+)?\S*\d)`,
-    String.raw`\(${codeWord} \S+\)|\bcode \d{4}`,
+    String.raw`${passcodeWord}(?:\s*[:：=#は]|\s+(?:\p{L}+\s+){0,2}(?:is|ist|est|es|lautet|to|è|é|är|er)\s+\S+\s*$|\s+(?:\p{L}{1,6}\s+)?\S*\d)`,
+    String.raw`\(${passcodeWord} \S+\)|\bcode \d{4}`,
   ].join('|'),
   'iu',
 )
@@ -32,8 +32,8 @@ const mentionedCode = new RegExp(
  * Matches a line that is only a label and a passcode. Other lines with such words count as prose, except in
  * invitations.
  */
-const bareCode = new RegExp(
-  String.raw`^\P{L}*(?:(?:the|y?our|wi-?fi|wlan|door|room|meeting)[ -]){0,2}(?!pin: \D)${codeWord}\s*[:：=#]`,
+const passcodeOnlyLine = new RegExp(
+  String.raw`^\P{L}*(?:(?:the|y?our|wi-?fi|wlan|door|room|meeting)[ -]){0,2}(?!pin: \D)${passcodeWord}\s*[:：=#]`,
   'iu',
 )
 const dialIn = /\+\d{6,15},,|\b(?:zoommtg|msteams|sip):\S|\d@zoomcrc\.com/i
@@ -42,9 +42,9 @@ const callWord =
 const remoteWord = /\b(?:online|remote(?:ly)?|virtu\p{L}+|en ligne|en línea)/iu
 const joinWord = /\b(?:join|where|location|room|teiln|beitr|rejoi|particip|unirse)|^\W*link\W*$/i
 /** Matches words that show a link is not a call link. `nonPasscodeLabel` matches labels such as "date" or "price". */
-const otherLink =
+const nonCallLinkWord =
   /\b(?:agenda|slides?|record\w+|watch|rsvp|regist\w+|sign[ -]?up|tickets?|slack|discord|mailing list|newsletter|forum|blog|map|source|for more|learn more)\b/i
-const otherLabel =
+const nonPasscodeLabel =
   /\b(?:date|time|when|day|start|end|duration|place|venue|address|floor|topic|title|subject|theme|speakers?|hosts?|moderator|facilitator|organi[sz]ers?|attendees|present|notes?|scribe|language|level|price|cost|fee|seats|contact|agenda|tags|isbn)\b/i
 const dateOrAmount =
   /^(?:\d{1,2}[:.h]\d\d|\d{1,4}[./-]\d{1,2}[./-]\d{1,4}|(?:19|20)\d\d$|\d{1,3}\p{L}{0,3}$|\p{Sc}|.*\p{Sc}$)/u
@@ -105,32 +105,33 @@ export function removeCallDetails(markdown: string, clues: CallClues): { rest: s
 /** Whether a finding shows that there is a call. A password alone doesn't: it may be for the Wi-Fi. */
 export const indicatesCall = ({ url, isSure }: CallFinding): boolean => isSure || url !== undefined
 
-const withoutAddresses = (text: string) => text.replace(/\S+/g, (word) => (/\/|www\./.test(word) ? '' : word))
-const hostOf = (url: string) => `host:${URL.parse(url)?.hostname}`
-const codesIn = (text: string) => text.replace(/(?<=\d)[ -](?=\d{3})/g, '').match(/\b(?=[a-z]*\d)[a-z\d]{6,}\b/gi) ?? []
+const withoutUrls = (text: string) => text.replace(/\S+/g, (word) => (/\/|www\./.test(word) ? '' : word))
+const hostKeyOf = (url: string) => `host:${URL.parse(url)?.hostname}`
+const passcodesIn = (text: string) =>
+  text.replace(/(?<=\d)[ -](?=\d{3})/g, '').match(/\b(?=[a-z]*\d)[a-z\d]{6,}\b/gi) ?? []
 
 /** Adds a call's link, host and codes to `secrets`, so that they are recognized elsewhere in the file. */
 export function rememberCallSecrets({ text, url, isSure }: CallFinding, secrets: Set<string>): void {
   if (url) secrets.add(url)
-  if (url && (isSure || classifyUrl(url) === 'room')) secrets.add(hostOf(url))
-  const codes = url ? (url.match(/(?<=\/)\d{7,}|(?<=pwd=)\w{6,}/g) ?? []) : codesIn(text).slice(-1)
+  if (url && (isSure || classifyUrl(url) === 'room')) secrets.add(hostKeyOf(url))
+  const codes = url ? (url.match(/(?<=\/)\d{7,}|(?<=pwd=)\w{6,}/g) ?? []) : passcodesIn(text).slice(-1)
   for (const code of codes) secrets.add(code)
 }
 
 function findCallLink({ text, urls, line }: Sentence, clues: CallClues, isNearCode: boolean): CallFinding | undefined {
   const sure = urls.find((url) => classifyUrl(url) === 'call')
   if (sure) return { text, url: sure, isSure: true }
-  const words = withoutAddresses(text)
+  const words = withoutUrls(text)
   const isJoining = remoteWord.test(words) || ((!clues.hasPlace || clues.hasCall) && joinWord.test(words))
   const isAboutEvent = clues.hasPlace !== undefined && (clues.isInvitation || line.isTop)
   const isReference = !clues.isInvitation && /.{30}\bsee\W*$/i.test(words.slice(-100))
   const isInvited = (callWord.test(words) && !isReference) || (isAboutEvent && isJoining && words.length < 80)
   const isSuspect =
-    !line.isCode && !otherLink.test(words) && (clues.lacksLink || isInvited || (isNearCode && words.length < 60))
+    !line.isCode && !nonCallLinkWord.test(words) && (clues.lacksLink || isInvited || (isNearCode && words.length < 60))
   const url = urls.find((one) => {
     const kind = classifyUrl(one)
     if (clues.secrets.has(one) || kind === 'room') return true
-    return kind === 'unknown' && (isSuspect || mentionedCode.test(words) || clues.secrets.has(hostOf(one)))
+    return kind === 'unknown' && (isSuspect || mentionedPasscode.test(words) || clues.secrets.has(hostKeyOf(one)))
   })
   return url ? { text, url, isSure: false } : undefined
 }
@@ -141,15 +142,20 @@ function findPasscode(
   isNearCall: boolean,
   isBelowLink: boolean,
 ): CallFinding | undefined {
-  const words = (urls.length > 0 ? withoutAddresses(text) : text).replace(/[.)\s]{1,9}$/, '')
+  const words = (urls.length > 0 ? withoutUrls(text) : text).replace(/[.)\s]{1,9}$/, '')
   const isNear = isNearCall || (clues.hasCall && clues.isInvitation)
-  if (dialIn.test(text) || (clues.secrets.size > 0 && codesIn(words).some((code) => clues.secrets.has(code))))
+  if (dialIn.test(text) || (clues.secrets.size > 0 && passcodesIn(words).some((code) => clues.secrets.has(code))))
     return { text, isSure: true }
   if (line.isCode && !isNear) return undefined
   const hasNumber = /(?<![\d:.])\d(?:[ ()-]{0,2}\d){8,}(?![\d:])/.test(words.replace(/\d{4}-\d\d-\d\d| 000 000\b/g, ''))
   const isMeant =
-    clues.isInvitation || clues.hasCall || isBelowLink || hasNumber || bareCode.test(words) || callWord.test(words)
-  if ((isMeant && namedCode.test(words)) || (isNear && mentionedCode.test(words)))
+    clues.isInvitation ||
+    clues.hasCall ||
+    isBelowLink ||
+    hasNumber ||
+    passcodeOnlyLine.test(words) ||
+    callWord.test(words)
+  if ((isMeant && labeledPasscode.test(words)) || (isNear && mentionedPasscode.test(words)))
     return { text, isSure: clues.hasCall || hasNumber }
   if (hasNumber && callWord.test(words)) return { text, isSure: true }
   if (!(isNear || isBelowLink) || urls.length > 0) return undefined
@@ -158,7 +164,7 @@ function findPasscode(
   const looksRandom = /\d{5}|\d\p{L}+\d|^\d{4}$/u.test(value)
   const isLabeled = colon !== undefined && /\p{L}/u.test(label)
   const isCode = !dateOrAmount.test(value) && (isNear ? isLabeled || looksRandom : isLabeled && looksRandom)
-  return (isCode && !otherLabel.test(label)) || (isNear && hasNumber && !otherLabel.test(words))
+  return (isCode && !nonPasscodeLabel.test(label)) || (isNear && hasNumber && !nonPasscodeLabel.test(words))
     ? { text, isSure: false }
     : undefined
 }
