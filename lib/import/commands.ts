@@ -56,7 +56,7 @@ export async function importSource(
   const read = await readPlan(source, options, site, onProgress)
   if (!read.ok) return read
   const plan = read.value
-  const ready = options.dryRun ? ok(null) : plan.people ? checkConsent(options) : checkImportedAnswers(plan)
+  const ready = options.dryRun ? ok(null) : plan.people ? checkConsent(options) : checkQuestionsAnswered(plan)
   if (!ready.ok) return ready
   const work = async (tx: Tx): Promise<Result<Report>> => {
     if (!options.dryRun) await beginImport(tx)
@@ -69,7 +69,7 @@ export async function importSource(
   return catchUnreadable(() => allOrNothing(work, { timeout }))
 }
 
-function checkImportedAnswers({ questions }: Plan): Result<null> {
+function checkQuestionsAnswered({ questions }: Plan): Result<null> {
   if (questions.length === 0) return ok(null)
   const fields = Object.fromEntries(
     questions.map((question) => [question.name, [`${formatOrigin(question)}: ${question.message}`]]),

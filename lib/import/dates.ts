@@ -11,30 +11,33 @@ export type FoundDate = { text: string; dates: string[]; onlyMonth?: true }
 
 export type EventTime = Pick<PlannedEvent, 'date' | 'startTime' | 'endTime' | 'timeZone'>
 
-const yearFirst =
+const yearFirstDate =
   /(?<!\d)((?:19|20)\d\d)(?:[-./_年 ](\d\d?)[-./_月 ](\d\d?)日?(?![\d:])|(0[1-9]|1[0-2])([0-3]\d)(?![\da-su-z]))/i
-const yearLast = /(?<!\d[-./]?)(\d\d?)([-./_])(\d\d?)\2((?:19|20)\d\d|(?<=\/|\d\d\.\d\d\.)\d\d)(?![-./]?\d)/
+const yearLastDate = /(?<!\d[-./]?)(\d\d?)([-./_])(\d\d?)\2((?:19|20)\d\d|(?<=\/|\d\d\.\d\d\.)\d\d)(?![-./]?\d)/
 const languages = [chrono.en, chrono.de, chrono.fr, chrono.es, chrono.pt, chrono.nl, chrono.it]
 
-const dayFrom = (year: string | number, month: string | number, day: string | number) =>
+const toIsoDate = (year: string | number, month: string | number, day: string | number) =>
   [String(year).padStart(4, '20'), ...[month, day].map((part) => String(part).padStart(2, '0'))].join('-')
 
 /** The first full date in a line, in numbers or in words. */
 export function findDate(line: string): FoundDate | null {
   const text = line.slice(0, 200).replace(/https?:\S+/g, '')
-  const [iso, year = '', ...parts] = yearFirst.exec(text) ?? []
+  const [iso, year = '', ...parts] = yearFirstDate.exec(text) ?? []
   const [month = '', day = ''] = parts.filter(Boolean)
-  if (iso) return { text: iso, dates: [dayFrom(year, month, day)].filter(isDate) }
-  const [short, one = '', , other = '', last = ''] = yearLast.exec(text) ?? []
+  if (iso) return { text: iso, dates: [toIsoDate(year, month, day)].filter(isDate) }
+  const [short, one = '', , other = '', last = ''] = yearLastDate.exec(text) ?? []
   if (short)
-    return { text: short, dates: [...new Set([dayFrom(last, one, other), dayFrom(last, other, one)])].filter(isDate) }
+    return {
+      text: short,
+      dates: [...new Set([toIsoDate(last, one, other), toIsoDate(last, other, one)])].filter(isDate),
+    }
   if (!/(?<!\d)(?:19|20)\d\d(?!\d)/.test(text) || !/(?<!\d)\d\d?(?!\d)/.test(text)) return null
   for (const { strict } of languages)
     for (const { start, text: words } of strict.parse(text)) {
       const [inYear = 0, inMonth = 0, onDay = 0] = (['year', 'month', 'day'] as const).map((part) =>
         start.isCertain(part) ? Number(start.get(part)) : 0,
       )
-      const date = dayFrom(inYear, inMonth, onDay)
+      const date = toIsoDate(inYear, inMonth, onDay)
       if (isDate(date) && words.includes(String(inYear))) return { text: words, dates: [date] }
     }
   return null
@@ -47,7 +50,7 @@ export function findLabeledDate(value: string): FoundDate | null {
   return findDate(value) ?? (text && padded ? { ...padded, text } : null)
 }
 
-const monthsIn = (locale: string, month: 'long' | 'short') =>
+const monthNamesIn = (locale: string, month: 'long' | 'short') =>
   Array.from({ length: 12 }, (_, at): [string, number] => [
     new Date(Date.UTC(2000, at)).toLocaleString(locale, { month, timeZone: 'UTC' }).toLowerCase(),
     at + 1,
@@ -58,8 +61,8 @@ const monthsIn = (locale: string, month: 'long' | 'short') =>
  * "out".
  */
 const months = new Map([
-  ...['en', 'de', 'fr', 'es', 'pt', 'nl', 'it'].flatMap((locale) => monthsIn(locale, 'long')),
-  ...monthsIn('en', 'short'),
+  ...['en', 'de', 'fr', 'es', 'pt', 'nl', 'it'].flatMap((locale) => monthNamesIn(locale, 'long')),
+  ...monthNamesIn('en', 'short'),
   ['sept', 9],
 ])
 const monthName = String.raw`(?<!\p{L})(?<month>${[...months.keys()].join('|')})(?!\p{L})\.?`
@@ -74,7 +77,7 @@ const monthForms = patterns(
 )
 const onlyMonthName = patterns(`^${monthName}$`)
 
-function firstMatch(forms: readonly RegExp[], line: string) {
+function matchDateParts(forms: readonly RegExp[], line: string) {
   const text = line.slice(0, 200).replace(/https?:\S+/g, '')
   const found = forms.map((form) => form.exec(text)).find(Boolean)
   const { year, month = '', day = '' } = found?.groups ?? {}
@@ -85,17 +88,17 @@ function firstMatch(forms: readonly RegExp[], line: string) {
 export function findDateWithoutYear(line: string, year: number): FoundDate | null {
   const numbers = /^(?:\p{L}+,? )?(\d\d?\/\d\d?)$/u.exec(line)?.[1]
   if (numbers) return { text: numbers, dates: findDate(`${numbers}/${year}`)?.dates ?? [] }
-  const found = firstMatch(dayForms, line)
-  return found ? { text: found.text, dates: [dayFrom(year, found.month, found.day)].filter(isDate) } : null
+  const found = matchDateParts(dayForms, line)
+  return found ? { text: found.text, dates: [toIsoDate(year, found.month, found.day)].filter(isDate) } : null
 }
 
 /**
  * Finds a month without a day, such as "June 2018" or "2018-06". With `year`, a line that is just "June" counts too.
  */
 export function findMonth(line: string, year?: number): FoundDate | null {
-  const found = firstMatch(year ? [...monthForms, ...onlyMonthName] : monthForms, line)
+  const found = matchDateParts(year ? [...monthForms, ...onlyMonthName] : monthForms, line)
   return found
-    ? { text: found.text, dates: [dayFrom(found.year ?? year ?? '', found.month, 1)], onlyMonth: true }
+    ? { text: found.text, dates: [toIsoDate(found.year ?? year ?? '', found.month, 1)], onlyMonth: true }
     : null
 }
 
@@ -122,7 +125,7 @@ export function findDateInPath(path: string): FoundDate | null {
  * The order of each unambiguous date in a text: true for day first (31/01/2024), false for month first (01/31/2024).
  */
 export function dateOrdersIn(text: string): boolean[] {
-  return [...text.matchAll(new RegExp(yearLast, 'g'))].flatMap(([, one, , other]) => {
+  return [...text.matchAll(new RegExp(yearLastDate, 'g'))].flatMap(([, one, , other]) => {
     const [first = 0, second = 0] = [one, other].map(Number)
     return Math.min(first, second) <= 12 && Math.max(first, second) > 12 && Math.max(first, second) <= 31
       ? [first > 12]
@@ -165,8 +168,8 @@ export function findTimes(
   if (!/\d:\d\d|\d ?[ap]\.?m\b|\d ?Uhr/i.test(line)) return null
   const text = line
     .slice(0, 200)
-    .replace(yearFirst, ' ')
-    .replace(yearLast, ' ')
+    .replace(yearFirstDate, ' ')
+    .replace(yearLastDate, ' ')
     .replace(/(?<=\s)T(?=\d)/, '')
   const { casual } = /Uhr/i.test(text) ? chrono.de : chrono.en
   const found = casual.parse(text, new Date(`${date}T12:00Z`)).find(({ start }) => start.isCertain('hour'))

@@ -39,7 +39,7 @@ export function readPlan(
       const read = await planExport(source, root, options)
       return read.ok ? ok({ ...blank, ...read.value }) : read
     }
-    if (source.files.some(({ path }) => officePart.test(path)))
+    if (source.files.some(({ path }) => officeMarkerFile.test(path)))
       return refusalAt({ file: source.name ?? '', line: null, message: unsupportedFormatMessage })
     const [only] = source.files.length === 1 ? source.files : []
     if (only && (await isPeopleList(only, source, options))) {
@@ -70,7 +70,7 @@ export function readPlan(
 }
 
 /** Matches the files that identify an archive as a LibreOffice or Apple document. */
-const officePart = /^(?:mimetype|Index\/Document\.iwa)$/
+const officeMarkerFile = /^(?:mimetype|Index\/Document\.iwa)$/
 
 /**
  * Whether a file is a list of people: a table that doesn't list links, or plain text that has many email addresses or

@@ -56,7 +56,7 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
     questions: plan.questions,
     items: itemKinds
       .flatMap((kind) => outcomes.flatMap((outcome) => group(kind, outcome).slice(0, maxListedRows)))
-      .map((verdict) => rowOf(verdict, textsOf)),
+      .map((verdict) => reportItemOf(verdict, textsOf)),
     added: Object.fromEntries(itemKinds.map((kind) => [kind, group(kind, 'new').length])) as Report['added'],
     files: plan.files.slice(0, maxListedRows),
     boards,
@@ -79,7 +79,7 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
   }
 }
 
-function rowOf(
+function reportItemOf(
   { item, outcome, note }: Verdict<Item | ExportRow>,
   textsOf: ReturnType<typeof createPreviewTextLister>,
 ): ReportItem {
