@@ -37,7 +37,7 @@ export async function importCommunity(
   const retired = await findRetiredEmails(tx, whole.lists)
   const community = { ...whole, lists: withoutPeople(whole.lists, retired) }
   const problems = peopleWarningsOf(community.lists, retired.size, file)
-  const known = await findKnown(tx, community)
+  const known = await findExistingKeys(tx, community)
   const verdicts = wanted.map((one) =>
     one.outcome === 'new' && known.has(one.item.key) ? { ...one, outcome: 'known' as const } : one,
   )
@@ -104,7 +104,7 @@ async function writeCommunity(
  * The keys of the exported records that this site already has or imported before. Once the site has events or a
  * library, the keys of its settings and non-empty texts are included, so that those are not replaced.
  */
-async function findKnown(tx: Tx, { rows, peopleKey, lists }: CommunityPlan): Promise<Set<string>> {
+async function findExistingKeys(tx: Tx, { rows, peopleKey, lists }: CommunityPlan): Promise<Set<string>> {
   const known = await findImportedKeys(tx, [peopleKey, ...rows.map(({ key }) => key)])
   const present = await store.findExistingIds(tx, lists)
   const sameAddress = await findResources(tx, lists.resources)
@@ -163,7 +163,7 @@ function onlyNewRecords(lists: Lists, isNew: (key: string) => boolean): Lists {
  * a subscription.
  */
 async function writePeople(tx: Tx, lists: Lists): Promise<void> {
-  const standings = await readSkipReasons(
+  const skipReasons = await readSkipReasons(
     tx,
     lists.subscribers.map(({ email }) => email),
     null,
@@ -172,7 +172,7 @@ async function writePeople(tx: Tx, lists: Lists): Promise<void> {
   await store.insertRows(
     tx,
     'Subscription',
-    lists.subscribers.filter(({ email }) => !standings.has(email)),
+    lists.subscribers.filter(({ email }) => !skipReasons.has(email)),
   )
   await store.insertRows(
     tx,

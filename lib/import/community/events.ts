@@ -18,7 +18,7 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
   const boards = new Map(lists.boards.map((board) => [board.eventId, board]))
   const eventRow = ({ formerSlugs: _slugs, boundLinks: _links, ...event }: RecordOf<'events'>) => ({
     ...event,
-    ...privacyOf(event, boards.get(event.id)),
+    ...privacySettingsOf(event, boards.get(event.id)),
     summaryTree: renderExportedText(event.summary, 'event').tree,
     ...(!series.has(event.seriesId ?? '') && { seriesId: null, skippedFrom: null }),
     ...(event.status !== 'draft' && { skippedFrom: null }),
@@ -51,14 +51,14 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
   await writeGuests(tx, lists, now)
   await markAnnounced(tx, lists, now)
   await writeBoards(tx, lists, now)
-  await restorePrivacy(tx, lists.boards)
+  await restorePrivacySettings(tx, lists.boards)
 }
 
 /**
  * An event's privacy settings. Exports of version 0.3.0 store them with the board. In that version, checking in didn't
  * give access to the board's notes, so `checkInsRead` is false for their events with a board.
  */
-function privacyOf(
+function privacySettingsOf(
   event: Omit<RecordOf<'events'>, 'formerSlugs' | 'boundLinks'>,
   board: RecordOf<'boards'> | undefined,
 ) {
@@ -70,7 +70,7 @@ function privacyOf(
  * Restores the exported privacy settings of events with a board, since prisma/sql/privacy.sql applies the site's
  * defaults to each new event.
  */
-async function restorePrivacy(tx: Tx, boards: Lists['boards']): Promise<void> {
+async function restorePrivacySettings(tx: Tx, boards: Lists['boards']): Promise<void> {
   for (const setting of ['chathamHouse', 'notesHidden'] as const) {
     const ids = boards.filter((board) => !board[setting]).map(({ eventId }) => eventId)
     await tx.event.updateMany({ where: { id: { in: ids }, [setting]: true }, data: { [setting]: false } })
@@ -126,9 +126,9 @@ async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lis
     authorId,
   })
   const codes = await readJoinCodes(tx)
-  const freeCode = (): string => {
+  const newUniqueJoinCode = (): string => {
     const code = newShortCode()
-    if (codes.has(code)) return freeCode()
+    if (codes.has(code)) return newUniqueJoinCode()
     codes.add(code)
     return code
   }
@@ -138,7 +138,7 @@ async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lis
     'Board',
     boards.map(({ eventId, chathamHouse: _rule, notesHidden: _readers, came: _came, ...board }) => ({
       id: eventId,
-      joinCode: freeCode(),
+      joinCode: newUniqueJoinCode(),
       ...board,
     })),
   )

@@ -7,7 +7,7 @@ import { type ExportRow, importKeyOf } from './view.ts'
 
 const statusWords = { draft: 'Draft', cancelled: 'Canceled', published: null }
 
-const row = (kind: ItemKind, key: string, title: string, ...details: (string | null | false)[]) => ({
+const previewRow = (kind: ItemKind, key: string, title: string, ...details: (string | null | false)[]) => ({
   kind,
   key,
   title,
@@ -32,16 +32,16 @@ export function previewRowsOf(
     })
   return [
     ...(site
-      ? [{ ...row('text', importKeyOf.site, 'Name, logo, and settings', site.name), ...originOf('site', 0) }]
+      ? [{ ...previewRow('text', importKeyOf.site, 'Name, logo, and settings', site.name), ...originOf('site', 0) }]
       : []),
-    ...rows('texts', (text) => row('text', importKeyOf.text(text), textLabels[text.key])),
+    ...rows('texts', (text) => previewRow('text', importKeyOf.text(text), textLabels[text.key])),
     ...rows('series', (series) =>
-      row('series', importKeyOf.series(series), series.title, describePattern(patternOf(series.rule))),
+      previewRow('series', importKeyOf.series(series), series.title, describePattern(patternOf(series.rule))),
     ),
     ...rows('events', ({ id, title, date, status }) => {
       const hasNotes = withNotes.has(id)
       return {
-        ...row(
+        ...previewRow(
           'event',
           importKeyOf.event({ id }),
           title,
@@ -53,13 +53,17 @@ export function previewRowsOf(
       }
     }),
     ...rows('topics', (topic) =>
-      ahead.has(topic.eventId) && topic.status === 'open' ? row('topic', importKeyOf.topic(topic), topic.title) : null,
+      ahead.has(topic.eventId) && topic.status === 'open'
+        ? previewRow('topic', importKeyOf.topic(topic), topic.title)
+        : null,
     ),
-    ...rows('resources', (resource) => row('resource', importKeyOf.resource(resource), resource.title, resource.url)),
+    ...rows('resources', (resource) =>
+      previewRow('resource', importKeyOf.resource(resource), resource.title, resource.url),
+    ),
     ...rows('pages', (page) =>
-      row('entry', importKeyOf.page(page), page.title, dayInWords(page.day), statusWords[page.status]),
+      previewRow('entry', importKeyOf.page(page), page.title, dayInWords(page.day), statusWords[page.status]),
     ),
-    ...rows('tags', (tag) => row('tag', importKeyOf.tag(tag), tag.name)),
+    ...rows('tags', (tag) => previewRow('tag', importKeyOf.tag(tag), tag.name)),
   ]
 }
 
