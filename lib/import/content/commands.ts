@@ -30,7 +30,7 @@ type ItemOf<K extends ItemKind> = Extract<Item, { kind: K }>
 const batchSize = 2000
 
 /** Filters to the items of one kind whose outcome is `new`, that is, which are still to be imported. */
-function newOfKind<K extends ItemKind>(verdicts: readonly Verdict[], kind: K): Verdict<ItemOf<K>>[] {
+function newItemsOfKind<K extends ItemKind>(verdicts: readonly Verdict[], kind: K): Verdict<ItemOf<K>>[] {
   return verdicts.filter(
     (verdict): verdict is Verdict<ItemOf<K>> => verdict.outcome === 'new' && verdict.item.kind === kind,
   )
@@ -56,15 +56,15 @@ export async function importItems(
   // Work on a copy, since the transaction may be retried and needs the unchanged plan.
   const verdicts = plan.verdicts.map((verdict) => ({ ...verdict, item: { ...verdict.item } }))
   const problems: Problem[] = []
-  const places = await compareWithSite(tx, verdicts, problems)
-  const withdrawn = remarksOnUnusedCalls(plan, places)
-  const boards = newOfKind(verdicts, 'topic').length > 0 ? await store.listBoards(tx, eventId) : []
+  const eventTargets = await compareWithSite(tx, verdicts, problems)
+  const withdrawn = obsoleteCallWarnings(plan, eventTargets)
+  const boards = newItemsOfKind(verdicts, 'topic').length > 0 ? await store.listBoards(tx, eventId) : []
   const [board] = boards
-  if (newOfKind(verdicts, 'topic').length > 0 && eventId && board?.id !== eventId) return noSuchEvent()
-  const withoutBoard = board ? [] : newOfKind(verdicts, 'topic')
+  if (newItemsOfKind(verdicts, 'topic').length > 0 && eventId && board?.id !== eventId) return noSuchEvent()
+  const withoutBoard = board ? [] : newItemsOfKind(verdicts, 'topic')
   for (const verdict of withoutBoard) Object.assign(verdict, { outcome: 'unusable', note: noBoard })
   if (dryRun) {
-    await skipExistingSiteTexts(tx, newOfKind(verdicts, 'text'), options.replaceTexts ?? false)
+    await skipExistingSiteTexts(tx, newItemsOfKind(verdicts, 'text'), options.replaceTexts ?? false)
     return ok({ verdicts, boards, problems, withdrawn })
   }
   const [unplaced] = withoutBoard
@@ -83,45 +83,45 @@ export async function importItems(
   }
 
   // Write resources first, so that `[[links]]` in the texts can resolve to them.
-  const resources = newOfKind(verdicts, 'resource')
+  const resources = newItemsOfKind(verdicts, 'resource')
   for (let at = 0; at < resources.length; at += batchSize) {
     const batch = resources.slice(at, at + batchSize)
     await writeResources(tx, batch)
     await advance(batch.length)
   }
-  for (const { item } of newOfKind(verdicts, 'entry')) {
+  for (const { item } of newItemsOfKind(verdicts, 'entry')) {
     await savePictures(item)
-    await writeEntry(writing, item, options.siteZone)
+    await writeLibraryPage(writing, item, options.siteZone)
     await advance(1)
   }
   await fillInTagDefinitions(
     tx,
-    newOfKind(verdicts, 'tag').map(({ item: { title, definition, source, stage } }) => ({
+    newItemsOfKind(verdicts, 'tag').map(({ item: { title, definition, source, stage } }) => ({
       name: title,
       definition,
       source,
       stage,
     })),
   )
-  await writeEvents(writing, verdicts, places, async (item) => {
+  await writeEvents(writing, verdicts, eventTargets, async (item) => {
     await savePictures(item)
     await advance(1)
   })
 
   // Write site texts and board topics last, since the locks on the Site row and the board block other requests.
-  if (newOfKind(verdicts, 'text').length > 0) {
+  if (newItemsOfKind(verdicts, 'text').length > 0) {
     await lockSite(tx)
-    await skipExistingSiteTexts(tx, newOfKind(verdicts, 'text'), options.replaceTexts ?? false)
+    await skipExistingSiteTexts(tx, newItemsOfKind(verdicts, 'text'), options.replaceTexts ?? false)
   }
   const keys = verdicts
     .filter(({ outcome }) => outcome === 'new' || outcome === 'known')
     .map(({ item }) => importedKeyOf(item))
-  const texts = newOfKind(verdicts, 'text').map(({ item }) => item)
+  const texts = newItemsOfKind(verdicts, 'text').map(({ item }) => item)
   for (const item of texts) await savePictures(item)
   if (texts.length > 0) await writeSiteTexts(writing, texts)
   await store.recordImportedKeys(tx, keys)
   if (board) {
-    const topics = newOfKind(verdicts, 'topic').map(({ item: { title, details, votes } }) => ({
+    const topics = newItemsOfKind(verdicts, 'topic').map(({ item: { title, details, votes } }) => ({
       title,
       details,
       interest: votes,
@@ -136,8 +136,8 @@ export async function importItems(
 const noBoard = 'Topics need the board of an upcoming event. Create the event first.'
 
 /** Finds the warnings "only guests see the call" that are obsolete, since the event exists and gets only the notes. */
-function remarksOnUnusedCalls({ verdicts, problems }: Plan, places: EventTargets): Set<Problem> {
-  const keys = new Set([...places].flatMap(([{ key }, { exists: isThere }]) => (isThere ? key : [])))
+function obsoleteCallWarnings({ verdicts, problems }: Plan, eventTargets: EventTargets): Set<Problem> {
+  const keys = new Set([...eventTargets].flatMap(([{ key }, { exists: isThere }]) => (isThere ? key : [])))
   const origins = new Set(verdicts.flatMap(({ item }) => (keys.has(item.key) ? formatOrigin(item) : [])))
   return new Set(problems.filter((problem) => origins.has(formatOrigin(problem)) && problem.code === 'guests-only'))
 }
@@ -151,7 +151,7 @@ async function compareWithSite(tx: Tx, verdicts: readonly Verdict[], problems: P
   const { series, entries } = await store.listSeriesAndPageTitles(tx)
   for (const verdict of verdicts)
     if (verdict.outcome === 'new' && imported.has(importedKeyOf(verdict.item))) verdict.outcome = 'known'
-  for (const verdict of newOfKind(verdicts, 'series')) {
+  for (const verdict of newItemsOfKind(verdicts, 'series')) {
     const { title, pattern, startTime } = verdict.item
     const isSame = (own: (typeof series)[number]) =>
       own.title === title && own.startTime === startTime && patternOf(own.rule).weekday === pattern.weekday
@@ -163,16 +163,16 @@ async function compareWithSite(tx: Tx, verdicts: readonly Verdict[], problems: P
       item.kind === 'series' && outcome === 'known' ? [[item.key, item.from]] : [],
     ),
   )
-  for (const verdict of newOfKind(verdicts, 'event')) {
+  for (const verdict of newItemsOfKind(verdicts, 'event')) {
     const { key = '', date = '' } = verdict.item.series ?? {}
     if (date >= (ownSeries.get(key) ?? '9999')) verdict.outcome = 'known'
   }
   const pages = new Set(entries.flatMap(({ kind, title, day }) => [`${kind}:${title}:${day}`, `${kind}:${title}:`]))
-  for (const verdict of newOfKind(verdicts, 'entry')) {
+  for (const verdict of newItemsOfKind(verdicts, 'entry')) {
     const { type, title, day = '' } = verdict.item
     if (pages.has(`${type}:${title}:${day}`)) verdict.outcome = 'known'
   }
-  const resources = newOfKind(verdicts, 'resource')
+  const resources = newItemsOfKind(verdicts, 'resource')
   for (let at = 0; at < resources.length; at += batchSize) {
     const batch = resources.slice(at, at + batchSize)
     const found = await findResources(
@@ -181,11 +181,15 @@ async function compareWithSite(tx: Tx, verdicts: readonly Verdict[], problems: P
     )
     for (const [index, verdict] of batch.entries()) if (found[index]) verdict.outcome = 'known'
   }
-  excludeInvalidSuggestions(newOfKind(verdicts, 'resource'))
-  return matchEventsWithSite(tx, newOfKind(verdicts, 'event'), problems)
+  excludeInvalidSuggestions(newItemsOfKind(verdicts, 'resource'))
+  return matchEventsWithSite(tx, newItemsOfKind(verdicts, 'event'), problems)
 }
 
-async function writeEntry({ tx, now, draft }: WriteContext, entry: PlannedEntry, siteZone: string): Promise<void> {
+async function writeLibraryPage(
+  { tx, now, draft }: WriteContext,
+  entry: PlannedEntry,
+  siteZone: string,
+): Promise<void> {
   const { type: kind, title, description, author = null, day = dayOf(now, siteZone), sources, ideas, tags } = entry
   const publishedAt = draft || entry.status ? null : new Date(Math.min(Date.parse(`${day}T12:00Z`), now.getTime()))
   const text = unwrapOrAbort(entry, renderArticle(entry.markdown))
@@ -196,7 +200,7 @@ async function writeEntry({ tx, now, draft }: WriteContext, entry: PlannedEntry,
 async function writeEvents(
   writing: WriteContext,
   verdicts: readonly Verdict[],
-  places: EventTargets,
+  eventTargets: EventTargets,
   before: (item: Item) => Promise<void>,
 ): Promise<void> {
   const { tx, now } = writing
@@ -205,7 +209,7 @@ async function writeEvents(
     ({ key }) => key,
   )
   const seriesIds = new Map<string, string>()
-  for (const { item } of newOfKind(verdicts, 'series'))
+  for (const { item } of newItemsOfKind(verdicts, 'series'))
     seriesIds.set(
       item.key,
       await writeSeries(
@@ -214,7 +218,7 @@ async function writeEvents(
         (leftOut.get(item.key) ?? []).map(({ date }) => date).filter((date) => date >= item.from),
       ),
     )
-  await writeEventsAndNotes(writing, places, seriesIds, before)
+  await writeEventsAndNotes(writing, eventTargets, seriesIds, before)
   // Create the upcoming dates now. Otherwise the series job would do so within the hour, and trigger webhooks.
   for (const id of seriesIds.values()) {
     const locked = await lockSeriesAndEvents(tx, id)

@@ -90,7 +90,7 @@ export function unpublishPrivateItems(
       if (item.kind === 'event' || item.kind === 'entry' || item.kind === 'resource') item.status = 'draft'
       else leftOut.add(item)
   }
-  for (const item of items) if (item.kind === 'event') draftIfListsEmails(item, problems)
+  for (const item of items) if (item.kind === 'event') makeDraftIfNotesListEmails(item, problems)
   return leftOut
 }
 
@@ -98,7 +98,7 @@ export function unpublishPrivateItems(
  * Makes an event a draft if its notes have several email addresses, which are probably those of attendees. A single
  * address is more likely a public contact.
  */
-function draftIfListsEmails(event: PlannedEvent, problems: Problem[]): void {
+function makeDraftIfNotesListEmails(event: PlannedEvent, problems: Problem[]): void {
   if (event.status || !event.notes?.includes('@')) return
   const words = event.notes.toLowerCase().split(/mailto:|[\s,;<>()[\]]/)
   const { size } = new Set(words.flatMap((word) => /^[\w.+-]{1,64}@[\w-]{1,63}(?=\.[a-z]{2})/.exec(word) ?? []))

@@ -160,7 +160,7 @@ export async function writeEventsAndNotes(
     lengthOf: ([{ summary, notes = '' }]) => summary.length + notes.length,
     async prepare([planned, { id, exists: isThere }]) {
       await before(planned)
-      const { event, notes } = rowsOf(writing, planned, id, seriesIds.get(planned.series?.key ?? ''))
+      const { event, notes } = eventAndNotesRowsOf(writing, planned, id, seriesIds.get(planned.series?.key ?? ''))
       return { events: isThere ? [] : [{ ...event, slug: slugOf(event) }], notes }
     },
     async write(batch) {
@@ -171,7 +171,7 @@ export async function writeEventsAndNotes(
   })
 }
 
-function rowsOf(
+function eventAndNotesRowsOf(
   { now, draft }: WriteContext,
   event: PlannedEvent,
   id: string,

@@ -16,14 +16,14 @@ const cleanText = (text: string) => (text ? anyText.parse(text.toWellFormed().re
 class ItemFitter {
   readonly changes: string[] = []
 
-  cut(text: string, what: string, most: number): string {
+  truncate(text: string, what: string, most: number): string {
     if (text.length <= most) return text
     this.changes.push(`We cut its ${what} at ${most.toLocaleString('en-US')} characters.`)
     return `${truncateText(text, most - 1).trimEnd()}…`
   }
 
   line(text: string, what: string, most: number): string {
-    return this.cut(cleanText(text.slice(0, 10 * most)).replace(/\s+/g, ' '), what, most)
+    return this.truncate(cleanText(text.slice(0, 10 * most)).replace(/\s+/g, ' '), what, most)
   }
 
   description(text: string): string {
@@ -80,10 +80,10 @@ class ItemFitter {
     return {
       ...item,
       title: this.title(item.title, 120),
-      summary: this.markdown(this.cut(item.summary, 'description', limits.summary)),
+      summary: this.markdown(this.truncate(item.summary, 'description', limits.summary)),
       place: this.optional(item.place, 'place', 200),
       joinUrl: item.joinUrl && this.url(item.joinUrl),
-      joinDetails: this.cut(cleanText(item.joinDetails ?? ''), 'details for joining', 1000),
+      joinDetails: this.truncate(cleanText(item.joinDetails ?? ''), 'details for joining', 1000),
     }
   }
 
@@ -159,7 +159,7 @@ class ItemFitter {
         return {
           ...item,
           title: this.title(item.title, 140),
-          details: this.markdown(this.cut(details, 'details', 2000)),
+          details: this.markdown(this.truncate(details, 'details', 2000)),
         }
       }
     }

@@ -2,14 +2,14 @@ import { dayOf } from '#lib/dates'
 import type { Item, PlannedEvent, PlannedText, Problem } from '#lib/import/model'
 import { paths } from '#lib/paths'
 
-type Tool = { address: RegExp; name: string; ours: string; path: string }
+type OldService = { address: RegExp; name: string; ours: string; path: string }
 
 const form = { ours: 'sign-up page', path: paths.subscribe() }
 const board = { ours: 'board', path: paths.events() }
 const page = { ours: 'events page', path: paths.events() }
 
 /** The services that a community may have used before this site, matched by host and path. */
-const oldTools: readonly Tool[] = [
+const oldServices: readonly OldService[] = [
   { address: /^(?:forms\.gle|docs\.google\.com\/forms|goo\.gl\/forms)\//, name: 'Google Form', ...form },
   {
     address: /^(?:[\w-]+\.)*(?:typeform\.com|tally\.so|forms\.office\.com|eepurl\.com|list-manage\.com)\//,
@@ -22,10 +22,11 @@ const oldTools: readonly Tool[] = [
   { address: /^(?:[\w-]+\.)*eventbrite\.[a-z.]+\//, name: 'Eventbrite page', ...page },
 ]
 
-const toolAt = (url: string) => oldTools.find(({ address }) => address.test(url.replace(/^https?:\/\/(?:www\.)?/i, '')))
+const oldServiceOf = (url: string) =>
+  oldServices.find(({ address }) => address.test(url.replace(/^https?:\/\/(?:www\.)?/i, '')))
 const link =
   /(?<!!)\[([^[\]\n]{1,300})\]\(<?(https?:[^\s()<>]+)>?(?: "[^"\n]*")?\)|<?(https?:\/\/[^\s<>()[\]]*[^\s<>()[\].,;:!?*_\\])>?/g
-const namesTool = /google|typeform|trello|luma|lu\.ma|meetup\.com|on meetup|eventbrite|^https?:/i
+const serviceNamePattern = /google|typeform|trello|luma|lu\.ma|meetup\.com|on meetup|eventbrite|^https?:/i
 
 /**
  * The site texts that tell people how to take part. Other texts, such as the credits, may link to other communities.
@@ -50,7 +51,7 @@ function checkTextLinks(item: PlannedText, replaces: boolean): string[] {
   const messages: string[] = []
   const changed = item.text.replace(link, (all, words = '', target?: string, bare?: string) => {
     const url = target ?? bare ?? ''
-    const tool = toolAt(url)
+    const tool = oldServiceOf(url)
     if (!tool) return all
     const { ours, path } =
       item.field === 'call' && tool.path === form.path ? { ours: 'form', path: paths.getInvolved() } : tool
@@ -59,7 +60,7 @@ function checkTextLinks(item: PlannedText, replaces: boolean): string[] {
         ? `“${item.title}” now links to ${path} instead of ${url}.`
         : `“${item.title}” still sends people to the ${tool.name} ${url}. This site has its own: ${path}.`,
     )
-    return `[${words && !namesTool.test(words) ? words : ours}](${path})`
+    return `[${words && !serviceNamePattern.test(words) ? words : ours}](${path})`
   })
   if (replaces) item.text = changed
   return messages
@@ -72,7 +73,7 @@ function checkTextLinks(item: PlannedText, replaces: boolean): string[] {
 function checkEventLinks(event: PlannedEvent, replaces: boolean, now: Date): string[] {
   if (event.fromCalendar && event.date < dayOf(now, event.timeZone)) return []
   const old = event.links.flatMap(({ url }) => {
-    const tool = toolAt(url)
+    const tool = oldServiceOf(url)
     return tool?.ours === page.ours ? { url, name: tool.name } : []
   })
   if (replaces) event.links = event.links.filter(({ url }) => !old.some((one) => one.url === url))

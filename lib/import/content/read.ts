@@ -60,8 +60,8 @@ export async function readContent(
   }
   const { texts, orders, zones } = await loadTexts(source, content)
   // Ambiguous dates and times use the date order or time zone of the other files, if those all agree.
-  const dayFirst = options.dates ? options.dates === 'day-first' : (onlyOne(orders) ?? null)
-  const zone = options.timeZone ?? onlyOne(zones)
+  const dayFirst = options.dates ? options.dates === 'day-first' : (onlyValueOf(orders) ?? null)
+  const zone = options.timeZone ?? onlyValueOf(zones)
   const find = fileFinder(source.files.map(({ path }) => path))
   const counts = Object.fromEntries(itemKinds.map((kind) => [kind, 0])) as Report['added']
   for (const [at, { file, text }] of texts.entries()) {
@@ -109,7 +109,7 @@ export async function readContent(
   return content
 }
 
-const onlyOne = <T>(values: ReadonlySet<T>) => (values.size === 1 ? [...values][0] : undefined)
+const onlyValueOf = <T>(values: ReadonlySet<T>) => (values.size === 1 ? [...values][0] : undefined)
 
 /** Decodes the readable files and reports the others. Also collects the date orders and time zones that they use. */
 async function loadTexts(source: Source, { problems, pictures }: Content) {

@@ -4,7 +4,7 @@ const documentWords =
   /(?<!\p{L})(?:(?:meeting )?(?:agenda|minutes|notes)|recap|tagesordnung|protokoll)(?: (?:of|for|from))?(?!\p{L})/giu
 
 /** An event's title, normalized and without words like "Agenda" or "Minutes". Empty if the title was generated. */
-const subjectOf = ({ title, hasPlaceholderTitle }: PlannedEvent) =>
+const comparableTitleOf = ({ title, hasPlaceholderTitle }: PlannedEvent) =>
   (hasPlaceholderTitle ? '' : title)
     .replace(documentWords, '')
     .replace(/[^\p{L}\p{N}]/gu, '')
@@ -12,7 +12,7 @@ const subjectOf = ({ title, hasPlaceholderTitle }: PlannedEvent) =>
 
 /** Whether two files of one day can be about the same meeting, such as its agenda and its minutes. */
 function mayBeSameMeeting(one: PlannedEvent, other: PlannedEvent): boolean {
-  const [a, b] = [subjectOf(one), subjectOf(other)]
+  const [a, b] = [comparableTitleOf(one), comparableTitleOf(other)]
   const isPair = !one.notes !== !other.notes
   const sameTime = !one.startTime || !other.startTime || one.startTime === other.startTime
   return sameTime && ((a === b && (a !== '' || isPair)) || (isPair && (a === '' || b === '')))
@@ -39,7 +39,7 @@ export function markSameMeetings(events: readonly PlannedEvent[]): void {
 
 /** Merges a duplicate's title, time, place, status and links into `first`. The caller merges description and notes. */
 export function mergeEventFacts(first: PlannedEvent, again: PlannedEvent): void {
-  if (!subjectOf(first) || (subjectOf(again) && again.title.length < first.title.length))
+  if (!comparableTitleOf(first) || (comparableTitleOf(again) && again.title.length < first.title.length))
     Object.assign(first, { title: again.title, hasPlaceholderTitle: again.hasPlaceholderTitle })
   if (!first.startTime && again.startTime)
     Object.assign(first, { startTime: again.startTime, endTime: again.endTime, timeZone: again.timeZone })
