@@ -29,7 +29,7 @@ export class FileListing {
   add({ path, size, read }: SourceFile): void {
     this.#bytes += size
     if (this.#bytes > limits.unpackedBytes)
-      throw this.tooLarge(`This holds more than ${megabytes(limits.unpackedBytes)}.`)
+      throw this.tooLargeError(`This holds more than ${megabytes(limits.unpackedBytes)}.`)
     if (this.#files.length >= limits.files) throw this.tooManyFilesError()
     const tooLarge = `This file is over ${megabytes(limits.fileBytes)}. Import the rest without it.`
     const refuse = () => Promise.reject(new UnreadableError(path, tooLarge, 'import-too-large'))
@@ -44,10 +44,10 @@ export class FileListing {
   }
 
   tooManyFilesError(): UnreadableError {
-    return this.tooLarge(`This has more than ${limits.files.toLocaleString('en-US')} files.`)
+    return this.tooLargeError(`This has more than ${limits.files.toLocaleString('en-US')} files.`)
   }
 
-  tooLarge(what: string): UnreadableError {
+  tooLargeError(what: string): UnreadableError {
     return new UnreadableError(this.#name, `${what} Split it, and import each part.`, 'import-too-large')
   }
 

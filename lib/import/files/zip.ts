@@ -33,7 +33,7 @@ export async function openZip(name: string, archive: Buffer | string): Promise<S
       if (entry.isEncrypted())
         throw new UnreadableError(name, 'This archive has a password. Make it again without one.')
       if (((entry.externalFileAttributes >>> 16) & fileType) === symbolicLink) listing.skipSymlink(path)
-      else listing.add({ path, size: entry.uncompressedSize, read: () => unpack(zip, entry, path) })
+      else listing.add({ path, size: entry.uncompressedSize, read: () => unzipEntry(zip, entry, path) })
     }
   } catch (error) {
     throw error instanceof UnreadableError ? error : new UnreadableError(name, damaged)
@@ -47,7 +47,7 @@ function pathOf({ fileNameRaw: raw, generalPurposeBitFlag: flags, extraFields }:
   return name.replaceAll('\\', '/').replace(/^\.\//, '')
 }
 
-async function unpack(zip: ZipFile, entry: Entry, path: string): Promise<Buffer> {
+async function unzipEntry(zip: ZipFile, entry: Entry, path: string): Promise<Buffer> {
   const bytes = await zip
     .openReadStreamPromise(entry)
     .then(buffer)
