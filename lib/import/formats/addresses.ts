@@ -14,7 +14,7 @@ export function readAddresses(line: string): Mailbox[] {
     .replace(/[“”]/g, '"')
   // Treat `ana lima@example.org` as one mistyped address, not as a name and an address.
   if (/^[a-z\d._-]+ [^\s<]+$/.test(text.trim())) return [{ name: '', address: text.trim() }]
-  const parts = addressParser(withCommas(text), { flatten: true })
+  const parts = addressParser(withCommasBetweenAddresses(text), { flatten: true })
   const found: Mailbox[] = []
   let lastName = ''
   for (const [at, { name, address }] of parts.entries()) {
@@ -30,7 +30,7 @@ export function readAddresses(line: string): Mailbox[] {
 }
 
 /** Adds commas between addresses separated only by spaces. The parser would read all but one as a name. */
-function withCommas(line: string): string {
+function withCommasBetweenAddresses(line: string): string {
   if (line.indexOf('@') === line.lastIndexOf('@')) return line
   const words = line.split(/\s+/)
   const ends = (word: string, at: number) =>

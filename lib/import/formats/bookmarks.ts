@@ -30,27 +30,27 @@ export async function readBookmarks(text: string, { file }: ReaderContext): Prom
    * `activeBuffer` receives the text being parsed, and `noteBuffer` is the last link's description, which follows a
    * `<DD>`. The format leaves most tags unclosed, so a text ends at the next tag.
    */
-  let [into, noted]: (TextBuffer | undefined)[] = []
+  let [activeBuffer, noteBuffer]: (TextBuffer | undefined)[] = []
   let [line, seen] = [1, 0]
   const parser = new Parser({
     onopentag(name, attributes) {
       if (name === 'dl') folders.push(heading.text.trim())
-      if (/^(?:dl|dt|h3|li|hr)$/.test(name)) [into, noted, heading] = [undefined, undefined, { text: '' }]
-      if (name === 'h3' && !Object.keys(attributes).some((key) => key.endsWith('_folder'))) into = heading
-      if (name === 'dd') into = noted
-      if (name === 'br' && into) into.text += ' '
-      if (name !== 'a' || !attributes.href || into) return
+      if (/^(?:dl|dt|h3|li|hr)$/.test(name)) [activeBuffer, noteBuffer, heading] = [undefined, undefined, { text: '' }]
+      if (name === 'h3' && !Object.keys(attributes).some((key) => key.endsWith('_folder'))) activeBuffer = heading
+      if (name === 'dd') activeBuffer = noteBuffer
+      if (name === 'br' && activeBuffer) activeBuffer.text += ' '
+      if (name !== 'a' || !attributes.href || activeBuffer) return
       line += text.slice(seen, parser.startIndex).split('\n').length - 1
       seen = parser.startIndex
-      ;[into, noted] = [{ text: '' }, { text: '' }]
-      bookmarks.push({ line, attributes, folders: folders.slice(0, maxDepth), title: into, note: noted })
+      ;[activeBuffer, noteBuffer] = [{ text: '' }, { text: '' }]
+      bookmarks.push({ line, attributes, folders: folders.slice(0, maxDepth), title: activeBuffer, note: noteBuffer })
     },
     ontext(words) {
-      if (into) into.text += words
+      if (activeBuffer) activeBuffer.text += words
     },
     onclosetag(name) {
       if (name === 'dl') folders.pop()
-      if (/^(?:h3|dl)$/.test(name) || (name === 'a' && into !== noted)) into = undefined
+      if (/^(?:h3|dl)$/.test(name) || (name === 'a' && activeBuffer !== noteBuffer)) activeBuffer = undefined
     },
   })
   for (let at = 0; at < text.length; at += chunkSize) {

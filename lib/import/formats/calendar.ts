@@ -12,7 +12,7 @@ export async function readCalendar(text: string, reading: ReaderContext): Promis
   const entries: CalendarEntry[] = []
   for (const { name, source, line } of componentsOf(text, reading)) {
     await yieldIfBusy()
-    const component = parse(source, line, reading)
+    const component = parseComponent(source, line, reading)
     if (!component) continue
     const [start] = calendarTimesOf(component, 'dtstart')
     const title = propertyText(component, 'summary')
@@ -30,7 +30,7 @@ export async function readCalendar(text: string, reading: ReaderContext): Promis
     // Stop early: an import with this many events is refused anyway.
     if (items.length > limits.items.event) break
     try {
-      items.push(...(await readSameId(all, `event:${id}`, zones, reading)))
+      items.push(...(await readEntriesWithSameUid(all, `event:${id}`, zones, reading)))
     } catch {
       // ical.js parses values lazily, and throws a plain Error for an invalid one.
       reading.warn(all[0]?.line ?? null, 'This event has a time or a rule that we can’t read, so we left it out.')
@@ -40,7 +40,7 @@ export async function readCalendar(text: string, reading: ReaderContext): Promis
 }
 
 /** Reads the entries that share a UID: versions of one event, or changes to single dates of it. */
-async function readSameId(
+async function readEntriesWithSameUid(
   all: CalendarEntry[],
   key: string,
   zones: CalendarZones,
@@ -92,7 +92,7 @@ function* componentsOf(
  */
 const appleLocation = /^X-APPLE-STRUCTURED-LOCATION.*\n(?:(?![A-Z][A-Z-]+[:;]).*\n)*/gm
 
-function parse(source: string, line: number, reading: ReaderContext): ical.Component | null {
+function parseComponent(source: string, line: number, reading: ReaderContext): ical.Component | null {
   try {
     return new ical.Component(ical.parse(source.replace(appleLocation, '')))
   } catch (error) {

@@ -13,7 +13,7 @@ import { resourceKindOfHeading } from './resource.ts'
 type SitePart = Exclude<PlannedText['field'], 'name'> | 'events' | 'resources'
 
 /** Maps headings and file names to parts of the site. The first match wins. */
-const parts: readonly [RegExp, SitePart][] = [
+const sitePartPatterns: readonly [RegExp, SitePart][] = [
   [/^(?:code of )?conduct$|^coc$/i, 'conduct'],
   [/^privacy(?: policy)?$/i, 'privacy'],
   [/^(?:imprint|impressum|legal notice)$/i, 'imprint'],
@@ -43,10 +43,10 @@ export function sitePartOf(title: string): SitePart | undefined {
         .replace(/meet up/i, 'meetup'),
     },
   ])
-  return parts.find(([name]) => name.test(words))?.[1] ?? (resourceKindOfHeading(words) && 'resources')
+  return sitePartPatterns.find(([name]) => name.test(words))?.[1] ?? (resourceKindOfHeading(words) && 'resources')
 }
 
-const howOften =
+const frequencyPattern =
   /\b(?:(?:bi-?)?(?:weekly|monthly)|quarterly|fortnightly|(?:once|twice) a (?:week|month)|every (?:\w+ )?(?:weeks?|months?|\w+day))\b/i
 
 /** Reads a community's README, or one page of its site, as site texts, resources and events. */
@@ -98,7 +98,7 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
         items.push(resourceOfLine(line, document, { tags: [], type, inText: part === 'problems' }))
       return part === 'resources' && listed.length === lines.length ? [] : [block]
     }
-    if (block.type !== 'list' || !listsTopics(block, before ? textOf(before) : section.title)) return [block]
+    if (block.type !== 'list' || !isTopicList(block, before ? textOf(before) : section.title)) return [block]
     addText('topics', block.children.map(textOf).join('\n'), lineOf(block))
     return []
   }
@@ -117,7 +117,7 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
     if (event) return void items.push(event)
     const named = isWhole ? undefined : sitePartOf(section.title)
     const part = named ?? outer
-    const often = part === 'frequency' && howOften.exec(section.blocks.map(textOf).join(' '))?.[0]
+    const often = part === 'frequency' && frequencyPattern.exec(section.blocks.map(textOf).join(' '))?.[0]
     if (often) addText('frequency', often.toLowerCase(), section.line)
     const remaining = section.blocks.map((block, at) => extractItems(block, section.blocks[at - 1], section, part))
     // Drop the sentence that introduces an extracted list.
@@ -142,7 +142,7 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
 }
 
 /** Whether a Markdown list names the topics that a community often discusses. `lead` is the text above it. */
-function listsTopics({ children }: List, lead: string): boolean {
+function isTopicList({ children }: List, lead: string): boolean {
   const isPlain = (text: string) => text.length <= 60 && !text.includes('\n')
   return /^(?:\w+ )?topics\b/i.test(lead) && children.length <= 40 && children.map(textOf).every(isPlain)
 }

@@ -43,7 +43,7 @@ export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Res
     if (rows.length <= maxRowsRead) return unclosedQuote(lastLine + 1)
   }
   if (rows.length > maxRowsRead) return listTooLong()
-  const broken = rows.find((row) => holdsOtherRows(row, delimiter))
+  const broken = rows.find((row) => hasMergedRows(row, delimiter))
   return broken ? unclosedQuote(broken.line) : ok(rows)
 }
 
@@ -61,7 +61,7 @@ function delimiterOf(sample: string, isKey: (cell: string) => boolean): string {
 }
 
 /** Whether a stray quotation mark has merged several rows into one cell, up to the next quotation mark. */
-function holdsOtherRows({ cells }: Row, delimiter: string): boolean {
+function hasMergedRows({ cells }: Row, delimiter: string): boolean {
   const lines = cells.filter((cell) => cell.includes('\n')).flatMap((cell) => cell.split('\n'))
   return lines
     .map((line) => line.split(delimiter))

@@ -12,7 +12,7 @@ const maxCells = 10_000_000
 /** The sheets of an .xlsx file. */
 export async function readExcel(bytes: Buffer): Promise<Result<Sheet[]>> {
   try {
-    const size = checkSize(bytes)
+    const size = checkWorkbookSize(bytes)
     if (!size.ok) return size
     const sheets = await readExcelFile(bytes)
     return ok(sheets.map(({ sheet, data }) => ({ name: sheet, rows: data.flatMap(asRow) })))
@@ -30,7 +30,7 @@ function asRow(values: readonly unknown[], at: number): Row[] {
  * Refuses a workbook that is too large. The parser has no limits: it unpacks everything and fills each sheet to its
  * last cell.
  */
-function checkSize(bytes: Buffer): Result<null> {
+function checkWorkbookSize(bytes: Buffer): Result<null> {
   let unpacked = 0
   const sheets = unzipSync(bytes, {
     filter: ({ name, originalSize }) => {

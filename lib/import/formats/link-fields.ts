@@ -14,7 +14,7 @@ export const linkFields = {
   private: ['private', 'draft', 'hidden'],
   public: ['shared', 'public', 'published', 'visibility'],
 }
-const known = new Set(Object.values(linkFields).flat())
+const knownFieldNames = new Set(Object.values(linkFields).flat())
 
 /** Builds a link from a record's fields, whose names must be in lower case. */
 export function linkFromFields(fields: ReadonlyMap<string, unknown>): Omit<ListedLink, 'file' | 'line'> {
@@ -46,7 +46,7 @@ export function linkFromFields(fields: ReadonlyMap<string, unknown>): Omit<Liste
 
 /** Warns about the fields that `linkFromFields` doesn't read. */
 export function warnOfIgnoredFields(names: Iterable<string>, warn: ReaderContext['warn']): void {
-  const others = [...names].filter((name) => name && !known.has(name))
+  const others = [...names].filter((name) => name && !knownFieldNames.has(name))
   if (others.length > 0)
     warn(null, `A resource has no place for these fields, so we left them out: ${others.slice(0, 12).join(', ')}.`)
 }

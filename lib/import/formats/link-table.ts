@@ -25,7 +25,7 @@ type Table = { names: string[]; rows: Row[]; isOfPeople: boolean }
 /**
  * Detects the columns by their values, since a header can be in any language, or missing. Null if no column has links.
  */
-function tableOf(all: readonly Row[]): Table | null {
+function detectLinkColumns(all: readonly Row[]): Table | null {
   const first = all.findIndex(({ cells }) => cells.some(isUrl))
   if (first < 0) return null
   const above = all
@@ -68,7 +68,7 @@ export async function isLinkTable(text: string): Promise<boolean> {
     lines.replace(/"[^"]*"?/g, (quoted) => (isUrl(quoted.slice(1, -1)) ? quoted : quoted.replace(/["\n,;|\t]/g, ' '))),
     isUrl,
   )
-  return rows.ok && tableOf(rows.value)?.isOfPeople === false
+  return rows.ok && detectLinkColumns(rows.value)?.isOfPeople === false
 }
 
 /**
@@ -91,7 +91,7 @@ export async function readLinkTable(
   }
   const read = await readCsv(text, isUrl)
   if (!read.ok) warn(null, read.failure.message)
-  const { names = [], rows = [] } = (read.ok && tableOf(read.value)) || {}
+  const { names = [], rows = [] } = (read.ok && detectLinkColumns(read.value)) || {}
   const resources: PlannedResource[] = []
   for (const { line, cells } of rows) {
     await yieldIfBusy()

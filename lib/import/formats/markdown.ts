@@ -21,7 +21,7 @@ const meetingFolder = /(?:^|[/_ -])(?:meet-?ups?|meetings?|minutes|events|sessio
 const blogFolder = /(?:^|\/)_?(?:posts|blog|articles|news)\//i
 
 /** Guesses the kind of a text from its path, front matter, headings and dates. */
-function guessKind(document: Document, { dated }: Meetings): TextKind {
+function guessTextKind(document: Document, { dated }: Meetings): TextKind {
   const { data, root, reading } = document
   const { file } = reading
   const values = (...names: string[]) => names.flatMap((name) => data.get(name)?.values ?? [])
@@ -97,7 +97,7 @@ export async function readMarkdown(
 ): Promise<{ as: TextKind; items: Item[] }> {
   const document = await parseDocument(text, reading, sitePartOf)
   const meetings = await findMeetings(document)
-  const as = chosen ?? guessKind(document, meetings)
+  const as = chosen ?? guessTextKind(document, meetings)
   const items = await readers[as](document, meetings)
   if (as === 'notes' || (!chosen && !reading.inVault)) warnOfMissedMeetings(document, meetings, as, items)
   return { as, items }

@@ -39,7 +39,7 @@ export const meetingWords =
 export const weekday = /\b(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?\b\.?/i
 
 /** Matches the start of a line whose date is not this meeting's, such as "Next" or "Last edited". */
-const otherDate = /^(?:next|due|deadline|created|last (?:edited|updated|modified)|updated|modified)\b/i
+const unrelatedDateLabel = /^(?:next|due|deadline|created|last (?:edited|updated|modified)|updated|modified)\b/i
 
 /**
  * Finds the date, time and place at the top of a text, in lines, list items or table rows like "When: March 2, 2024".
@@ -47,7 +47,7 @@ const otherDate = /^(?:next|due|deadline|created|last (?:edited|updated|modified
 export function labeledFactsIn(blocks: readonly RootContent[]): LabeledFacts {
   const facts: LabeledFacts = {}
   const top = blocks.slice(0, 8)
-  const end = top.findIndex((block, at) => at > 0 && block.type === 'heading' && otherDate.test(textOf(block)))
+  const end = top.findIndex((block, at) => at > 0 && block.type === 'heading' && unrelatedDateLabel.test(textOf(block)))
   for (const block of end < 0 ? top : top.slice(0, end))
     for (const [at, text] of textOf(block).split('\n', 20).entries()) {
       const [, label = '', value = ''] = /^\P{L}{0,4}([\p{L} &/]{2,24}?) ?[:|] ?(.+)/u.exec(text) ?? []
@@ -70,11 +70,11 @@ export function openingLinesOf(blocks: readonly RootContent[]): (SourceLine & { 
         .split('\n', 2)
         .map((text, at) => ({ text, line: lineOf(block) + at, block })),
     )
-    .filter(({ text }) => text.length <= 100 && !otherDate.test(text))
+    .filter(({ text }) => text.length <= 100 && !unrelatedDateLabel.test(text))
     .toArray()
 }
 
-function firstDated(
+function firstLineWithDate(
   candidates: readonly (SourceLine | undefined)[],
   find: (text: string) => FoundDate | null,
 ): DateLine | null {
@@ -105,16 +105,16 @@ export function dateOfFile({ data, blocks, reading }: Document): DateLine | null
   // Use the imported folder's or archive's name only for a README or index: it often says only when it was created.
   const names = [path, ...path.split('/'), /^(?:readme|index)$/i.test(path) ? reading.root : '']
   return (
-    firstDated(labeled, findLabeledDate) ??
-    firstDated(front('title'), findDate) ??
-    firstDated([facts.date, facts.time], findLabeledDate) ??
-    firstDated(opening, findDate) ??
+    firstLineWithDate(labeled, findLabeledDate) ??
+    firstLineWithDate(front('title'), findDate) ??
+    firstLineWithDate([facts.date, facts.time], findLabeledDate) ??
+    firstLineWithDate(opening, findDate) ??
     ofPath(findDateInPath(`${reading.root}/${reading.file}`)) ??
-    firstDated([facts.date, ...titles], (text) => (year ? findDateWithoutYear(text, year) : null)) ??
-    firstDated([facts.created], findDate) ??
-    firstDated([...labeled, facts.date], findMonth) ??
+    firstLineWithDate([facts.date, ...titles], (text) => (year ? findDateWithoutYear(text, year) : null)) ??
+    firstLineWithDate([facts.created], findDate) ??
+    firstLineWithDate([...labeled, facts.date], findMonth) ??
     ofPath(names.map((name) => monthOfName(name, year)).findLast(Boolean)) ??
-    firstDated(titles, (text) => (meetingWords.test(text) ? findMonth(text) : null))
+    firstLineWithDate(titles, (text) => (meetingWords.test(text) ? findMonth(text) : null))
   )
 }
 
@@ -141,17 +141,17 @@ function dateOfSection({ title, line, blocks }: Section, above: DateContext): Da
   const heading = { text: title, line }
   const { date, time } = labeledFactsIn(blocks)
   const withDay = (text: string) => findDate(text) ?? findDayInContext(text, above)
-  const first = firstDated(openingLinesOf(blocks).slice(0, 1), withDay)
+  const first = firstLineWithDate(openingLinesOf(blocks).slice(0, 1), withDay)
   const listsDates = () =>
     blocks.some((block) => /^(?:list|table)$/.test(block.type) && textOf(block).split('\n', 2).some(withDay))
   const day =
-    firstDated([heading], findDate) ??
-    firstDated([date, time], findLabeledDate) ??
+    firstLineWithDate([heading], findDate) ??
+    firstLineWithDate([date, time], findLabeledDate) ??
     (first && isOnlyDate(first) ? first : null) ??
-    firstDated([heading, date], (text) => findDayInContext(text, above))
+    firstLineWithDate([heading, date], (text) => findDayInContext(text, above))
   const month = day
     ? null
-    : (firstDated([heading], (text) => monthOfName(text, above.year)) ?? firstDated([date], findMonth))
+    : (firstLineWithDate([heading], (text) => monthOfName(text, above.year)) ?? firstLineWithDate([date], findMonth))
   return day ?? (month && !listsDates() ? month : null)
 }
 
@@ -182,7 +182,7 @@ export async function findMeetings(document: Document): Promise<Meetings> {
     let before = section.blocks.at(-1)
     for (const child of section.children) {
       inner.year = onlyYear(child.title) ?? (before && onlyYear(textOf(before))) ?? inner.year
-      const isAside = own !== null && !own.written.onlyMonth && otherDate.test(child.title)
+      const isAside = own !== null && !own.written.onlyMonth && unrelatedDateLabel.test(child.title)
       const found = isAside ? [] : await walk(child, dateOfSection(child, inner), inner)
       for (const one of found) below.push(one)
       inner.date = found.at(-1)?.[1].written.dates[0] ?? inner.date

@@ -111,7 +111,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
     .replace(found.written.text, '')
     .replace(inPath?.text ?? '', '')
     .replace(/[-_]+/g, ' ')
-  const titled = titleOf(
+  const titled = meetingTitleOf(
     named ?? (usesFirst ? first.text : fromName.replace(/\p{L}/u, (letter) => letter.toUpperCase())),
     date,
     found.written,
@@ -119,7 +119,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
 
   const isLabel = isOnlyTop && isGenericTitle(first.text)
   const rest = (usesFirst && isHeading) || isLabel ? blocks.filter((block) => block !== first.block) : blocks
-  const event = eventOf(document, {
+  const event = plannedEventOf(document, {
     ...titled,
     date,
     line: found.line,
@@ -135,7 +135,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
   )
   const cover = coverOf(document)
   for (const [key, { name, values }] of links)
-    if (data.delete(key)) event.links.push({ label: labelOf(name), url: values.join('') })
+    if (data.delete(key)) event.links.push({ label: linkLabelOf(name), url: values.join('') })
   const lead = takeFrontMatter(data, 'description', 'summary')?.text
   const extra = unusedFrontMatterList(data)
   const join = (...parts: (string | undefined)[]) => parts.filter(Boolean).join('\n\n')
@@ -147,7 +147,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
   }
 }
 
-const labelOf = (name: string) =>
+const linkLabelOf = (name: string) =>
   name
     .replace(/[_-]?(?:link|url)$/i, '')
     .replace(/[_-]/g, ' ')
@@ -157,7 +157,7 @@ const labelOf = (name: string) =>
  * Strips the date and time from a title. If only generic words remain, generates a title from the date.
  * @param community - the name to put before a leading number, as in "03 Live Meet"
  */
-function titleOf(text: string, date: string, found: FoundDate, community = ''): Title {
+function meetingTitleOf(text: string, date: string, found: FoundDate, community = ''): Title {
   const name = community || 'Meetup'
   const written = findDate(text)?.text ?? (text.includes(found.text) && found.text)
   const rest = written ? text.replace(written, ' ') : text
@@ -186,7 +186,7 @@ type EventParts = Title & {
   without?: string
 }
 
-function eventOf(
+function plannedEventOf(
   document: Document,
   { title, hasPlaceholderTitle, date, line, onlyMonth, facts, blocks, isAnnouncement, without }: EventParts,
 ): PlannedEvent {
@@ -231,7 +231,7 @@ function eventOf(
     mode: where.mode ?? eventModeIn(links.map(({ label }) => label).join(' ')),
     links,
     status: onlyMonth && 'draft',
-    notes: isSummary ? undefined : withHeadings(notes) || undefined,
+    notes: isSummary ? undefined : withTopicHeadings(notes) || undefined,
   }
 }
 
@@ -248,7 +248,7 @@ function onlyLinkIn(block: RootContent, document: Document): Link | null {
 const nonTopicLabel = /^(?:(?:all|proposed|other) topics|topics|agenda|attendees|participants|present|epiphanies)$/i
 
 /** In notes without headings, turns each line right above a list into the heading of a topic. */
-function withHeadings(notes: string): string {
+function withTopicHeadings(notes: string): string {
   if (/^#{1,6} /m.test(notes)) return notes
   return mapOutsideCode(notes, (text) =>
     text.replace(/^(?![-*+] |\d+[.)] |[\s>|!])(.{2,140})\n\n?(?=[-*+] )/gm, (all, line: string) => {
@@ -279,8 +279,8 @@ export function meetingOfSection(
   const blocks = all.slice(0, all.findLastIndex(({ type }) => type !== 'thematicBreak') + 1)
   const facts = labeledFactsIn(section.blocks)
   const hasTime = facts.date && findTimes(facts.date.text, date)
-  const event = eventOf(document, {
-    ...titleOf(section.title, date, found.written, community),
+  const event = plannedEventOf(document, {
+    ...meetingTitleOf(section.title, date, found.written, community),
     date,
     line: section.line,
     onlyMonth: found.written.onlyMonth,
@@ -308,8 +308,8 @@ export function meetingOfLine(item: Line, document: Document, community: string,
   const date = written && resolveDate(written, item.line, document.reading)
   if (!date) return null
   const { line } = item
-  const event = eventOf(document, {
-    ...titleOf(text.replace(/https?:\S+/g, ''), date, written, community),
+  const event = plannedEventOf(document, {
+    ...meetingTitleOf(text.replace(/https?:\S+/g, ''), date, written, community),
     date,
     line,
     facts: { date: { text, line } },

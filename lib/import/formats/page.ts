@@ -33,7 +33,7 @@ export function readPage(document: Document): Item[] {
   const named = takeFrontMatter(data, 'title')?.text
   const heading =
     first?.type === 'heading' && first.depth === 1 && root.children.length === 1 ? textOf(first).trim() : ''
-  const lead = leadOf(blocks)
+  const lead = openingTextOf(blocks)
   // In Obsidian, the name of a file is its title.
   const title = named ?? (inVault ? baseNameOf(file) : heading || titleOfFile(file, lead))
   const text = toSiteMarkdown(heading === title ? blocks.slice(1) : blocks, document, isNote ? 'lines' : 'article')
@@ -62,20 +62,20 @@ export function readPage(document: Document): Item[] {
 const withoutWikiMarks = (text: string) => text.replace(/!?\[\[(?:[^[\]|]*\|)?([^[\]]*)\]\]/g, '$1')
 
 /** Matches the line break after a short line without a period, which the next line doesn't continue. */
-const afterFragment = /(?<=^.{0,58}[^.!?])\n(?=\p{Lu})/mu
+const breakAfterShortLine = /(?<=^.{0,58}[^.!?])\n(?=\p{Lu})/mu
 
 /** Builds a description from the opening sentences of one of the first three paragraphs. */
 function descriptionOf(blocks: readonly RootContent[]): string {
   const paragraphs = blocks.slice(0, 20).filter(({ type }) => type === 'paragraph')
   const leads = paragraphs
     .slice(0, 3)
-    .map((block) => leadingSentences(withoutWikiMarks(textOf(block)).split(afterFragment, 1)[0] ?? ''))
+    .map((block) => leadingSentences(withoutWikiMarks(textOf(block)).split(breakAfterShortLine, 1)[0] ?? ''))
     .filter((lead) => lead && !/https?:/.test(lead))
   return leads.find((lead) => lead.length >= 30) ?? leads[0] ?? ''
 }
 
 /** The text of the first paragraph or list with at least 30 characters, or else of the first one of any length. */
-function leadOf(blocks: readonly RootContent[]): string {
+function openingTextOf(blocks: readonly RootContent[]): string {
   const texts = blocks
     .slice(0, 20)
     .filter(({ type }) => type === 'paragraph' || type === 'list')

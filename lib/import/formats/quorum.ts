@@ -43,8 +43,8 @@ export async function readExport(files: readonly SourceFile[], root: string): Pr
   const folder = files.some(({ path }) => path === root + manifestFile) ? root : `${root}private/`
   const byPath = new Map(files.map((file) => [file.path, file]))
   try {
-    return await readCommunity((name) => {
-      const file = byPath.get(folder + name) ?? emptyList(folder, name)
+    return await readExportFiles((name) => {
+      const file = byPath.get(folder + name) ?? emptyListFile(folder, name)
       if (!file) throw new DamagedExportError({ file: folder + name, line: null }, 'This file is missing.')
       return file
     })
@@ -56,13 +56,13 @@ export async function readExport(files: readonly SourceFile[], root: string): Pr
 }
 
 /** An empty stand-in file for a JSON list that earlier releases didn't export; undefined for any other file. */
-function emptyList(folder: string, name: string): SourceFile | undefined {
+function emptyListFile(folder: string, name: string): SourceFile | undefined {
   if (!optionalLists.some((list) => name === `${list}.json`)) return undefined
   return { path: folder + name, size: 2, read: async () => Buffer.from('[]') }
 }
 
-async function readCommunity(fileOf: (name: string) => SourceFile): Promise<Result<CommunityPlan>> {
-  const { version } = await readOne(
+async function readExportFiles(fileOf: (name: string) => SourceFile): Promise<Result<CommunityPlan>> {
+  const { version } = await readValidatedJson(
     fileOf(manifestFile),
     z.object({ format: z.literal(manifest.format), version: z.int() }),
   )
@@ -72,9 +72,9 @@ async function readCommunity(fileOf: (name: string) => SourceFile): Promise<Resu
       line: null,
       message: 'This export is from a newer version of Quorum. Upgrade this site, then import it.',
     })
-  const site = await readOne(fileOf('site.json'), siteRecord.nullable())
+  const site = await readValidatedJson(fileOf('site.json'), siteRecord.nullable())
   const read = new Map<ListName, List>()
-  for (const name of listNames) read.set(name, await readList(fileOf(`${name}.json`), recordSchemas[name]))
+  for (const name of listNames) read.set(name, await readRecordList(fileOf(`${name}.json`), recordSchemas[name]))
   const lists = Object.fromEntries([...read].map(([name, list]) => [name, list.records])) as Lists
   const originOf = (name: ListName | 'site', at: number): Origin => ({
     file: fileOf(`${name}.json`).path,
@@ -108,7 +108,7 @@ async function readJson(file: SourceFile): Promise<{ text: string; value: unknow
   }
 }
 
-function validate<Schema extends z.ZodType>(schema: Schema, value: unknown, origin: Origin): z.output<Schema> {
+function validateOrThrow<Schema extends z.ZodType>(schema: Schema, value: unknown, origin: Origin): z.output<Schema> {
   const { success, data, error } = schema.safeParse(value)
   if (success) return data
   const { path = [], message = '' } = error.issues[0] ?? {}
@@ -118,13 +118,16 @@ function validate<Schema extends z.ZodType>(schema: Schema, value: unknown, orig
   )
 }
 
-async function readOne<Schema extends z.ZodType>(file: SourceFile, schema: Schema): Promise<z.output<Schema>> {
-  return validate(schema, (await readJson(file)).value, { file: file.path, line: null })
+async function readValidatedJson<Schema extends z.ZodType>(
+  file: SourceFile,
+  schema: Schema,
+): Promise<z.output<Schema>> {
+  return validateOrThrow(schema, (await readJson(file)).value, { file: file.path, line: null })
 }
 
 type List = { records: unknown[]; lineOf: (at: number) => number | null }
 
-async function readList(file: SourceFile, schema: z.ZodType): Promise<List> {
+async function readRecordList(file: SourceFile, schema: z.ZodType): Promise<List> {
   const { text, value } = await readJson(file)
   if (!Array.isArray(value))
     throw new DamagedExportError({ file: file.path, line: null }, 'This file must hold a list.')
@@ -134,7 +137,7 @@ async function readList(file: SourceFile, schema: z.ZodType): Promise<List> {
   const list: unknown[] = []
   for (const [at, record] of value.entries()) {
     await yieldIfBusy()
-    list.push(validate(schema, record, { file: file.path, line: lineOf(at) }))
+    list.push(validateOrThrow(schema, record, { file: file.path, line: lineOf(at) }))
   }
   return { records: list, lineOf }
 }

@@ -1,7 +1,7 @@
 import type { Origin, PlannedResource } from '#lib/import/model'
 import type { ResourceKind } from '#lib/resources/view'
 
-const kinds: readonly [RegExp, ResourceKind][] = [
+const kindPatterns: readonly [RegExp, ResourceKind][] = [
   [/^(?:(?:recommended|e-?) ?)?books?$/i, 'book'],
   [/^(?:online )?courses?$/i, 'course'],
   [/^(?:research )?papers?$/i, 'paper'],
@@ -42,13 +42,13 @@ const genericLinkWords = new Set(
   hier ici aquí lien quelle`.split(/\s+/),
 )
 
-const isAddress = (title: string) => /^(?:https?:\/\/|www\.)\S+$/i.test(title)
+const isUrlText = (title: string) => /^(?:https?:\/\/|www\.)\S+$/i.test(title)
 
 /** Whether a title is meaningless without the text around it. */
-function isMeaningless(title: string): boolean {
+function isGenericLinkText(title: string): boolean {
   // A number alone is a footnote mark, but with a word, as in "Video 2", it counts as a title.
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []
-  return isAddress(title) || /^\W*\d\d?\W*$/.test(title) || words.every((word) => genericLinkWords.has(word))
+  return isUrlText(title) || /^\W*\d\d?\W*$/.test(title) || words.every((word) => genericLinkWords.has(word))
 }
 
 /** A title from the hyphenated words at the end of a URL, or else the shortened URL. */
@@ -59,7 +59,7 @@ function titleOfUrl(url: string): string {
 
 /** The resource kind that a heading such as "Books" names; undefined if none. */
 export function resourceKindOfHeading(heading: string): ResourceKind | undefined {
-  return kinds.find(([name]) => name.test(heading))?.[1]
+  return kindPatterns.find(([name]) => name.test(heading))?.[1]
 }
 
 /**
@@ -71,14 +71,14 @@ export function resourceOf({ title: written, description = '', tags, ...listed }
   const [, dated = written, year] = /^(.+) \(((?:19|20)\d\d)\)$/.exec(written) ?? []
   const short = dated.slice(0, 300)
   const [, named = dated, author] = byAuthor.exec(short) ?? (type === 'book' ? commaAuthor.exec(short) : null) ?? []
-  const isUnnamed = listed.url && (named === '' || isAddress(named))
+  const isUnnamed = listed.url && (named === '' || isUrlText(named))
   const title = isUnnamed ? titleOfUrl(listed.url ?? '') : named.replace(/^["“]([^"”]+)["”]$/, '$1')
   return {
     ...listed,
     kind: 'resource',
     key: `resource:${listed.url ?? `${type}:${title.toLowerCase()}`}`,
     title,
-    status: listed.status ?? (listed.url && isMeaningless(named) ? 'suggested' : undefined),
+    status: listed.status ?? (listed.url && isGenericLinkText(named) ? 'suggested' : undefined),
     type,
     author: listed.author ?? author,
     year: year ? Number(year) : listed.year,

@@ -5,12 +5,12 @@ const windowsCharacters = windows.decode(Uint8Array.from({ length: 256 }, (_, by
 
 /** Decodes UTF-8, UTF-16 or Windows-1252, and normalizes line ends to LF. Null if the bytes are not text. */
 export function decodeText(bytes: Buffer): string | null {
-  const text = decode(bytes).replace(/\r{1,2}\n?/g, (end) => (end === '\r\r' ? '\n\n' : '\n'))
+  const text = decodeBytes(bytes).replace(/\r{1,2}\n?/g, (end) => (end === '\r\r' ? '\n\n' : '\n'))
   // Remove byte order marks, which concatenated files have in the middle, and the Ctrl-Z that ends DOS files.
   return text.includes('\0') ? null : repairMojibake(text).replaceAll('\uFEFF', '').replaceAll('\x1A', '')
 }
 
-function decode(bytes: Buffer): string {
+function decodeBytes(bytes: Buffer): string {
   const mark = bytes.toString('hex', 0, 2)
   // Without a byte order mark, detect UTF-16 by the zero byte in each ASCII character.
   const start = bytes.subarray(0, 100)

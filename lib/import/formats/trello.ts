@@ -9,7 +9,7 @@ import { escapeMarkdown } from '#lib/markdown/escape'
 const text = z.string().catch('')
 const number = z.coerce.number().catch(0)
 const flag = z.boolean().catch(false)
-const many = <T extends z.ZodType>(item: T) => z.array(item).catch([])
+const arrayOrEmpty = <T extends z.ZodType>(item: T) => z.array(item).catch([])
 
 const board = z.object({
   lists: z.array(z.object({ id: text, name: text, closed: flag, pos: number })),
@@ -17,15 +17,19 @@ const board = z.object({
     z.object({
       ...{ id: text, idList: text, name: text, desc: text, closed: flag, pos: number },
       badges: z.object({ votes: number, comments: number }).catch({ votes: 0, comments: 0 }),
-      idMembersVoted: many(z.unknown()),
-      labels: many(z.object({ name: text })),
-      attachments: many(z.object({ name: text, url: text, isUpload: flag })),
+      idMembersVoted: arrayOrEmpty(z.unknown()),
+      labels: arrayOrEmpty(z.object({ name: text })),
+      attachments: arrayOrEmpty(z.object({ name: text, url: text, isUpload: flag })),
     }),
   ),
-  checklists: many(
-    z.object({ idCard: text, pos: number, checkItems: many(z.object({ name: text, state: text, pos: number })) }),
+  checklists: arrayOrEmpty(
+    z.object({
+      idCard: text,
+      pos: number,
+      checkItems: arrayOrEmpty(z.object({ name: text, state: text, pos: number })),
+    }),
   ),
-  actions: many(
+  actions: arrayOrEmpty(
     z.object({
       type: text,
       data: z
@@ -36,7 +40,7 @@ const board = z.object({
   ),
 })
 
-const inOrder = <T extends { pos: number }>(all: readonly T[]) => all.toSorted((a, b) => a.pos - b.pos)
+const sortedByPosition = <T extends { pos: number }>(all: readonly T[]) => all.toSorted((a, b) => a.pos - b.pos)
 const linkTo = (words: string, url: string) =>
   blockToMarkdown({ type: 'paragraph', children: [{ type: 'link', url, children: [textNode(words)] }] })
 
@@ -54,16 +58,18 @@ export async function readTrello(json: unknown, reading: ReaderContext): Promise
     data.actions.filter(({ type }) => type === 'commentCard').toReversed(),
     (action) => action.data?.card.id,
   )
-  const placeOf = (card: { idList: string }) => lists.get(card.idList)?.pos ?? 0
+  const listPositionOf = (card: { idList: string }) => lists.get(card.idList)?.pos ?? 0
   const topics: PlannedTopic[] = []
-  for (const card of data.cards.toSorted((a, b) => placeOf(a) - placeOf(b) || a.pos - b.pos)) {
+  for (const card of data.cards.toSorted((a, b) => listPositionOf(a) - listPositionOf(b) || a.pos - b.pos)) {
     await yieldIfBusy()
     const list = lists.get(card.idList)
     if (card.closed || list?.closed) {
       warn(null, `The card “${card.name}” is archived, so we left it out.`)
       continue
     }
-    const steps = inOrder(checklists.get(card.id) ?? []).flatMap(({ checkItems }) => inOrder(checkItems))
+    const steps = sortedByPosition(checklists.get(card.id) ?? []).flatMap(({ checkItems }) =>
+      sortedByPosition(checkItems),
+    )
     const cardComments = comments.get(card.id) ?? []
     // Comments can be missing, since Trello exports only a board's last 1,000 actions.
     if (card.badges.comments > cardComments.length)
