@@ -60,7 +60,7 @@ export function fieldToSiteMarkdown(text: string, line: number | null, outer: Re
 function rewriteNode(node: RootContent, context: Context, outerLine: number): RootContent[] {
   const line = node.position ? lineOf(node) : outerLine
   const keepsLines = context.style === 'text' || context.style === 'field'
-  if (node.type === 'image') return pictureOf(node, line, context)
+  if (node.type === 'image') return convertPictureNode(node, line, context)
   if (node.type === 'text') return splitTextNode(node.value, line, context)
   if (node.type === 'break' && keepsLines) return [textNode('\n')]
   if (!('children' in node)) return [node]
@@ -68,14 +68,14 @@ function rewriteNode(node: RootContent, context: Context, outerLine: number): Ro
   const inner = node.type === 'link' ? { ...context, inLink: true } : context
   const all = isWrapped ? joinWrappedLines(node.children) : node.children
   const children = mergeTextNodes(all.flatMap((child) => rewriteNode(child, inner, line)))
-  if (node.type === 'link') return linkOf(withChildren(node, children), line, context)
+  if (node.type === 'link') return convertLink(withChildren(node, children), line, context)
   if (!hasInlineChildren(node)) return [withChildren(node, children)]
-  const words = trimmed(children)
+  const words = trimInlineNodes(children)
   return words.length > 0 || node.type === 'tableCell' ? [withChildren(node, words)] : []
 }
 
 /** Trims the spaces and line breaks that a removed picture left among inline nodes. */
-function trimmed(nodes: readonly RootContent[]): RootContent[] {
+function trimInlineNodes(nodes: readonly RootContent[]): RootContent[] {
   const hasContent = (node: RootContent) => node.type !== 'break' && (node.type !== 'text' || node.value.trim() !== '')
   const words = nodes.slice(Math.max(0, nodes.findIndex(hasContent)), nodes.findLastIndex(hasContent) + 1)
   return words.map((node, at) => {
@@ -89,7 +89,7 @@ function trimmed(nodes: readonly RootContent[]): RootContent[] {
   })
 }
 
-function decoded(target: string): string {
+function decodedPathOf(target: string): string {
   const path = target.replace(/[?#].*/, '')
   try {
     return decodeURIComponent(path)
@@ -100,7 +100,7 @@ function decoded(target: string): string {
 
 /** The path of the imported file that a link's target names; null if there is none. */
 export function linkedFileOf(target: string, { reading }: { reading: ReaderContext }): string | null {
-  return /^[a-z]+:/i.test(target) ? null : reading.find(decoded(target))
+  return /^[a-z]+:/i.test(target) ? null : reading.find(decodedPathOf(target))
 }
 
 /** The URL of an external link; null if the target is relative or looks like a text file's name. */
@@ -110,10 +110,10 @@ export function externalUrlOf(target: string): string | null {
   return url && /^[a-z]+:/.test(url) ? url : null
 }
 
-const raw = (value: string): RootContent => ({ type: 'text', value, data: { isRaw: true } })
+const unescapedTextNode = (value: string): RootContent => ({ type: 'text', value, data: { isRaw: true } })
 const isPage = (file: string) => textFile.test(file) || htmlFile.test(file)
 
-function linkOf(link: Link, line: number, context: Context): RootContent[] {
+function convertLink(link: Link, line: number, context: Context): RootContent[] {
   const { url: target, children } = link
   const [file, url, words] = [linkedFileOf(target, context), externalUrlOf(target), textOf(link)]
   if (children.length === 0) {
@@ -121,17 +121,20 @@ function linkOf(link: Link, line: number, context: Context): RootContent[] {
     return []
   }
   if (file && isPage(file))
-    return [raw(`[[/${file}|${words.replace(/[[\]|]/g, '').replace(/\s+/g, ' ') || baseNameOf(file)}]]`)]
+    return [unescapedTextNode(`[[/${file}|${words.replace(/[[\]|]/g, '').replace(/\s+/g, ' ') || baseNameOf(file)}]]`)]
   // Write plain text, since the site links email addresses and www. addresses automatically.
   if (target === `mailto:${words}` || (words.startsWith('www.') && target === `http://${words}`))
     return [textNode(words)]
   if (url && !file) return [{ ...link, url }]
   if (/^[^#]/.test(target))
-    context.reading.warn(line, `The link to “${decoded(target)}” leads to no page here, so we kept only its words.`)
+    context.reading.warn(
+      line,
+      `The link to “${decodedPathOf(target)}” leads to no page here, so we kept only its words.`,
+    )
   return children
 }
 
-function pictureOf({ url: target, alt }: Image, line: number, context: Context): RootContent[] {
+function convertPictureNode({ url: target, alt }: Image, line: number, context: Context): RootContent[] {
   const { warn } = context.reading
   const [file, url, words] = [linkedFileOf(target, context), externalUrlOf(target), (alt ?? '').replace(/[[\]\n]/g, '')]
   if (file && pictureFile.test(file)) {
@@ -142,7 +145,7 @@ function pictureOf({ url: target, alt }: Image, line: number, context: Context):
   if (url && context.inLink) return [textNode(words || 'Picture')]
   if (url) warn(line, 'This picture is on another site, so it stays a link.')
   else if (file) warn(line, `We left out “${file}”. Pictures can be PNG, JPEG, GIF, or WebP.`)
-  else warn(line, `The picture “${decoded(target).slice(0, 100)}” isn’t among the files, so we left it out.`)
+  else warn(line, `The picture “${decodedPathOf(target).slice(0, 100)}” isn’t among the files, so we left it out.`)
   return url ? [{ type: 'image', alt: words, url }] : []
 }
 
@@ -150,22 +153,22 @@ function pictureOf({ url: target, alt }: Image, line: number, context: Context):
 export const wikiLink = /(!?)\[\[([^[\]|\n]{1,300}?)(?:(\\?\|)([^[\]\n]{0,300}))?\]\]/g
 
 /** Matches what needs its own node in a text: a `[[link]]`, a footnote mark, a URL, or a line break. */
-const special = new RegExp(String.raw`${wikiLink.source}|\[\^[\w-]{1,50}\]|https?://[^\s<>"]+|\n`, 'g')
+const inlineToken = new RegExp(String.raw`${wikiLink.source}|\[\^[\w-]{1,50}\]|https?://[^\s<>"]+|\n`, 'g')
 
 function splitTextNode(text: string, firstLine: number, context: Context): RootContent[] {
   // Google Docs leaves a stray `**` around copied text.
   if (text === '**') return []
   const nodes: RootContent[] = []
   let [from, line] = [0, firstLine]
-  for (const match of text.matchAll(special)) {
+  for (const match of text.matchAll(inlineToken)) {
     const [found, embeds, target, , words = ''] = match
     const address = found.startsWith('http') ? (findUrls(found)[0]?.typed ?? '') : null
     if (address === '' || (address && context.inLink)) continue
     nodes.push(textNode(text.slice(from, match.index)))
     from = match.index + (address ?? found).length
     if (address) nodes.push({ type: 'link', url: address, children: [textNode(address)] })
-    else if (target) nodes.push(...wikiLinkOf(target, words, Boolean(embeds), line, context))
-    else if (found !== '\n') nodes.push(raw(found))
+    else if (target) nodes.push(...convertWikiLink(target, words, Boolean(embeds), line, context))
+    else if (found !== '\n') nodes.push(unescapedTextNode(found))
     else {
       nodes.push(context.style === 'lines' ? { type: 'break' } : textNode('\n'))
       line++
@@ -174,15 +177,21 @@ function splitTextNode(text: string, firstLine: number, context: Context): RootC
   return [...nodes, textNode(text.slice(from))]
 }
 
-function wikiLinkOf(target: string, words: string, embeds: boolean, line: number, context: Context): RootContent[] {
+function convertWikiLink(
+  target: string,
+  words: string,
+  embeds: boolean,
+  line: number,
+  context: Context,
+): RootContent[] {
   const name = target.replace(/[#^].*/, '').trim()
   const file = context.reading.find(name)
   if (embeds && pictureFile.test(name)) {
     const alt = /^[\dx]*$/.test(words) ? baseNameOf(name) : words
-    return pictureOf({ type: 'image', alt, url: encodeURI(name.toWellFormed()) }, line, context)
+    return convertPictureNode({ type: 'image', alt, url: encodeURI(name.toWellFormed()) }, line, context)
   }
-  if (file && isPage(file)) return [raw(`[[/${file}|${words || name.split('/').at(-1)}]]`)]
-  if (!file && name) return [raw(words ? `[[${name}|${words}]]` : `[[${name}]]`)]
+  if (file && isPage(file)) return [unescapedTextNode(`[[/${file}|${words || name.split('/').at(-1)}]]`)]
+  if (!file && name) return [unescapedTextNode(words ? `[[${name}|${words}]]` : `[[${name}]]`)]
   if (file) context.reading.warn(line, `We can’t show “${name}”, so we kept only its name.`)
   return [textNode(words || name || target.slice(1))]
 }

@@ -18,7 +18,7 @@ export function mapOutsideCode(markdown: string, change: (text: string, line: nu
   return changed + change(markdown.slice(from), line)
 }
 
-const breaksOf = (text: string) => text.replace(/.+/g, '')
+const lineBreaksOf = (text: string) => text.replace(/.+/g, '')
 const templateTag = /\{%[^%]{0,500}%\}|\{\{[<%][^{}]{0,500}[>%]\}\}/g
 
 /**
@@ -67,7 +67,7 @@ export function withoutTemplateTags(written: string, firstLine: number, reading:
     const video = /youtube.*?["' ]([\w-]{11})["' ]/i.exec(tag)?.[1]
     if (video) return `https://www.youtube.com/watch?v=${video}`
     if (!/^\{%-? ?(?:end)?raw/.test(tag)) reading.warn(line, `We left out the template tag ${tag.replace(/\s+/g, ' ')}`)
-    return breaksOf(tag)
+    return lineBreaksOf(tag)
   })
 }
 

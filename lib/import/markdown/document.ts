@@ -34,10 +34,10 @@ export const isHtmlPage = (file: string, text: string): boolean =>
 /**
  * Text is parsed in chunks of about this length, since the parser blocks the event loop and can take quadratic time.
  */
-const pieceLength = 4000
+const chunkLength = 4000
 
 /** Matches the definition of a reference link, but not a line such as "[Ana]: agreed". */
-const definition = /^ {0,3}\[([^\]^\n]{1,200})\]:[ \t]{0,99}<?((?=\S*[./#])[^\s>]{1,2000})>?(?: +["'(].*)?$/gm
+const linkDefinition = /^ {0,3}\[([^\]^\n]{1,200})\]:[ \t]{0,99}<?((?=\S*[./#])[^\s>]{1,2000})>?(?: +["'(].*)?$/gm
 
 /**
  * Parses a text of any length, in linear time.
@@ -53,10 +53,10 @@ export async function parseDocument(
   const urls = new Map<string, string>()
   const body = isHtml
     ? withoutTemplateTags(written, 1, reading)
-    : withoutDefinitions(toStandardMarkdown(written, reading), urls)
-  const blocks = isHtml ? blocksOfPage(body, reading) : []
-  const isNeeded = pieceFilter(partOf)
-  for (const piece of isHtml ? [] : splitIntoPieces(body)) {
+    : extractLinkDefinitions(toStandardMarkdown(written, reading), urls)
+  const blocks = isHtml ? parseHtmlPage(body, reading) : []
+  const isNeeded = createFullParseTest(partOf)
+  for (const piece of isHtml ? [] : splitIntoChunks(body)) {
     await yieldIfBusy()
     const isWhole = isNeeded(piece)
     if (!isWhole) blocks.push(asCodeBlock(piece))
@@ -78,13 +78,13 @@ export async function parseDocument(
     reading.now,
   )
   if (reason) reading.markPrivate(reason)
-  return { data, body, blocks, root: outline(blocks), reading }
+  return { data, body, blocks, root: buildSectionTree(blocks), reading }
 }
 
 /** Parses a short text embedded in another file, such as a description in a calendar. */
 export function parseField(text: string, reading: ReaderContext): RootContent[] {
   const urls = new Map<string, string>()
-  const body = withoutDefinitions(stripHiddenComments(text, reading, false), urls)
+  const body = extractLinkDefinitions(stripHiddenComments(text, reading, false), urls)
   return parseMarkdown({ text: body, line: 1 }, { urls, warn: reading.warn })
 }
 
@@ -95,10 +95,10 @@ function stripHiddenComments(text: string, { warn }: ReaderContext, isHtml: bool
   return shown.replaceAll('\u00A0', ' ').replace(/(?<=\S)[ \t]$/gm, '')
 }
 
-function withoutDefinitions(text: string, urls: Map<string, string>): string {
+function extractLinkDefinitions(text: string, urls: Map<string, string>): string {
   return mapOutsideCode(text, (part) =>
     // Add quotes to unquoted `href` values: browsers accept those, but the Markdown parser doesn't.
-    part.replace(/(?<=<a href=)https?:[^\s"<>]+/gi, '"$&"').replace(definition, (_, label: string, url: string) => {
+    part.replace(/(?<=<a href=)https?:[^\s"<>]+/gi, '"$&"').replace(linkDefinition, (_, label: string, url: string) => {
       urls.set(normalizeLinkLabel(label), url.replace(/\\(?=\W|_)/g, ''))
       return ''
     }),
@@ -106,7 +106,7 @@ function withoutDefinitions(text: string, urls: Map<string, string>): string {
 }
 
 /** Parses a whole HTML page, without its menus. Its `<title>` becomes the heading if it has no `<h1>`. */
-function blocksOfPage(html: string, reading: ReaderContext): RootContent[] {
+function parseHtmlPage(html: string, reading: ReaderContext): RootContent[] {
   const words = html.replace(/<(script|style|svg)\b[\s\S]*?(?:<\/\1>|$)|<[^<>]*>|\s/gi, '')
   // Skip parsing: a text this long is refused later.
   if (words.length > 4 * limits.text) return [asCodeBlock({ text: html, line: 1 })]
@@ -121,7 +121,7 @@ function blocksOfPage(html: string, reading: ReaderContext): RootContent[] {
  * Returns a test for whether the next chunk of a file must be parsed in full. A text far over the length limit is
  * refused anyway, so after that only its links matter, until a heading or date starts another text.
  */
-function pieceFilter(partOf: (title: string) => string | undefined): (piece: TextChunk) => boolean {
+function createFullParseTest(partOf: (title: string) => string | undefined): (piece: TextChunk) => boolean {
   let [length, inList] = [0, false]
   return ({ text }) => {
     const wasInList = inList
@@ -160,13 +160,13 @@ function onlyLinkLines({ text, line }: TextChunk): TextChunk {
 }
 
 /** Splits a text into chunks before a heading, bullet or paragraph, but never inside code. */
-function* splitIntoPieces(body: string): Generator<TextChunk> {
+function* splitIntoChunks(body: string): Generator<TextChunk> {
   let [start, startLine, offset, fence, wasEmpty, inPre] = [0, 1, 0, '', false, false]
   for (const [at, line] of body.split('\n').entries()) {
     const beginsBlock = wasEmpty ? /^(?!\s)/.test(line) : /^(?:#+|[*+-]|\d+\.)\s/.test(line)
     // Also split at a nested bullet, since a whole list can be nested under a single one.
-    const mustCut = offset - start > 4 * pieceLength && /^ {1,3}[*+-]\s/.test(line)
-    if (!fence && !inPre && ((beginsBlock && offset - start > pieceLength) || mustCut)) {
+    const mustCut = offset - start > 4 * chunkLength && /^ {1,3}[*+-]\s/.test(line)
+    if (!fence && !inPre && ((beginsBlock && offset - start > chunkLength) || mustCut)) {
       yield { text: body.slice(start, offset), line: startLine }
       ;[start, startLine] = [offset, at + 1]
     }
@@ -179,7 +179,7 @@ function* splitIntoPieces(body: string): Generator<TextChunk> {
   yield { text: body.slice(start), line: startLine }
 }
 
-function outline(blocks: readonly RootContent[]): Section {
+function buildSectionTree(blocks: readonly RootContent[]): Section {
   const root: Section = { heading: null, title: '', line: 1, blocks: [], children: [] }
   const open = [root]
   for (const node of blocks) {

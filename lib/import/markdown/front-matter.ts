@@ -4,12 +4,12 @@ import type { ReaderContext } from '#lib/import/model'
 /** A file's front matter by lowercase key, each with its line. A single value is stored as a list of one. */
 export type FrontMatter = Map<string, { name: string; values: string[]; line: number }>
 
-const fenced = /^(\s{0,100})(---|\+\+\+)[ \t]*\n([\s\S]{0,20000}?)^(?:\2|\.\.\.)[ \t]*$/my
+const frontMatterPattern = /^(\s{0,100})(---|\+\+\+)[ \t]*\n([\s\S]{0,20000}?)^(?:\2|\.\.\.)[ \t]*$/my
 
 /** Splits YAML or Hugo's TOML front matter from a text. Empty lines replace it, so that line numbers stay correct. */
 export function splitFrontMatter(text: string, reading: ReaderContext): { data: FrontMatter; body: string } {
-  const [all, before = '', fence, inside = ''] = new RegExp(fenced).exec(text) ?? []
-  const source = fence === '+++' ? asYaml(inside) : inside
+  const [all, before = '', fence, inside = ''] = new RegExp(frontMatterPattern).exec(text) ?? []
+  const source = fence === '+++' ? tomlToYaml(inside) : inside
   // Without a key, this is not front matter but text between two horizontal rules.
   if (!all || !/^(?:$|["']?[\p{L}_][^:\n]{0,40}:)/u.test(source.replace(/^#.*/gm, '').trim()))
     return { data: new Map(), body: text }
@@ -22,7 +22,9 @@ export function splitFrontMatter(text: string, reading: ReaderContext): { data: 
       firstLine + (error.linePos?.[0].line ?? 1) - 1,
       'The front matter isn’t valid YAML here, so we read it line by line.',
     )
-  const pairs = error ? lines.flatMap(pairIn) : Object.entries<unknown>(document.toJS({ maxAliasCount: 20 }) ?? {})
+  const pairs = error
+    ? lines.flatMap(parseKeyValueLine)
+    : Object.entries<unknown>(document.toJS({ maxAliasCount: 20 }) ?? {})
   const data: FrontMatter = new Map()
   for (const [name, value] of pairs) {
     const line =
@@ -31,14 +33,14 @@ export function splitFrontMatter(text: string, reading: ReaderContext): { data: 
         0,
         lines.findIndex((one) => one.startsWith(name)),
       )
-    const values = textsIn(value, 0)
+    const values = stringValuesIn(value, 0)
     if (values.length > 0) data.set(name.toLowerCase(), { name, values, line })
   }
   return { data, body: all.replace(/.+/g, '') + text.slice(all.length) }
 }
 
 /** Converts flat TOML to YAML. A repeated key, such as `title` in a menu entry, doesn't replace the first one. */
-function asYaml(toml: string): string {
+function tomlToYaml(toml: string): string {
   const seen = new Set<string>()
   return toml.replace(/^\[.*/gm, '').replace(/^([\w-]+)[ \t]*=[ \t]*(.*)/gm, (_, name: string, value: string) => {
     const isFirst = !seen.has(name)
@@ -47,14 +49,14 @@ function asYaml(toml: string): string {
   })
 }
 
-function pairIn(line: string): [string, unknown][] {
+function parseKeyValueLine(line: string): [string, unknown][] {
   const [, name, value = ''] = /^([\w -]+):(.*)/.exec(line) ?? []
   return name ? [[name, value.trim().replace(/^["'[]|["'\]]$/g, '')]] : []
 }
 
-function textsIn(value: unknown, depth: number): string[] {
+function stringValuesIn(value: unknown, depth: number): string[] {
   if (typeof value === 'string') return /^(?:null|~|)$/.test(value.trim()) ? [] : [value.trim()]
-  return depth < 3 ? Object.values(value ?? {}).flatMap((inner) => textsIn(inner, depth + 1)) : []
+  return depth < 3 ? Object.values(value ?? {}).flatMap((inner) => stringValuesIn(inner, depth + 1)) : []
 }
 
 /** Removes and returns the value of the first of these keys that exists, so that only unused keys stay in `data`. */

@@ -13,14 +13,14 @@ const otherTags =
   `a abbr audio b bdi big body br button caption cite code col colgroup del dfn em embed font head html html-blob i iframe
   img input ins kbd label link mark meta nobr noscript object picture q s samp script small source span strike strong style sub sup svg
   template time title tt u var video wbr`.split(/\s+/)
-const known = new Set([...blockTags, ...otherTags])
+const knownTags = new Set([...blockTags, ...otherTags])
 
 const maxDepth = 200
 
 /** The name of the HTML tag that a text begins with; undefined if it is no known tag, such as `<String>`. */
 export function leadingTagOf(text: string): string | undefined {
   const name = /^\s*<\/?([\w-]+)(?=[\s/>]|$)/.exec(text)?.[1]?.toLowerCase()
-  return name && known.has(name) ? name : undefined
+  return name && knownTags.has(name) ? name : undefined
 }
 
 const parser = unified().use(rehypeParse, { fragment: true }).freeze()
@@ -29,7 +29,7 @@ const blockConverter = unified().use(rehypeRemark, { newlines: true }).freeze()
 
 /** Converts HTML to Markdown blocks, since the site would show HTML as text. Null if it is nested too deeply. */
 export function blocksOfHtml(html: string): RootContent[] | null {
-  return convert(`<div>${html}</div>`, blockConverter)
+  return htmlToMarkdownNodes(`<div>${html}</div>`, blockConverter)
 }
 
 /** Converts the inline HTML in a paragraph to Markdown nodes. The parser gives each tag as a separate node. */
@@ -60,7 +60,7 @@ export function convertInlineHtml(nodes: readonly RootContent[]): RootContent[] 
     if ('value' in node) return [{ ...node, value: filled(node.value).map(textOf).join('') }]
     return ['children' in node ? withChildren(node, mergeTextNodes(node.children.flatMap(fill))) : node]
   }
-  const converted = convert(`<span>\uFDD2${html.join('')}\uFDD2</span>`, converter)
+  const converted = htmlToMarkdownNodes(`<span>\uFDD2${html.join('')}\uFDD2</span>`, converter)
   if (!converted) return nodes.map(asText)
   // Drop the positions, which refer to the generated HTML, and the markers that preserved the spaces at both ends.
   for (const node of converted.flatMap(nodesIn)) {
@@ -85,11 +85,11 @@ export function flattenToInline(nodes: readonly RootContent[]): RootContent[] {
 export const isBlock = (node: RootContent | undefined): boolean =>
   /^(?:paragraph|heading|list|listItem|blockquote|code|table\w*|thematicBreak)$/.test(node?.type ?? '')
 
-function convert(html: string, processor: typeof converter): RootContent[] | null {
+function htmlToMarkdownNodes(html: string, processor: typeof converter): RootContent[] | null {
   if (isTooNested(html)) return null
   const tree = parser.parse(html)
   const summaries = new Set<number | undefined>()
-  prepare(tree, summaries)
+  normalizeHtmlTree(tree, summaries)
   const { children } = processor.runSync(tree)
   for (const node of children.flatMap(nodesIn)) {
     if (node.type === 'paragraph' && summaries.has(node.position?.start.offset ?? -1)) node.data = { isSummary: true }
@@ -119,7 +119,7 @@ const elementsIn = ({ children }: Element): Element[] =>
 /**
  * Rewrites the HTML elements that the conversion to Markdown would drop or garble, such as videos and layout tables.
  */
-function prepare(parent: Root | Element, summaries: Set<number | undefined>): void {
+function normalizeHtmlTree(parent: Root | Element, summaries: Set<number | undefined>): void {
   parent.children = parent.children.flatMap((node): ElementContent[] => {
     if (node.type !== 'element') return node.type === 'text' ? [node] : []
     const { tagName, properties } = node
@@ -143,7 +143,7 @@ function prepare(parent: Root | Element, summaries: Set<number | undefined>): vo
     // Google Docs wraps copied text in a `<b>` that isn't bold.
     if (tagName === 'b' && /font-weight: ?normal/.test(String(properties.style))) node.tagName = 'span'
     const caption = inner.find((one) => one.tagName === 'caption' && node.children.includes(one))
-    prepare(node, summaries)
+    normalizeHtmlTree(node, summaries)
     if (!caption) return tagName === 'base' ? [] : [node]
     return [caption, { ...node, children: node.children.filter((child) => child !== caption) }]
   })

@@ -12,13 +12,13 @@ type TextSpan = { text: string; url?: string; target?: string }
 /** A list item, table row or line that may describe a resource. `under` has the texts of its parent list items. */
 export type Line = { line: number; runs: TextSpan[]; under: string[]; listed: boolean }
 
-function runsOf(node: Nodes, document: Document): TextSpan[] {
+function textSpansOf(node: Nodes, document: Document): TextSpan[] {
   const target = node.type === 'link' ? node.url : undefined
   if (target !== undefined) {
     const [text, url] = [textOf(node).trim(), externalUrlOf(target)]
     return text ? [{ text, target, url: url?.startsWith('http') ? url : '' }] : []
   }
-  return 'children' in node ? node.children.flatMap((child) => runsOf(child, document)) : [{ text: textOf(node) }]
+  return 'children' in node ? node.children.flatMap((child) => textSpansOf(child, document)) : [{ text: textOf(node) }]
 }
 
 /** The list items, table rows and lines of a block. */
@@ -26,7 +26,7 @@ export function linesIn(node: RootContent, document: Document, under: string[] =
   if (node.type === 'list')
     return node.children.flatMap((item) => {
       const own = item.children.filter(({ type }) => type === 'paragraph')
-      const runs = own.flatMap((paragraph) => [...runsOf(paragraph, document), { text: ' ' }])
+      const runs = own.flatMap((paragraph) => [...textSpansOf(paragraph, document), { text: ' ' }])
       const inner = runs.some(({ url }) => url !== undefined) ? under : [...under, trimmedTextOf(runs)]
       const nested = item.children
         .filter(({ type }) => type === 'list')
@@ -36,23 +36,23 @@ export function linesIn(node: RootContent, document: Document, under: string[] =
     })
   if (node.type === 'table')
     return node.children.slice(1).map((row) => {
-      const runs = row.children.flatMap((cell) => [...runsOf(cell, document), { text: ' - ' }])
+      const runs = row.children.flatMap((cell) => [...textSpansOf(cell, document), { text: ' - ' }])
       return { line: lineOf(row), runs, under, listed: true }
     })
   if (node.type !== 'paragraph') return []
   const lines: TextSpan[][] = [[]]
-  for (const run of runsOf(node, document))
+  for (const run of textSpansOf(node, document))
     for (const [at, text] of (run.url === undefined ? run.text.split('\n') : [run.text]).entries()) {
       if (at > 0) lines.push([])
       lines.at(-1)?.push({ ...run, text })
     }
   // A paragraph counts as a list if most lines are links. Otherwise it is prose that happens to have links.
-  const listed = lines.filter((runs) => isOnlyLink({ runs })).length > lines.length / 2
+  const listed = lines.filter((runs) => isLinkEntry({ runs })).length > lines.length / 2
   return lines.map((runs, at) => ({ line: lineOf(node) + at, runs, under, listed }))
 }
 
 /** Whether a line begins with a link, or has a bare URL. */
-function isOnlyLink({ runs }: Pick<Line, 'runs'>): boolean {
+function isLinkEntry({ runs }: Pick<Line, 'runs'>): boolean {
   return runs.some(({ text, url }, at) => url && (isBareUrl(text) || trimmedTextOf(runs.slice(0, at)) === ''))
 }
 
@@ -91,7 +91,7 @@ export function resourceOfLine(
   { reading }: Document,
   { tags, type, inText }: LineContext,
 ): PlannedResource {
-  const { title, description, url, isAround } = partsOf(line, type)
+  const { title, description, url, isAround } = splitLinkLine(line, type)
   const common = { file: reading.file, line: line.line, type, title, url, tags: [...tags, ...line.under] }
   if (inText) {
     const sentences = leadingSentences(description)
@@ -115,7 +115,7 @@ export function resourceOfLine(
  */
 type Parts = { title: string; description: string; url?: string | undefined; isAround?: boolean }
 
-function partsOf({ runs }: Line, type: ResourceKind | undefined): Parts {
+function splitLinkLine({ runs }: Line, type: ResourceKind | undefined): Parts {
   const at = runs.findIndex(({ url }) => url)
   const link = runs[at]
   if (!link) {

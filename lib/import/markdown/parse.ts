@@ -19,7 +19,7 @@ const parser = unified()
   .use(remarkGfm, { singleTilde: false })
   .freeze()
 
-const longestPiece = 40_000
+const maxChunkLength = 40_000
 
 /** Normalizes the label of a reference link for lookup. */
 export const normalizeLinkLabel = (text: string): string => text.trim().replace(/\s+/g, ' ').toLowerCase()
@@ -29,7 +29,7 @@ export function asCodeBlock({ text, line }: TextChunk): RootContent {
   return { type: 'code', value: text.trimEnd(), position: { start: { line, column: 1 }, end: { line, column: 1 } } }
 }
 
-function tooNested(piece: TextChunk, { warn }: Context): RootContent[] {
+function fallBackToCodeBlock(piece: TextChunk, { warn }: Context): RootContent[] {
   warn(piece.line, 'The text from here on has a paragraph, table, or list that’s too long or too nested to read.')
   return [asCodeBlock(piece)]
 }
@@ -48,13 +48,13 @@ function withFileLines(blocks: RootContent[], first: number): RootContent[] {
 /** Parses HTML into Markdown blocks. */
 export function parseHtml(piece: TextChunk, context: Context): RootContent[] {
   const blocks = blocksOfHtml(piece.text)
-  return blocks ? withFileLines(blocks, piece.line).flatMap(cleanUpNode) : tooNested(piece, context)
+  return blocks ? withFileLines(blocks, piece.line).flatMap(cleanUpNode) : fallBackToCodeBlock(piece, context)
 }
 
 /** Parses Markdown into blocks that have no HTML and no references. */
 export function parseMarkdown(piece: TextChunk, context: Context): RootContent[] {
   const { text, line } = piece
-  if (text.length > longestPiece || isTooSlowToParse(text)) return tooNested(piece, context)
+  if (text.length > maxChunkLength || isTooSlowToParse(text)) return fallBackToCodeBlock(piece, context)
   // Append dummy link definitions, since the parser treats `[label]` as a link only if the same chunk defines it.
   const labels = [...text.matchAll(/\[([^[\]\n]{1,200})\]/g)].map(([, label = '']) => normalizeLinkLabel(label))
   const placeholders = [...new Set(labels)]
@@ -64,14 +64,14 @@ export function parseMarkdown(piece: TextChunk, context: Context): RootContent[]
   // An unclosed code or HTML block at the end swallows the dummy link definitions, so remove them from it.
   const last = blocks.at(-1)
   if (last && 'value' in last && placeholders.length > 0) last.value = last.value.replace(placeholders.join(''), '')
-  blocks = blocksOf(withFileLines(blocks, line), text, context)
+  blocks = resolveBlocks(withFileLines(blocks, line), text, context)
   return blocks.flatMap(cleanUpNode)
 }
 
 const startOf = (node: RootContent) => node.position?.start.offset ?? 0
 const sourceOf = (node: RootContent, text: string) => text.slice(startOf(node), node.position?.end.offset)
 
-function blocksOf(nodes: readonly RootContent[], text: string, context: Context): RootContent[] {
+function resolveBlocks(nodes: readonly RootContent[], text: string, context: Context): RootContent[] {
   const joined: RootContent[] = []
   for (const node of nodes) {
     const last = joined.at(-1)
@@ -91,7 +91,7 @@ function blocksOf(nodes: readonly RootContent[], text: string, context: Context)
   }
   return joined.flatMap((node): RootContent[] => {
     const { position } = node
-    if (node.type === 'html') return htmlBlock({ text: node.value, line: lineOf(node) }, context)
+    if (node.type === 'html') return parseHtmlBlock({ text: node.value, line: lineOf(node) }, context)
     // Real link definitions were removed earlier, so this one is plain text, such as "[Ana]: agreed".
     if (node.type === 'definition') return [{ type: 'paragraph', position, children: [textNode(sourceOf(node, text))] }]
     if (node.type === 'listItem') {
@@ -99,8 +99,8 @@ function blocksOf(nodes: readonly RootContent[], text: string, context: Context)
       if (number >= 0) node.data = { number }
     }
     if (!('children' in node)) return [node]
-    if (!hasInlineChildren(node)) return [withChildren(node, blocksOf(node.children, text, context))]
-    const words = resolveInline(node.children, text, context)
+    if (!hasInlineChildren(node)) return [withChildren(node, resolveBlocks(node.children, text, context))]
+    const words = resolveInlineNodes(node.children, text, context)
     if (node.type !== 'paragraph') return [withChildren(node, flattenToInline(words))]
     // Inline HTML can produce lists and other blocks, so split the paragraph around them.
     const blocks: RootContent[] = []
@@ -115,10 +115,10 @@ function blocksOf(nodes: readonly RootContent[], text: string, context: Context)
 }
 
 /** Matches lines of HTML tags that only wrap or separate the content after them. */
-const wrappers =
+const wrapperTags =
   /^(?:[ \t]*(?:<\/?(?:aside|div|center|details|section|br|hr|img)\b[^<>]*>[ \t]*|<summary>.*<\/summary>){1,9}\n)+(?=[ \t]{0,3}[^<\s])/i
 
-function htmlBlock({ text, line }: TextChunk, context: Context): RootContent[] {
+function parseHtmlBlock({ text, line }: TextChunk, context: Context): RootContent[] {
   const { depth = 0 } = context
   const inner = { ...context, depth: depth + 1 }
   if (!leadingTagOf(text))
@@ -126,19 +126,19 @@ function htmlBlock({ text, line }: TextChunk, context: Context): RootContent[] {
       ? parseMarkdown({ text: `\\${text.trimStart()}`, line }, inner)
       : withFileLines([{ type: 'paragraph', children: [textNode(text)] }], line)
   // Parse the text after opening tags such as `<aside>` as Markdown, which Notion and many authors write there.
-  const tags = depth < 2 ? wrappers.exec(text)?.[0] : undefined
+  const tags = depth < 2 ? wrapperTags.exec(text)?.[0] : undefined
   if (!tags) return parseHtml({ text, line }, context)
   const rest = { text: text.slice(tags.length), line: line + tags.split('\n').length - 1 }
   return [...parseHtml({ text: tags, line }, context), ...parseMarkdown(rest, inner)]
 }
 
-function resolveInline(nodes: readonly RootContent[], text: string, context: Context): RootContent[] {
+function resolveInlineNodes(nodes: readonly RootContent[], text: string, context: Context): RootContent[] {
   const words = nodes.flatMap((node, at): RootContent[] => {
     if (node.type === 'linkReference' || node.type === 'imageReference') {
       const [url, { position }] = [context.urls.get(normalizeLinkLabel(node.identifier)), node]
       if (url === undefined) return [textNode(sourceOf(node, text))]
       if (node.type === 'imageReference') return [{ type: 'image', url, alt: node.alt, position }]
-      return resolveInline(
+      return resolveInlineNodes(
         [withChildren<Link>({ type: 'link', url, position, children: [] }, node.children)],
         text,
         context,
@@ -150,7 +150,7 @@ function resolveInline(nodes: readonly RootContent[], text: string, context: Con
     if (node.type === 'link' && node.url.endsWith(textOf(node)) && /^[hw]/i.test(sourceOf(node, text)))
       return [repairBareUrl(node, nodes[at + 1])]
     return [
-      'children' in node ? withChildren(node, flattenToInline(resolveInline(node.children, text, context))) : node,
+      'children' in node ? withChildren(node, flattenToInline(resolveInlineNodes(node.children, text, context))) : node,
     ]
   })
   return mergeTextNodes(convertInlineHtml(words))
@@ -187,12 +187,12 @@ function cleanUpNode(node: RootContent): RootContent[] {
     return isKept || (children.length > 0 && !isEmpty) ? [withChildren(node, children)] : []
   }
   // Emphasis and links can't begin or end with a space or line break, so move those outside.
-  const [before, after] = [takeSpace(children, false), takeSpace(children, true)]
+  const [before, after] = [takeEdgeWhitespace(children, false), takeEdgeWhitespace(children, true)]
   const kept = isKept || children.length > 0 ? [withChildren(node, children)] : []
   return isBlock(node) ? kept : [...before, ...kept, ...after]
 }
 
-function takeSpace(nodes: RootContent[], atEnd: boolean): RootContent[] {
+function takeEdgeWhitespace(nodes: RootContent[], atEnd: boolean): RootContent[] {
   const taken: RootContent[] = []
   for (let edge = nodes.at(atEnd ? -1 : 0); edge; edge = nodes.at(atEnd ? -1 : 0)) {
     if (edge.type !== 'break' && (edge.type !== 'text' || edge.value.trim())) {

@@ -35,22 +35,22 @@ export function blockToMarkdown(block: RootContent): string {
 }
 
 const escaped = /\\([!-/:-@[-`{-~])/g
-const withBareAddresses = (markdown: string) =>
+const withBareUrls = (markdown: string) =>
   markdown.replace(/(?<![^\s(])<(https?:\/\/[^\s<>]*[^\s<>_*~.,:;!?)])>(?=[.,;:!?)]{0,3}(?:\s|$))/g, '$1')
-const meaningOf = (markdown: string) =>
+const syntaxTreeJsonOf = (markdown: string) =>
   JSON.stringify(parseStoredMarkdown(markdown), (key, value) => (key === 'position' ? undefined : value))
 
 /** Removes the escapes that don't change how the site parses the text. remark escapes anything that could be markup. */
 function dropNeedlessEscapes(markdown: string): string {
-  const barest = withBareAddresses(markdown).replace(escaped, '$1')
+  const barest = withBareUrls(markdown).replace(escaped, '$1')
   if (barest === markdown || isTooSlowToParse(barest) || isTooSlowToParse(markdown)) return markdown
-  const meaning = meaningOf(markdown)
-  if (meaningOf(barest) === meaning) return barest
+  const meaning = syntaxTreeJsonOf(markdown)
+  if (syntaxTreeJsonOf(barest) === meaning) return barest
   const signs = [...new Set([...markdown.matchAll(escaped)].map(([, sign]) => sign))].slice(0, 8)
   const unescaping = (sign?: string) => (text: string) =>
     text.replace(escaped, (all, one) => (one === sign ? one : all))
-  return [withBareAddresses, ...signs.map(unescaping)].reduce((text, change) => {
+  return [withBareUrls, ...signs.map(unescaping)].reduce((text, change) => {
     const changed = change(text)
-    return changed !== text && meaningOf(changed) === meaning ? changed : text
+    return changed !== text && syntaxTreeJsonOf(changed) === meaning ? changed : text
   }, markdown)
 }
