@@ -24,17 +24,17 @@ export async function importPeople(
   const destination = await destinationOf(tx, options)
   if (!destination.ok) return destination
   const { target, free, mode } = destination.value
-  const standings = await store.readSkipReasons(tx, emails, eventId, consent === 'ask')
+  const skipReasons = await store.readSkipReasons(tx, emails, eventId, consent === 'ask')
   for (const { email } of await store.findRetiredAddresses(tx, await store.emailsWithoutAccount(tx, emails)))
-    if (!standings.has(email)) standings.set(email, 'retired')
+    if (!skipReasons.has(email)) skipReasons.set(email, 'retired')
   const checked = listed.map((entry) =>
-    decidePersonOutcome(entry, standings.get(entry.email), target, consent === 'ask'),
+    decidePersonOutcome(entry, skipReasons.get(entry.email), target, consent === 'ask'),
   )
   const entries = free === undefined ? checked : assignSeats(checked, free)
   const added = dryRun ? [] : entries.filter(isNew)
   for (let at = 0; at < added.length; at += mailBatchSize) {
     const batch = added.slice(at, at + mailBatchSize)
-    await writeBatch(tx, batch, options, mode)
+    await writePeopleBatch(tx, batch, options, mode)
     onProgress({ done: at + batch.length, total: added.length })
   }
   return ok(entries)
@@ -69,7 +69,12 @@ async function destinationOf(tx: Tx, options: ImportOptions): Promise<Result<Des
   })
 }
 
-async function writeBatch(tx: Tx, people: PersonEntry[], options: ImportOptions, mode: string | null): Promise<void> {
+async function writePeopleBatch(
+  tx: Tx,
+  people: PersonEntry[],
+  options: ImportOptions,
+  mode: string | null,
+): Promise<void> {
   const { eventId = null, consent, source = '', message = '' } = options
   if (consent === 'agreed')
     return eventId ? store.addGuests(tx, people, source, eventId, mode) : store.addSubscribers(tx, people, source)

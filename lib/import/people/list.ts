@@ -33,7 +33,7 @@ export async function peopleFromTable(all: readonly Row[], options: ListOptions)
   if (width > maxColumns)
     return unreadableFile(`This table has more than ${maxColumns} columns. Delete the ones you don’t need.`)
   const titles = Array.from({ length: width }, (_, at) => header?.cells[at] ?? '')
-  const sample = below.filter(hasAt).slice(0, 1000)
+  const sample = below.filter(hasAtSign).slice(0, 1000)
   const guessed = guessColumns(titles, sample, width)
   const columns = { ...guessed }
   for (const kind of columnKinds) columns[kind] = options.columns?.[kind] ?? guessed[kind]
@@ -43,7 +43,7 @@ export async function peopleFromTable(all: readonly Row[], options: ListOptions)
   const emailTitle = titles[columns.email - 1]
   const rows = below.filter(({ cells }) => !emailTitle || cells[columns.email - 1] !== emailTitle)
   const unread = [columns.email, columns.name, columns.lastName, columns.status === 0 ? guessed.status : 0]
-  const read = await readStatusColumns(rows.filter(hasAt), titles, unread, options)
+  const read = await readStatusColumns(rows.filter(hasAtSign), titles, unread, options)
   if (!read.ok) return read
   const written = rows.flatMap(({ line, cells }) => {
     const [address = '', first = '', last = ''] = columnKinds.map((kind) => cells[columns[kind] - 1])
@@ -56,11 +56,11 @@ export async function peopleFromTable(all: readonly Row[], options: ListOptions)
   })
   const headers = titles.map((title, at) => shorten(header ? title : (sample[0]?.cells[at] ?? '')))
   const statusColumns = read.value.map(({ statuses: _statuses, ...column }) => column)
-  const entries = await entriesOf(written, options)
+  const entries = await personEntriesOf(written, options)
   return entries.ok ? ok({ headers, columns, statusColumns, entries: entries.value }) : entries
 }
 
-const hasAt = ({ cells }: Row) => cells.some((cell) => cell.includes('@'))
+const hasAtSign = ({ cells }: Row) => cells.some((cell) => cell.includes('@'))
 
 type ReadColumn = StatusColumn & ColumnStatuses
 
@@ -104,7 +104,7 @@ function rowStatusOf(cells: readonly string[], columns: readonly ReadColumn[]): 
   }, defaultStatus)
 }
 
-const afterAddress = (line: string) =>
+const remarkAfterAddress = (line: string) =>
   line
     .slice(line.lastIndexOf('>') + 1)
     .replace(/[()]/g, '')
@@ -123,23 +123,26 @@ export async function peopleFromText(text: string, options: ListOptions): Promis
     return { name: mark === name ? '' : name, address, status, note: `Marked “${shorten(mark)}”` }
   }
   const peopleIn = (line: string) =>
-    readAddresses(line).map((one, at, all) => withStatus(one, at === all.length - 1 ? afterAddress(line) : ''))
+    readAddresses(line).map((one, at, all) => withStatus(one, at === all.length - 1 ? remarkAfterAddress(line) : ''))
   const written = text
     .split('\n')
     .flatMap((line, at) => (line ? peopleIn(line).map((one) => ({ ...one, line: at + 1 })) : []))
-  const entries = await entriesOf(written, options)
+  const entries = await personEntriesOf(written, options)
   const columns = { email: 0, name: 0, lastName: 0, status: 0 }
   return entries.ok ? ok({ headers: [], columns, statusColumns: [], entries: entries.value }) : entries
 }
 
-async function entriesOf(written: readonly ListedPerson[], { eventId }: ListOptions): Promise<Result<PersonEntry[]>> {
+async function personEntriesOf(
+  written: readonly ListedPerson[],
+  { eventId }: ListOptions,
+): Promise<Result<PersonEntry[]>> {
   if (written.length > maxRows) return listTooLong()
   const entries: PersonEntry[] = []
   const firsts = new Map<string, PersonEntry>()
   for (const one of written) {
     // Yield, so that the server can answer other requests.
     if (entries.length % 1000 === 999) await pause()
-    const entry = entryOf(one)
+    const entry = personEntryOf(one)
     const first = firsts.get(entry.email)
     entries.push(first ? { ...entry, outcome: 'repeated', note: `Same address as line ${first.line}` } : entry)
     if (first) {
@@ -154,7 +157,7 @@ async function entriesOf(written: readonly ListedPerson[], { eventId }: ListOpti
 const shorten = (text: string, most = 60) => (text.length > most ? `${text.slice(0, most - 1).toWellFormed()}…` : text)
 const cleanName = prose('The name', 60, 'one').pipe(personName)
 
-function entryOf({ line, name: given, address, status, note: statusInfo }: ListedPerson): PersonEntry {
+function personEntryOf({ line, name: given, address, status, note: statusInfo }: ListedPerson): PersonEntry {
   // Other guests can see names, so drop a name that contains an email address.
   const name =
     !given || /\S@\S/.test(given)

@@ -14,7 +14,7 @@ type PeopleFile = { people: PeopleList; warnings: string[] }
 /** Reads a list of people. The format is detected from the content, since file names often mislead. */
 export async function readPeople(bytes: Buffer, options: ListOptions = {}): Promise<Result<PeopleFile>> {
   const isZip = bytes.toString('hex', 0, 4) === '504b0304'
-  const read = await (isZip ? fromWorkbook : fromText)(bytes, options)
+  const read = await (isZip ? readPeopleWorkbook : readPeopleText)(bytes, options)
   if (!read.ok) return read
   const { people, warnings } = read.value
   const { entries } = people
@@ -26,7 +26,7 @@ export async function readPeople(bytes: Buffer, options: ListOptions = {}): Prom
   return fail('invalid', 'no-addresses', `We found no email addresses. ${advice}`)
 }
 
-async function fromWorkbook(bytes: Buffer, options: ListOptions): Promise<Result<PeopleFile>> {
+async function readPeopleWorkbook(bytes: Buffer, options: ListOptions): Promise<Result<PeopleFile>> {
   const sheets = await readExcel(bytes)
   if (!sheets.ok) return sheets
   const addressesIn = ({ rows }: Sheet) => rows.filter(({ cells }) => cells.some(looksLikeEmail)).length
@@ -44,7 +44,7 @@ async function fromWorkbook(bytes: Buffer, options: ListOptions): Promise<Result
  */
 const otherFormatStart = /^(?:%PDF|\{|\[\s*[{"]|<(?:!doctype|\?xml|html[ >]|table[ >])|BEGIN:V)/i
 
-async function fromText(bytes: Buffer, options: ListOptions): Promise<Result<PeopleFile>> {
+async function readPeopleText(bytes: Buffer, options: ListOptions): Promise<Result<PeopleFile>> {
   if (bytes.toString('hex', 0, 4) === 'd0cf11e0')
     return unreadableFile(`This is an old Excel file or Word file, or it has a password. ${saveAsAdvice}`)
   const text = decodeText(bytes)

@@ -20,12 +20,14 @@ const headerWords = {
   status: normalizedWords('status, approval status, state, rsvp, rsvp status, attending, statut, estado, stato'),
 }
 
-const keyOf = (header: string) => lettersOf(header).replace(/^(?:whatisyour|whatsyour|your|attendee|guest|member)/, '')
-const isKnown = (header: string) => Object.values(headerWords).some((list) => list.includes(keyOf(header)))
+const normalizeHeader = (header: string) =>
+  lettersOf(header).replace(/^(?:whatisyour|whatsyour|your|attendee|guest|member)/, '')
+const isKnownHeader = (header: string) =>
+  Object.values(headerWords).some((list) => list.includes(normalizeHeader(header)))
 const mentionsEmail = (header: string) =>
   !/@|\w\.\w/.test(header) && emailWords.some((word) => lettersOf(header).includes(word))
 
-const widthOf = ({ cells }: Row) => cells.filter(Boolean).length
+const filledCellCountOf = ({ cells }: Row) => cells.filter(Boolean).length
 const hasAddress = ({ cells }: Row) => cells.some(looksLikeEmail)
 
 /** Finds the header row, which may be below a title row; undefined if there is none. */
@@ -34,13 +36,20 @@ export function findHeader(rows: readonly Row[]): Row | undefined {
   // Allow an email address above the header only in a title row, which has fewer cells than the header.
   const isAboveData = (row: Row, at: number) =>
     !hasAddress(row) &&
-    top.slice(0, at).every((above) => !hasAddress(above) || (widthOf(above) < widthOf(row) && row.cells.some(isKnown)))
+    top
+      .slice(0, at)
+      .every(
+        (above) =>
+          !hasAddress(above) || (filledCellCountOf(above) < filledCellCountOf(row) && row.cells.some(isKnownHeader)),
+      )
   const named = top.filter((row, at) => isAboveData(row, at) && row.cells.some(mentionsEmail))
-  if (named.length > 0) return maxBy(named, (row) => widthOf(row) + row.cells.filter(isKnown).length)
+  if (named.length > 0) return maxBy(named, (row) => filledCellCountOf(row) + row.cells.filter(isKnownHeader).length)
   const first = top.find(hasAddress)
   if (!first || first.cells.some((cell) => cell.includes('<'))) return undefined
   const above = top.slice(0, top.indexOf(first))
-  return above.find((row) => widthOf(row) >= Math.max(2, widthOf(first)) && !/@|\w\.\w/.test(row.cells.join()))
+  return above.find(
+    (row) => filledCellCountOf(row) >= Math.max(2, filledCellCountOf(first)) && !/@|\w\.\w/.test(row.cells.join()),
+  )
 }
 
 /** Whether rows without a header are a table, with the addresses in one column and something else beside them. */
@@ -61,7 +70,9 @@ export function guessColumns(headers: readonly string[], rows: readonly Row[], w
   const count = (column: number, test: (cell: string) => boolean) =>
     rows.filter(({ cells }) => cells[column - 1] && test(cells[column - 1] ?? '')).length
   const titled = (kind: keyof typeof headerWords) =>
-    all.filter((column) => headerWords[kind].includes(keyOf(headers[column - 1] ?? '')) && count(column, Boolean) > 0)
+    all.filter(
+      (column) => headerWords[kind].includes(normalizeHeader(headers[column - 1] ?? '')) && count(column, Boolean) > 0,
+    )
   const exact = titled('email')
   const weight = (column: number) => (exact.includes(column) ? 100 : mentionsEmail(headers[column - 1] ?? '') ? 10 : 1)
   const email = maxBy(all, (column) => count(column, (cell) => /[^\s/]@\S/.test(cell)) * weight(column)) ?? 0
@@ -75,7 +86,7 @@ export function guessColumns(headers: readonly string[], rows: readonly Row[], w
   if (name && (first ? last || mostly(name, / /) : !last)) return { email, name, lastName: 0, status }
   // Pair the name columns: beside "Vorname", "Name" is the last name; beside "Apellido", "Nombre" is the first name.
   if (first || name) return { email, name: first || name, lastName: last || name, status }
-  if (headers.some(isKnown)) return { email, name: 0, lastName: last, status }
+  if (headers.some(isKnownHeader)) return { email, name: 0, lastName: last, status }
   const varies = (column: number) =>
     new Set(rows.map(({ cells }) => cells[column - 1])).size > Math.min(12, rows.length / 2)
   // A form can ask about several people, so pair "Parent email" with "Parent forename".

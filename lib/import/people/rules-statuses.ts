@@ -5,7 +5,7 @@ import { anyDate, anyOther, type Decision, longestValue, type StatusValue } from
 const maxListed = 12
 
 const isBlank = (cell: string) => /^(?:|-|null|\\N|n\/a|0000-00-00.*)$/i.test(cell)
-const isNo = (status: Status | undefined) => status === 'no' || status === 'unsubscribed'
+const isNegativeStatus = (status: Status | undefined) => status === 'no' || status === 'unsubscribed'
 
 const dateForms = [
   /^\d{1,4}([-/.]) ?\w{1,3}\1 ?\d{1,4}(?!\d|\.\d)/,
@@ -17,7 +17,7 @@ const dateForms = [
 const isDate = (cell: string) => cell.length <= 60 && dateForms.some((form) => form.test(cell))
 
 /** Whether a cell is ordinary text, rather than an address, JSON, a number or a code. */
-const isWords = (cell: string) => !/@|:\/\/|^[[{]/.test(cell) && !(/\d/.test(cell) && /^\P{L}*$|^\w*$/u.test(cell))
+const isPlainWords = (cell: string) => !/@|:\/\/|^[[{]/.test(cell) && !(/\d/.test(cell) && /^\P{L}*$|^\w*$/u.test(cell))
 
 /** Normalizes a cell for comparison: lower case, and empty for blanks such as "n/a". */
 export function valueKeyOf(cell: string): string {
@@ -26,7 +26,7 @@ export function valueKeyOf(cell: string): string {
 
 type Tally = { value: string; count: number }
 
-function tally(cells: readonly string[]): Map<string, Tally> {
+function countValues(cells: readonly string[]): Map<string, Tally> {
   const values = new Map<string, Tally>()
   for (const cell of cells) {
     const key = valueKeyOf(cell)
@@ -59,33 +59,33 @@ function couldBeStatus({ asks, inverts }: ColumnRules, values: Map<string, Tally
   const repeats = isFew && filled.length <= rows * 0.7
   // Databases often store a status as one digit.
   const isCoded = repeats && filled.every(({ value }) => /^-?\d$/.test(value))
-  return (isMixed || inverts === true) && (((isShort || repeats) && mostly(isWords)) || isCoded)
+  return (isMixed || inverts === true) && (((isShort || repeats) && mostly(isPlainWords)) || isCoded)
 }
 
 /** Guesses a cell's status, and returns it with the part of the cell that shows it. Null if it is not recognized. */
 function guessStatus(
   value: string,
-  reading: ColumnRules,
+  columnRules: ColumnRules,
   isStatus: boolean,
   forGuests: boolean,
 ): [Status, string] | null {
-  if (!value) return [(isStatus && reading.empty) || 'yes', '']
+  if (!value) return [(isStatus && columnRules.empty) || 'yes', '']
   // If the cell lists several tags, one such as "unsubscribed" decides the status.
   for (const part of value.split(/[,;|]/)) {
     const status = statusIn(part, forGuests)
-    if (status && isNo(status)) return [status, part.trim()]
+    if (status && isNegativeStatus(status)) return [status, part.trim()]
   }
   if (!isStatus) {
-    const doubt = reading.asks !== 'if-answers' && isWords(value) && findOptOutWords(value, forGuests)
+    const doubt = columnRules.asks !== 'if-answers' && isPlainWords(value) && findOptOutWords(value, forGuests)
     return doubt ? ['unknown', doubt] : null
   }
-  if (isDate(value)) return [reading.date ?? 'unknown', anyDate]
+  if (isDate(value)) return [columnRules.date ?? 'unknown', anyDate]
   // If the header is a yes/no question, read only the start of an answer such as "Yes, see you there".
-  const [start = ''] = reading.empty ? value.split(/[,!]/) : [value]
+  const [start = ''] = columnRules.empty ? value.split(/[,!]/) : [value]
   const answer = yesOrNoIn(start)
-  if (answer !== undefined) return [(answer ? reading.yes : reading.no) ?? 'unknown', start]
+  if (answer !== undefined) return [(answer ? columnRules.yes : columnRules.no) ?? 'unknown', start]
   const status = statusIn(value, forGuests)
-  return status && !reading.inverts ? [status, value] : null
+  return status && !columnRules.inverts ? [status, value] : null
 }
 
 /** A column's values as the preview lists them, and the status for each normalized value. */
@@ -97,15 +97,15 @@ export type ColumnStatuses = { values: StatusValue[]; statuses: Map<string, Stat
  */
 export function readStatuses(
   cells: readonly string[],
-  reading: ColumnRules,
+  columnRules: ColumnRules,
   decisions: readonly Decision[],
   forGuests: boolean,
 ): ColumnStatuses | null {
-  const tallies = tally(cells)
-  const isStatus = couldBeStatus(reading, tallies, forGuests)
+  const tallies = countValues(cells)
+  const isStatus = couldBeStatus(columnRules, tallies, forGuests)
   const guesses = [...tallies].map(([key, { value, count }]) => ({
     ...{ key, value, count },
-    guessed: guessStatus(value, reading, isStatus, forGuests),
+    guessed: guessStatus(value, columnRules, isStatus, forGuests),
   }))
   if (!isStatus && decisions.length === 0 && guesses.every(({ guessed }) => !guessed || guessed[0] === 'yes'))
     return null

@@ -66,39 +66,43 @@ export function yesOrNoIn(cell: string): boolean | undefined {
 }
 
 /** Builds a test for the words in a space-separated list. `*` is a wildcard. */
-function oneOf(list: string): (word: string) => boolean {
+function wordMatcher(list: string): (word: string) => boolean {
   const pattern = new RegExp(`^(?:${list.trim().replace(/\s+/g, '|').replaceAll('*', '.*')})$`)
   return (word) => pattern.test(word)
 }
 
-const isStatus = oneOf('*status statut estado stato etat state')
-const isNegation = oneOf('no not non dont never kein* nicht pas sans nao geen niet')
-const isMail = oneOf('email* mail* contact')
-const isFiller =
-  oneOf(`a all am an are at be by can date datum de did do e el em fecha for from has i is le like may me on our
+const isStatusWord = wordMatcher('*status statut estado stato etat state')
+const isNegation = wordMatcher('no not non dont never kein* nicht pas sans nao geen niet')
+const isMailWord = wordMatcher('email* mail* contact')
+const isFillerWord =
+  wordMatcher(`a all am an are at be by can date datum de did do e el em fecha for from has i is le like may me on our
   receive the this time timestamp to us utc want was we will would you your event attendee guest member order ticket`)
-const isMarketing = oneOf('newsletter* marketing updates')
-const isJoining =
-  oneOf(`subscribe subscribed subscription optin consent* accepts active enabled confirm confirmed verified approv*
+const isMarketingWord = wordMatcher('newsletter* marketing updates')
+const isSignUpWord =
+  wordMatcher(`subscribe subscribed subscription optin consent* accepts active enabled confirm confirmed verified approv*
   rsvp attend attending attendance coming going registered registration abonniert abonne angemeldet einwilligung teilnahme
   zusage inscrit suscrito inscrito iscritto`)
-const isUnsubscribing =
-  oneOf(`unsub* optout disabled bounce* blocked blocklist* blacklist* banned suppress* complain* spam clean
+const isUnsubscribeWord =
+  wordMatcher(`unsub* optout disabled bounce* blocked blocklist* blacklist* banned suppress* complain* spam clean
   cleaned abgemeldet abmeld* abbestell* desabonn* desinscri* baja disiscri* descadastr* afgemeld uitgeschreven`)
-const isLeaving =
-  oneOf(`cancel* refund* delet* remov* withdr* declin* inactive archived ended abgesagt absage storn* erstatt*
+const isCancelWord =
+  wordMatcher(`cancel* refund* delet* remov* withdr* declin* inactive archived ended abgesagt absage storn* erstatt*
   annul* rembours* reembols* rimbors* geannuleerd`)
-const isWaiting = oneOf('waitlist* warteliste')
-const isVague = oneOf('subscri* confirm* agree* permission gdpr dsgvo rgpd')
-const isCode = oneOf('id uuid ip url link token number no nr')
-const isOpenQuestion = oneOf('what whats which how where who why anything welche* wie woher woruber quel* cual como')
+const isWaitlistWord = wordMatcher('waitlist* warteliste')
+const isConsentWord = wordMatcher('subscri* confirm* agree* permission gdpr dsgvo rgpd')
+const isIdentifierWord = wordMatcher('id uuid ip url link token number no nr')
+const isOpenQuestion = wordMatcher(
+  'what whats which how where who why anything welche* wie woher woruber quel* cual como',
+)
 /** Matches header words such as "diet" or "shirt". A yes or no in such a column never means an opt-out. */
-const isPersonal = oneOf('firsttime checkin vegetari* vegan diet* allerg* shirt photo* wheelchair speaker volunteer*')
-const isPlace =
-  oneOf(`city town country region province zip postal postcode address location shipping billing home work stadt ort
+const isPersonalDetailWord = wordMatcher(
+  'firsttime checkin vegetari* vegan diet* allerg* shirt photo* wheelchair speaker volunteer*',
+)
+const isPlaceWord =
+  wordMatcher(`city town country region province zip postal postcode address location shipping billing home work stadt ort
   land plz ville pays ciudad pais cidade citta stad woonplaats`)
-const isDetail =
-  oneOf(`*name first company organi* employer school job title role position team department industry phone mobile
+const isProfileFieldWord =
+  wordMatcher(`*name first company organi* employer school job title role position team department industry phone mobile
   gender pronouns age birth* language locale timezone cc ticket* ordertype price tier* plan paid amount currency fees coupon discount
   quantity guests brings joins host source through imported referr* utm tags labels note notes comment* topic* answers question*
   feedback rating level experience track size created updated changed joined last expiry attended rsvped linkedin github twitter
@@ -107,7 +111,7 @@ const isDetail =
 /**
  * Headers in Substack's, Mailchimp's and Quorum's exports that sound like a status, but describe payment or sign-up.
  */
-const misleading = normalizedWords('active_subscription, OPTIN_TIME, confirmed from')
+const misleadingHeaders = normalizedWords('active_subscription, OPTIN_TIME, confirmed from')
 
 /** How to interpret a column's cells, going by its header. */
 export type ColumnRules = {
@@ -142,14 +146,14 @@ function wordsOf(header: string): string[] {
     .filter(Boolean)
 }
 
-const isOptOutWord = oneOf(
+const isOptOutWord = wordMatcher(
   'unsub* optout canceled cancelled refunded removed withdrawn bounced abgemeldet storniert desabonn*',
 )
 
 /** Finds words in a remark or tag that may mean an opt-out, as in "asked to be removed". Undefined if it has none. */
 export function findOptOutWords(cell: string, forGuests: boolean): string | undefined {
   const all = wordsOf(cell)
-  const isRefused = (word: string) => isMail(word) || (!forGuests && isMarketing(word))
+  const isRefused = (word: string) => isMailWord(word) || (!forGuests && isMarketingWord(word))
   const at = all.findIndex((word, at) => isRefused(word) && isNegation(all[at - 1] ?? ''))
   return all.find(isOptOutWord) ?? (at < 0 ? undefined : `${all[at - 1]} ${all[at]}`)
 }
@@ -160,27 +164,42 @@ export function findOptOutWords(cell: string, forGuests: boolean): string | unde
  */
 export function columnRulesOf(header: string, forGuests: boolean): ColumnRules {
   const all = wordsOf(header)
-  const namesCode = isCode(all.at(-1) ?? '') && all.at(-2) !== 'yes'
-  if (namesCode || misleading.includes(all.join(''))) return { asks: 'never' }
-  const core = all.filter((word) => ![isFiller, isMail, isStatus, isNegation].some((test) => test(word)))
+  const namesCode = isIdentifierWord(all.at(-1) ?? '') && all.at(-2) !== 'yes'
+  if (namesCode || misleadingHeaders.includes(all.join(''))) return { asks: 'never' }
+  const core = all.filter((word) => ![isFillerWord, isMailWord, isStatusWord, isNegation].some((test) => test(word)))
   const only = (test: (word: string) => boolean) => core.length > 0 && core.every(test)
-  const isFor = (word: string) => isJoining(word) || isMarketing(word)
-  const isAgainst = (word: string) => isUnsubscribing(word) || isLeaving(word)
-  const against = (yes: Status): ColumnRules => ({ asks: 'always', yes, date: yes, no: 'yes', inverts: true })
+  const isPositiveWord = (word: string) => isSignUpWord(word) || isMarketingWord(word)
+  const isNegativeWord = (word: string) => isUnsubscribeWord(word) || isCancelWord(word)
+  const negativeHeaderRules = (yes: Status): ColumnRules => ({
+    asks: 'always',
+    yes,
+    date: yes,
+    no: 'yes',
+    inverts: true,
+  })
   const negated = all.some(isNegation)
-  const inverts = negated || core.some(isAgainst)
-  const mayBePlace = all.includes('state') && all.every((word) => word === 'state' || isPlace(word))
-  const status = all.some(isStatus) && !mayBePlace
-  if (forGuests && only(isFor) && core.some(isMarketing)) return { asks: 'never' }
-  if (negated && (only(isFor) || (core.length === 0 && all.some(isMail)))) return against('no')
-  if (!negated && only(isAgainst)) return against(core.some(isUnsubscribing) ? 'unsubscribed' : 'no')
-  if (!negated && only(isWaiting)) return against(forGuests ? 'waitlist' : 'yes')
+  const inverts = negated || core.some(isNegativeWord)
+  const mayBePlace = all.includes('state') && all.every((word) => word === 'state' || isPlaceWord(word))
+  const status = all.some(isStatusWord) && !mayBePlace
+  if (forGuests && only(isPositiveWord) && core.some(isMarketingWord)) return { asks: 'never' }
+  if (negated && (only(isPositiveWord) || (core.length === 0 && all.some(isMailWord)))) return negativeHeaderRules('no')
+  if (!negated && only(isNegativeWord)) return negativeHeaderRules(core.some(isUnsubscribeWord) ? 'unsubscribed' : 'no')
+  if (!negated && only(isWaitlistWord)) return negativeHeaderRules(forGuests ? 'waitlist' : 'yes')
   if (status)
-    return { asks: 'always', isStatus: true, inverts, ...(!inverts && core.every(isFor) && { yes: 'yes', no: 'no' }) }
+    return {
+      asks: 'always',
+      isStatus: true,
+      inverts,
+      ...(!inverts && core.every(isPositiveWord) && { yes: 'yes', no: 'no' }),
+    }
   if (mayBePlace) return { asks: all.length > 1 ? 'never' : 'unless-codes' }
-  if (only(isFor)) return { asks: 'always', yes: 'yes', date: 'yes', no: 'no', empty: 'unknown' }
-  if (core.some((word) => isFor(word) || isAgainst(word) || isVague(word))) return { asks: 'if-any', inverts }
-  if (all.some(isPersonal) || (all.length <= 3 && !negated && (all.some(isDetail) || all.some(isPlace))))
+  if (only(isPositiveWord)) return { asks: 'always', yes: 'yes', date: 'yes', no: 'no', empty: 'unknown' }
+  if (core.some((word) => isPositiveWord(word) || isNegativeWord(word) || isConsentWord(word)))
+    return { asks: 'if-any', inverts }
+  if (
+    all.some(isPersonalDetailWord) ||
+    (all.length <= 3 && !negated && (all.some(isProfileFieldWord) || all.some(isPlaceWord)))
+  )
     return { asks: 'never' }
   if (isOpenQuestion(all[0] ?? '')) return { asks: 'if-answers', inverts }
   // Ask about a short unknown header even if all values are equal: it may mean "Unsubscribed" in another language.

@@ -47,14 +47,14 @@ export function checkConsent({ consent, source, message }: ImportOptions): Resul
  */
 export function decidePersonOutcome(
   entry: PersonEntry,
-  standing: SkipReason | undefined,
+  skipReason: SkipReason | undefined,
   target: ImportTarget,
   asks = false,
 ): PersonEntry {
   const as = (outcome: Outcome, note: string) => ({ ...entry, outcome, note })
   const { outcome, status } = entry
   if (outcome !== 'new') return entry
-  if (standing) return as(skipOutcomes[standing][0], skipOutcomes[standing][1])
+  if (skipReason) return as(skipOutcomes[skipReason][0], skipOutcomes[skipReason][1])
   if (status === 'unknown') return as('excluded', `Not decided: ${entry.note}`)
   if (status === 'unconfirmed') return asks ? entry : as('excluded', entry.note)
   const isOut = target === 'past-guests' ? status !== 'yes' : status === 'no' || status === 'unsubscribed'

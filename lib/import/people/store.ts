@@ -60,7 +60,7 @@ export async function readSkipReasons(
 }
 
 /** The people as the SQL table `a`, numbered from 1 in the column `place`. */
-const tableOf = (people: readonly PersonEntry[]) => Prisma.sql`
+const peopleTableSql = (people: readonly PersonEntry[]) => Prisma.sql`
   unnest(${people.map(({ email }) => email)}::text[], ${people.map(({ name }) => name)}::text[],
     ${people.map(({ status }) => status)}::text[]) WITH ORDINALITY a("email", "name", "status", "place")`
 
@@ -68,7 +68,7 @@ const tableOf = (people: readonly PersonEntry[]) => Prisma.sql`
 export async function addSubscribers(tx: Tx, people: readonly PersonEntry[], source: string): Promise<void> {
   await tx.$executeRaw`
     INSERT INTO "Subscription" ("id", "email", "name", "source", "importedFrom", "askedAt", "confirmedAt")
-    SELECT gen_random_uuid(), "email", nullif("name", ''), 'import', ${source}, now(), now() FROM ${tableOf(people)}
+    SELECT gen_random_uuid(), "email", nullif("name", ''), 'import', ${source}, now(), now() FROM ${peopleTableSql(people)}
     ON CONFLICT DO NOTHING`
 }
 
@@ -81,14 +81,14 @@ export async function addGuests(
   mode: string | null,
 ): Promise<void> {
   await tx.$executeRaw`
-    INSERT INTO "Person" ("id", "email", "name") SELECT gen_random_uuid(), "email", "name" FROM ${tableOf(people)}
+    INSERT INTO "Person" ("id", "email", "name") SELECT gen_random_uuid(), "email", "name" FROM ${peopleTableSql(people)}
     ON CONFLICT DO NOTHING`
   await tx.$executeRaw`
     INSERT INTO "Rsvp" ("id", "eventId", "personId", "status", "awaitsApproval", "mode", "queuedAt", "sequence", "importedFrom")
     SELECT gen_random_uuid(), ${eventId}::uuid, (SELECT "id" FROM "Person" WHERE "email" = a."email"),
            (CASE "status" WHEN 'yes' THEN 'going' ELSE 'waitlisted' END)::"RsvpStatus", "status" = 'to-approve', ${mode},
            statement_timestamp() + "place" * interval '1 microsecond', -1, ${source}
-      FROM ${tableOf(people)}`
+      FROM ${peopleTableSql(people)}`
 }
 
 /** Saves unconfirmed RSVPs for the event, or without `eventId` unconfirmed subscriptions, for people to confirm. */
@@ -102,9 +102,9 @@ export async function addConfirmationRequests(
   if (eventId)
     return tx.$queryRaw`
       INSERT INTO "RsvpRequest" ("id", "eventId", "email", "name", "mode")
-      SELECT gen_random_uuid(), ${eventId}::uuid, "email", "name", ${mode} FROM ${tableOf(people)} RETURNING "id", "email"`
+      SELECT gen_random_uuid(), ${eventId}::uuid, "email", "name", ${mode} FROM ${peopleTableSql(people)} RETURNING "id", "email"`
   return tx.$queryRaw`
     INSERT INTO "SubscriptionRequest" ("id", "email", "name", "source", "importedFrom")
-    SELECT gen_random_uuid(), "email", nullif("name", ''), 'import-confirmed', ${source} FROM ${tableOf(people)}
+    SELECT gen_random_uuid(), "email", nullif("name", ''), 'import-confirmed', ${source} FROM ${peopleTableSql(people)}
     RETURNING "id", "email"`
 }
