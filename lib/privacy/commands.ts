@@ -37,7 +37,7 @@ export async function forgetMe(actor: Actor, input: { email: string; words: bool
     if (!person || !began) return signInFirst()
     if (!isRecentSignIn(began, await clockTimestamp(tx))) return signInAgain()
     if (person.email !== input.email) return wrongAddress('That’s not your email address. Type the one shown above.')
-    return checkMayLeave(person, organizers)
+    return checkNotLastOrganizer(person, organizers)
   }
   // The audit entry has no actor, since the person no longer exists. It keeps their id as the subject, so that they can
   // be deleted again after a backup is restored.
@@ -58,12 +58,12 @@ export async function forgetPerson(
     const person = await store.lockForDeletion(tx, input.personId)
     if (!person) return noSuchPerson()
     if (person.email !== input.email) return wrongAddress('That’s not their email address. Type the one shown above.')
-    return checkMayLeave(person, organizers)
+    return checkNotLastOrganizer(person, organizers)
   }
   return deletePerson(input.personId, input.words, checkAllowed, actor)
 }
 
-function checkMayLeave(person: Person, organizers: readonly string[]): Result<Person> {
+function checkNotLastOrganizer(person: Person, organizers: readonly string[]): Result<Person> {
   const verdict = checkRoleChange(organizers, { personId: person.id, role: 'member' })
   return verdict.ok ? ok(person) : verdict
 }
@@ -87,7 +87,7 @@ async function deletePerson(
   for (const [boardId, topics] of copies)
     await transaction(async (tx) => {
       await lockPerson(tx, personId)
-      await leaveBoard(
+      await erasePersonFromBoard(
         tx,
         boardId,
         personId,
@@ -98,7 +98,7 @@ async function deletePerson(
   for (const boardId of await boardsOfPerson(db(), personId))
     await transaction(async (tx) => {
       await lockPerson(tx, personId)
-      await leaveBoard(tx, boardId, personId, words)
+      await erasePersonFromBoard(tx, boardId, personId, words)
     })
   return transaction(async (tx) => {
     const still = await checkAllowed(tx)
@@ -106,10 +106,10 @@ async function deletePerson(
     const person = still.value
     // Lock the Site row, whose contact may be this person, before any event: saving the settings locks in that order.
     await lockSite(tx)
-    const seats = await leaveEvents(tx, personId)
+    const seats = await deleteUpcomingRsvps(tx, personId)
     await releaseRoles(tx, person, { notOverAt: await clockTimestamp(tx) })
     // Also erase the person from boards that they joined while the deletion was running.
-    for (const boardId of await boardsOfPerson(tx, personId)) await leaveBoard(tx, boardId, personId, words)
+    for (const boardId of await boardsOfPerson(tx, personId)) await erasePersonFromBoard(tx, boardId, personId, words)
     await store.deletePersonRows(tx, person)
     await notify(tx, 'quorum_person', personId)
     for (const payload of seats) await enqueueMail(tx, { kind: 'seat-returned', to: person.email, payload })
@@ -120,14 +120,20 @@ async function deletePerson(
 }
 
 /** Removes a person's data from a board, and from the draft of the notes that was generated from it. */
-async function leaveBoard(tx: Tx, boardId: string, personId: string, words: boolean, copies?: string[]): Promise<void> {
+async function erasePersonFromBoard(
+  tx: Tx,
+  boardId: string,
+  personId: string,
+  words: boolean,
+  copies?: string[],
+): Promise<void> {
   await anonymizePersonOnBoard(tx, boardId, personId, words, copies)
   // Regenerate the draft in a job: saving notes must lock them before the board, and the board is already locked.
   if (await isUntouchedDraft(tx, boardId)) await enqueueJob(tx, 'redraft-notes', { boardId })
 }
 
 /** Deletes a person's RSVPs to future events. Returns the calendar invitations that must be canceled by email. */
-async function leaveEvents(tx: Tx, personId: string): Promise<{ eventId: string; sequence: number }[]> {
+async function deleteUpcomingRsvps(tx: Tx, personId: string): Promise<{ eventId: string; sequence: number }[]> {
   const invited: { eventId: string; sequence: number }[] = []
   for (const eventId of await store.listUpcomingRsvpEvents(tx, personId, await clockTimestamp(tx))) {
     const seats = await lockSeats(tx, eventId)

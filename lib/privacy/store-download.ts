@@ -197,7 +197,7 @@ export type BoardRecord = {
 }
 
 /** A Prisma filter for the topics that this person may read. It mirrors `isSecret` (board/model/state.ts). */
-const readableBy = (personId: string) => ({
+const topicsReadableBy = (personId: string) => ({
   OR: [
     { carriedTopicId: { not: null } },
     { author: { personId } },
@@ -222,7 +222,7 @@ export async function readBoardRecords(tx: Tx, personId: string): Promise<Readon
     where: {
       hidden: false,
       removed: false,
-      topic: readableBy(personId),
+      topic: topicsReadableBy(personId),
       OR: mine.map(({ boardId, id }) => ({ boardId, ownerId: id })),
     },
     select: { boardId: true, text: true, due: true },
