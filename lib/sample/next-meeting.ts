@@ -30,7 +30,7 @@ ${sampleEventNotice}`
 const earlyVotes = [[2, 4], [0, 2], [0, 3, 4], [0], [2, 5], [0, 1], [2], [0, 4]]
 
 /** How far ahead the first sample event must start, so that it does not begin while someone tries the site. */
-const noticeMs = 86_400_000
+const minLeadTimeMs = 86_400_000
 
 /**
  * Keeps three sample events scheduled, on second Thursdays from 18:00 to 19:00 Pacific, one of them in person. The next
@@ -46,7 +46,7 @@ export async function ensureNextMeeting(now: Date = new Date()): Promise<void> {
     if (!existing && (await store.hasUpcomingEvent(tx, now))) return
     const made = await createMissingSeriesEvents(
       tx,
-      existing ?? (await startSeries(tx, new Date(now.getTime() + noticeMs))),
+      existing ?? (await createSampleSeries(tx, new Date(now.getTime() + minLeadTimeMs))),
       now,
     )
     const [next, ...later] = await store.listUpcomingSeriesEvents(tx, seriesId, now)
@@ -59,7 +59,7 @@ export async function ensureNextMeeting(now: Date = new Date()): Promise<void> {
     const going = guestsOfMonth(guests, meetings.length)
     await addGuests(tx, next, going)
     for (const [at, event] of added.entries()) await addGuests(tx, event, guests.slice(at, 6 - 2 * at))
-    await runOnBoard(tx, next.id, [], (batch) => fillBoard(batch, going))
+    await runOnBoard(tx, next.id, [], (batch) => addSampleTopicsAndVotes(batch, going))
   })
 }
 
@@ -77,7 +77,7 @@ async function addGuests(tx: Tx, event: Event, guests: readonly Member[]): Promi
 }
 
 /** Creates the sample's monthly series. Its first event is the earliest second Thursday that starts after `soonest`. */
-async function startSeries(tx: Tx, soonest: Date): Promise<Series> {
+async function createSampleSeries(tx: Tx, soonest: Date): Promise<Series> {
   const title = 'Distributed Systems Chat #'
   const number = String((await store.countEventsByTitle(tx, title)) + 1).padStart(2, '0')
   const when = { rule: 'FREQ=MONTHLY;BYDAY=2TH', startTime: '18:00', endTime: '19:00', timeZone }
@@ -102,7 +102,7 @@ async function startSeries(tx: Tx, soonest: Date): Promise<Series> {
 }
 
 /** Adds the sample's topics and a few early votes, as regular board commands. */
-function fillBoard(batch: CommandBatch, members: readonly Member[]): void {
+function addSampleTopicsAndVotes(batch: CommandBatch, members: readonly Member[]): void {
   const ids = topics.map((topic, at) => {
     const member = members[at % members.length]
     return member && runCommandAs(batch, member, { type: 'propose', ...topic })

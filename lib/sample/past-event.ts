@@ -19,18 +19,18 @@ export async function seedPastEvents<S extends Seed>(tx: Tx, seeds: readonly S[]
   await lockSlugs(tx)
   const taken = await readTakenSlugs(tx)
   const events = seeds.filter(({ slug }) => !taken.has(slug)).map((seed) => ({ ...seed, ...timesOf(seed) }))
-  await createEvents(tx, events.map(rowOf))
+  await createEvents(tx, events.map(eventRowOf))
   return events
 }
 
 /** A sample event's start and end, with a new id. Without a start or end time, it lasts the whole day. */
 function timesOf({ date, startTime, endTime, timeZone }: Seed): Times {
-  const startsAt = instant(date, startTime, timeZone)
-  const endsAt = endTime ? instant(date, endTime, timeZone) : new Date(startsAt.getTime() + dayMs - 60_000)
+  const startsAt = instantOrThrow(date, startTime, timeZone)
+  const endsAt = endTime ? instantOrThrow(date, endTime, timeZone) : new Date(startsAt.getTime() + dayMs - 60_000)
   return { id: newId(), startsAt, endsAt }
 }
 
-function rowOf(event: Seed & Times): CompleteEvent {
+function eventRowOf(event: Seed & Times): CompleteEvent {
   const { id, slug, title, date, startTime, endTime, timeZone, startsAt, endsAt, mode, place, links } = event
   const { markdown: summary, tree: summaryTree } = mustRender(unwrapLines(event.summary))
   return {
@@ -50,7 +50,7 @@ export async function seedNotes(tx: Tx, events: readonly (Times & { notes: strin
   )
 }
 
-function instant(date: string, time: string | null, timeZone: string): Date {
+function instantOrThrow(date: string, time: string | null, timeZone: string): Date {
   const at = instantOf({ date, time, timeZone })
   if (at === 'gap') throw new Error(`${time} on ${date} does not exist in ${timeZone}: clocks skip it.`)
   return at

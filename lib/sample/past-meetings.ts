@@ -21,7 +21,7 @@ const timeZone = 'America/Los_Angeles'
 const eventsWithOpenAction = 2
 
 /** The minutes spent on each topic. Together with proposing, voting and closing, they fill the hour. */
-const minutes = [18, 15, 13]
+const minutesPerTopic = [18, 15, 13]
 
 /**
  * Creates the made-up events of the past year, each with guests, a closed board and published notes. Skips those whose
@@ -88,34 +88,34 @@ function simulateMeeting(
 ): string {
   const [moderator] = members
   const member = (nth: number) => members[(month + nth) % members.length] ?? moderator
-  const lead = (command: object) => board.run({ ...moderator, moderates: true }, command)
+  const runAsModerator = (command: object) => board.run({ ...moderator, moderates: true }, command)
   const ids = [...topics, notReached].map(({ title, details }, at) =>
     carried && at === topics.length - 1
       ? board.run(member(at), { type: 'carry-in', fromBoardId: carried.boardId, fromTopicId: carried.topicId })
       : board.run(member(at), { type: 'propose', title, details }),
   )
   board.wait(7)
-  lead({ type: 'set-phase', phase: 'voting' })
+  runAsModerator({ type: 'set-phase', phase: 'voting' })
   // The first topic gets five votes, and each later topic one fewer. No member casts more than three.
   const voted = ids.flatMap((topicId, at) => Array.from({ length: members.length - 1 - at }, () => topicId))
   for (const [nth, topicId] of voted.entries()) board.run(member(nth), { type: 'vote', topicId })
   board.wait(3)
-  lead({ type: 'set-phase', phase: 'discussing' })
+  runAsModerator({ type: 'set-phase', phase: 'discussing' })
   for (const [at, topic] of topics.entries()) {
     const topicId = ids[at]
-    const timeboxId = lead({ type: 'start-topic', topicId })
-    for (const [nth, line] of linesOf(topic).entries())
+    const timeboxId = runAsModerator({ type: 'start-topic', topicId })
+    for (const [nth, line] of boardLinesOf(topic).entries())
       board.run(member(at + nth), { type: 'add-line', topicId, ...line })
-    board.wait(minutes[at] ?? 0)
-    lead({ type: 'finish-topic', timeboxId })
+    board.wait(minutesPerTopic[at] ?? 0)
+    runAsModerator({ type: 'finish-topic', timeboxId })
   }
   board.wait(2)
-  lead({ type: 'set-phase', phase: 'closed' })
+  runAsModerator({ type: 'set-phase', phase: 'closed' })
   for (const [nth, text] of closing.entries()) board.run(member(nth), { type: 'set-takeaway', text })
   return ids.at(-1) ?? ''
 }
 
-function linesOf({ notes, takeaway, action, links }: SeedDiscussion): { kind: string; text: string }[] {
+function boardLinesOf({ notes, takeaway, action, links }: SeedDiscussion): { kind: string; text: string }[] {
   return [
     ...notes.map((text) => ({ kind: 'note', text })),
     { kind: 'takeaway', text: takeaway },
