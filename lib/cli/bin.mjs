@@ -28,12 +28,18 @@ try {
 /** @type {(command: string, settled: ReturnType<typeof resolveSettings>) => Promise<void>} */
 async function run(command, { args, env }) {
   // Lists the node_modules folders in and above our package: npm may put platform-specific packages in either.
-  const places = createRequire(new URL('../../../../package.json', import.meta.url)).resolve.paths('quorum') ?? []
+  const moduleFolders =
+    createRequire(new URL('../../../../package.json', import.meta.url)).resolve.paths('quorum') ?? []
   const script = fileURLToPath(new URL('run-packed.js', import.meta.url))
   supervise(await ensureNode(), ['--disable-warning=ExperimentalWarning', script, command, ...args], {
     cwd: home,
     stdio: 'inherit',
     // The site runs from a copy of our package in another folder, so it needs NODE_PATH to find the native packages.
-    env: { ...env, NODE_ENV: 'production', QUORUM_HOME: home, NODE_PATH: places.filter(existsSync).join(delimiter) },
+    env: {
+      ...env,
+      NODE_ENV: 'production',
+      QUORUM_HOME: home,
+      NODE_PATH: moduleFolders.filter(existsSync).join(delimiter),
+    },
   })
 }

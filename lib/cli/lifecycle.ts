@@ -48,7 +48,7 @@ export function createLifecycle(): Lifecycle {
 
   return {
     open: async (start, close, withinMs = CLOSE_MS) => {
-      if (stoppedAt > 0) return never()
+      if (stoppedAt > 0) return waitForever()
       const opened = start().then((value) => {
         if (close) closers.push(() => Promise.race([close(value).catch(printError), wait(withinMs)]))
         return value
@@ -57,18 +57,18 @@ export function createLifecycle(): Lifecycle {
       try {
         return await opened
       } finally {
-        if (stoppedAt > 0) await never()
+        if (stoppedAt > 0) await waitForever()
       }
     },
     untilStopped: () => {
       isStopExpected = true
-      return never()
+      return waitForever()
     },
     closeAll,
   }
 }
 
-function never(): Promise<never> {
+function waitForever(): Promise<never> {
   return new Promise(() => undefined)
 }
 

@@ -41,8 +41,12 @@ await runCommand(async (lifecycle) => {
   const links = symlinksOf(build)
   const note: PackageMetadata = { build, links }
   files.set(metadataFile, Buffer.from(JSON.stringify(note)))
-  const outside = ['package.json', metadataFile, ...withImports(files, ['lib/cli/bin.mjs', 'lib/cli/run-packed.js'])]
-  const packages = packagesFor([...importedPackages(files), ...Object.values(links).map(packageNameOf)])
+  const outside = [
+    'package.json',
+    metadataFile,
+    ...withImportedFiles(files, ['lib/cli/bin.mjs', 'lib/cli/run-packed.js']),
+  ]
+  const packages = packageFoldersOf([...importedPackages(files), ...Object.values(links).map(packageNameOf)])
   addFolder(files, join(root, 'public'), 'public', () => true)
   addFolder(files, join(root, build), build, (path) => !excludedBuildFiles.test(path))
   for (const path of packages)
@@ -53,12 +57,12 @@ await runCommand(async (lifecycle) => {
       (file) => !excludedPackageFiles.some((pattern) => pattern.test(path + file)),
     )
   rmSync(outputFolder, { recursive: true, force: true })
-  for (const path of outside) write(path, files.get(path) as Buffer)
-  write(archiveFile, archiveOf(files))
+  for (const path of outside) writePackageFile(path, files.get(path) as Buffer)
+  writePackageFile(archiveFile, archiveOf(files))
   printStep(`the package is written, with its build and ${packages.size} npm packages`)
 })
 
-function write(path: string, content: Buffer | string): void {
+function writePackageFile(path: string, content: Buffer | string): void {
   mkdirSync(dirname(join(outputFolder, path)), { recursive: true })
   writeFileSync(join(outputFolder, path), content)
 }
@@ -91,7 +95,7 @@ function importsOf(text: Buffer | undefined): string[] {
 }
 
 /** The given source files and all of our files that they import, directly or indirectly. */
-function withImports(files: Files, paths: string[]): Set<string> {
+function withImportedFiles(files: Files, paths: string[]): Set<string> {
   const found = new Set(paths)
   for (const path of found)
     for (const name of importsOf(files.get(path)))
@@ -115,7 +119,7 @@ type LockfileEntry = {
 }
 
 /** The folders of these packages and of all that they depend on. */
-function packagesFor(names: string[]): Set<string> {
+function packageFoldersOf(names: string[]): Set<string> {
   const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')) as {
     packages: Record<string, LockfileEntry>
   }

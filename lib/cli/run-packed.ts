@@ -13,11 +13,11 @@ import { home, root } from './data-folder.ts'
 const metadata = readPackageMetadata()
 if (!metadata) throw new Error('This file runs only in an installed package.')
 const [command] = process.argv.splice(2, 1)
-const copy = await ensureCopy(metadata)
+const copy = await ensureUnpackedSite(metadata)
 await import(pathToFileURL(join(copy, 'lib', 'cli', `${command}.js`)).href)
 
 /** Unpacks the site unless this version was unpacked before. Returns its folder. */
-async function ensureCopy(metadata: PackageMetadata): Promise<string> {
+async function ensureUnpackedSite(metadata: PackageMetadata): Promise<string> {
   const { build } = metadata
   const versions = join(home, '.data', 'versions')
   const version = join(versions, basename(build))
