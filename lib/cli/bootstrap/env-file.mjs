@@ -37,7 +37,9 @@ export function decodeFile(bytes) {
 export function envFileWarningsOf(text, settings) {
   return readEntries(text).flatMap((entry) => {
     const warning =
-      settings.includes(entry.name) && entry.value !== null ? valueWarning(entry) : nameWarning(entry, settings)
+      settings.includes(entry.name) && entry.value !== null
+        ? warningAboutValue(entry)
+        : warningAboutName(entry, settings)
     return warning ? [`line ${entry.line}: ${warning}`] : []
   })
 }
@@ -51,7 +53,7 @@ export function trailingCommentWarning(name) {
 }
 
 /** @type {(entry: Assignment) => string | null} */
-function valueWarning({ name, value, commented }) {
+function warningAboutValue({ name, value, commented }) {
   if (newline.test(value)) return `${name} continues on the next line. Is a closing quote missing?`
   if (commented) return trailingCommentWarning(name)
   if (/^[“”„‘’`]/.test(value)) return `the quotes are part of ${name}. Use straight quotes (") or none.`
@@ -63,7 +65,7 @@ function valueWarning({ name, value, commented }) {
  * Warns about a name that looks like one of our settings but is ignored. Other programs' variables get no warning.
  * @type {(entry: Entry, settings: readonly string[]) => string | null}
  */
-function nameWarning({ name, value }, settings) {
+function warningAboutName({ name, value }, settings) {
   const words = name.toUpperCase().split(/\W+/)
   const meant = words.find((word) => settings.includes(word))
   if (meant && words[0] === 'EXPORT') return `${meant} is ignored, as in systemd. Remove "export".`

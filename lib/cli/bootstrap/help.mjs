@@ -12,7 +12,7 @@ const envFile = ['--env-file=FILE', 'read settings from a file with NAME=value l
  * The commands for operators, with their arguments and options.
  * @type {Record<string, Help>}
  */
-const operator = {
+const helpByCommand = {
   start: {
     does: 'Start the site. Next to a site that runs, upgrade it.',
     takes: '',
@@ -71,7 +71,7 @@ const operator = {
 }
 
 /** The names of the commands for operators. */
-export const operatorCommands = Object.keys(operator)
+export const operatorCommands = Object.keys(helpByCommand)
 
 /**
  * The requested help text; null if the command can run.
@@ -83,16 +83,17 @@ export const operatorCommands = Object.keys(operator)
  * @throws SettingsError for an unknown command or option, with the closest match
  */
 export function helpFor(command, args, { call, commands }) {
-  if (command === undefined || command === '--help' || command === '-h' || command === 'help') return overview(call)
+  if (command === undefined || command === '--help' || command === '-h' || command === 'help')
+    return formatCommandList(call)
   if (!commands.includes(command)) {
     const near = closestMatch(command, commands)
     throw new SettingsError(
       `There is no command ${JSON.stringify(command)}. ${near ? `Did you mean ${near}? ` : ''}There are: ${commands.join(', ')}.`,
     )
   }
-  const known = operator[command]
+  const known = helpByCommand[command]
   if (!known) return null
-  if (args.includes('--help') || args.includes('-h')) return details(call, command, known)
+  if (args.includes('--help') || args.includes('-h')) return formatCommandHelp(call, command, known)
   const names = known.options.map(([usage]) => usage.replace(/[ =].*/, ''))
   for (const arg of args) {
     const [name = ''] = arg.split('=')
@@ -106,14 +107,14 @@ export function helpFor(command, args, { call, commands }) {
 }
 
 /** @type {(call: string) => string} */
-function overview(call) {
+function formatCommandList(call) {
   const width = Math.max(...operatorCommands.map((name) => name.length))
-  const rows = Object.entries(operator).map(([name, { does }]) => `  ${name.padEnd(width)}  ${does}`)
+  const rows = Object.entries(helpByCommand).map(([name, { does }]) => `  ${name.padEnd(width)}  ${does}`)
   return [`Usage: ${call} COMMAND`, '', ...rows, '', `${call} COMMAND --help says more.`].join('\n')
 }
 
 /** @type {(call: string, command: string, help: Help) => string} */
-function details(call, command, { does, takes, options }) {
+function formatCommandHelp(call, command, { does, takes, options }) {
   const width = Math.max(...options.map(([usage]) => usage.length))
   const rows = options.map(([usage, what]) => `  ${usage.padEnd(width)}  ${what}`)
   return [`Usage: ${[call, command, takes, '[OPTIONS]'].filter(Boolean).join(' ')}`, '', does, '', ...rows].join('\n')

@@ -15,10 +15,10 @@ import { npm } from './npm.mjs'
  * @type {(root: string, node: string) => Promise<void>}
  */
 export async function ensureDependencies(root, node) {
-  if (isInstalled(root)) return
+  if (areDependenciesInstalled(root)) return
   mkdirSync(join(root, '.data'), { recursive: true })
   await withInstallLock(join(root, '.data', 'install.lock'), async () => {
-    if (isInstalled(root)) return
+    if (areDependenciesInstalled(root)) return
     printProgress('installing dependencies with npm ci (half a minute or so)')
     // No install scripts: some reject an old Node, others download files. We need none of them.
     const flags = ['--ignore-scripts', '--include=dev', '--include=optional']
@@ -34,7 +34,7 @@ export async function ensureDependencies(root, node) {
         `${run.output.trim()}\n\nThe dependencies could not be installed: npm says why, above. Then try again.`,
       )
     }
-    writeFileSync(stampFile(root), fingerprint(root))
+    writeFileSync(installStampFile(root), hashPackageFiles(root))
   })
 }
 
@@ -59,23 +59,24 @@ function preserveLegacyPostgres(root) {
 }
 
 /** @type {(root: string) => string} */
-function stampFile(root) {
+function installStampFile(root) {
   return join(root, 'node_modules', '.quorum-lock')
 }
 
 /** @type {(root: string) => string} */
-function fingerprint(root) {
+function hashPackageFiles(root) {
   const hash = createHash('sha256')
   for (const name of ['package-lock.json', 'package.json']) hash.update(readFileSync(join(root, name)))
   return hash.digest('hex')
 }
 
 /** @type {(root: string) => boolean} */
-function isInstalled(root) {
+function areDependenciesInstalled(root) {
   if (!existsSync(join(root, 'node_modules'))) return false
-  if (existsSync(stampFile(root)) && readFileSync(stampFile(root), 'utf8') === fingerprint(root)) return true
+  if (existsSync(installStampFile(root)) && readFileSync(installStampFile(root), 'utf8') === hashPackageFiles(root))
+    return true
   if (!hasAllPackages(root)) return false
-  writeFileSync(stampFile(root), fingerprint(root))
+  writeFileSync(installStampFile(root), hashPackageFiles(root))
   return true
 }
 
@@ -90,7 +91,7 @@ function hasAllPackages(root) {
   const installed = JSON.parse(readFileSync(record, 'utf8')).packages
   const wanted = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')).packages
   return Object.entries(wanted).every(
-    ([path, entry]) => path === '' || !isNeededHere(entry) || installed[path]?.version === entry.version,
+    ([path, entry]) => path === '' || !isNeededOnThisPlatform(entry) || installed[path]?.version === entry.version,
   )
 }
 
@@ -98,7 +99,7 @@ function hasAllPackages(root) {
  * Whether this machine needs a lockfile entry: it is required, or optional and built for this OS, CPU and libc.
  * @type {(entry: { optional?: boolean, os?: string[], cpu?: string[], libc?: string[] }) => boolean}
  */
-function isNeededHere({ optional, os, cpu, libc }) {
+function isNeededOnThisPlatform({ optional, os, cpu, libc }) {
   if (!optional) return true
   const own = hasGlibc() ? 'glibc' : 'musl'
   /** @type {(list: string[] | undefined, value: string) => boolean} */

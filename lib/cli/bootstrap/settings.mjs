@@ -38,9 +38,9 @@ export function resolveSettings(command, args, env, place) {
   const site = file
     ? readEnvFileOption(resolve(file), warn)
     : siteCommands.includes(command)
-      ? findSite(commandLineOf(command, place), env, place)
+      ? findSiteSettings(commandLineOf(command, place), env, place)
       : {}
-  const resolved = { ...site, ...withoutBlanks(env) }
+  const resolved = { ...site, ...withoutEmptySettings(env) }
   if (['start', 'dev', 'db', 'db-studio', ...siteCommands].includes(command)) {
     if (!file) warnAboutDotEnv(command, resolved, place, warn)
     // systemd and Docker treat a trailing comment in their environment file as part of the value.
@@ -69,14 +69,14 @@ const commandLineOf = (command, { call = 'npm run' }) => `${call} ${command}`
 function requireSiteOwner(call, { QUORUM_DATA: data }, home) {
   const made = data ? statSync(join(resolve(home, data), 'id'), { throwIfNoEntry: false }) : undefined
   if (process.getuid?.() !== 0 || !made || made.uid === 0) return
-  const account = accountOf(made.uid)
+  const account = accountNameOf(made.uid)
   throw new SettingsError(
     `The site belongs to the account ${account}. Run this as ${account}: sudo -u ${account} ${call}`,
   )
 }
 
 /** @type {(env: Env) => Env} */
-const withoutBlanks = (env) =>
+const withoutEmptySettings = (env) =>
   Object.fromEntries(Object.entries(env).filter(([name, value]) => value !== '' || !environmentNames.includes(name)))
 
 /** @type {(args: string[]) => { file: string | null, rest: string[] }} */
@@ -123,7 +123,7 @@ function warnAboutDotEnv(command, resolved, { home, call }, warn) {
     ? `${call} ${command}`
     : `npm ${command === 'start' ? command : `run ${command.replace('-', ':')}`} --`
   for (const name of ['.env', '.env.local'])
-    if (existsSync(join(home, name)) && !isInUse(join(home, name), resolved))
+    if (existsSync(join(home, name)) && !isEnvFileApplied(join(home, name), resolved))
       warn(`The file ${name} is not read automatically. To use it: ${start} --env-file=${name}`)
 }
 
@@ -131,7 +131,7 @@ function warnAboutDotEnv(command, resolved, { home, call }, warn) {
  * Whether all settings in the file are already in effect, for example because systemd loaded it.
  * @type {(file: string, settled: Env) => boolean}
  */
-function isInUse(file, resolved) {
+function isEnvFileApplied(file, resolved) {
   try {
     const settings = Object.entries(readSettings(file))
     return settings.length > 0 && settings.every(([name, value]) => resolved[name] === value)
@@ -148,7 +148,7 @@ function readText(file) {
     const { code, message } = /** @type {NodeJS.ErrnoException} */ (error)
     if (code === 'EACCES')
       throw new SettingsError(
-        `This account may not read ${file}. Let its group read it: sudo chgrp ${accountOf(process.getuid?.())} ${file} && ` +
+        `This account may not read ${file}. Let its group read it: sudo chgrp ${accountNameOf(process.getuid?.())} ${file} && ` +
           `sudo chmod 640 ${file}`,
       )
     if (code === 'ENOENT') throw new SettingsError(`There is no file ${file}.`)
@@ -161,7 +161,7 @@ const pickSettings = (values) =>
   Object.fromEntries(Object.entries(values).filter(([name, value]) => environmentNames.includes(name) && value !== ''))
 
 /** @type {(call: string, env: Env, place: Place) => Env} */
-function findSite(call, env, { home, units = '/etc/systemd/system' }) {
+function findSiteSettings(call, env, { home, units = '/etc/systemd/system' }) {
   if (env.SITE_URL || env.DATABASE_URL) return {}
   const sites = readSiteRecords(home).filter(
     ({ data, port }) =>
@@ -175,7 +175,7 @@ function findSite(call, env, { home, units = '/etc/systemd/system' }) {
         .join('\n')}`,
     )
   const [site = sites[0]] = running
-  const own = running[0] ? environmentOf(running[0].signature) : null
+  const own = running[0] ? settingsOfProcess(running[0].signature) : null
   if (own) return own
   if (site && !site.settings.some((name) => identifyingSettings.includes(name))) return {}
   const unit = env.QUORUM_DATA ? null : readSystemdUnit(home, units)
@@ -225,7 +225,7 @@ function isProcessAlive(signature) {
  * The site's settings in the environment of a running process; null if this account cannot read it.
  * @type {(signature: string) => Env | null}
  */
-function environmentOf(signature) {
+function settingsOfProcess(signature) {
   try {
     const text = readFileSync(`/proc/${signature.split('-')[0]}/environ`, 'utf8')
     const pairs = text.split('\0').map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)])
@@ -255,7 +255,7 @@ function readSystemdUnit(home, folder) {
 }
 
 /** @type {(uid: number | undefined) => string} */
-function accountOf(uid) {
+function accountNameOf(uid) {
   const line = existsSync('/etc/passwd')
     ? readFileSync('/etc/passwd', 'utf8')
         .split('\n')
