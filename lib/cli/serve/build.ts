@@ -38,7 +38,7 @@ export async function ensurePrismaClient(): Promise<void> {
 
 /** The folder for the build of the current sources, relative to the repository. It may not exist yet. */
 export function currentBuildFolder(): string {
-  return join(BUILDS, currentHash().slice(0, 16))
+  return join(BUILDS, currentSourcesHash().slice(0, 16))
 }
 
 /**
@@ -50,7 +50,7 @@ export async function ensureBuild(): Promise<string> {
   if (packed) return packed.build
   const build = currentBuildFolder()
   await withBuildLock('build', async () => {
-    const hash = currentHash()
+    const hash = currentSourcesHash()
     copyExistingBuild(build, hash)
     if (isBuilt(join(root, build), hash)) return
     printStep('building for production (half a minute or so)')
@@ -64,7 +64,8 @@ export async function ensureBuild(): Promise<string> {
         QUORUM_BUILD: build,
         NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: actionSalt,
       })
-      if (currentHash() !== hash) throw new Refusal('The sources changed during the build. Run the command again.')
+      if (currentSourcesHash() !== hash)
+        throw new Refusal('The sources changed during the build. Run the command again.')
       rmSync(join(root, build, 'cache'), { recursive: true, force: true })
       stampBuild(join(root, build), hash)
     } catch (error) {
@@ -90,7 +91,7 @@ export function isBuildOutput(path: string): boolean {
   return !/quorum-(?:users|compiled)$/.test(path)
 }
 
-function currentHash(): string {
+function currentSourcesHash(): string {
   return hashOfFiles(root, [...SOURCES, ...CONFIGS], [GENERATED])
 }
 

@@ -45,21 +45,21 @@ export function enableBuildCompileCache(folder: string): void {
 export async function deleteOldBuilds(builds: string, current: string): Promise<void> {
   const others = readdirSync(builds)
     .map((name) => join(builds, name))
-    .filter((folder) => folder !== current && !isInUse(folder))
-    .sort((left, right) => usedAt(right) - usedAt(left))
+    .filter((folder) => folder !== current && !isBuildInUse(folder))
+    .sort((left, right) => buildLastUsedAt(right) - buildLastUsedAt(left))
   for (const folder of others.slice(1)) {
     await rm(join(folder, STAMP), { force: true })
     await rm(folder, { recursive: true, force: true })
   }
 }
 
-function isInUse(folder: string): boolean {
+function isBuildInUse(folder: string): boolean {
   const users = join(folder, USERS)
   return existsSync(users) && readdirSync(users).some(isSignatureAlive)
 }
 
 /** When a build was last used. 0 if it was interrupted or never ran, because no open page needs its files then. */
-function usedAt(folder: string): number {
+function buildLastUsedAt(folder: string): number {
   if (!existsSync(join(folder, USERS))) return 0
   return statSync(join(folder, STAMP), { throwIfNoEntry: false })?.mtimeMs ?? 0
 }

@@ -13,7 +13,7 @@ export type RunningSite = { signature: string; keeper: string | null; build: str
 /** The running site for this data folder and port; null if there is none. */
 export function findRunningSite(port: number): RunningSite | null {
   try {
-    const site = JSON.parse(readFileSync(fileOf(port), 'utf8')) as RunningSite
+    const site = JSON.parse(readFileSync(runningSiteFileOf(port), 'utf8')) as RunningSite
     return isSignatureAlive(site.signature) ? site : null
   } catch {
     return null
@@ -29,7 +29,7 @@ export function registerRunningSite(port: number, build: string): () => void {
     keeper: supervisor ? processSignature(supervisor) : null,
     build,
   }
-  const file = fileOf(port)
+  const file = runningSiteFileOf(port)
   mkdirSync(dataFolder(modeOf(process.env)), { recursive: true })
   writeFileSync(`${file}.${process.pid}`, JSON.stringify(site))
   renameSync(`${file}.${process.pid}`, file)
@@ -56,6 +56,6 @@ export function pidOf(signatureText: string): number {
   return Number.parseInt(signatureText, 10)
 }
 
-function fileOf(port: number): string {
+function runningSiteFileOf(port: number): string {
   return join(dataFolder(modeOf(process.env)), `site-${port}.json`)
 }

@@ -21,8 +21,8 @@ import { stopOldVersion } from './upgrade.ts'
 const CLOSE_MS = 7_000
 
 /** What to serve: a build, optionally as the successor of a running site (`after`), or the sources in development. */
-export type ServeTarget = Served | 'dev'
-type Served = { build: string; after: RunningSite | null }
+export type ServeTarget = BuildToServe | 'dev'
+type BuildToServe = { build: string; after: RunningSite | null }
 
 /** Starts server and worker in this process, prints the site's URL, and runs until stopped. */
 export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget): Promise<never> {
@@ -53,7 +53,7 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
       // Retries the waiting emails a second time: until now, the old version's worker could try them with its old
       // settings.
       if (after) await (await import('#lib/mail/send')).retryWaitingMails()
-      return { worker, server, forget: dev || inContainer ? undefined : finishStartup(env, serving.build) }
+      return { worker, server, unregister: dev || inContainer ? undefined : finishStartup(env, serving.build) }
     } catch (error) {
       await worker?.stop()
       throw error
@@ -62,7 +62,7 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
   await startHealthChecks(lifecycle, { hasWorker: env.worker === 'inside' })
   await lifecycle.open(
     open,
-    ({ server, worker, forget }) => Promise.all([server.close(), worker?.stop()]).finally(forget),
+    ({ server, worker, unregister: forget }) => Promise.all([server.close(), worker?.stop()]).finally(forget),
     CLOSE_MS,
   )
   // Called this late because changing a V8 flag invalidates Node's compile cache.
@@ -77,7 +77,7 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
  * next.config.ts, which needs a compiler. All pages are preloaded only in an upgrade, where the old version answers
  * during the second or two that this takes. Otherwise each page is loaded when it is first opened.
  */
-function nextConfigOf({ build, after }: Served): string {
+function nextConfigOf({ build, after }: BuildToServe): string {
   const { config } = JSON.parse(readFileSync(join(root, build, 'required-server-files.json'), 'utf8'))
   const experimental = { ...config.experimental, preloadEntriesOnStart: after !== null }
   return JSON.stringify({ ...config, experimental, outputFileTracingRoot: root, turbopack: { root } })

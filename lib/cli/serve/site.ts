@@ -17,7 +17,7 @@ import { superviseDatabase } from './database.ts'
  * @throws Refusal with all problems, or DatabaseError
  */
 export async function checkEnvironment(): Promise<Env> {
-  const env = check(null)
+  const env = readEnvOrThrow(null)
   if (env.databaseUrl) await assertDatabaseUsable(env.databaseUrl, 'DATABASE_URL')
   if (env.directUrl !== env.databaseUrl) await assertDatabaseUsable(env.directUrl, 'DIRECT_URL')
   return env
@@ -65,7 +65,7 @@ export async function connectDatabase(lifecycle: Lifecycle): Promise<Env> {
       )
   if (embedded && !embedded.reused) printStep(`started PostgreSQL ${embedded.version}, with its data in ${folder}`)
   const data = { folder, lasts: isDataPersistent, embedded: embedded !== null }
-  const env = check({ ...identity, databaseUrl: embedded?.url ?? null, data })
+  const env = readEnvOrThrow({ ...identity, databaseUrl: embedded?.url ?? null, data })
   setEnv(env)
   return env
 }
@@ -73,7 +73,7 @@ export async function connectDatabase(lifecycle: Lifecycle): Promise<Env> {
 /** Connects and migrates the database, with a backup before any change. */
 export async function openDatabase(lifecycle: Lifecycle): Promise<Env> {
   const env = await connectDatabase(lifecycle)
-  const applied = await lifecycle.open(() => migrate(env.directUrl, ([next = '']) => backUp(env, next)))
+  const applied = await lifecycle.open(() => migrate(env.directUrl, ([next = '']) => backUpBeforeMigration(env, next)))
   if (applied.length > 0) printStep(`applied ${formatCount(applied.length, 'migration')}`)
   await lifecycle.open(
     () => import('#lib/db/client'),
@@ -82,12 +82,12 @@ export async function openDatabase(lifecycle: Lifecycle): Promise<Env> {
   return env
 }
 
-async function backUp(env: Env, before: string): Promise<void> {
+async function backUpBeforeMigration(env: Env, before: string): Promise<void> {
   const { file } = await saveBackup(backupFolder(env.mode), env.directUrl, before)
   printStep(`backup before migrations: ${file}`)
 }
 
-function check(defaults: EnvDefaults | null): Env {
+function readEnvOrThrow(defaults: EnvDefaults | null): Env {
   const read = readEnv(process.env, defaults)
   if (read.ok) return read.env
   const list = read.problems.map((problem) => `  - ${problem}`).join('\n')
