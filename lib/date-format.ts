@@ -34,7 +34,7 @@ export function currentZoneName(timeZone: string): string {
 
 const formatters = new Map<string, Intl.DateTimeFormat>()
 
-function formatter(timeZone: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+function cachedDateFormatter(timeZone: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
   const key = `${timeZone} ${JSON.stringify(options)}`
   let known = formatters.get(key)
   if (!known) {
@@ -49,19 +49,19 @@ export type HourCycle = 'h12' | 'h23'
 
 /** "Thursday, December 10, 2026" in the zone. */
 export function formatDay(at: Date, timeZone: string): string {
-  return formatter(timeZone, { weekday: 'long', month: 'long', day: 'numeric', year: 'numeric' }).format(at)
+  return cachedDateFormatter(timeZone, { weekday: 'long', month: 'long', day: 'numeric', year: 'numeric' }).format(at)
 }
 
 /** "Thursday, December 10" in the zone: upcoming events need no year. */
 export function formatUpcomingDay(at: Date, timeZone: string): string {
-  return formatter(timeZone, { weekday: 'long', month: 'long', day: 'numeric' }).format(at)
+  return cachedDateFormatter(timeZone, { weekday: 'long', month: 'long', day: 'numeric' }).format(at)
 }
 
-const farAhead = 300 * 24 * 3600_000
+const farAheadMs = 300 * 24 * 3600_000
 
 /** Whether a date is over 300 days ahead. It is then shown with its year, so that no one takes it for a nearer date. */
 export function isFarAhead(at: Date, now: Date): boolean {
-  return at.getTime() - now.getTime() > farAhead
+  return at.getTime() - now.getTime() > farAheadMs
 }
 
 /** The day of an upcoming event, with its year if it is far ahead. */
@@ -71,21 +71,21 @@ export function formatDayAhead(at: Date, timeZone: string, now: Date): string {
 
 /** "Dec" and "10" in the zone, for a date tile. */
 export function dateTileOf(at: Date, timeZone: string): { month: string; day: string } {
-  const [month = '', day = ''] = formatter(timeZone, { month: 'short', day: 'numeric' }).format(at).split(' ')
+  const [month = '', day = ''] = cachedDateFormatter(timeZone, { month: 'short', day: 'numeric' }).format(at).split(' ')
   return { month, day }
 }
 
 /** "December 10" in the zone. */
 export function formatShortDay(at: Date, timeZone: string): string {
-  return formatter(timeZone, { month: 'long', day: 'numeric' }).format(at)
+  return cachedDateFormatter(timeZone, { month: 'long', day: 'numeric' }).format(at)
 }
 
 /** "April 2026" in the zone. */
 export function formatMonth(at: Date, timeZone: string): string {
-  return formatter(timeZone, { month: 'long', year: 'numeric' }).format(at)
+  return cachedDateFormatter(timeZone, { month: 'long', year: 'numeric' }).format(at)
 }
 
-const time = (hourCycle: HourCycle) => ({ hour: 'numeric', minute: '2-digit', hourCycle }) as const
+const timeFormatOptions = (hourCycle: HourCycle) => ({ hour: 'numeric', minute: '2-digit', hourCycle }) as const
 
 // Normalizes the spaces in a time, which differ between engines, so that server and browser agree. "6:00 PM" never
 // wraps.
@@ -95,17 +95,22 @@ function normalizeSpaces(text: string): string {
 
 /** "6:00 PM" or "18:00" in the zone. The space is a no-break space. */
 export function formatTime(at: Date, timeZone: string, hourCycle: HourCycle): string {
-  return normalizeSpaces(formatter(timeZone, time(hourCycle)).format(at))
+  return normalizeSpaces(cachedDateFormatter(timeZone, timeFormatOptions(hourCycle)).format(at))
 }
 
 /** "18:00" in the zone, as `<input type="time">` and the API take it. */
 export function formatTimeInput(at: Date, timeZone: string): string {
-  return formatter(timeZone, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(at)
+  return cachedDateFormatter(timeZone, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(at)
 }
 
 /** "Thu, Dec 10, 2026, 6:00 PM" in the zone, for tables. Only the date if `hourCycle` is null. */
 export function formatTimestamp(at: Date, timeZone: string, hourCycle: HourCycle | null): string {
-  const day = formatter(timeZone, { weekday: 'short', month: 'short', day: 'numeric', year: 'numeric' }).format(at)
+  const day = cachedDateFormatter(timeZone, {
+    weekday: 'short',
+    month: 'short',
+    day: 'numeric',
+    year: 'numeric',
+  }).format(at)
   return hourCycle ? `${day}, ${formatTime(at, timeZone, hourCycle)}` : day
 }
 
@@ -119,7 +124,7 @@ export function formatRange(
 ): string {
   const [first, last] = [formatDate(startsAt, timeZone), formatDate(endsAt, timeZone)]
   if (first === last)
-    return `${first}, ${normalizeSpaces(formatter(timeZone, time(hourCycle)).formatRange(startsAt, endsAt))}`
+    return `${first}, ${normalizeSpaces(cachedDateFormatter(timeZone, timeFormatOptions(hourCycle)).formatRange(startsAt, endsAt))}`
   return `${first}, ${formatTime(startsAt, timeZone, hourCycle)} – ${last}, ${formatTime(endsAt, timeZone, hourCycle)}`
 }
 
@@ -177,7 +182,7 @@ export function shortZoneName(timeZone: string): string {
 
 /** "PDT" in summer and "PST" in winter; "GMT+2" for zones without an abbreviation. */
 export function zoneNameAt(at: Date, timeZone: string): string {
-  const parts = formatter(timeZone, { timeZoneName: 'short' }).formatToParts(at)
+  const parts = cachedDateFormatter(timeZone, { timeZoneName: 'short' }).formatToParts(at)
   return parts.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone
 }
 
@@ -187,6 +192,6 @@ export function cityOf(timeZone: string): string {
 }
 
 function formatZoneName(timeZone: string, timeZoneName: 'longGeneric' | 'shortGeneric' | 'long'): string {
-  const part = formatter(timeZone, { timeZoneName }).formatToParts(referenceDate)
+  const part = cachedDateFormatter(timeZone, { timeZoneName }).formatToParts(referenceDate)
   return part.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone
 }

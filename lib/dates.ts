@@ -88,7 +88,7 @@ const normalizeName = (text: string) =>
     .trim()
 const cityPart = (name: string) => normalizeName(name.split('/').at(-1) ?? name)
 
-const groupOf = new Map(rawTimeZones.flatMap((group) => group.group.map((name) => [name, group] as const)))
+const zoneGroupByName = new Map(rawTimeZones.flatMap((group) => group.group.map((name) => [name, group] as const)))
 
 /** The zones with this abbreviation or common name: "EST", "EDT", "ET", "Eastern Time". */
 function zonesNamed(typed: string): typeof rawTimeZones {
@@ -116,7 +116,7 @@ export function zoneOptions(): ZoneOption[] {
 }
 
 function searchTermsOf(zone: string): string {
-  const group = groupOf.get(zone)
+  const group = zoneGroupByName.get(zone)
   if (!group) return ''
   const { name, alternativeName, countryName, abbreviation, dstAbbreviation, mainCities } = group
   const old = group.group
@@ -136,9 +136,12 @@ export function readZone(typed: string): { zone: string } | { cities: string[] }
   // New York.
   const [meant, ...others] = zonesNamed(wanted)
   if (meant) return others.length === 0 ? { zone: meant.name } : { cities: suggestedCities([meant, ...others]) }
-  const named = [...timeZonesNames, ...groupOf.keys()].find((name) => normalizeName(name) === wanted)
-  if (named) return { zone: named.includes('/') ? canonicalZoneName(named) : (groupOf.get(named)?.name ?? named) }
-  const here = [...timeZonesNames, ...groupOf.keys()].filter((name) => cityPart(name) === wanted).map(canonicalZoneName)
+  const named = [...timeZonesNames, ...zoneGroupByName.keys()].find((name) => normalizeName(name) === wanted)
+  if (named)
+    return { zone: named.includes('/') ? canonicalZoneName(named) : (zoneGroupByName.get(named)?.name ?? named) }
+  const here = [...timeZonesNames, ...zoneGroupByName.keys()]
+    .filter((name) => cityPart(name) === wanted)
+    .map(canonicalZoneName)
   const near = rawTimeZones.filter(({ mainCities, countryName }) =>
     [...mainCities, countryName].some((at) => normalizeName(at) === wanted),
   )
@@ -151,7 +154,7 @@ export function readZone(typed: string): { zone: string } | { cities: string[] }
 /** The current name for an old name or an alias. */
 function canonicalZoneName(name: string): string {
   const today = currentZoneName(name)
-  return timeZonesNames.includes(today) ? today : (groupOf.get(name)?.name ?? today)
+  return timeZonesNames.includes(today) ? today : (zoneGroupByName.get(name)?.name ?? today)
 }
 
 /**

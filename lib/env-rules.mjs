@@ -65,7 +65,7 @@ const rules = {
   METRICS_TOKEN: checkTokenSetting,
   ORGANIZER_EMAIL: (text) => (emailPattern.test(text) ? null : 'must be one address, such as team@example.org'),
   TRUST_PROXY: (text) =>
-    text.split(',').every(isNetwork) ? null : 'must list addresses or networks, such as 127.0.0.1, 10.0.0.0/8',
+    text.split(',').every(isIpOrCidr) ? null : 'must list addresses or networks, such as 127.0.0.1, 10.0.0.0/8',
   WEBHOOK_HOSTS: (text) =>
     text.split(',').every(normalizeHost)
       ? null
@@ -125,7 +125,7 @@ export function normalizeHost(text) {
 /** @type {Rule} */
 function checkMailServer(text) {
   if (!/^smtps?:\/\/./i.test(text)) return 'must be an SMTP address, such as smtps://user:password@mail.example.org'
-  return checkAccess(text) ?? (new URL(text).hostname === '' ? 'must name the mail server' : null)
+  return checkUrlCredentials(text) ?? (new URL(text).hostname === '' ? 'must name the mail server' : null)
 }
 
 /** @type {Rule} */
@@ -158,7 +158,7 @@ function checkIssuer(text) {
 function checkDatabaseSetting(text) {
   const usage = 'must start with postgresql:// and name a host and a database'
   if (!/^postgres(?:ql)?:\/\/./.test(text)) return usage
-  const problem = checkAccess(text)
+  const problem = checkUrlCredentials(text)
   if (problem) return problem
   const { hostname, searchParams, pathname } = new URL(text)
   // For a Unix socket the URL has ?host= instead of a host name.
@@ -170,7 +170,7 @@ function checkDatabaseSetting(text) {
  * either the URL cannot be parsed, or the "@" is in a later part.
  * @type {Rule}
  */
-function checkAccess(text) {
+function checkUrlCredentials(text) {
   const encode = 'cannot be read: percent-encode the password (such as %2F for / and %23 for #)'
   const url = parseUrl(text)
   if (!url) return text.includes('@') ? encode : 'cannot be read: check its host and port'
@@ -197,7 +197,7 @@ function parseUrl(text) {
 }
 
 /** @type {(text: string) => boolean} */
-function isNetwork(text) {
+function isIpOrCidr(text) {
   const [host = '', bits, more] = text.trim().split('/')
   const most = isIP(host) === 6 ? 128 : 32
   return (

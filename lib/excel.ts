@@ -11,7 +11,7 @@ function escapeCellText(text: string): string {
   return valid.replace(/_(?=x[0-9A-Fa-f]{4}_)/g, '_x005F_')
 }
 
-function cell(value: unknown) {
+function toExcelCell(value: unknown) {
   if (typeof value === 'number') return { type: Number, value }
   const text = value === null || value === undefined ? '' : String(value)
   return text === '' ? null : { type: String, value: escapeCellText(text) }
@@ -23,6 +23,6 @@ export function toExcel(
   columns: readonly string[],
   sheet: string,
 ): Promise<Buffer> {
-  const lines = [columns.map(cell), ...rows.map((row) => columns.map((column) => cell(row[column])))]
+  const lines = [columns.map(toExcelCell), ...rows.map((row) => columns.map((column) => toExcelCell(row[column])))]
   return writeExcelFile(lines, { sheet, columns: columns.map(() => ({ width: 24 })) }).toBuffer()
 }

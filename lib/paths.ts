@@ -1,7 +1,7 @@
 const encodePart = encodeURIComponent
 
 /** A query string without empty values and without page 1. */
-function query(given: Record<string, string | number | null | undefined>): string {
+function queryString(given: Record<string, string | number | null | undefined>): string {
   const named = Object.entries(given).filter(([name, value]) => value && !(name === 'page' && value === 1))
   const text = new URLSearchParams(named.map(([name, value]) => [name, String(value)])).toString()
   return text ? `?${text}` : ''
@@ -24,7 +24,7 @@ type LibraryListQuery = {
 } & { discussed?: boolean | undefined }
 
 const libraryQuery = ({ kind, tag, year, discussed, sort, q, page }: LibraryListQuery) =>
-  query({ kind, tag, year, discussed: discussed ? 'on' : '', sort, q, page })
+  queryString({ kind, tag, year, discussed: discussed ? 'on' : '', sort, q, page })
 
 /** A tag's name as it appears in URLs. Lookups by the SQL function `tag_key` treat the slug and the name as equal. */
 export function tagSlug(name: string): string {
@@ -32,7 +32,7 @@ export function tagSlug(name: string): string {
 }
 
 /** A tag as a path segment. "." and ".." get a trailing space (trimmed at lookup), or browsers would resolve them. */
-const tagPart = (name: string) => encodePart(tagSlug(name).replace(/^\.\.?$/, '$& '))
+const tagPathSegment = (name: string) => encodePart(tagSlug(name).replace(/^\.\.?$/, '$& '))
 
 /** Decodes a path parameter, which Next leaves encoded. Returns an empty string if it is malformed. */
 export function decodePathParam(text: string): string {
@@ -84,28 +84,28 @@ export const paths = {
   imprint: () => '/privacy#imprint',
   notesPicture: (slug: string) => `/notes/${encodePart(slug)}/picture.png`,
   resources: (kind?: string, list: LibraryListQuery = {}) => `/resources${libraryQuery({ ...list, kind })}`,
-  tags: (page = 1) => `/tags${query({ page })}`,
-  tag: (name: string) => `/tags/${tagPart(name)}`,
-  suggest: (url?: string) => `/suggest${query({ url })}`,
+  tags: (page = 1) => `/tags${queryString({ page })}`,
+  tag: (name: string) => `/tags/${tagPathSegment(name)}`,
+  suggest: (url?: string) => `/suggest${queryString({ url })}`,
   entry: (slug: string) => `/resources/${encodePart(slug)}`,
   organizeLibrary: (list: LibraryListQuery = {}) => `/organize/library${libraryQuery(list)}`,
   organizeSuggestions: () => '/organize/library/suggestions',
-  organizeDeadLinks: (page = 1) => `/organize/library/dead-links${query({ page })}`,
-  organizeTag: (name: string) => `/organize/library/tags/${tagPart(name)}`,
+  organizeDeadLinks: (page = 1) => `/organize/library/dead-links${queryString({ page })}`,
+  organizeTag: (name: string) => `/organize/library/tags/${tagPathSegment(name)}`,
   organizeEntry: (id: string) => `/organize/library/entries/${encodePart(id)}`,
   organizeResource: (id: string) => `/organize/library/resources/${encodePart(id)}`,
-  organizeNewResource: (url: string, title?: string) => `/organize/library/resources/new${query({ url, title })}`,
-  logo: (version: number, as?: 'icon' | 'app' | 'banner') => `/logo${query({ v: String(version), as })}`,
+  organizeNewResource: (url: string, title?: string) => `/organize/library/resources/new${queryString({ url, title })}`,
+  logo: (version: number, as?: 'icon' | 'app' | 'banner') => `/logo${queryString({ v: String(version), as })}`,
   mailCover: (eventId: string) => `/covers/${encodePart(eventId)}`,
   generatedCover: (name: string) => `/covers/tables/${encodePart(name)}`,
   storedPicture: (id: string) => `/pictures/${encodePart(id)}`,
-  search: (typed = '', page = 1) => `/search${query({ q: typed, page })}`,
+  search: (typed = '', page = 1) => `/search${queryString({ q: typed, page })}`,
   getInvolved: () => '/get-involved',
   /** For a talk, `side` is `learn` if the person wants to hear it rather than give it. `topic` prefills the form. */
   getInvolvedAs: (
     kind: string,
     { side, ...params }: { side?: string | undefined; topic?: string; said?: 'sent' | 'kept' } = {},
-  ) => `/get-involved/${encodePart(kind)}${query({ side: side === 'learn' ? side : '', ...params })}`,
+  ) => `/get-involved/${encodePart(kind)}${queryString({ side: side === 'learn' ? side : '', ...params })}`,
   offer: (token: string) => `/offer/${encodePart(token)}`,
   subscribe: (said?: 'sent') => (said ? `/subscribe?said=${said}` : '/subscribe'),
   subscribeLink: (token: string) => `/subscribe/${encodePart(token)}`,
@@ -128,37 +128,39 @@ export const paths = {
   rsvpSent: (slug: string) => `/events/${encodePart(slug)}?sent=1`,
   rsvpSentToOther: (slug: string) => `/events/${encodePart(slug)}?sent=other`,
   linkSent: (slug: string) => `/events/${encodePart(slug)}?sent=link`,
-  organize: (params: { page?: number } = {}) => `/organize${query(params)}`,
-  organizeEvents: (params: { q?: string; upcoming?: number; page?: number } = {}) => `/organize/events${query(params)}`,
+  organize: (params: { page?: number } = {}) => `/organize${queryString(params)}`,
+  organizeEvents: (params: { q?: string; upcoming?: number; page?: number } = {}) =>
+    `/organize/events${queryString(params)}`,
   organizeSettings: () => '/organize/settings',
-  organizePeople: (params: { q?: string; show?: string; page?: number } = {}) => `/organize/people${query(params)}`,
+  organizePeople: (params: { q?: string; show?: string; page?: number } = {}) =>
+    `/organize/people${queryString(params)}`,
   organizePerson: (id: string) => `/organize/people/${encodePart(id)}`,
   organizeErase: (id: string) => `/organize/people/${encodePart(id)}/erase`,
-  organizeMail: (params: { page?: number } = {}) => `/organize/mail${query(params)}`,
+  organizeMail: (params: { page?: number } = {}) => `/organize/mail${queryString(params)}`,
   organizeMailStatus: (id: string) => `/organize/mail/${encodePart(id)}`,
-  organizeReports: (params: { page?: number } = {}) => `/organize/reports${query(params)}`,
+  organizeReports: (params: { page?: number } = {}) => `/organize/reports${queryString(params)}`,
   organizeOffers: ({ kind, stepFree, ...params }: OffersQuery = {}) =>
-    `/organize/offers${query({ ...params, kind: kind === 'all' ? '' : kind, stepFree: stepFree ? 'on' : '' })}`,
+    `/organize/offers${queryString({ ...params, kind: kind === 'all' ? '' : kind, stepFree: stepFree ? 'on' : '' })}`,
   organizeOffer: (id: string) => `/organize/offers/${encodePart(id)}`,
   organizeSubscribers: (params: { q?: string; show?: string; page?: number } = {}) =>
-    `/organize/subscribers${query(params)}`,
-  organizeImport: (event?: string) => `/organize/import${query({ event })}`,
-  organizeAudit: (params: { of?: string | null; page?: number } = {}) => `/organize/audit${query(params)}`,
+    `/organize/subscribers${queryString(params)}`,
+  organizeImport: (event?: string) => `/organize/import${queryString({ event })}`,
+  organizeAudit: (params: { of?: string | null; page?: number } = {}) => `/organize/audit${queryString(params)}`,
   organizeIntegrations: () => '/organize/integrations',
   organizeNewEvent: () => '/organize/events/new',
-  organizeNewSeries: (from?: string) => `/organize/series/new${query({ from })}`,
+  organizeNewSeries: (from?: string) => `/organize/series/new${queryString({ from })}`,
   organizeSeries: (id: string) => `/organize/series/${encodePart(id)}`,
   organizeEventCopy: (id: string) => `/organize/events/new?from=${encodePart(id)}`,
   organizeEvent: (id: string) => `/organize/events/${encodePart(id)}`,
   organizeGuests: (
     id: string,
     params: { q?: string; show?: string; sort?: string; page?: number; remove?: string } = {},
-  ) => `/organize/events/${encodePart(id)}/guests${query(params)}`,
+  ) => `/organize/events/${encodePart(id)}/guests${queryString(params)}`,
   organizeMessages: messagesPath,
   organizePost: (id: string) => `${messagesPath(id)}?post=1#linkedin`,
   organizeMessage: (id: string | null, messageId: string, page = 1) =>
-    `${messagesPath(id)}/${encodePart(messageId)}${query({ page })}`,
-  organizeDoor: (id: string, guest?: string) => `/organize/events/${encodePart(id)}/door${query({ guest })}`,
+    `${messagesPath(id)}/${encodePart(messageId)}${queryString({ page })}`,
+  organizeDoor: (id: string, guest?: string) => `/organize/events/${encodePart(id)}/door${queryString({ guest })}`,
   organizeModerators: (id: string) => `/organize/events/${encodePart(id)}/moderators`,
   organizeEdit: (id: string) => `/organize/events/${encodePart(id)}/edit`,
   organizeCancel: (id: string) => `/organize/events/${encodePart(id)}/cancel`,
@@ -190,7 +192,7 @@ export const paths = {
     checkIn: (eventId: string) => `/api/organize/events/${encodePart(eventId)}/check-in`,
     walkIns: (eventId: string) => `/api/organize/events/${encodePart(eventId)}/walk-ins`,
     guestsFile: (eventId: string, format?: 'xlsx') =>
-      `/api/organize/events/${encodePart(eventId)}/guests/export${query({ format, columns: 'short' })}`,
+      `/api/organize/events/${encodePart(eventId)}/guests/export${queryString({ format, columns: 'short' })}`,
     subscription: (token: string) => `/api/subscriptions/${encodePart(token)}`,
     unsubscribe: (token: string) => `/api/unsubscribe/${encodePart(token)}`,
     signIn: () => '/api/sign-in',
@@ -200,14 +202,14 @@ export const paths = {
     localSignIn: () => '/api/local/sign-in',
     board: (id: string) => `/api/boards/${encodePart(id)}`,
     boardStream: (id: string, params: { since?: string | null; as?: 'public' | undefined } = {}) =>
-      `/api/boards/${encodePart(id)}/stream${query(params)}`,
+      `/api/boards/${encodePart(id)}/stream${queryString(params)}`,
     boardCommands: (id: string) => `/api/boards/${encodePart(id)}/commands`,
-    boardSimilar: (id: string, typed: string) => `/api/boards/${encodePart(id)}/similar${query({ q: typed })}`,
+    boardSimilar: (id: string, typed: string) => `/api/boards/${encodePart(id)}/similar${queryString({ q: typed })}`,
     boardExport: (id: string, format: 'md' | 'csv' | 'json') => `/api/boards/${encodePart(id)}/export?format=${format}`,
     boardEarlier: (id: string) => `/api/boards/${encodePart(id)}/earlier`,
     boardParticipants: (id: string) => `/api/boards/${encodePart(id)}/participants`,
     boardLeave: (id: string) => `/api/boards/${encodePart(id)}/leave`,
-    search: (typed: string) => `/api/search${query({ q: typed })}`,
+    search: (typed: string) => `/api/search${queryString({ q: typed })}`,
     time: () => '/api/time',
     theme: () => '/api/theme',
     signOut: () => '/api/sign-out',

@@ -43,7 +43,7 @@ function withoutInvisible(text: string): string {
  * paired direction controls, and zero-width spaces at a word's edge. Right-to-left text keeps its direction marks,
  * which place punctuation.
  */
-function withoutTypingMarks(text: string): string {
+function withoutFormattingMarks(text: string): string {
   const plain = text
     .replace(/\u00AD|\u034F|[\u2060-\u2064]/g, '')
     .replaceAll('\u001F', '')
@@ -118,7 +118,7 @@ export const revisionNumber = z.coerce.number('The revision is missing.').int().
 export function label(what: string, max: number): z.ZodString {
   return z
     .string(`${what} is missing.`)
-    .overwrite((text) => withoutTypingMarks(text.replace(/[\v\f\u0085]/g, ' ')))
+    .overwrite((text) => withoutFormattingMarks(text.replace(/[\v\f\u0085]/g, ' ')))
     .trim()
     .normalize('NFC')
     .max(max, `${what} can have up to ${max} characters.`)
@@ -140,7 +140,7 @@ export function prose(what: string, max: number, lines: 'one' | 'many' = 'many')
     .string(`${what} is missing.`)
     .overwrite((text) => {
       const broken = text.replace(/\r\n?/g, '\n').replace(/[\v\f\u0085\u2028\u2029]/g, lines === 'one' ? ' ' : '\n')
-      return withoutInvisible(withoutTypingMarks(broken))
+      return withoutInvisible(withoutFormattingMarks(broken))
     })
     .trim()
     .normalize('NFC')
@@ -169,7 +169,7 @@ const mailPattern =
 /** An email address, normalized for comparing, storing and sending: trimmed, lower case, domain in ASCII. */
 export const emailAddress = z
   .string('The email address is missing.')
-  .overwrite((text) => withAsciiDomain(withoutInvisible(withoutTypingMarks(text)).trim()))
+  .overwrite((text) => withAsciiDomain(withoutInvisible(withoutFormattingMarks(text)).trim()))
   .toLowerCase()
   .max(254, 'That email address is too long.')
   .pipe(z.email({ pattern: mailPattern, error: 'That doesn’t look like an email address.' }))
@@ -179,7 +179,7 @@ const longestUrl = 2000
 /** The schema of an http or https URL that a user enters. */
 export const webAddress = z
   .string('The web address is missing.')
-  .overwrite((text) => withoutInvisible(withoutTypingMarks(text)))
+  .overwrite((text) => withoutInvisible(withoutFormattingMarks(text)))
   .trim()
   .max(longestUrl, 'That web address is too long.')
   .refine((text) => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text), 'Start with https:// or http://.')
