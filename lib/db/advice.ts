@@ -7,11 +7,11 @@ export function explainConnectionFailure(error: unknown, url: string): string {
   const { message = '', code = '' } = error as Failure
   // The AggregateError of a refused `localhost` has no message of its own.
   const reason = (message || code || 'no answer').split('\n')[0]
-  const advice = adviceOn(error as Failure, new URL(url))
+  const advice = connectionAdviceFor(error as Failure, new URL(url))
   return advice ? `${reason?.replace(/\.$/, '')}. ${advice}` : `${reason}`
 }
 
-function adviceOn({ message = '', code = '', hostname }: Failure, url: URL): string | null {
+function connectionAdviceFor({ message = '', code = '', hostname }: Failure, url: URL): string | null {
   const role = quoteName(decodeURIComponent(url.username) || 'postgres')
   const database = quoteName(decodeURIComponent(url.pathname.slice(1)))
   if (code === 'ECONNREFUSED')

@@ -1,8 +1,8 @@
 import { isOutage } from './outage.ts'
 
-type Waiting<Item, Answer> = { item: Item; resolve: (answer: Answer) => void; reject: (error: unknown) => void }
+type PendingItem<Item, Output> = { item: Item; resolve: (answer: Output) => void; reject: (error: unknown) => void }
 
-type Options<Item, Answer> = {
+type Options<Item, Output> = {
   /** The maximum number of items in one batch. */
   size: number
   /**
@@ -10,7 +10,7 @@ type Options<Item, Answer> = {
    * of several, it must have changed nothing. Each item is then retried alone, so that one bad item does not fail the
    * others.
    */
-  work(items: Item[]): Promise<Answer[] | null>
+  work(items: Item[]): Promise<Output[] | null>
   /** Items with the same key never share a batch. */
   keyOf?(item: Item): string
   /** Called when the last batch is done. */
@@ -21,12 +21,12 @@ type Options<Item, Answer> = {
  * A queue for work that needs the same lock. Items that arrive during one transaction share the next, so heavy load
  * makes the batches larger instead of the queue longer. `work` runs in the async context of an arbitrary caller.
  */
-export class Batcher<Item, Answer> {
-  readonly #options: Options<Item, Answer>
-  #waiting: Waiting<Item, Answer>[] = []
+export class Batcher<Item, Output> {
+  readonly #options: Options<Item, Output>
+  #waiting: PendingItem<Item, Output>[] = []
   #running = false
 
-  constructor(options: Options<Item, Answer>) {
+  constructor(options: Options<Item, Output>) {
     this.#options = options
   }
 
@@ -36,8 +36,8 @@ export class Batcher<Item, Answer> {
   }
 
   /** Adds an item to the queue. Resolves with its result after the commit. */
-  push(item: Item): Promise<Answer> {
-    const { promise, resolve, reject } = Promise.withResolvers<Answer>()
+  push(item: Item): Promise<Output> {
+    const { promise, resolve, reject } = Promise.withResolvers<Output>()
     this.#waiting.push({ item, resolve, reject })
     if (!this.#running) void this.#run()
     return promise
@@ -53,10 +53,10 @@ export class Batcher<Item, Answer> {
     this.#options.onIdle()
   }
 
-  #take(): Waiting<Item, Answer>[] {
+  #take(): PendingItem<Item, Output>[] {
     const { size, keyOf } = this.#options
-    const batch = new Map<unknown, Waiting<Item, Answer>>()
-    const later: Waiting<Item, Answer>[] = []
+    const batch = new Map<unknown, PendingItem<Item, Output>>()
+    const later: PendingItem<Item, Output>[] = []
     for (const one of this.#waiting.splice(0, size)) {
       const key = keyOf ? keyOf(one.item) : one
       if (batch.has(key)) later.push(one)
@@ -66,7 +66,7 @@ export class Batcher<Item, Answer> {
     return [...batch.values()]
   }
 
-  async #settle(batch: Waiting<Item, Answer>[]): Promise<void> {
+  async #settle(batch: PendingItem<Item, Output>[]): Promise<void> {
     try {
       const answers = await this.#options.work(batch.map(({ item }) => item))
       if (answers?.length !== batch.length) throw new Error('The batch has no answer for each of its items.')

@@ -15,11 +15,11 @@ let last: { at: number; answer: Promise<Outcome> } | null = null
  */
 export function checkWritable(): Promise<Outcome> {
   const now = performance.now()
-  if (!last || now - last.at > cacheMs) last = { at: now, answer: write() }
+  if (!last || now - last.at > cacheMs) last = { at: now, answer: tryTestWrite() }
   return last.answer
 }
 
-async function write(): Promise<Outcome> {
+async function tryTestWrite(): Promise<Outcome> {
   try {
     await db().$executeRaw`CREATE TEMP TABLE "Room" ON COMMIT DROP AS SELECT generate_series(1, 10000)`
     return 'up'

@@ -26,7 +26,7 @@ export function openPools(): Map<string, pg.Pool> {
   return shared.__quorumPools
 }
 
-function connect(max: number, name: string): PrismaClient {
+function createPrismaClient(max: number, name: string): PrismaClient {
   // A new connection has to load its caches and query plans again, so idle ones stay open through short pauses in
   // traffic.
   const settings = { max, connectionTimeoutMillis: 5_000, idleTimeoutMillis: 60_000 }
@@ -47,7 +47,7 @@ function connect(max: number, name: string): PrismaClient {
 
 /** The shared client of this process, for pages and commands. */
 export function db(): PrismaClient {
-  shared.__quorumDb ??= connect(10, 'quorum')
+  shared.__quorumDb ??= createPrismaClient(10, 'quorum')
   return shared.__quorumDb
 }
 
@@ -55,7 +55,7 @@ export function db(): PrismaClient {
  * A small separate pool for board batches, so that a slow board cannot exhaust the connections of the rest of the site.
  */
 export function boardDb(): PrismaClient {
-  shared.__quorumBoardDb ??= connect(4, 'quorum-boards')
+  shared.__quorumBoardDb ??= createPrismaClient(4, 'quorum-boards')
   return shared.__quorumBoardDb
 }
 
@@ -75,7 +75,7 @@ const maxAttempts = 4
 // The codes of errors that a retry can fix. A foreign key violation (23503, P2003) means that the referenced row was
 // just deleted, so a retry no longer finds it.
 const transientCodes = ['40P01', '40001', '23503', 'P2034', 'P2003']
-const mayRetry = (error: unknown) =>
+const isRetryableError = (error: unknown) =>
   mayBeStalePreparedStatement(sqlState(error)) ||
   transientCodes.includes(sqlState(error) ?? '') ||
   transientCodes.includes((error as { code?: string }).code ?? '')
@@ -94,7 +94,7 @@ export async function transaction<T>(
     try {
       return await publishOutage(client.$transaction(work, options))
     } catch (error) {
-      if (attempt === maxAttempts || !mayRetry(error)) throw error
+      if (attempt === maxAttempts || !isRetryableError(error)) throw error
       await wait(attempt * 20 * (1 + Math.random()))
     }
   }

@@ -7,21 +7,21 @@ import { SequentialClient } from './sequential-client.ts'
 // PostgreSQL keeps a prepared statement on one connection. A pooler such as PgBouncer may switch connections between
 // transactions, so client.ts uses these classes only without a pooler.
 
-const mark = '/* prepared */'
+const preparedMarker = '/* prepared */'
 
 /**
  * An SQL prefix that makes a query a prepared statement, for frequent ones that take longer to plan than to run. Use it
  * only for lookups by key or without parameters: the best plan of a search or list depends on its parameters.
  */
-export const prepared = Prisma.raw(mark)
+export const prepared = Prisma.raw(preparedMarker)
 
 /** Whether this error code can mean that a prepared statement is gone, or that a migration has changed its types. */
 export function mayBeStalePreparedStatement(sqlState: string | null | undefined): boolean {
   return /^(?:0A|26|42)/.test(sqlState ?? '')
 }
 
-const isMarked = (args: unknown[]): args is [pg.QueryConfig] =>
-  args.length === 1 && (args[0] as pg.QueryConfig).text?.includes(mark)
+const isMarkedPrepared = (args: unknown[]): args is [pg.QueryConfig] =>
+  args.length === 1 && (args[0] as pg.QueryConfig).text?.includes(preparedMarker)
 
 /**
  * A counter in every prepared statement's name. It increases when a statement is outdated, so that all connections
@@ -29,7 +29,10 @@ const isMarked = (args: unknown[]): args is [pg.QueryConfig] =>
  */
 let generation = 0
 
-async function runNamed<T>(query: pg.QueryConfig, run: (named: pg.QueryConfig) => Promise<T>): Promise<T> {
+async function runAsPreparedStatement<T>(
+  query: pg.QueryConfig,
+  run: (named: pg.QueryConfig) => Promise<T>,
+): Promise<T> {
   try {
     return await run({ ...query, name: `${generation}:${hash('sha1', query.text)}` })
   } catch (error) {
@@ -44,7 +47,9 @@ async function runNamed<T>(query: pg.QueryConfig, run: (named: pg.QueryConfig) =
  */
 export class PreparingClient extends SequentialClient {
   override query(...args: unknown[]): never {
-    return (isMarked(args) ? runNamed(args[0], (named) => super.query(named)) : super.query(...args)) as never
+    return (
+      isMarkedPrepared(args) ? runAsPreparedStatement(args[0], (named) => super.query(named)) : super.query(...args)
+    ) as never
   }
 }
 
@@ -53,8 +58,8 @@ export class PreparingClient extends SequentialClient {
  */
 export class PreparingPool extends RetryingPool {
   override query(...args: unknown[]): never {
-    if (!isMarked(args)) return super.query(...(args as [pg.QueryConfig])) as never
-    return runNamed(args[0], (named) => super.query(named)).catch((error: unknown) => {
+    if (!isMarkedPrepared(args)) return super.query(...(args as [pg.QueryConfig])) as never
+    return runAsPreparedStatement(args[0], (named) => super.query(named)).catch((error: unknown) => {
       if (error instanceof pg.DatabaseError && mayBeStalePreparedStatement(error.code)) return super.query(args[0])
       throw error
     }) as never
