@@ -38,14 +38,14 @@ export async function writeBackup(databaseUrl: string, out: Writable): Promise<n
     )
     await client.query('SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0')
     const sum = { tables: 0, rows: 0 }
-    await pipeline(dump(client, sum), createGzip(), out)
+    await pipeline(dumpDatabase(client, sum), createGzip(), out)
     return sum.rows
   } finally {
     await client.end().catch(() => undefined)
   }
 }
 
-async function* dump(client: Client, sum: { tables: number; rows: number }): AsyncGenerator<string | Buffer> {
+async function* dumpDatabase(client: Client, sum: { tables: number; rows: number }): AsyncGenerator<string | Buffer> {
   const head: BackupHeader = {
     quorum: 1,
     madeAt: new Date().toISOString(),

@@ -25,7 +25,9 @@ const backupNamePattern = /^quorum-\d{4}-\d\d-\d\dT\d{6}\.\d{3}Z(?:-(daily)|-(be
  * @throws BackupError with what to do
  */
 export function saveBackup(folder: string, databaseUrl: string, before: string | null = null): Promise<SavedBackup> {
-  return save(folder, before === null ? '' : `-before-${before}`, (out) => writeBackup(databaseUrl, out))
+  return saveAndRotateBackups(folder, before === null ? '' : `-before-${before}`, (out) =>
+    writeBackup(databaseUrl, out),
+  )
 }
 
 /**
@@ -44,7 +46,7 @@ export function saveDailyBackup(
       yield part
     }
   }
-  return save(folder, '-daily', async (out) => {
+  return saveAndRotateBackups(folder, '-daily', async (out) => {
     const dump = new PassThrough()
     const [rows] = await Promise.all([
       writeBackup(databaseUrl, dump),
@@ -54,13 +56,17 @@ export function saveDailyBackup(
   })
 }
 
-async function save(folder: string, suffix: string, fill: (out: Writable) => Promise<number>): Promise<SavedBackup> {
+async function saveAndRotateBackups(
+  folder: string,
+  suffix: string,
+  fill: (out: Writable) => Promise<number>,
+): Promise<SavedBackup> {
   let rows = 0
   const nameNow = () => `quorum-${new Date().toISOString().replaceAll(':', '')}${suffix}.backup.gz`
   const file = await saveAtomically(folder, nameNow, async (out) => {
     rows = await fill(out)
   })
-  await deleteOldest(folder, kindOf(basename(file)))
+  await deleteOldestBackups(folder, backupKindOf(basename(file)))
   return { file, rows, bytes: (await stat(file)).size }
 }
 
@@ -72,15 +78,15 @@ export async function saveAtomically(
 ): Promise<string> {
   try {
     await mkdir(folder, { recursive: true, mode: 0o700 })
-    return await withLock(join(folder, 'backup.lock'), () => write(folder, nameNow(), fill), 10 * 60_000)
+    return await withLock(join(folder, 'backup.lock'), () => writeAndRename(folder, nameNow(), fill), 10 * 60_000)
   } catch (error) {
     throw toBackupError(error, folder)
   }
 }
 
-async function write(folder: string, name: string, fill: (out: Writable) => Promise<void>): Promise<string> {
+async function writeAndRename(folder: string, name: string, fill: (out: Writable) => Promise<void>): Promise<string> {
   for (const left of await readdir(folder))
-    if (left.endsWith(partialSuffix) && kindOf(basename(left, partialSuffix)))
+    if (left.endsWith(partialSuffix) && backupKindOf(basename(left, partialSuffix)))
       await rm(join(folder, left), { force: true })
   const draft = join(folder, `${name}${partialSuffix}`)
   const file = join(folder, name)
@@ -115,13 +121,13 @@ async function flushFolder(folder: string): Promise<void> {
 }
 
 /** The kind of a backup by its file name: "daily", "before" or "command". Null for any other file. */
-function kindOf(name: string): string | null {
+function backupKindOf(name: string): string | null {
   const match = backupNamePattern.exec(name)
   return match && (match[1] ?? match[2] ?? 'command')
 }
 
-async function deleteOldest(folder: string, kind: string | null): Promise<void> {
-  const same = (await readdir(folder)).filter((name) => kind !== null && kindOf(name) === kind).sort()
+async function deleteOldestBackups(folder: string, kind: string | null): Promise<void> {
+  const same = (await readdir(folder)).filter((name) => kind !== null && backupKindOf(name) === kind).sort()
   for (const name of same.slice(0, -backupsToKeep)) await rm(join(folder, name), { force: true })
 }
 
