@@ -21,7 +21,7 @@ export async function copyPrograms(binaries: Binaries, to: string): Promise<Bina
       verbatimSymlinks: true,
       filter: (file) => !unusedFolders.has(basename(file)),
     })
-    for (const program of Object.values(binariesIn(join(draft, 'bin')))) await relocate(program, from, to)
+    for (const program of Object.values(binariesIn(join(draft, 'bin')))) await rewriteInstallPath(program, from, to)
     spawnSync('chmod', ['-R', 'go+rX', draft])
     await rename(draft, to)
   } catch (error) {
@@ -37,7 +37,7 @@ export async function copyPrograms(binaries: Binaries, to: string): Promise<Bina
  * Rewrites the installation path inside a binary, which uses it to find its time zones and other files. micromamba
  * wrote the path the same way: conda-forge reserves 255 bytes for it, and the rest of each string is padded with zeros.
  */
-async function relocate(program: string, from: string, to: string): Promise<void> {
+async function rewriteInstallPath(program: string, from: string, to: string): Promise<void> {
   const bytes = await readFile(program)
   for (let start = bytes.indexOf(from); start >= 0; ) {
     const end = bytes.indexOf(0, start)

@@ -32,7 +32,7 @@ const UNSHARE = ['unshare', '--user', '--map-user=1000', '--map-group=1000']
  */
 export async function chooseLaunchConfig(dataDir: string, copies = '/var/lib'): Promise<LaunchConfig> {
   const binaries = await binariesFor(dataDir)
-  const home = homeOf(dataDir)
+  const home = databaseHomeOf(dataDir)
   const byPgCtl = process.platform === 'win32'
   const direct = { binaries, prefix: [], files: undefined, runAs: undefined, home, byPgCtl }
   if (process.getuid?.() !== 0) return direct
@@ -41,13 +41,14 @@ export async function chooseLaunchConfig(dataDir: string, copies = '/var/lib'): 
   const asAccount = { ...direct, files: account, runAs: account }
   const reachesPrograms = canEnterFolder(dirname(binaries.postgres), account)
   if (reachesPrograms && canEnterFolder(home, account)) return asAccount
-  if (home === dataDir && namespacesWork(binaries)) return { ...direct, prefix: UNSHARE, files: { uid: 0, gid: 0 } }
+  if (home === dataDir && canUseUserNamespaces(binaries))
+    return { ...direct, prefix: UNSHARE, files: { uid: 0, gid: 0 } }
   return reachesPrograms ? asAccount : { ...asAccount, binaries: await copyForAllAccounts(binaries, copies) }
 }
 
 /** The programs that can open this data folder's database, or create it. */
 export async function binariesFor(dataDir: string): Promise<Binaries> {
-  const version = join(homeOf(dataDir), 'postgres', 'PG_VERSION')
+  const version = join(databaseHomeOf(dataDir), 'postgres', 'PG_VERSION')
   return findBinaries(existsSync(version) ? Number(readFileSync(version, 'utf8')) : undefined)
 }
 
@@ -55,7 +56,7 @@ export async function binariesFor(dataDir: string): Promise<Binaries> {
  * The folder that contains the database. Releases up to 0.2.0 moved it out of a data folder that only root can enter,
  * and left the new path in a file.
  */
-function homeOf(dataDir: string): string {
+function databaseHomeOf(dataDir: string): string {
   const note = join(dataDir, 'postgres-elsewhere')
   if (!existsSync(note)) return dataDir
   const home = readFileSync(note, 'utf8').trim()
@@ -74,7 +75,7 @@ async function copyForAllAccounts(binaries: Binaries, copies: string): Promise<B
   )
 }
 
-function namespacesWork(binaries: Binaries): boolean {
+function canUseUserNamespaces(binaries: Binaries): boolean {
   const [command = '', ...flags] = UNSHARE
   return spawnSync(command, [...flags, binaries.postgres, '--version']).status === 0
 }
@@ -103,7 +104,7 @@ export function spawnPostgresProgram(
   }
   try {
     const [program = '', ...args] = [...launchConfig.prefix, ...command(reach)]
-    const options = { ...launchConfig.runAs, cwd: '/', env: cleanEnv(), detached, windowsHide: true }
+    const options = { ...launchConfig.runAs, cwd: '/', env: minimalPostgresEnv(), detached, windowsHide: true }
     return spawn(program, args, { ...options, stdio: ['ignore', ...output, ...opened] })
   } finally {
     for (const descriptor of opened) closeSync(descriptor)
@@ -114,7 +115,7 @@ export function spawnPostgresProgram(
  * A minimal environment for PostgreSQL, because PGPORT, PGDATA, locale and others would change its behavior.
  * libfaketime's variables are kept, so that database and site share a clock.
  */
-function cleanEnv(): NodeJS.ProcessEnv {
+function minimalPostgresEnv(): NodeJS.ProcessEnv {
   const clock = Object.entries(process.env).filter(([name]) => /^(?:LD_PRELOAD|FAKETIME(?!_SHARED).*)$/.test(name))
   return {
     ...(process.env.FAKETIME ? Object.fromEntries(clock) : {}),

@@ -16,7 +16,7 @@ export async function withLock<T>(
   timeoutMs: number = LOCK_TIMEOUT_MS,
 ): Promise<T> {
   const end = Date.now() + timeoutMs
-  while (!(await tryAcquire(file))) {
+  while (!(await tryAcquireLock(file))) {
     if (Date.now() > end) throw new EmbeddedError(`Another process has been holding ${file} too long.`)
     await wait(25)
   }
@@ -31,7 +31,7 @@ export async function withLock<T>(
  * Tries to acquire the lock. Writes the owner to a temporary file and links that into place, so a lock is never
  * half-written.
  */
-async function tryAcquire(file: string): Promise<boolean> {
+async function tryAcquireLock(file: string): Promise<boolean> {
   const draft = `${file}.${process.pid}.${Math.random().toString(36).slice(2)}`
   const owner = processSignature(process.pid)
   try {
@@ -44,24 +44,24 @@ async function tryAcquire(file: string): Promise<boolean> {
     return true
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
-    await removeStale(file, draft)
+    await removeStaleLock(file, draft)
     return false
   } finally {
     await rm(draft, { force: true })
   }
 }
 
-const holderOf = (file: string) => readlink(file).catch(() => readFile(file, 'utf8'))
+const lockOwnerOf = (file: string) => readlink(file).catch(() => readFile(file, 'utf8'))
 
 /**
  * Removes the lock if its owner is dead. Renames it first, so that two processes can't delete each other's new lock.
  */
-async function removeStale(file: string, aside: string): Promise<void> {
+async function removeStaleLock(file: string, aside: string): Promise<void> {
   try {
-    const holder = await holderOf(file)
+    const holder = await lockOwnerOf(file)
     if (isSignatureAlive(holder)) return
     await rename(file, aside)
-    if ((await holderOf(aside)) !== holder) await link(aside, file)
+    if ((await lockOwnerOf(aside)) !== holder) await link(aside, file)
   } catch {
     // Another process removed it first; the caller tries again.
   }

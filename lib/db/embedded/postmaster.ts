@@ -51,7 +51,7 @@ export async function startPostmaster(
   const refused = new Set<number>()
   for (;;) {
     const port = await choosePort(dataDir, refused)
-    const attempt = await tryStart(launchConfig, dataDir, port, password, durable)
+    const attempt = await tryStartPostmaster(launchConfig, dataDir, port, password, durable)
     if (attempt.pid) return { pid: attempt.pid, port }
     if (/could not create any TCP\/IP sockets|Address already in use/.test(attempt.log)) refused.add(port)
     else if (!/postmaster\.pid|shared memory block/.test(attempt.log) || Date.now() > end) {
@@ -101,7 +101,7 @@ function clientOptions(port: number): { host: string; port: number; user: string
 
 type Attempt = { pid?: number | undefined; log: string; logFile: string }
 
-async function tryStart(
+async function tryStartPostmaster(
   launchConfig: LaunchConfig,
   dataDir: string,
   port: number,

@@ -9,12 +9,12 @@ export function isAlive(pid: number): boolean {
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === 'EPERM'
   }
-  return statFields(pid)?.state !== 'Z'
+  return readProcessStat(pid)?.state !== 'Z'
 }
 
 /** Identifies a process by its id and, if available, its start time, because process ids are reused. */
 export function processSignature(pid: number): string {
-  return `${pid}-${statFields(pid)?.startedAt ?? 0}`
+  return `${pid}-${readProcessStat(pid)?.startedAt ?? 0}`
 }
 
 /** Whether the process with this signature is alive. */
@@ -50,13 +50,13 @@ export function folderSetting(folder: string): string {
 export function postmastersStartedOn(folder: string): number[] {
   const names = [folder, folderSetting(folder)]
   const started = (pid: number) => {
-    const words = commandOf(pid)
+    const words = commandLineOfProcess(pid)
     return words[0]?.endsWith('postgres') && words.some((word) => names.includes(word)) && isAlive(pid)
   }
   return allProcessIds()?.filter(started) ?? []
 }
 
-function commandOf(pid: number): string[] {
+function commandLineOfProcess(pid: number): string[] {
   try {
     return readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0')
   } catch {
@@ -73,7 +73,7 @@ function workingFolder(pid: number): string | undefined {
 }
 
 /** Fields 3 and 22 of /proc/<pid>/stat. The name in field 2 may contain spaces and parentheses. */
-function statFields(pid: number): { state: string; startedAt: string } | undefined {
+function readProcessStat(pid: number): { state: string; startedAt: string } | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
