@@ -44,7 +44,7 @@ export async function buildMigration(scratchUrl: string, files: readonly Script[
     await client.query('BEGIN')
     const before = (await readCatalog(client)).reverse()
     for (const { drop } of before) await client.query(`${drop} CASCADE`)
-    for (const script of [['prisma/schema', tableChanges] as const, ...files]) await run(client, script)
+    for (const script of [['prisma/schema', tableChanges] as const, ...files]) await runSqlScript(client, script)
     const after = await readCatalog(client)
     const removed = before.filter(({ identity }) => !after.some((other) => other.identity === identity))
     const written = after.filter(({ create }) => !before.some((other) => other.create === create))
@@ -71,7 +71,7 @@ async function readCatalog(client: Client): Promise<Definition[]> {
   return (await client.query<Definition>(catalogQuery)).rows
 }
 
-async function run(client: Client, [name, sql]: Script): Promise<void> {
+async function runSqlScript(client: Client, [name, sql]: Script): Promise<void> {
   await client.query(sql).catch((cause: Error) => {
     throw new DatabaseError(`PostgreSQL rejects ${name}: ${cause.message}`, { cause })
   })

@@ -19,7 +19,7 @@ export async function withSchemaEngine<T>(
   work: (engine: SchemaEngine) => Promise<T>,
   files?: [string, string][],
 ): Promise<T> {
-  await load()
+  await loadEngineOnce()
   const adapter = schemaAdapter(databaseUrl)
   try {
     const engine = await bindings.SchemaEngine.new(
@@ -36,17 +36,17 @@ export async function withSchemaEngine<T>(
 // On globalThis, because the package has one WebAssembly instance per process, even if this module is loaded again.
 const shared = globalThis as { __quorumSchemaEngine?: Promise<void> }
 
-function load(): Promise<void> {
-  shared.__quorumSchemaEngine ??= instantiate()
+function loadEngineOnce(): Promise<void> {
+  shared.__quorumSchemaEngine ??= instantiateEngine()
   return shared.__quorumSchemaEngine
 }
 
 /**
  * Loads the WebAssembly module as the package's own entry does for bundlers: Node needs a flag to import .wasm files.
  */
-async function instantiate(): Promise<void> {
+async function instantiateEngine(): Promise<void> {
   // Called when the engine panics.
-  const registry = { set_message: (message: string) => fail(message) }
+  const registry = { set_message: (message: string) => throwEnginePanic(message) }
   Object.assign(globalThis, { PRISMA_WASM_PANIC_REGISTRY: registry })
   const bindingsPath = createRequire(import.meta.url).resolve('@prisma/schema-engine-wasm/schema_engine_bg')
   const bytes = await readFile(bindingsPath.replace(/\.js$/, '.wasm'))
@@ -67,6 +67,6 @@ function unrefTimers([name, value]: [string, WebAssembly.ImportValue]): [string,
   return [name, (work: () => void, milliseconds: number) => setTimeout(work, milliseconds).unref()]
 }
 
-function fail(message: string): never {
+function throwEnginePanic(message: string): never {
   throw new Error(`The schema engine failed: ${message}`)
 }
