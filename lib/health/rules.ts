@@ -120,7 +120,7 @@ function checkMail(facts: HealthFacts): Finding {
   const outage = findMailOutage(facts)
   if (!outage) return null
   const waiting = facts.mailFailures.reduce((sum, { count }) => sum + count, 0)
-  const what = isBroadcast(outage) ? 'Email to subscribers' : 'Email'
+  const what = isBroadcastServerFailure(outage) ? 'Email to subscribers' : 'Email'
   return { title: `${what} isn’t going out (${formatCount(waiting, 'email')} waiting)`, advice: outage.reason }
 }
 
@@ -132,15 +132,18 @@ function findMailOutage({ mailFailures: refusals, now }: HealthFacts): MailFailu
       longAgo(since) && (recipients >= manyRecipients || isServerWideFailure(cause, command)),
   )
   // A recently sent email doesn't show that the broadcast server works, because the main server may have sent it.
-  return serious.find((refusal) => !isBroadcast(refusal) && longAgo(refusal.lastSentAt)) ?? serious.find(isBroadcast)
+  return (
+    serious.find((refusal) => !isBroadcastServerFailure(refusal) && longAgo(refusal.lastSentAt)) ??
+    serious.find(isBroadcastServerFailure)
+  )
 }
 
-const isBroadcast = ({ setting }: MailFailureGroup) => setting === 'MAIL_BROADCAST_URL'
+const isBroadcastServerFailure = ({ setting }: MailFailureGroup) => setting === 'MAIL_BROADCAST_URL'
 
 /** Whether a worker runs and the main mail server works. */
 export function canEmailOrganizers(facts: HealthFacts): boolean {
   const outage = findMailOutage(facts)
-  return facts.jobs?.worker === 'up' && (!outage || isBroadcast(outage))
+  return facts.jobs?.worker === 'up' && (!outage || isBroadcastServerFailure(outage))
 }
 
 function checkBackup({ backup, now, uptime }: Pick<HealthFacts, 'now' | 'uptime' | 'backup'>): Finding {
