@@ -1,15 +1,15 @@
 import { env } from '#lib/env'
 
-const secure = () => env().siteUrl.startsWith('https:')
+const isHttpsSite = () => env().siteUrl.startsWith('https:')
 
 /** A cookie's full name. It includes the site's instance id, so that two local sites can share a browser. */
 export function cookieName(name: string): string {
-  return `${secure() ? '__Host-' : ''}quorum-${env().instance}-${name}`
+  return `${isHttpsSite() ? '__Host-' : ''}quorum-${env().instance}-${name}`
 }
 
 /** A Set-Cookie line: HttpOnly, SameSite=Lax, Secure on https. `maxAge` is in seconds; 0 deletes the cookie. */
 export function setCookie(name: string, value: string, maxAge: number): string {
-  const flags = `Path=/; HttpOnly; SameSite=Lax; Max-Age=${Math.floor(maxAge)}${secure() ? '; Secure' : ''}`
+  const flags = `Path=/; HttpOnly; SameSite=Lax; Max-Age=${Math.floor(maxAge)}${isHttpsSite() ? '; Secure' : ''}`
   return `${cookieName(name)}=${encodeURIComponent(value)}; ${flags}`
 }
 

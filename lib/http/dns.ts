@@ -9,7 +9,7 @@ export type Resolve = (name: string) => Promise<LookupAddress[]>
 /** How long the IPv6 answer may take after the IPv4 answer, in ms. Some name servers never send it. */
 const ipv6Ms = 250
 
-const isUnknown = (answer: PromiseSettledResult<unknown>) =>
+const isNameNotFound = (answer: PromiseSettledResult<unknown>) =>
   answer.status === 'rejected' && ['ENOTFOUND', 'ENODATA'].includes(answer.reason.code)
 
 /**
@@ -35,7 +35,7 @@ export async function resolveHost(
     const found = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []))
     if (found.length > 0) return found
     // An offline name server may report every name as unknown, so trust "not found" only if it can resolve `org`.
-    const isSure = answers.every(isUnknown) && (await resolver.resolveNs('org').catch(() => [])).length > 0
+    const isSure = answers.every(isNameNotFound) && (await resolver.resolveNs('org').catch(() => [])).length > 0
     throw Object.assign(new Error('The name could not be resolved.'), { code: isSure ? 'ENOTFOUND' : 'EAI_AGAIN' })
   } finally {
     for (const timer of timers) clearTimeout(timer)

@@ -46,9 +46,9 @@ export async function fetchExternalPage(url: string, limits: Partial<FetchLimits
         const { statusCode: status = 0, headers } = response
         const { location, 'content-type': contentType = '' } = headers
         if (!redirectStatuses.has(status) || !location)
-          return { status, contentType, body: await readStart(response, /html/i.test(contentType) ? maxBytes : 0) }
+          return { status, contentType, body: await readFirstBytes(response, /html/i.test(contentType) ? maxBytes : 0) }
         storeCookies(cookies, target.hostname, headers['set-cookie'])
-        target = URL.parse(escapeBytes(location), target)
+        target = URL.parse(escapeNonAsciiBytes(location), target)
       } finally {
         response.destroy()
       }
@@ -63,7 +63,7 @@ export async function fetchExternalPage(url: string, limits: Partial<FetchLimits
  * Percent-encodes non-ASCII bytes, as browsers do. Servers put raw UTF-8 into Location, and Node reads headers as
  * Latin-1.
  */
-const escapeBytes = (header: string) =>
+const escapeNonAsciiBytes = (header: string) =>
   header.replace(/[\x80-\xff]/g, (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase()}`)
 
 /**
@@ -102,7 +102,7 @@ function sendRequest(
   return new Promise((answered, failed) => client.get(target, options, answered).on('error', failed))
 }
 
-async function readStart(response: IncomingMessage, limit: number): Promise<Buffer> {
+async function readFirstBytes(response: IncomingMessage, limit: number): Promise<Buffer> {
   const chunks: Buffer[] = []
   let size = 0
   if (limit > 0)

@@ -11,7 +11,7 @@ const maxBytes = 8 * 1024 * 1024
 export type InboundBody = { text: string; contentType: string; cut: boolean }
 
 /** The secret in a request: a bearer token, or the password of a URL such as https://any:secret@meet.example.org/. */
-function secretIn(header: string | null): string {
+function secretOfAuthHeader(header: string | null): string {
   const [, scheme = '', value = ''] = /^(bearer|basic)\s+(\S+)$/i.exec(header ?? '') ?? []
   if (scheme.toLowerCase() !== 'basic') return value
   return Buffer.from(value, 'base64')
@@ -20,12 +20,12 @@ function secretIn(header: string | null): string {
 }
 
 /** Checks the request's secret, then reads the body that the mail provider posted. */
-async function readInbound(request: Request): Promise<Result<InboundBody>> {
+async function readInboundEmailBody(request: Request): Promise<Result<InboundBody>> {
   const { mailInboundSecret } = env()
   if (!mailInboundSecret)
     return fail('not-found', 'inbound-off', 'This site takes no emails. Set MAIL_INBOUND_SECRET to change that.')
   const mark = (secret: string) => sign('inbound', secret)
-  const secret = secretIn(request.headers.get('authorization'))
+  const secret = secretOfAuthHeader(request.headers.get('authorization'))
   if (!sameBytes(mark(secret), mark(mailInboundSecret))) {
     if (secret) log().warn('the inbound hook got a wrong secret')
     return fail('unauthenticated', 'wrong-secret', 'Send the secret in MAIL_INBOUND_SECRET as a bearer token.')
@@ -49,7 +49,7 @@ export async function handleInboundEmail<T>(
   request: Request,
   receive: (body: InboundBody) => Promise<Result<T>>,
 ): Promise<Result<{ done: T }> | Response> {
-  const body = await readInbound(request)
+  const body = await readInboundEmailBody(request)
   const received = body.ok ? await receive(body.value) : body
   if (received.ok) return ok({ done: received.value })
   const refusal = problemResponse(received.failure)

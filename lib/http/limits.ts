@@ -15,7 +15,7 @@ const shared = globalThis as { __quorumLimits?: Limiters }
  * them. Limits per IP address allow for 500 people on one Wi-Fi. Limits per person or RSVP link are too high to reach
  * by hand.
  */
-const points = {
+const requestsPerWindow = {
   mail: 600,
   join: 1_500,
   draft: 3_000,
@@ -30,7 +30,7 @@ const points = {
   guests: 600,
   codes: 100,
 }
-type Limit = keyof typeof points
+type Limit = keyof typeof requestsPerWindow
 const hour = 3_600
 /**
  * The rate-limit windows that aren't an hour long, in seconds. `guests` is a day, because guests stay on a board, whose
@@ -49,11 +49,11 @@ function limiters(): Limiters {
         tableName: 'RateLimit',
         tableCreated: true,
         keyPrefix,
-        points: points[keyPrefix],
+        points: requestsPerWindow[keyPrefix],
         duration: windowSeconds[keyPrefix] ?? hour,
         clearExpiredByTimeout: false,
       })
-    const names = Object.keys(points) as Limit[]
+    const names = Object.keys(requestsPerWindow) as Limit[]
     const of = Object.fromEntries(names.map((name) => [name, make(name)])) as Limiters['of']
     shared.__quorumLimits = { pool, of }
   }
@@ -63,7 +63,7 @@ function limiters(): Limiters {
 /** The key of a rate-limit counter. It is an HMAC, so that no one can be identified without the site's secret. */
 const counterKeyOf = (purpose: string, who: string) => sign(purpose, who).toString('base64url')
 
-async function consume(limit: Limit, key: string, message: string): Promise<Result<null>> {
+async function consumeRateLimit(limit: Limit, key: string, message: string): Promise<Result<null>> {
   try {
     await limiters().of[limit].consume(key)
     return ok(null)
@@ -83,11 +83,11 @@ function tooManyRequests({ msBeforeNext }: RateLimiterRes, message: string): Res
  */
 function consumeByAddress(limit: Limit, address: string): Promise<Result<null>> {
   const key = counterKeyOf(`client-address ${limit}`, rateLimitKeyOf(address))
-  return consume(limit, key, 'Too many requests from your network. Wait a few minutes, then try again.')
+  return consumeRateLimit(limit, key, 'Too many requests from your network. Wait a few minutes, then try again.')
 }
 
 function consumeById(limit: Limit, id: string): Promise<Result<null>> {
-  return consume(
+  return consumeRateLimit(
     limit,
     counterKeyOf(`limited ${limit}`, id),
     'You’ve done that too many times this hour. Try again later.',
@@ -114,7 +114,7 @@ export async function limitGuestsPerNetwork(boardId: string, address: string): P
     await limiters().of.guests.reward(key)
   }
   const message = 'Too many guests have joined this board from your network. Sign in to join.'
-  const taken = await consume('guests', key, message)
+  const taken = await consumeRateLimit('guests', key, message)
   if (taken.ok) return ok(free)
   await free()
   return taken
@@ -126,7 +126,7 @@ const wrongCodesKeyOf = (boardId: string, address: string) =>
 /** Refuses further join codes for this board after too many wrong ones from this IP address. */
 export async function limitJoinCodeAttempts(boardId: string, address: string): Promise<Result<null>> {
   const tried = await limiters().of.codes.get(wrongCodesKeyOf(boardId, address))
-  if (!tried || tried.consumedPoints < points.codes) return ok(null)
+  if (!tried || tried.consumedPoints < requestsPerWindow.codes) return ok(null)
   return tooManyRequests(tried, 'Too many wrong codes from your network. Wait a few minutes, then try again.')
 }
 

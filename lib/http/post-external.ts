@@ -12,17 +12,17 @@ const maxBytes = 4_096
 /**
  * Sends a POST request to a URL that an organizer entered. Connects only to public IP addresses, and follows no
  * redirects.
- * @param isOwn - whether the operator has allowed this host, even if its address is private
+ * @param isAllowedHost - whether the operator has allowed this host, even if its address is private
  */
 export async function postExternal(
   url: string,
   headers: Record<string, string>,
   body: string,
-  isOwn: boolean,
+  isAllowedHost: boolean,
 ): Promise<{ status: number; text: string; retryAfter: string }> {
   const target = new URL(url)
-  if (!isOwn && isPrivateHost(target.hostname)) throw notPublicError()
-  const lookup = isOwn
+  if (!isAllowedHost && isPrivateHost(target.hostname)) throw notPublicError()
+  const lookup = isAllowedHost
     ? addressCheckingLookup(() => true, resolveInternalHost)
     : addressCheckingLookup(isPublicAddress, resolveHost)
   const client = target.protocol === 'https:' ? https : http
@@ -36,7 +36,10 @@ export async function postExternal(
       request.on('error', reject)
       request.on('response', (response) => {
         const retryAfter = response.headers['retry-after'] ?? ''
-        readStart(response).then((text) => resolve({ status: response.statusCode ?? 0, text, retryAfter }), reject)
+        readResponseStart(response).then(
+          (text) => resolve({ status: response.statusCode ?? 0, text, retryAfter }),
+          reject,
+        )
       })
       request.end(body)
     })
@@ -48,7 +51,7 @@ export async function postExternal(
   }
 }
 
-async function readStart(response: IncomingMessage): Promise<string> {
+async function readResponseStart(response: IncomingMessage): Promise<string> {
   const chunks: Buffer[] = []
   let size = 0
   for await (const chunk of response as AsyncIterable<Buffer>) {

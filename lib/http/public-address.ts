@@ -10,7 +10,7 @@ const special4 = [
 /** In IPv6, only 2000::/3 is public, except for these: protocols that embed an IPv4 address, and documentation. */
 const special6 = ['2001::/23', '2001:db8::/32', '2002::/16', '3fff::/20']
 
-function listOf(subnets: readonly string[], family: 'ipv4' | 'ipv6'): BlockList {
+function blockListOf(subnets: readonly string[], family: 'ipv4' | 'ipv6'): BlockList {
   const list = new BlockList()
   for (const subnet of subnets) {
     const [address = '', bits] = subnet.split('/')
@@ -19,9 +19,9 @@ function listOf(subnets: readonly string[], family: 'ipv4' | 'ipv6'): BlockList 
   return list
 }
 
-const refused4 = listOf(special4, 'ipv4')
-const refused6 = listOf(special6, 'ipv6')
-const public6 = listOf(['2000::/3'], 'ipv6')
+const refused4 = blockListOf(special4, 'ipv4')
+const refused6 = blockListOf(special6, 'ipv6')
+const public6 = blockListOf(['2000::/3'], 'ipv6')
 
 /** Whether an IP address belongs to the public internet. */
 export function isPublicAddress(address: string): boolean {
