@@ -4,8 +4,9 @@ import { fail, ok, type Result } from '#lib/result'
 /** Default size limit of a body, in bytes. */
 export const defaultBodyLimit = 64 * 1024
 
-const unreadable = () => fail('malformed', 'malformed-body', 'We couldn’t read that. Reload the page and try again.')
-const tooLarge = () =>
+const unreadableBodyFailure = () =>
+  fail('malformed', 'malformed-body', 'We couldn’t read that. Reload the page and try again.')
+const bodyTooLargeFailure = () =>
   fail('too-large', 'body-too-large', 'That’s too much to send at once. Make it shorter and try again.')
 
 /**
@@ -13,7 +14,7 @@ const tooLarge = () =>
  * memory.
  */
 async function readBytes(request: Request, limit: number): Promise<Result<Uint8Array>> {
-  if (Number(request.headers.get('content-length') ?? 0) > limit) return tooLarge()
+  if (Number(request.headers.get('content-length') ?? 0) > limit) return bodyTooLargeFailure()
   const chunks: Uint8Array[] = []
   let size = 0
   if (request.body) {
@@ -22,12 +23,12 @@ async function readBytes(request: Request, limit: number): Promise<Result<Uint8A
       const { done, value } = await reader.read().catch(onDisconnect)
       if (value === undefined) {
         if (done) break
-        return unreadable()
+        return unreadableBodyFailure()
       }
       size += value.byteLength
       if (size > limit) {
         await reader.cancel()
-        return tooLarge()
+        return bodyTooLargeFailure()
       }
       chunks.push(value)
     }
@@ -60,6 +61,6 @@ export async function readBody(
     const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes.value)
     return ok(kind === 'json' ? JSON.parse(text) : Object.fromEntries(new URLSearchParams(text)))
   } catch {
-    return unreadable()
+    return unreadableBodyFailure()
   }
 }

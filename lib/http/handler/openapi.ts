@@ -31,7 +31,7 @@ function schemaOf(schema: z.ZodType, io: 'input' | 'output'): Json {
  * The error codes that any operation of this kind can return, from the request handler, the route wrapper and the
  * schemas.
  */
-function commonRefusals({ params, query, body, form, method, byToken }: Operation): Refusals {
+function commonErrorCodesOf({ params, query, body, form, method, byToken }: Operation): Refusals {
   const posts = method === 'POST'
   return {
     400: ['malformed-address', ...(posts ? ['no-action'] : []), ...(body ? ['malformed-body'] : [])],
@@ -45,9 +45,9 @@ function commonRefusals({ params, query, body, form, method, byToken }: Operatio
   }
 }
 
-function refusalsOf(operation: Operation): Map<number, string[]> {
+function errorCodesOf(operation: Operation): Map<number, string[]> {
   const all = new Map<number, string[]>()
-  for (const refusals of [commonRefusals(operation), operation.refusals ?? {}])
+  for (const refusals of [commonErrorCodesOf(operation), operation.refusals ?? {}])
     for (const [status, codes] of Object.entries(refusals))
       all.set(Number(status), [...new Set([...(all.get(Number(status)) ?? []), ...codes])])
   return all.set(421, ['foreign-host'])
@@ -57,7 +57,7 @@ function refusalsOf(operation: Operation): Map<number, string[]> {
 const waitPage = { 'text/html': { schema: { type: 'string' } } }
 
 /** The schemas of a response, by media type. */
-function typesOf(answer: z.ZodType | 'stream' | Files): Files['files'] {
+function mediaTypesOf(answer: z.ZodType | 'stream' | Files): Files['files'] {
   if (answer === 'stream') return { 'text/event-stream': 'text' }
   return 'files' in answer ? answer.files : { [jsonType]: answer }
 }
@@ -65,7 +65,7 @@ function typesOf(answer: z.ZodType | 'stream' | Files): Files['files'] {
 function responsesOf(operation: Operation): Json {
   const responses: Record<string, { description: string; headers?: Json; content?: Json }> = {}
   for (const [status, answer] of Object.entries(operation.answers)) {
-    const content = Object.entries(typesOf(answer)).map(([type, of]) => {
+    const content = Object.entries(mediaTypesOf(answer)).map(([type, of]) => {
       return [type, { schema: of === 'text' ? { type: 'string' } : schemaOf(of, 'output') }] as const
     })
     responses[status] = { description: 'Done.', content: Object.fromEntries(content) }
@@ -77,7 +77,7 @@ function responsesOf(operation: Operation): Json {
         : 'Redirects to the next page.',
       headers: { Location: { required: true, schema: { type: 'string' } } },
     }
-  for (const [status, codes] of refusalsOf(operation)) {
+  for (const [status, codes] of errorCodesOf(operation)) {
     const schema = { allOf: [{ $ref: '#/components/schemas/Problem' }, { properties: { code: { enum: codes } } }] }
     const existing = responses[status] ?? { description: 'Refused.' }
     const wait = status === 429 || status === 503
@@ -117,7 +117,7 @@ function bodyOf({ body, form, examples = [] }: Operation & { body: z.ZodType }):
   }
 }
 
-function entryOf(operationId: string, one: Operation): Json {
+function openApiOperationOf(operationId: string, one: Operation): Json {
   const { params, query, body } = one
   return {
     operationId,
@@ -135,7 +135,7 @@ export function makeOpenApiDocument(operations: Readonly<Record<string, unknown>
   const all = Object.entries(operations).filter((pair): pair is [string, Operation] => isOperation(pair[1]))
   const paths: Record<string, Json> = {}
   for (const [name, one] of all)
-    paths[one.path] = { ...paths[one.path], [one.method.toLowerCase()]: entryOf(name, one) }
+    paths[one.path] = { ...paths[one.path], [one.method.toLowerCase()]: openApiOperationOf(name, one) }
   return {
     openapi: '3.1.1',
     info: {
