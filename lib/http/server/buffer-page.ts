@@ -22,7 +22,7 @@ function bufferBody(response: ServerResponse): void {
     end: (...last: Parameters<ServerResponse['end']>) => {
       Object.assign(response, { write, end })
       // Decodes as Latin-1, which preserves every byte and is faster than UTF-8.
-      response.write(Buffer.from(withoutNonces(Buffer.concat(chunks).toString('latin1')), 'latin1'))
+      response.write(Buffer.from(withoutScriptSrcNonces(Buffer.concat(chunks).toString('latin1')), 'latin1'))
       return response.end(...last)
     },
   })
@@ -32,6 +32,6 @@ function bufferBody(response: ServerResponse): void {
  * Removes the nonce from script tags with a `src`, which our CSP allows without one. Browsers reuse a tab's compiled
  * scripts on the next page only if the nonce is the same. A new one makes them compile all of Next and React again.
  */
-function withoutNonces(html: string): string {
+function withoutScriptSrcNonces(html: string): string {
   return html.replace(/<script [^<>]*/g, (tag) => (tag.includes(' src="') ? tag.replace(/ nonce="[^"]*"/, '') : tag))
 }

@@ -27,7 +27,7 @@ const nextErrorPaths = /^\/_(?:error|not-found|global-error)\b/
 /** Checks a request before Next sees it, so that client input never causes a 5xx. */
 export function checkRequest(request: RequestHead, url: string, site: RequestCheckSettings): Verdict {
   const method = request.method ?? 'GET'
-  if (!methods.includes(method)) return wrongMethod(methods)
+  if (!methods.includes(method)) return methodNotAllowed(methods)
   const address = checkUrlPath(url)
   if (!('go' in address)) return address
   if (site.mode === 'local') {
@@ -37,7 +37,7 @@ export function checkRequest(request: RequestHead, url: string, site: RequestChe
   const path = pathOf(url)
   if (isNextInternalPath(path, site.dev)) return { status: 404, code: 'not-found', message: 'We can’t find that page.' }
   const isFile = path.startsWith('/_next/static/') || site.files.has(path)
-  if (isFile && method === 'POST') return wrongMethod(['GET', 'HEAD', 'OPTIONS'])
+  if (isFile && method === 'POST') return methodNotAllowed(['GET', 'HEAD', 'OPTIONS'])
   if (method !== 'POST') return pass
   // Handlers under /api check origin and size themselves (lib/http/handler/handle.ts); pages and server actions are
   // checked here.
@@ -54,7 +54,7 @@ function isNextInternalPath(path: string, dev: boolean): boolean {
   return dev ? real.startsWith('/_next/image') : !real.startsWith('/_next/static/')
 }
 
-function wrongMethod(allowed: readonly string[]): Verdict {
+function methodNotAllowed(allowed: readonly string[]): Verdict {
   const allow = allowed.join(', ')
   return { status: 405, code: 'no-such-method', message: `This address takes ${allow} only.`, allow }
 }

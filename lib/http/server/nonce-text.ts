@@ -30,7 +30,7 @@ export class NonceText {
   }
 
   plain(nonce: Buffer): Buffer {
-    return Buffer.concat(joined(this.#parts, nonce))
+    return Buffer.concat(interleave(this.#parts, nonce))
   }
 
   gzipped(nonce: Buffer): Buffer {
@@ -38,14 +38,15 @@ export class NonceText {
     stored.writeUInt16LE(nonce.length, 1)
     stored.writeUInt16LE(0xffff - nonce.length, 3)
     // Skip empty buffers, which can reset the checksum.
-    const pieces = joined(this.#parts, nonce).filter(({ length }) => length > 0)
+    const pieces = interleave(this.#parts, nonce).filter(({ length }) => length > 0)
     const checksum = pieces.reduce((sum, piece) => crc32(piece, sum), 0)
     const size = pieces.reduce((sum, { length }) => sum + length, 0)
     const trailer = Buffer.alloc(8)
     trailer.writeUInt32LE(checksum)
     trailer.writeUInt32LE(size, 4)
-    return Buffer.concat([gzipHeader, ...joined(this.#deflated, stored), lastBlock, trailer])
+    return Buffer.concat([gzipHeader, ...interleave(this.#deflated, stored), lastBlock, trailer])
   }
 }
 
-const joined = (parts: Buffer[], between: Buffer) => parts.flatMap((part, at) => (at === 0 ? [part] : [between, part]))
+const interleave = (parts: Buffer[], between: Buffer) =>
+  parts.flatMap((part, at) => (at === 0 ? [part] : [between, part]))

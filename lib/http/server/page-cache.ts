@@ -68,7 +68,7 @@ export class PageCache {
   /** Answers the request from the cache if possible. If it returns false, the caller renders the page as usual. */
   async answer(request: IncomingMessage, context: RequestContext): Promise<boolean> {
     const { response, loopback, nonce } = context
-    const key = keyOf(request, loopback)
+    const key = pageCacheKeyOf(request, loopback)
     // Skips pipelined requests (their response has no socket yet), because cached responses would pile up in memory.
     if (!key || !response.socket) return false
     const name = JSON.stringify(key)
@@ -78,7 +78,7 @@ export class PageCache {
       return false
     }
     const page = (await this.#sources.caughtUp()) && (await this.#current(name, key))
-    if (page) send(request, response, page, nonce)
+    if (page) sendCachedPage(request, response, page, nonce)
     return Boolean(page)
   }
 
@@ -104,7 +104,7 @@ export class PageCache {
     const render = async () => {
       slot.began = { generation: this.#generation, at: performance.now() }
       const rendered = await this.#sources.render(key).catch(() => null)
-      if (rendered && rendered.body.length <= maxPageLength) return pageOf(rendered)
+      if (rendered && rendered.body.length <= maxPageLength) return toCachedPage(rendered)
       this.#entries.delete(name)
       return null
     }
@@ -114,7 +114,7 @@ export class PageCache {
   }
 }
 
-function keyOf({ method, url = '', headers }: IncomingMessage, loopback: boolean): PageKey | null {
+function pageCacheKeyOf({ method, url = '', headers }: IncomingMessage, loopback: boolean): PageKey | null {
   const found = cachedPathOf(url)
   if (method !== 'GET' || found === null || headers.rsc !== undefined) return null
   const { path, isPicture } = found
@@ -125,12 +125,12 @@ function keyOf({ method, url = '', headers }: IncomingMessage, loopback: boolean
   return { path, theme: themeOf(cookie), loopback }
 }
 
-function pageOf({ body, headers, nonce }: RenderedPage): Page {
+function toCachedPage({ body, headers, nonce }: RenderedPage): Page {
   const isBinary = /^image\/(?!svg)/.test(headers['content-type'] ?? '')
   return { body: isBinary ? body : new NonceText(body.toString(), nonce), headers, nonce }
 }
 
-function send(request: IncomingMessage, response: ServerResponse, page: Page, nonce: string): void {
+function sendCachedPage(request: IncomingMessage, response: ServerResponse, page: Page, nonce: string): void {
   for (const [name, value] of Object.entries(page.headers))
     response.setHeader(name, value.replaceAll(page.nonce, nonce))
   const { etag } = page.headers

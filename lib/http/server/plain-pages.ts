@@ -32,7 +32,7 @@ ${body}
 
 const htmlType = 'text/html; charset=utf-8'
 
-function plainPage(html: string, headers: Headers, status: number): Response {
+function htmlResponse(html: string, headers: Headers, status: number): Response {
   headers.set('content-type', htmlType)
   headers.set('cache-control', 'no-store')
   return new Response(html, { status, headers })
@@ -49,7 +49,7 @@ export function rateLimitPage(failure: Failure, back: string, cookie: string | n
   const body = `  <h1>Give it a minute.</h1>
   <p role="alert">${escapeHtml(failure.message)} It should work again ${describeWait(seconds)}.</p>
   <p><a href="${escapeHtml(back)}">Back to the form</a></p>`
-  return plainPage(plainHtml('Give it a minute', body), headers, statusOf(failure))
+  return htmlResponse(plainHtml('Give it a minute', body), headers, statusOf(failure))
 }
 
 /**
@@ -62,14 +62,14 @@ export function externalRedirectPage(to: string, cookies: readonly string[]): Re
   const { host } = new URL(to)
   const body = `  <h1>One moment.</h1>
   <p>You’re on your way to <a href="${escapeHtml(to)}">${escapeHtml(host)}</a>.</p>`
-  return plainPage(plainHtml('One moment', body), headers, 200)
+  return htmlResponse(plainHtml('One moment', body), headers, 200)
 }
 
 /**
  * Whether a browser will show the response as a page: after a form or a followed link. `Accept: text/html` alone is not
  * enough, because some HTTP libraries send it by default.
  */
-function wantsPage(method: string | undefined, header: HeaderOf): boolean {
+function expectsHtmlPage(method: string | undefined, header: HeaderOf): boolean {
   if (!header('accept')?.includes('text/html')) return false
   return method === 'POST' ? !/json/i.test(header('content-type') ?? '') : header('sec-fetch-dest') === 'document'
 }
@@ -78,7 +78,7 @@ function wantsPage(method: string | undefined, header: HeaderOf): boolean {
 type SentForm = { action: string; values: Record<string, string> }
 
 /** An error page. With `sent`, it repeats the form in hidden fields, with a button to submit it again. */
-function refusalHtml(message: string, method: string | undefined, sent?: SentForm): string {
+function errorPageHtml(message: string, method: string | undefined, sent?: SentForm): string {
   const fields = Object.entries(sent?.values ?? {}).map(
     ([name, value]) => `    <input type="hidden" name="${escapeHtml(name)}" value="${escapeHtml(value)}">\n`,
   )
@@ -99,9 +99,9 @@ ${sent ? again : back}  <p><a href="/">Go to the home page</a></p>`
  */
 export async function withErrorPage(request: Request, answer: Response, sent?: SentForm): Promise<Response> {
   if (answer.headers.get('content-type') !== problemType) return answer
-  if (!wantsPage(request.method, (name) => request.headers.get(name))) return answer
+  if (!expectsHtmlPage(request.method, (name) => request.headers.get(name))) return answer
   const { detail } = (await answer.json()) as { detail: string }
-  return plainPage(refusalHtml(detail, request.method, sent), new Headers(answer.headers), answer.status)
+  return htmlResponse(errorPageHtml(detail, request.method, sent), new Headers(answer.headers), answer.status)
 }
 
 /**
@@ -112,8 +112,8 @@ export function errorBodyFor(
   request: IncomingMessage,
   { status, code, message }: { status: number; code: string; message: string },
 ): { type: string; body: string } {
-  if (wantsPage(request.method, (name) => headerOf(request, name)))
-    return { type: htmlType, body: refusalHtml(message, request.method) }
+  if (expectsHtmlPage(request.method, (name) => headerOf(request, name)))
+    return { type: htmlType, body: errorPageHtml(message, request.method) }
   if (isApiUrl(request.url ?? '/')) return { type: problemType, body: problemText(status, { code, message }) }
   return { type: 'text/plain; charset=utf-8', body: `${message}\n` }
 }

@@ -5,14 +5,14 @@ const defaultSize = { atOnce: 8, maxWaiting: 300 }
 /** A request frees its render slot after this many ms even if unfinished, so that a slow one cannot block the queue. */
 const maxSlotMs = 2_000
 
-type Turn = { request: IncomingMessage; response: ServerResponse; begin: () => Promise<void> }
+type RenderRequest = { request: IncomingMessage; response: ServerResponse; begin: () => Promise<void> }
 
 /**
  * Renders a few pages at a time, first come, first served, so that boards stay fast while many people load pages. Skips
  * requests whose client has disconnected.
  */
 export class RenderQueue {
-  readonly #waiting: Turn[] = []
+  readonly #waiting: RenderRequest[] = []
   readonly #size: typeof defaultSize
   #busy = 0
 
@@ -21,7 +21,7 @@ export class RenderQueue {
   }
 
   /** Queues a request. Pipelined requests on one connection start one after another. */
-  enqueue(turn: Turn): void {
+  enqueue(turn: RenderRequest): void {
     const { response } = turn
     if (!response.socket) response.once('socket', () => this.enqueue(turn))
     else if (this.#waiting.length >= this.#size.maxWaiting) sendOverloaded(response)
@@ -39,7 +39,7 @@ export class RenderQueue {
     }
   }
 
-  #begin({ begin }: Turn): void {
+  #begin({ begin }: RenderRequest): void {
     this.#busy += 1
     let over = false
     const end = () => {

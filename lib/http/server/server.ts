@@ -64,7 +64,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const handler = withStaticFiles(routes, options.builds)
   server.on(
     'request',
-    makeRequestHandler(options.dev, publicFiles(), handler, options.dev ? undefined : openCache(origin)),
+    makeRequestHandler(options.dev, publicFiles(), handler, options.dev ? undefined : createPageCache(origin)),
   )
   if (options.dev) server.on('upgrade', app.getUpgradeHandler())
   if (options.takesOver) {
@@ -82,7 +82,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   }
 }
 
-function openCache(origin: string): PageCache {
+function createPageCache(origin: string): PageCache {
   const cache = new PageCache({
     render: (key) => renderPageForCache(origin, key),
     caughtUp: hasReceivedAllNotifications,

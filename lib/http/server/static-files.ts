@@ -43,7 +43,7 @@ export function makeStaticFileHandler(build: string, builds: string): StaticFile
   const loadIntoCache = (path: string) => {
     const found = find(path)
     if (found === undefined) return undefined
-    const file = load(found)
+    const file = loadStaticFile(found)
     cache.set(path, file)
     file.catch(() => cache.delete(path))
     return file
@@ -62,7 +62,7 @@ export function makeStaticFileHandler(build: string, builds: string): StaticFile
   }
 }
 
-async function load(file: string): Promise<StaticFile> {
+async function loadStaticFile(file: string): Promise<StaticFile> {
   const plain = await readFile(file)
   const end = extname(file)
   const gzipped = compressible.has(end) ? await promisify(gzip)(plain) : null
