@@ -48,7 +48,7 @@ export async function startWorkerRun(pool: pg.Pool, locks: LivenessLocks, taskLi
   }
   events.on('pool:create', ({ workerPool }) => hold(workerPool.id))
   events.on('worker:create', ({ worker }) => hold(worker.workerId))
-  const fetchesDone = trackFetches(events)
+  const fetchesDone = trackJobFetches(events)
   const { promise: idle, resolve: markIdle } = Promise.withResolvers<void>()
   events.on('pool:gracefulShutdown:complete', () => markIdle())
   events.on('pool:gracefulShutdown:error', () => markIdle())
@@ -95,7 +95,7 @@ export async function startWorkerRun(pool: pg.Pool, locks: LivenessLocks, taskLi
  * Returns a function that waits until no worker is fetching a job. A fetch that began before shutdown can still lock a
  * job, even one that was just unlocked for the next worker.
  */
-function trackFetches(events: WorkerEvents): () => Promise<void> {
+function trackJobFetches(events: WorkerEvents): () => Promise<void> {
   let activeFetches = 0
   const waiting: (() => void)[] = []
   const onFetchEnd = () => {

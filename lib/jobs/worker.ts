@@ -28,7 +28,7 @@ const backoffMs = { first: 250, longest: 10_000 }
 /** If the worker ran for this many ms before it failed, its restart backoff is reset. */
 const stableRunMs = 60_000
 
-function taskList(workers: Partial<Workers>): TaskList {
+function toGraphileTaskList(workers: Partial<Workers>): TaskList {
   const attemptOf = (helpers: JobHelpers): Attempt => ({
     attempt: helpers.job.attempts,
     last: helpers.job.attempts >= helpers.job.max_attempts,
@@ -63,7 +63,7 @@ export async function startWorker(workers: Partial<Workers>): Promise<RunningWor
   await sweep()
   const timers = [setTimeout(sweep, 6_000), setInterval(sweep, 30_000)]
   const pool = newPool(directUrl, 'quorum-jobs', 5)
-  const tasks = taskList(workers)
+  const tasks = toGraphileTaskList(workers)
   const supervisor = new Supervisor(() => startWorkerRun(pool, locks, tasks))
   await supervisor.start()
   return {
