@@ -18,7 +18,7 @@ export type EventBefore = {
 }
 
 /** The data for an email about an edited event: the event before the edit, and the organizer's `note`. */
-type Changed = { before?: EventBefore; note?: string }
+type EventChangeDetails = { before?: EventBefore; note?: string }
 
 /** The roles that a person can have at an event. Must match lib/events/roles/rules.ts. */
 type EventRole = 'moderator' | 'note-taker' | 'host' | 'speaker'
@@ -46,7 +46,7 @@ export type MailPayloads = {
    * `lost` says whether an event change cost the guest a seat or an offer. With `sequence`, the email also removes the
    * event from their calendar.
    */
-  'rsvp-waitlisted': Changed & {
+  'rsvp-waitlisted': EventChangeDetails & {
     rsvpId: string
     changed?: true
     restored?: true
@@ -65,13 +65,13 @@ export type MailPayloads = {
   'seat-offered': { rsvpId: string; until: string }
   /** To organizers, about all RSVPs that wait for approval. */
   'approval-needed': Record<string, never>
-  'event-changed': { rsvpId: string; sequence: number } & Changed
+  'event-changed': { rsvpId: string; sequence: number } & EventChangeDetails
   'event-cancelled': { rsvpId: string; sequence: number | null }
-  'event-restored': { rsvpId: string; sequence: number } & Changed
+  'event-restored': { rsvpId: string; sequence: number } & EventChangeDetails
   /** Sent to people who had a role at a deleted draft event. */
   'event-deleted': { title: string }
   /** Tells people who have a role at an event, but no seat, that it was changed, canceled or restored. */
-  'role-news': { eventId: string; news: 'changed' | 'cancelled' | 'restored' } & Changed
+  'role-news': { eventId: string; news: 'changed' | 'cancelled' | 'restored' } & EventChangeDetails
   /** Tells invited people who have not answered that the event was changed, canceled or restored. */
   'invitation-changed': Omit<MailPayloads['role-news'], 'note'>
   /** Combines the emails to one person about a change that affects several events. */

@@ -60,8 +60,8 @@ export function mailSafeUrl(url: string): string {
 }
 
 // Mail programs drop `dir="auto"`, so the direction is detected here.
-const dirOf = (text: string) => (rightToLeft.test(text) ? ' dir="rtl"' : ' dir="ltr"')
-const linesOf = (text: string) => escapeHtml(text).replaceAll('\n', '<br>')
+const dirAttributeOf = (text: string) => (rightToLeft.test(text) ? ' dir="rtl"' : ' dir="ltr"')
+const linesToHtml = (text: string) => escapeHtml(text).replaceAll('\n', '<br>')
 
 const fontFamily = "font-family:'Segoe UI',-apple-system,system-ui,Roboto,Helvetica,Arial,sans-serif"
 const mono = "font-family:ui-monospace,Menlo,Consolas,'Courier New',monospace"
@@ -69,13 +69,13 @@ const tableAttributes = 'role="presentation" cellpadding="0" cellspacing="0" bor
 const wordWrap = 'word-break:break-word;overflow-wrap:anywhere'
 
 /** A table row. It is spaced by cell padding, since Outlook for Windows ignores most margins. */
-const row = (text: string, style: string, inner: string, tone = 'ink') =>
-  `<tr><td class="${tone}"${dirOf(text)} style="${fontFamily};${wordWrap};${style}">${inner}</td></tr>`
+const textRowHtml = (text: string, style: string, inner: string, tone = 'ink') =>
+  `<tr><td class="${tone}"${dirAttributeOf(text)} style="${fontFamily};${wordWrap};${style}">${inner}</td></tr>`
 
-const anchor = ({ label, url }: MailLink, color: string) =>
+const linkHtml = ({ label, url }: MailLink, color: string) =>
   `<a class="link" href="${escapeHtml(mailSafeUrl(url))}" style="color:${color};text-decoration:underline">${escapeHtml(label)}</a>`
 
-const button = ({ label, url }: MailLink, { fill, on }: Shades) =>
+const buttonHtml = ({ label, url }: MailLink, { fill, on }: Shades) =>
   `<table ${tableAttributes}><tr><td class="button" bgcolor="${fill}" style="background:${fill};border-radius:24px;mso-padding-alt:12px 24px"><a class="on-button" href="${escapeHtml(mailSafeUrl(url))}" style="${fontFamily};display:inline-block;padding:12px 24px;font-size:16px;line-height:24px;font-weight:600;color:${on};text-decoration:none">${escapeHtml(label)}</a></td></tr></table>`
 
 const body = 'font-size:16px;line-height:24px;color:#151c2c'
@@ -86,7 +86,7 @@ const fullWidthTable = (rows: string) =>
   `<table ${tableAttributes} width="100%" style="table-layout:fixed">${rows}</table>`
 
 /** The HTML of a styled box around table rows, with `below` pixels of space under it. */
-const box = (name: string, style: string, rows: string, below = 20) =>
+const boxHtml = (name: string, style: string, rows: string, below = 20) =>
   `<tr><td style="padding:0 0 ${below}px">${fullWidthTable(`<tr><td class="${name}" style="${style}">${fullWidthTable(rows)}</td></tr>`)}</td></tr>`
 
 const cardWidth = 510
@@ -106,15 +106,16 @@ const dateTile = ({ month, day }: NonNullable<EventCard['tile']>, { fill, on }: 
   `<td width="62" valign="top" aria-hidden="true"><table ${tableAttributes} width="48" style="${fontFamily};font-weight:700"><tr><td align="center" bgcolor="${fill}" style="padding:2px 0;border-radius:10px 10px 0 0;font-size:11px;line-height:16px;color:${on}">${month.toUpperCase()}</td></tr><tr><td class="page ink" align="center" style="border-radius:0 0 10px 10px;background:#eaeef5;font-size:18px;line-height:30px;color:#151c2c">${day}</td></tr></table></td>`
 
 function eventCard({ title, facts, tile, cover, canceled }: EventCard, shades: Shades): string {
-  const heading = `<h1 style="margin:0;font-size:20px;line-height:26px;font-weight:700${canceled ? ';text-decoration:line-through' : ''}">${linesOf(title)}</h1>`
+  const heading = `<h1 style="margin:0;font-size:20px;line-height:26px;font-weight:700${canceled ? ';text-decoration:line-through' : ''}">${linesToHtml(title)}</h1>`
   const lines = facts.map((fact) => {
-    const [text, inner] = typeof fact === 'string' ? [fact, linesOf(fact)] : [fact.label, anchor(fact, shades.rim)]
-    return row(text, 'font-size:15px;line-height:22px;color:#151c2c;padding:4px 0 0', inner)
+    const [text, inner] =
+      typeof fact === 'string' ? [fact, linesToHtml(fact)] : [fact.label, linkHtml(fact, shades.rim)]
+    return textRowHtml(text, 'font-size:15px;line-height:22px;color:#151c2c;padding:4px 0 0', inner)
   })
-  const words = fullWidthTable(row(title, 'color:#151c2c', heading) + lines.join(''))
+  const words = fullWidthTable(textRowHtml(title, 'color:#151c2c', heading) + lines.join(''))
   const beside = fullWidthTable(`<tr>${tile ? dateTile(tile, shades) : ''}<td valign="top">${words}</td></tr>`)
   const rows = `${cover ? coverRow(cover) : ''}<tr><td style="padding:16px">${beside}</td></tr>`
-  return box('card', 'border:1px solid #d3d9e2;border-radius:14px', rows, 16)
+  return boxHtml('card', 'border:1px solid #d3d9e2;border-radius:14px', rows, 16)
 }
 
 /**
@@ -126,53 +127,57 @@ const stickyNoteColors = ['#fbe38e', '#bfeed3', '#d2dcfe']
 const logoImage = (url: string) =>
   `<img src="${escapeHtml(url)}" height="40" alt="" style="display:block;height:40px;border:0;border-radius:4px">`
 
-function asHtml(block: MailBlock, shades: Shades): string {
+function blockToHtml(block: MailBlock, shades: Shades): string {
   const color = shades.rim
   if ('title' in block) return eventCard(block, shades)
   if ('news' in block) {
-    const lines = block.news.map((text) => row(text, `${body};padding:4px 0`, `<strong>${linesOf(text)}</strong>`))
-    return box('news', 'padding:10px 16px;border-radius:12px;background:#fff2cc', lines.join(''))
+    const lines = block.news.map((text) =>
+      textRowHtml(text, `${body};padding:4px 0`, `<strong>${linesToHtml(text)}</strong>`),
+    )
+    return boxHtml('news', 'padding:10px 16px;border-radius:12px;background:#fff2cc', lines.join(''))
   }
   if ('notes' in block) {
     const notes = block.notes.map((text, at) => {
       const look = `padding:10px 14px;border-radius:3px 3px 14px 3px;background:${stickyNoteColors[at % stickyNoteColors.length]}`
-      const words = row(text, `${body};font-weight:600`, linesOf(text), 'on-paper')
-      return box('note', look, words, at === block.notes.length - 1 ? 20 : 8)
+      const words = textRowHtml(text, `${body};font-weight:600`, linesToHtml(text), 'on-paper')
+      return boxHtml('note', look, words, at === block.notes.length - 1 ? 20 : 8)
     })
-    return row(block.heading, `${body};font-weight:700;padding:0 0 8px`, linesOf(block.heading)) + notes.join('')
+    return (
+      textRowHtml(block.heading, `${body};font-weight:700;padding:0 0 8px`, linesToHtml(block.heading)) + notes.join('')
+    )
   }
   if ('markdown' in block)
-    return row(
+    return textRowHtml(
       toPlainText(block.markdown, block.siteUrl),
       `${body};padding:0`,
       toMailHtml(block.markdown, block.siteUrl, color),
     )
   if ('picture' in block)
-    return row(
+    return textRowHtml(
       block.link.label,
       `${body};padding:0 0 16px`,
-      `<img src="cid:${block.picture.name}" width="180" height="180" alt="" style="display:block;border:0"><br>${anchor(block.link, color)}`,
+      `<img src="cid:${block.picture.name}" width="180" height="180" alt="" style="display:block;border:0"><br>${linkHtml(block.link, color)}`,
     )
-  if ('link' in block) return row('', 'padding:8px 0 24px', button(block.link, shades))
+  if ('link' in block) return textRowHtml('', 'padding:8px 0 24px', buttonHtml(block.link, shades))
   if ('links' in block)
-    return row(
+    return textRowHtml(
       block.text,
       `${body};padding:0 0 16px`,
-      `${linesOf(block.text)} ${block.links.map((link) => anchor(link, color)).join(' &middot; ')}`,
+      `${linesToHtml(block.text)} ${block.links.map((link) => linkHtml(link, color)).join(' &middot; ')}`,
     )
   if ('code' in block)
-    return row(
+    return textRowHtml(
       '',
       `${mono};font-size:32px;line-height:40px;font-weight:700;letter-spacing:6px;color:#151c2c;padding:8px 0 24px`,
       escapeHtml(block.code),
     )
-  if ('small' in block) return row(block.small, `${small};padding:0 0 16px`, linesOf(block.small), 'muted')
-  return row(block.text, `${body};padding:0 0 16px`, linesOf(block.text))
+  if ('small' in block) return textRowHtml(block.small, `${small};padding:0 0 16px`, linesToHtml(block.small), 'muted')
+  return textRowHtml(block.text, `${body};padding:0 0 16px`, linesToHtml(block.text))
 }
 
 const linkText = ({ label, url }: MailLink) => `${label}:\n${mailSafeUrl(url)}`
 
-function asText(block: MailBlock): string {
+function blockToText(block: MailBlock): string {
   if ('news' in block) return block.news.join('\n\n')
   if ('notes' in block) return [`${block.heading}:`, ...block.notes.map((note) => `- ${isolateBidi(note)}`)].join('\n')
   if ('title' in block) {
@@ -187,7 +192,7 @@ function asText(block: MailBlock): string {
 }
 
 /** The preview text that mailboxes show next to the subject: the first sentence. */
-function previewOf(blocks: readonly MailBlock[]): string {
+function previewTextOf(blocks: readonly MailBlock[]): string {
   for (const block of blocks) {
     if ('news' in block) return block.news.join(' ')
     const text =
@@ -204,7 +209,7 @@ function previewOf(blocks: readonly MailBlock[]): string {
 const darkStyles = (color: string) =>
   `@media (prefers-color-scheme:dark){.page{background:#0c1428!important}.paper{background:#131e3a!important}.card{border-color:#303d57!important}.news{background:#3d2f10!important}.ink,.ink h1{color:#eef2fa!important}.muted{color:#aab4c8!important}.link{color:${color}!important}}`
 
-const head = (subject: string, darkColor: string) =>
+const headHtml = (subject: string, darkColor: string) =>
   `<head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1"><meta name="color-scheme" content="light dark"><meta name="supported-color-schemes" content="light dark"><title>${escapeHtml(subject)}</title><style>:root{color-scheme:light dark}${darkStyles(darkColor)}</style><!--[if mso]><style>td,a,h1{font-family:'Segoe UI',Arial,sans-serif!important}</style><![endif]--></head>`
 
 /**
@@ -218,14 +223,14 @@ export function renderMail(about: string, from: MailSender, all: readonly MailBl
   const subject = about.replace(/\s+/g, ' ').trim()
   const blocks = contactEmail ? all : all.filter((block) => !('asksForReply' in block))
   const footer = contactEmail ? `${why} Questions? Reply, or write to ${contactEmail}.` : why
-  const text = `${blocks.map(asText).filter(Boolean).join('\n\n')}\n\n-- \n${name}\n${footer}\n`
+  const text = `${blocks.map(blockToText).filter(Boolean).join('\n\n')}\n\n-- \n${name}\n${footer}\n`
   const rows = [
-    mailLogo ? row(name, 'padding:0 0 8px', logoImage(mailLogo)) : '',
-    row(name, `${small};font-weight:600;padding:0 0 16px`, escapeHtml(name), 'muted'),
-    ...blocks.map((block) => asHtml(block, shades.light)),
-    row(footer, `${small};padding:8px 0 0`, escapeHtml(footer), 'muted'),
+    mailLogo ? textRowHtml(name, 'padding:0 0 8px', logoImage(mailLogo)) : '',
+    textRowHtml(name, `${small};font-weight:600;padding:0 0 16px`, escapeHtml(name), 'muted'),
+    ...blocks.map((block) => blockToHtml(block, shades.light)),
+    textRowHtml(footer, `${small};padding:8px 0 0`, escapeHtml(footer), 'muted'),
   ]
-  const html = `<!doctype html><html lang="en">${head(subject, shades.dark.rim)}<body class="page" style="margin:0;padding:0;background:#f3f6fa"><div style="display:none;max-height:0;overflow:hidden;mso-hide:all">${escapeHtml(previewOf(blocks))}</div><table ${tableAttributes} width="100%" class="page" bgcolor="#f3f6fa" style="background:#f3f6fa"><tr><td align="center" style="padding:24px 12px"><!--[if mso]><table ${tableAttributes} width="560"><tr><td><![endif]--><table ${tableAttributes} width="100%" class="paper" bgcolor="#fdfefe" style="max-width:560px;background:#fdfefe;border-radius:20px"><tr><td align="left" style="padding:24px">${fullWidthTable(rows.join(''))}</td></tr></table><!--[if mso]></td></tr></table><![endif]--></td></tr></table></body></html>`
+  const html = `<!doctype html><html lang="en">${headHtml(subject, shades.dark.rim)}<body class="page" style="margin:0;padding:0;background:#f3f6fa"><div style="display:none;max-height:0;overflow:hidden;mso-hide:all">${escapeHtml(previewTextOf(blocks))}</div><table ${tableAttributes} width="100%" class="page" bgcolor="#f3f6fa" style="background:#f3f6fa"><tr><td align="center" style="padding:24px 12px"><!--[if mso]><table ${tableAttributes} width="560"><tr><td><![endif]--><table ${tableAttributes} width="100%" class="paper" bgcolor="#fdfefe" style="max-width:560px;background:#fdfefe;border-radius:20px"><tr><td align="left" style="padding:24px">${fullWidthTable(rows.join(''))}</td></tr></table><!--[if mso]></td></tr></table><![endif]--></td></tr></table></body></html>`
   const pictures = blocks.flatMap((block) => ('picture' in block ? [block.picture] : []))
   return {
     subject,

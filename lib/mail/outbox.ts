@@ -22,7 +22,7 @@ export async function enqueueMail<K extends MailKind>(
 ): Promise<{ id: string; dropped: boolean }> {
   const id = newId()
   const { kind, to, payload, limit = null, late = false } = mail
-  const { count, next } = limit === null ? noneYet : await countLimited(tx, to, limit)
+  const { count, next } = limit === null ? noneYet : await countMailsTowardLimit(tx, to, limit)
   const waits = late && count === maxMailsPerHour
   const dropped = count >= maxMailsPerHour && !waits
   await tx.outgoingMail.create({
@@ -77,7 +77,11 @@ export async function countMailsInLastHour(tx: Tx, kind: MailKind, to: string): 
  * Counts this hour’s emails to an address, and finds when the limit allows the next one. The advisory lock keeps parallel
  * requests from exceeding the limit. Emails that were dropped as out of date count too.
  */
-async function countLimited(tx: Tx, to: string, limit: MailLimit): Promise<{ count: number; next: Date | null }> {
+async function countMailsTowardLimit(
+  tx: Tx,
+  to: string,
+  limit: MailLimit,
+): Promise<{ count: number; next: Date | null }> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended(${`mail:${limit}:${to}`}, 0))`
   const rows = await tx.$queryRaw<{ count: number; next: Date | null }[]>`
     SELECT count(*)::int AS count, min("createdAt") + interval '1 hour' AS next FROM "OutgoingMail"

@@ -9,7 +9,7 @@ export type Bounce = {
 const maxReportLength = 16_384
 
 /** Parses the "Name: value" lines in one block of a bounce report into a map with lower-case names. */
-function fieldsOf(block: string): Map<string, string> {
+function parseReportFields(block: string): Map<string, string> {
   return new Map(
     block.split('\n').map((line) => {
       const [name = '', ...value] = line.split(':')
@@ -19,7 +19,7 @@ function fieldsOf(block: string): Map<string, string> {
 }
 
 /** Finds the failure status codes in a text, such as 5.1.1. Skips parts of IP addresses that look like them. */
-const statusesIn = (text: string) => text.match(/(?<![\d.])[45]\.[0-7]\.\d{1,3}(?!\.?\d)/g) ?? []
+const findStatusCodes = (text: string) => text.match(/(?<![\d.])[45]\.[0-7]\.\d{1,3}(?!\.?\d)/g) ?? []
 
 /** Reads the part `message/delivery-status` of a report (RFC 3464). Null if the email was delivered, or can still be. */
 export function readBounce(report: string): Bounce | null {
@@ -28,10 +28,10 @@ export function readBounce(report: string): Bounce | null {
     .slice(0, maxReportLength)
     .replaceAll('\r', '')
     .replace(/\n[ \t]+/g, ' ')
-  const blocks = unfolded.split('\n\n').map(fieldsOf)
+  const blocks = unfolded.split('\n\n').map(parseReportFields)
   const failed = blocks.find((fields) => /^failed\b/i.test(fields.get('action') ?? ''))
   if (!failed) return null
-  const [status = ''] = statusesIn(failed.get('status') ?? '')
+  const [status = ''] = findStatusCodes(failed.get('status') ?? '')
   return { status, reason: (failed.get('diagnostic-code') ?? '').replace(/^[\w-]+;\s*/, '') }
 }
 
@@ -55,7 +55,7 @@ const deadStatus = /^5\.1\.(?:1|2|6|10)$/
 /**
  * Statuses that rule out a dead address: temporary failures, a bad sender, a full mailbox, size or content, and policy.
  */
-const otherStatus = /^(?:4\.|5\.(?:1\.[78]$|2\.[23]$|3\.4$|[67]\.))/
+const notDeadStatus = /^(?:4\.|5\.(?:1\.[78]$|2\.[23]$|3\.4$|[67]\.))/
 
 const deadWords = [
   /\b(?:no such|unknown|invalid|non-?existent) (?:local )?(?:user|recipient|mailbox)\b/i,
@@ -68,15 +68,15 @@ const deadWords = [
  * Words that rule out a dead address. Servers use the codes and phrases of a dead address also when they refuse the
  * sender.
  */
-const otherWords =
+const notDeadWords =
   /\b(?:sender|mail from|from address|return[ -]path|spf|dkim|dmarc|spam|b(?:lo|la)ck ?list|blocked|reputation|relay(?:ing| access)|authenticat|quota|rate\b|throttl|too (?:many|large|big))/i
 
 /** Whether a bounce shows that the address doesn't exist, so that we should stop sending to it. False if in doubt. */
 export function isDeadAddress({ status, reason }: Bounce): boolean {
   const response = redactSmtpResponse(reason)
   // Also checks the codes in the reason text, because many servers report just 5.0.0 and quote the real code there.
-  const statuses = [status, ...statusesIn(response)]
-  if (/^4\d\d\b/.test(response) || statuses.some((one) => otherStatus.test(one)) || otherWords.test(response))
+  const statuses = [status, ...findStatusCodes(response)]
+  if (/^4\d\d\b/.test(response) || statuses.some((one) => notDeadStatus.test(one)) || notDeadWords.test(response))
     return false
   return statuses.some((one) => deadStatus.test(one)) || deadWords.some((words) => words.test(response))
 }

@@ -29,26 +29,26 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
   // it again.
   const mail = await beginDeliveryAttempt(mailId)
   if (!mail) return
-  if (mail.recipient.endsWith(`@${sampleGuestDomain}`)) return finishMail(mail, { dropped: true })
+  if (mail.recipient.endsWith(`@${sampleGuestDomain}`)) return recordFinalMailStatus(mail, { dropped: true })
   const render = templates[mail.kind as MailKind] as (payload: unknown, to: string) => Promise<RenderedMail | null>
   let response: string | null
   let setting: MailSetting = 'MAIL_URL'
   try {
     const suppressionReason = isUserRequestedMail(mail.kind) ? null : mail.suppressed
     if (suppressionReason)
-      return await finishMail(mail, {
+      return await recordFinalMailStatus(mail, {
         failure: { lastError: `We no longer email this address. ${suppressionReason}` },
         final: true,
       })
     const rendered = await render(mail.payload, mail.recipient)
-    if (!rendered) return await finishMail(mail, { dropped: true })
+    if (!rendered) return await recordFinalMailStatus(mail, { dropped: true })
     setting = mailServerFor(rendered).setting
     await waitForSendSlot()
     response = await deliverMail(mailId, mail.recipient, rendered)
   } catch (error) {
-    const failure = failureOf(error, setting)
+    const failure = toMailFailure(error, setting)
     const final = last || isPermanentFailure(error as DeliveryError)
-    if (final) await finishMail(mail, { failure, final })
+    if (final) await recordFinalMailStatus(mail, { failure, final })
     else await recordAttemptResult(mailId, { failure, final })
     log().warn({ mailId, kind: mail.kind, final, code: (error as { code?: string }).code }, 'a mail was not accepted')
     // A dead address is not blocked if the email was requested in a form: anyone can type any address there, and that
@@ -59,7 +59,9 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
     throw new Error(`mail ${mailId} was not accepted`)
   }
   // The email is sent. Recording that is retried during a database outage, or else the email would be sent again.
-  await retryDuringOutage(() => finishMail(mail, { sent: true, response: response && redactSmtpResponse(response) }))
+  await retryDuringOutage(() =>
+    recordFinalMailStatus(mail, { sent: true, response: response && redactSmtpResponse(response) }),
+  )
   if (mail.kind === 'test') await retryWaitingMails()
 }
 
@@ -77,7 +79,7 @@ async function waitForSendSlot(): Promise<void> {
 }
 
 /** Records an email's final status. If the recipient's data was deleted, deletes the email's record instead. */
-function finishMail(
+function recordFinalMailStatus(
   { id, kind }: { id: string; kind: string },
   end: Parameters<typeof recordAttemptResult>[1],
 ): Promise<void> {
@@ -85,7 +87,7 @@ function finishMail(
 }
 
 /** The cause of a failure, with a text that tells organizers what to do. Contains neither the content nor the recipient. */
-function failureOf(error: unknown, setting: MailSetting): MailFailure {
+function toMailFailure(error: unknown, setting: MailSetting): MailFailure {
   const { code, originalCode, command, responseCode, response } = error as DeliveryError
   if (!code && !responseCode)
     return { lastError: error instanceof Error ? redactSmtpResponse(error.message) : 'Unknown.' }

@@ -42,7 +42,7 @@ export function mailServerFor(mail: RenderedMail): { url: string | null; setting
     : { url: mailUrl, setting: 'MAIL_URL', pool: '__quorumMail' }
 }
 
-const smtp = (url: string, pool: Pool) => {
+const getSmtpTransport = (url: string, pool: Pool) => {
   shared[pool] ??= createTransport(transportOptions(url), { disableFileAccess: true, disableUrlAccess: true })
   return shared[pool]
 }
@@ -97,7 +97,7 @@ export async function deliverMail(mailId: string, to: string, mail: RenderedMail
   }
   // Postmark replaces our Message-ID, so this header carries the email's id into Postmark's bounce reports.
   const headers = { ...extraHeaders(mail), 'X-PM-Metadata-mail': mailId }
-  const { response } = await smtp(url, pool).sendMail({
+  const { response } = await getSmtpTransport(url, pool).sendMail({
     messageId: messageId(mailId),
     from,
     to: { name: '', address: to },
