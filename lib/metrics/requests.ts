@@ -9,20 +9,23 @@ const requestStartChannel = 'http.server.request.start'
 
 /** Starts timing the requests that this process answers. Returns a function that stops the timing. */
 export function measureRequests(): () => void {
-  subscribe(requestStartChannel, measure)
-  return () => unsubscribe(requestStartChannel, measure)
+  subscribe(requestStartChannel, timeRequest)
+  return () => unsubscribe(requestStartChannel, timeRequest)
 }
 
-function measure(message: unknown): void {
+function timeRequest(message: unknown): void {
   const { request, response } = message as { request: IncomingMessage; response: ServerResponse }
-  const kind = kindOf(request)
+  const kind = requestKindOf(request)
   // Skip streams, and internal requests, whose time is already part of the request that caused them.
   if (kind === 'stream' || internalClientAddress(request) !== null) return
   const stop = meters().requests.startTimer({ kind })
   response.once('finish', () => stop({ status: response.statusCode }))
 }
 
-function kindOf({ method, url = '/' }: IncomingMessage): 'stream' | 'command' | 'api' | 'static' | 'form' | 'page' {
+function requestKindOf({
+  method,
+  url = '/',
+}: IncomingMessage): 'stream' | 'command' | 'api' | 'static' | 'form' | 'page' {
   const [, onBoard] = /^\/api\/boards\/[^/]+\/(stream|commands)$/.exec(pathOf(url)) ?? []
   if (onBoard) return onBoard === 'stream' ? 'stream' : 'command'
   if (isApiUrl(url)) return 'api'
