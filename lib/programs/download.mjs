@@ -37,9 +37,9 @@ export async function download(address) {
     let url = new URL(address)
     for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
       proxy = proxyFor(url)
-      const socket = proxy && (await tunnel(proxy, url))
+      const socket = proxy && (await openProxyTunnel(proxy, url))
       const options = { timeout: IDLE_TIMEOUT_MS, ...(socket && { createConnection: () => socket }) }
-      const [response] = await send(https.request(url, options), 'response')
+      const [response] = await sendAndAwaitEvent(https.request(url, options), 'response')
       if (response.statusCode === 200) return await buffer(response)
       response.destroy()
       if (!response.headers.location) throw new Error(`status ${response.statusCode}`)
@@ -73,14 +73,14 @@ function proxyFor({ hostname, port }) {
  * Opens a TLS connection to the URL's host through the proxy.
  * @type {(proxy: URL, url: URL) => Promise<import('node:tls').TLSSocket>}
  */
-async function tunnel(proxy, { hostname, port }) {
+async function openProxyTunnel(proxy, { hostname, port }) {
   const client = { 'http:': http, 'https:': https }[proxy.protocol]
   if (!client) throw new Error('only HTTP and HTTPS proxies are supported')
   const path = `${hostname}:${port || 443}`
   const login = Buffer.from(decodeURIComponent(`${proxy.username}:${proxy.password}`)).toString('base64')
   const headers = { host: path, ...(proxy.username && { 'proxy-authorization': `Basic ${login}` }) }
   const options = { method: 'CONNECT', path, headers, servername: serverName(proxy.hostname), timeout: IDLE_TIMEOUT_MS }
-  const [response, socket] = await send(client.request(proxy.origin, options), 'connect')
+  const [response, socket] = await sendAndAwaitEvent(client.request(proxy.origin, options), 'connect')
   if (response.statusCode === 200) return connect({ socket, host: hostname, servername: serverName(hostname) })
   socket.destroy()
   throw new Error(`status ${response.statusCode} ${response.statusMessage}`)
@@ -93,7 +93,7 @@ async function tunnel(proxy, { hostname, port }) {
 const serverName = (hostname) => (isIP(hostname) ? '' : hostname)
 
 /** @type {(request: http.ClientRequest, event: string) => ReturnType<typeof once>} */
-function send(request, event) {
+function sendAndAwaitEvent(request, event) {
   request.setTimeout(IDLE_TIMEOUT_MS, () => request.destroy(new Error('no answer')))
   // Ignores errors after the headers, because the response stream reports them too.
   request.on('error', () => {})

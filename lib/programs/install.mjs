@@ -84,13 +84,13 @@ export async function ensureProgram(name) {
   const found = findProgram(name)
   if (found) return found
   const place = installFolderOf(name)
-  const installation = installing.get(place) ?? install(name)
+  const installation = installing.get(place) ?? installFromCondaForge(name)
   installing.set(place, installation)
   return installation
 }
 
 /** @type {(name: Program) => Promise<string>} */
-async function install(name) {
+async function installFromCondaForge(name) {
   const place = installFolderOf(name)
   const { title, since, before, file } = programs[name]
   mkdirSync(programsFolder(), { recursive: true })
@@ -99,27 +99,28 @@ async function install(name) {
     printProgress(`installing ${title} from conda-forge`)
     // Removes what an interrupted installation may have left.
     rmSync(place, { recursive: true, force: true })
-    const installer = await ensureMicromamba(programsFolder()).catch((error) => fail(title, error.message))
+    const installer = await ensureMicromamba(programsFolder()).catch((error) => throwInstallError(title, error.message))
     // The package cache is in the programs folder, because this account may not be able to write anywhere else.
     const cache = join(programsFolder(), 'cache')
     const args = ['create', '--yes', '--quiet', '--prefix', place, '--channel', 'conda-forge', '--override-channels']
     const env = { ...process.env, ...proxySettings(), MAMBA_ROOT_PREFIX: process.env.MAMBA_ROOT_PREFIX || cache }
-    const { code, output } = await run(installer, [...args, `${name}>=${since},<${before}`], env)
+    const { code, output } = await runAndCaptureOutput(installer, [...args, `${name}>=${since},<${before}`], env)
     rmSync(cache, { recursive: true, force: true })
-    if (code !== 0) fail(title, output.trim().split('\n').slice(-5).join('\n'))
-    if (spawnSync(join(place, file), ['--version']).status !== 0) fail(title, `${join(place, file)} does not run here.`)
+    if (code !== 0) throwInstallError(title, output.trim().split('\n').slice(-5).join('\n'))
+    if (spawnSync(join(place, file), ['--version']).status !== 0)
+      throwInstallError(title, `${join(place, file)} does not run here.`)
     writeFileSync(markerFileIn(place), realpathSync(place))
   })
   return join(place, file)
 }
 
 /** @type {(title: string, reason: string) => never} */
-function fail(title, reason) {
+function throwInstallError(title, reason) {
   throw new ProgramError(`${title} could not be installed from conda-forge:\n${reason}`)
 }
 
 /** @type {(file: string, args: string[], env: NodeJS.ProcessEnv) => Promise<{ code: number, output: string }>} */
-function run(file, args, env) {
+function runAndCaptureOutput(file, args, env) {
   return new Promise((done) => {
     const child = spawn(file, args, { env, stdio: ['ignore', 'pipe', 'pipe'] })
     /** @type {Buffer[]} */

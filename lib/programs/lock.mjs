@@ -52,7 +52,7 @@ function tryLock(file) {
   } catch (error) {
     if (/** @type {NodeJS.ErrnoException} */ (error).code !== 'EEXIST') throw error
   }
-  removeStale(file)
+  removeStaleLock(file)
   return false
 }
 
@@ -60,7 +60,7 @@ function tryLock(file) {
  * Deletes a stale lock. Renames it first, so that if two processes find it, neither deletes the other's new lock.
  * @type {(file: string) => void}
  */
-function removeStale(file) {
+function removeStaleLock(file) {
   try {
     const holder = readFileSync(file, 'utf8')
     if (isAlive(Number(holder)) && Date.now() - statSync(file).mtimeMs < STALE_MS) return
