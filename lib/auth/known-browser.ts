@@ -15,6 +15,6 @@ export function knownBrowserCookie(email: string): string {
 
 /** Whether the Cookie header shows that this browser has signed in with this email address before. */
 export function hasSignedInBefore(header: string | null, email: string): boolean {
-  const mark = readCookie(header, name)
-  return mark !== null && sameBytes(Buffer.from(mark), Buffer.from(signatureOf(email)))
+  const signature = readCookie(header, name)
+  return signature !== null && sameBytes(Buffer.from(signature), Buffer.from(signatureOf(email)))
 }
