@@ -18,7 +18,7 @@ const answers: Readonly<Record<string, CalendarReply['answer']>> = {
 }
 
 /** The size limit of a reply, in characters. Real replies have a few thousand, but anyone can send us one. */
-const longestReply = 65_536
+const maxReplyLength = 65_536
 
 /**
  * A property's raw value. Parsing it as a time would make ical.js evaluate the time zone that the sender defined, and a
@@ -32,7 +32,7 @@ const isValidIdentifier = (text: string) => /^[^\p{Cc}\p{Cs}]{1,500}$/u.test(tex
 
 /** Reads a calendar message with METHOD:REPLY (RFC 5546, 3.2.3). Null for anything else. */
 export function parseCalendarReply(text: string): CalendarReply | null {
-  if (text.length > longestReply) return null
+  if (text.length > maxReplyLength) return null
   try {
     const calendar = new ICAL.Component(ICAL.parse(text))
     const entry = calendar.getFirstSubcomponent('vevent')
