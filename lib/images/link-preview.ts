@@ -49,11 +49,11 @@ let queueTail: Promise<unknown> = Promise.resolve()
 function enqueueRender<T>(work: () => Promise<T>): Promise<T> | null {
   if (waiting >= maxQueued) return null
   waiting += 1
-  const turn = queueTail.then(work).finally(() => {
+  const result = queueTail.then(work).finally(() => {
     waiting -= 1
   })
-  queueTail = turn.catch(() => undefined)
-  return turn
+  queueTail = result.catch(() => undefined)
+  return result
 }
 
 /** Renders a picture as PNG with the site's fonts. */
