@@ -25,17 +25,17 @@ const blockBoundary = /\n[ \t]*\n|\n(?= {0,3}[*+-][ \t]+\S)/
  */
 export function isTooSlowToParse(markdown: string): boolean {
   // Mask escaped characters, because they can't start markup.
-  const bare = markdown.replace(/\\./g, '\\\\')
+  const masked = markdown.replace(/\\./g, '\\\\')
   return (
-    countOf(bare, /[[\]]/g) > maxBrackets ||
-    countOf(bare, /\|/g) > maxCells ||
+    countOf(masked, /[[\]]/g) > maxBrackets ||
+    countOf(masked, /\|/g) > maxCells ||
     countOf(markdown, /\n/g) > maxLines ||
     /([*_~`])\1{200}/.test(markdown) ||
     hasLongPunctuationRun(markdown) ||
     underlineSteps(markdown) > maxSteps ||
-    bare.split(blockBoundary).reduce((sum, text) => sum + blockSteps(text), 0) > maxSteps ||
-    bracketDepth(bare) > maxDepth ||
-    hasManyMarkers(markdown)
+    masked.split(blockBoundary).reduce((sum, text) => sum + blockSteps(text), 0) > maxSteps ||
+    bracketDepth(masked) > maxDepth ||
+    hasTooMuchNesting(markdown)
   )
 }
 
@@ -77,9 +77,9 @@ function underlineSteps(markdown: string): number {
 }
 
 /** The deepest nesting of brackets. Brackets do not span empty lines. */
-function bracketDepth(bare: string): number {
+function bracketDepth(masked: string): number {
   let most = 0
-  for (const block of bare.split(/\n[ \t]*\n/)) {
+  for (const block of masked.split(/\n[ \t]*\n/)) {
     let depth = 0
     for (const character of block) {
       if (character === '[' || character === '(') most = Math.max(most, ++depth)
@@ -93,7 +93,7 @@ function bracketDepth(bare: string): number {
  * Whether quotations and lists nest too deeply on one line (parsing "1. 1. 1." is quadratic), or have too many levels
  * in total. Two columns of indentation count as one level. Horizontal rules of dashes do not count.
  */
-function hasManyMarkers(markdown: string): boolean {
+function hasTooMuchNesting(markdown: string): boolean {
   let all = 0
   for (const [start] of markdown.matchAll(/^(?:[ \t]*(?:>|(?:[*+-]|\d{1,9}[.)])(?=[ \t\n])))+/gm)) {
     const markers = countOf(start, />|[*+-]|\d+/g)

@@ -70,17 +70,17 @@ export function renderWithProcessor(
       'text-too-long',
       `That’s longer than ${maxLength.toLocaleString('en')} characters. Shorten it and try again.`,
     )
-  if (isTooSlowToParse(text)) return tooNested()
+  if (isTooSlowToParse(text)) return tooNestedFailure()
   const source = parser.parse(text)
-  if (hasTooManyNodes(source)) return tooNested()
+  if (hasTooManyNodes(source)) return tooNestedFailure()
   keepAsTyped(source, text, kind)
   // Check again, because `keepAsTyped` has widened tables and replaced references with their URLs.
-  if (hasTooManyNodes(source)) return tooNested()
+  if (hasTooManyNodes(source)) return tooNestedFailure()
   const tree = processor.runSync(source)
-  return hasTooManyNodes(tree) ? tooNested() : ok({ markdown: text, tree: dropPositions(tree) })
+  return hasTooManyNodes(tree) ? tooNestedFailure() : ok({ markdown: text, tree: dropPositions(tree) })
 }
 
-const tooNested = () =>
+const tooNestedFailure = () =>
   fail(
     'invalid',
     'text-too-nested',
