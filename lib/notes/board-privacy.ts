@@ -18,7 +18,7 @@ export async function getBoardPrivacyInfo(actor: Actor, eventId: string): Promis
   const meeting = await readEventWithNotes(db(), { id: eventId })
   if (!meeting || !mayEditNotes(actor, meeting)) return null
   const line = await db().line.findFirst({ where: { boardId: eventId, removed: false }, select: { id: true } })
-  const names = [...(await listSeatedNames(db(), actor, eventId)), ...(await listOtherNames(eventId))]
+  const names = [...(await listSeatedNames(db(), actor, eventId)), ...(await listOtherAttendeeNames(eventId))]
   return {
     ...(await readPrivacy(db(), eventId)),
     hasNotes: line !== null,
@@ -33,7 +33,7 @@ export async function getBoardPrivacyInfo(actor: Actor, eventId: string): Promis
  * end, or wrote on it. Under the Chatham House Rule, someone who never opened the board is left out, because their name
  * would reveal that they proposed a topic.
  */
-async function listOtherNames(eventId: string): Promise<string[]> {
+async function listOtherAttendeeNames(eventId: string): Promise<string[]> {
   const found = await db().$queryRaw<{ name: string }[]>`
     WITH known AS (
       SELECT a."personId", a."name" FROM "Participant" a JOIN "Event" e ON e."id" = a."boardId"

@@ -115,29 +115,29 @@ type DraftRefresh = {
 /**
  * Regenerates the notes from their closed board, unless someone has saved them. While the board is open the draft is
  * empty, because it would not reflect what moderators hide there.
- * @param byHand - creates the notes even without a closed board
+ * @param startedByEditor - creates the notes even without a closed board
  */
-async function regenerateDraft(tx: Tx, eventId: string, byHand: boolean): Promise<DraftRefresh> {
+async function regenerateDraft(tx: Tx, eventId: string, startedByEditor: boolean): Promise<DraftRefresh> {
   // Lock before reading the board, so that a job with older board data cannot overwrite a newer draft.
   await store.lockNotes(tx, eventId)
   const meeting = await store.readEventWithNotes(tx, { id: eventId })
   const board = meeting?.board === 'closed' ? await store.readBoardNotes(tx, eventId) : null
   const done = (written: DraftRefresh['written']) => ({ meeting, board, written })
   const before = meeting?.notes
-  if (before ? !before.fromBoard : !board && !byHand) return done(null)
+  if (before ? !before.fromBoard : !board && !startedByEditor) return done(null)
   const draft = renderDraft(board?.topics ?? [], board?.closing)
   if (!before)
-    return (await store.createNotes(tx, eventId, draft)) ? done('first') : regenerateDraft(tx, eventId, byHand)
+    return (await store.createNotes(tx, eventId, draft)) ? done('first') : regenerateDraft(tx, eventId, startedByEditor)
   if (!(await store.replaceUntouchedDraft(tx, eventId, draft, await clockTimestamp(tx)))) return done(null)
   // Keep the previous draft as a version: someone may be editing it, and merging their changes needs it as the base.
   await saveVersion(tx, versionOwnerOf(eventId), before, null)
   return done(before.markdown ? 'later' : 'first')
 }
 
-type MeetingWithNotes = store.EventWithNotes & { notes: NonNullable<store.EventWithNotes['notes']> }
+type EventWithExistingNotes = store.EventWithNotes & { notes: NonNullable<store.EventWithNotes['notes']> }
 
 /** Loads an event with its notes, if any. Fails unless the actor may edit the notes. */
-async function loadMeetingForEditor(tx: Tx, actor: Actor, eventId: string): Promise<Result<store.EventWithNotes>> {
+async function loadEventForEditor(tx: Tx, actor: Actor, eventId: string): Promise<Result<store.EventWithNotes>> {
   const meeting = isId(eventId) ? await store.readEventWithNotes(tx, { id: eventId }) : null
   if (!meeting) return noSuchEvent()
   const allowed = await checkMayEditNotes(tx, actor, meeting)
@@ -145,8 +145,12 @@ async function loadMeetingForEditor(tx: Tx, actor: Actor, eventId: string): Prom
 }
 
 /** Loads an event with its notes. Fails unless the notes exist and the actor may edit them. */
-export async function loadNotesForEditor(tx: Tx, actor: Actor, eventId: string): Promise<Result<MeetingWithNotes>> {
-  const meeting = await loadMeetingForEditor(tx, actor, eventId)
+export async function loadNotesForEditor(
+  tx: Tx,
+  actor: Actor,
+  eventId: string,
+): Promise<Result<EventWithExistingNotes>> {
+  const meeting = await loadEventForEditor(tx, actor, eventId)
   if (!meeting.ok) return meeting
   const { notes } = meeting.value
   return notes ? ok({ ...meeting.value, notes }) : noNotes()
@@ -155,7 +159,7 @@ export async function loadNotesForEditor(tx: Tx, actor: Actor, eventId: string):
 /** Starts the notes of an event, from its closed board or empty. Idempotent. */
 export async function startNotes(actor: Actor, eventId: string): Promise<Result<null>> {
   return transaction(async (tx) => {
-    const meeting = await loadMeetingForEditor(tx, actor, eventId)
+    const meeting = await loadEventForEditor(tx, actor, eventId)
     if (!meeting.ok) return meeting
     const { event, board } = meeting.value
     const state = { startsAt: new Date(event.startsAt), status: event.status, board }
@@ -191,7 +195,7 @@ export async function unpublishNotes(actor: Actor, eventId: string, input: Notes
   return transaction(async (tx) => {
     const meeting = await loadNotesForEditor(tx, actor, eventId)
     if (!meeting.ok) return meeting
-    const allowed = mayWrite(actor, meeting.value.notes.status, 'draft')
+    const allowed = checkMayWriteNotes(actor, meeting.value.notes.status, 'draft')
     if (!allowed.ok) return allowed
     if (!(await withdrawNotes(tx, eventId, await clockTimestamp(tx)))) return notPublished()
     await recordAuditEntry(tx, actor, { act: 'notes-withdrawn', subject: 'notes', subjectId: eventId })
@@ -212,7 +216,7 @@ async function writeNotes(
     const meeting = await loadNotesForEditor(tx, actor, eventId)
     if (!meeting.ok) return meeting
     const { notes } = meeting.value
-    const allowed = mayWrite(actor, notes.status, status)
+    const allowed = checkMayWriteNotes(actor, notes.status, status)
     if (!allowed.ok) return allowed
     if (Object.keys(input.board ?? {}).length > 0 && !mayEditNotes(actor, meeting.value))
       return fail('forbidden', 'not-your-notes', 'Only organizers and this event’s moderators change its board.')
@@ -257,7 +261,7 @@ const versionOwnerOf = (notesId: string) => ({ notesId, entryId: null })
 export async function reviseNotes(
   tx: Tx,
   eventId: string,
-  before: MeetingWithNotes['notes'],
+  before: EventWithExistingNotes['notes'],
   change: store.NotesChange & { text: Rendered },
   authorId: string | null,
 ): Promise<boolean> {
@@ -315,7 +319,7 @@ async function extrasOf(tx: Tx, input: NotesInput): Promise<Result<Partial<Notes
   return fail('invalid', 'no-such-picture', message, { fields: { photos: [message] } })
 }
 
-function mayWrite(actor: Actor, before: NotesStatus, after: NotesStatus | null): Result<null> {
+function checkMayWriteNotes(actor: Actor, before: NotesStatus, after: NotesStatus | null): Result<null> {
   if (mayPublishNotes(actor)) return ok(null)
   if (after !== null) return organizersOnly('publish or unpublish notes')
   if (before === 'draft') return ok(null)

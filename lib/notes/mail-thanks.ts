@@ -24,7 +24,7 @@ import type { NotesExtras } from './view.ts'
 const maxNotesLength = 8_000
 
 /** The beginning of the notes, up to the last whole paragraph or list that fits. */
-function beginningOf(tree: Root): Root {
+function truncateNotes(tree: Root): Root {
   let length = 0
   const fits = tree.children.findIndex((node) => {
     length += textOf(node).length
@@ -40,7 +40,7 @@ export async function notesMailBlocks(
   hourCycle: HourCycle,
 ): Promise<MailBlock[]> {
   const { siteUrl } = env()
-  const beginning = beginningOf(tree)
+  const beginning = truncateNotes(tree)
   const card = await readEventCard(db(), event.id, { hourCycle })
   // Use the notes' link preview: it shows their first photo in a format that all email programs support.
   const photo = { url: siteUrl + paths.notesPicture(event.slug), alt: '', width: 1200, height: 630 }

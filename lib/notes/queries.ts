@@ -64,7 +64,7 @@ export async function getPhotoAsJpeg(actor: Actor, { url }: { url: string }): Pr
   return picture && copyPicture(picture.bytes, 'cover')
 }
 
-async function recapFor({ event, notes }: store.EventWithNotes, came: number | null): Promise<string | null> {
+async function buildRecapPost({ event, notes }: store.EventWithNotes, came: number | null): Promise<string | null> {
   if (notes?.status !== 'published' || event.status === 'draft') return null
   const url = env().siteUrl + paths.notes(event.slug)
   const row = await db().event.findUnique({ where: { id: event.id }, select: { seriesId: true } })
@@ -89,7 +89,7 @@ export async function getNotesForEditor(actor: Actor, eventId: string): Promise<
     event,
     board,
     came,
-    recap: await recapFor(meeting, came),
+    recap: await buildRecapPost(meeting, came),
     notes: notes && {
       markdown: notes.markdown,
       tree: notes.tree,

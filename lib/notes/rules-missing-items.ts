@@ -85,7 +85,7 @@ function insertBlock(lines: readonly string[], at: number, block: string): strin
   return lines.toSpliced(end, 0, ...(joins ? [] : ['']), ...block.split('\n'), ...(isTight ? [''] : []))
 }
 
-const mainSection = (lines: readonly string[], title: string) =>
+const findTopLevelSection = (lines: readonly string[], title: string) =>
   sectionsIn(lines).find((one) => one.level <= 2 && one.title === normalizeForMatching(title))
 
 const sectionOf = (lines: readonly string[], { title }: DraftTopic) =>
@@ -93,7 +93,7 @@ const sectionOf = (lines: readonly string[], { title }: DraftTopic) =>
 
 /** The index of a topic's line in the "Not reached" list, or -1 if it is not listed. */
 function notReachedIndexOf(lines: readonly string[], { title }: DraftTopic): number {
-  const { from = 0, to = 0 } = mainSection(lines, notReachedHeading) ?? {}
+  const { from = 0, to = 0 } = findTopLevelSection(lines, notReachedHeading) ?? {}
   const [plain, withVotes] = [normalizeForMatching(title), `${normalizeForMatching(title)}( `]
   const isItem = (line: string) =>
     line.startsWith('- ') && (withoutMarker(line) === plain || withoutMarker(line).startsWith(withVotes))
@@ -102,9 +102,9 @@ function notReachedIndexOf(lines: readonly string[], { title }: DraftTopic): num
 
 function withTopic(lines: string[], topic: DraftTopic): string[] {
   if (sectionOf(lines, topic) || notReachedIndexOf(lines, topic) >= 0) return lines
-  const [draft, left] = [draftMarkdown([topic]).trim(), mainSection(lines, notReachedHeading)]
+  const [draft, left] = [draftMarkdown([topic]).trim(), findTopLevelSection(lines, notReachedHeading)]
   if (topic.discussedOrder !== null)
-    return insertBlock(lines, (mainSection(lines, 'Takeaways') ?? left)?.from ?? lines.length, draft)
+    return insertBlock(lines, (findTopLevelSection(lines, 'Takeaways') ?? left)?.from ?? lines.length, draft)
   return left ? insertBlock(lines, left.next, draft.replace(/^.*\n\n/, '')) : insertBlock(lines, lines.length, draft)
 }
 
@@ -124,11 +124,11 @@ function withLine(lines: string[], topic: DraftTopic, line: DraftLine): string[]
 }
 
 function withTakeaway(lines: string[], line: DraftLine): string[] {
-  const takeaways = mainSection(lines, 'Takeaways')
+  const takeaways = findTopLevelSection(lines, 'Takeaways')
   if (takeaways) return insertBlock(lines, takeaways.next, lineMarkdown(line))
   return insertBlock(
     lines,
-    mainSection(lines, notReachedHeading)?.from ?? lines.length,
+    findTopLevelSection(lines, notReachedHeading)?.from ?? lines.length,
     `## Takeaways\n\n${lineMarkdown(line)}`,
   )
 }

@@ -78,7 +78,7 @@ const maxMarkupCharacters = 30
 const balancedParentheses = /^[^()]*(?:\([^()]*\)[^()]*)*$/
 
 /** A Markdown autolink for a board item that is only a URL. Percent-encodes as few characters as possible. */
-function linkLine(url: string): string {
+function minimalAutolink(url: string): string {
   const signs = url.match(/[*_~(!]/g)?.length ?? 0
   return signs > maxMarkupCharacters || !balancedParentheses.test(url)
     ? autolink(url)
@@ -92,46 +92,46 @@ type Escaper = ((text: string) => string) & { links?: true }
  * Wraps an escape function so that URLs become links. During escaping, NUL replaces each URL (user text has no NUL).
  */
 function withAutolinks(asText: (text: string) => string): Escaper {
-  const words = (text: string) => {
+  const escapeText = (text: string) => {
     const links: string[] = []
-    const held = text.replace(urlPattern, (found) => {
+    const withPlaceholders = text.replace(urlPattern, (found) => {
       const url = withoutTrailingPunctuation(found)
       if (!URL.canParse(url)) return found
       links.push(autolink(url))
       return `\0${found.slice(url.length)}`
     })
-    return asText(held)
+    return asText(withPlaceholders)
       .replace(/\0/g, () => links.shift() ?? '')
       .trim()
   }
-  return Object.assign(words, { links: true as const })
+  return Object.assign(escapeText, { links: true as const })
 }
 
 /**
  * Formats board items as a Markdown list. An indented action has no "Actions" heading above it, so it gets a checkbox.
  */
-const bullets = (lines: readonly DraftLine[], words: Escaper, indent = '') =>
+const toListItems = (lines: readonly DraftLine[], escapeText: Escaper, indent = '') =>
   lines.map(
     (line) =>
-      `${indent}- ${indent && line.kind === 'action' ? '[ ] ' : ''}${lineText(line, words)}${ownerAndDueSuffix(line, words)}`,
+      `${indent}- ${indent && line.kind === 'action' ? '[ ] ' : ''}${lineText(line, escapeText)}${ownerAndDueSuffix(line, escapeText)}`,
   )
 
 /** Formats one board item (such as a note or an action) as a Markdown list item of the draft notes. */
 export const lineMarkdown = (line: DraftLine, indent = ''): string =>
-  bullets([line], withAutolinks(escapeMarkdown), indent).join('')
+  toListItems([line], withAutolinks(escapeMarkdown), indent).join('')
 
-function lineText({ kind, text }: DraftLine, words: Escaper): string {
-  return words.links && kind === 'link' && isWebUrl(text) ? linkLine(text) : words(text)
+function lineText({ kind, text }: DraftLine, escapeText: Escaper): string {
+  return escapeText.links && kind === 'link' && isWebUrl(text) ? minimalAutolink(text) : escapeText(text)
 }
 
 /** Formats an action's owner and due date, such as " (Ana, by December 1)". */
-function ownerAndDueSuffix({ owner, due }: DraftLine, words: Escaper): string {
-  const parts = [owner && words(owner), due && `by ${formatShortDay(new Date(due), 'UTC')}`].filter(Boolean)
+function ownerAndDueSuffix({ owner, due }: DraftLine, escapeText: Escaper): string {
+  const parts = [owner && escapeText(owner), due && `by ${formatShortDay(new Date(due), 'UTC')}`].filter(Boolean)
   return parts.length > 0 ? ` (${parts.join(', ')})` : ''
 }
 
-const mergedTopicsLine = (topic: DraftTopic, words: Escaper) =>
-  topic.merged?.length ? `Together with: ${topic.merged.map(words).join('; ')}` : ''
+const mergedTopicsLine = (topic: DraftTopic, escapeText: Escaper) =>
+  topic.merged?.length ? `Together with: ${topic.merged.map(escapeText).join('; ')}` : ''
 
 const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [formatCount(votes, 'vote')])
 
@@ -139,44 +139,44 @@ const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [formatCount(v
  * Formats a topic's details as a block quote, so that headings and checkboxes in them don't become topics or actions.
  * Escapes their Markdown if it would be slow to parse.
  */
-function quotation(question: string, words: Escaper, indent = ''): string {
+function toBlockQuote(question: string, escapeText: Escaper, indent = ''): string {
   const lines = question.trim().split(/\r\n?|\n/)
-  const isCheap = words.links && !isTooSlowToParse(question)
-  return lines.map((line) => `${indent}> ${isCheap ? line : words(line)}`.trimEnd()).join('\n')
+  const isCheap = escapeText.links && !isTooSlowToParse(question)
+  return lines.map((line) => `${indent}> ${isCheap ? line : escapeText(line)}`.trimEnd()).join('\n')
 }
 
-function discussedTopicBlocks(topic: DraftTopic, words: Escaper): string[] {
+function discussedTopicBlocks(topic: DraftTopic, escapeText: Escaper): string[] {
   const of = (kind: DraftLine['kind']) => topic.lines.filter((line) => line.kind === kind)
   const blocks = [
-    `## ${words(topic.title)}`,
+    `## ${escapeText(topic.title)}`,
     `*${[...votesOf(topic), timeSpent(topic.spentMs), ...(topic.table ? [`table ${topic.table}`] : [])].join(', ')}*`,
-    mergedTopicsLine(topic, words),
-    ...(topic.questions ?? []).map((question) => quotation(question, words)),
-    bullets(of('note'), words).join('\n'),
+    mergedTopicsLine(topic, escapeText),
+    ...(topic.questions ?? []).map((question) => toBlockQuote(question, escapeText)),
+    toListItems(of('note'), escapeText).join('\n'),
   ]
   for (const { kind, heading } of lineGroups) {
     const lines = of(kind)
-    if (lines.length > 0) blocks.push(`### ${heading}`, bullets(lines, words).join('\n'))
+    if (lines.length > 0) blocks.push(`### ${heading}`, toListItems(lines, escapeText).join('\n'))
   }
   return blocks.filter(Boolean)
 }
 
-function undiscussedTopicBlocks(topics: readonly DraftTopic[], words: Escaper, heading: string): string[] {
+function undiscussedTopicBlocks(topics: readonly DraftTopic[], escapeText: Escaper, heading: string): string[] {
   if (topics.length === 0) return []
   const items = topics
     .toSorted((a, b) => (b.votes ?? 0) - (a.votes ?? 0))
     .flatMap((topic) => [
-      `- ${[words(topic.title), ...votesOf(topic).map((votes) => `(${votes})`)].join(' ')}`,
-      ...(topic.questions ?? []).map((question) => quotation(question, words, '  ')),
-      ...(topic.merged?.length ? [`  - ${mergedTopicsLine(topic, words)}`] : []),
-      ...bullets(topic.lines, words, '  '),
+      `- ${[escapeText(topic.title), ...votesOf(topic).map((votes) => `(${votes})`)].join(' ')}`,
+      ...(topic.questions ?? []).map((question) => toBlockQuote(question, escapeText, '  ')),
+      ...(topic.merged?.length ? [`  - ${mergedTopicsLine(topic, escapeText)}`] : []),
+      ...toListItems(topic.lines, escapeText, '  '),
     ])
   return [`## ${heading}`, items.join('\n')]
 }
 
 /** The "Takeaways" section for the board's closing round. The notes page shows it at the top, not as a topic. */
-function closingRoundBlocks(takeaways: readonly string[], words: Escaper): string[] {
-  return takeaways.length > 0 ? ['## Takeaways', takeaways.map((text) => `- ${words(text)}`).join('\n')] : []
+function closingRoundBlocks(takeaways: readonly string[], escapeText: Escaper): string[] {
+  return takeaways.length > 0 ? ['## Takeaways', takeaways.map((text) => `- ${escapeText(text)}`).join('\n')] : []
 }
 
 const withoutQuestions = (topics: readonly DraftTopic[]) => topics.map((topic) => ({ ...topic, questions: [] }))
@@ -214,11 +214,11 @@ export function draftMarkdown(
   const inOrder = taken.toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0))
   const left = topics.filter((topic) => topic.discussedOrder === null)
   const write = (asText: Escaper) => {
-    const words = style.links ? withAutolinks(asText) : (text: string) => asText(text).trim()
+    const escapeText = style.links ? withAutolinks(asText) : (text: string) => asText(text).trim()
     const blocksOf = (first: readonly DraftTopic[], rest: readonly DraftTopic[]) => [
-      ...first.flatMap((topic) => discussedTopicBlocks(topic, words)),
-      ...closingRoundBlocks(closing, words),
-      ...undiscussedTopicBlocks(rest, words, style.left ?? notReachedHeading),
+      ...first.flatMap((topic) => discussedTopicBlocks(topic, escapeText)),
+      ...closingRoundBlocks(closing, escapeText),
+      ...undiscussedTopicBlocks(rest, escapeText, style.left ?? notReachedHeading),
     ]
     // If the draft is too long, drop the topics' details before any notes, starting with undiscussed topics.
     const withQuestions = [blocksOf(inOrder, left), blocksOf(inOrder, withoutQuestions(left))]

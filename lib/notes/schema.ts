@@ -4,7 +4,7 @@ import { prose, revisionNumber, webAddress } from '#lib/text'
 
 export const maxPhotos = 24
 
-const removable = <T extends z.ZodType>(schema: T) =>
+const clearableField = <T extends z.ZodType>(schema: T) =>
   z
     .preprocess((value) => (typeof value === 'string' && value.trim() === '' ? null : value), schema.nullish())
     .describe('Null or an empty string removes the saved value. Omit the field to keep it.')
@@ -20,9 +20,9 @@ export const notesBody = z.object({
   markdown: prose('The text', 40_000),
   revision: revisionNumber,
   photos: z.array(photo).max(maxPhotos, `You can add up to ${maxPhotos} photos.`).optional(),
-  recordingUrl: removable(webAddress),
-  slidesUrl: removable(webAddress),
-  came: removable(
+  recordingUrl: clearableField(webAddress),
+  slidesUrl: clearableField(webAddress),
+  came: clearableField(
     z.coerce
       .number(wholeNumberMessage)
       .int(wholeNumberMessage)

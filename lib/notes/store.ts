@@ -52,7 +52,7 @@ function toNotes(row: NonNullable<EventRow['notes']>): EventWithNotes['notes'] {
   return { ...notes, tree: tree as unknown as Root, extras }
 }
 
-function toMeeting(row: EventRow): EventWithNotes {
+function toEventWithNotes(row: EventRow): EventWithNotes {
   const { id, slug, title, status, timeZone, place, links, notes } = row
   return {
     event: {
@@ -81,10 +81,10 @@ export async function readEventWithNotes(
   which: { slug: string } | { id: string },
 ): Promise<EventWithNotes | null> {
   const row = await tx.event.findUnique({ where: which, select: eventColumns })
-  if (row) return toMeeting(row)
+  if (row) return toEventWithNotes(row)
   if (!('slug' in which)) return null
   const former = await tx.formerSlug.findUnique({ where: which, select: { event: { select: eventColumns } } })
-  return former && toMeeting(former.event)
+  return former && toEventWithNotes(former.event)
 }
 
 /** Locks an event's notes until commit, if it has any. */
@@ -139,10 +139,10 @@ export async function readBoardNotes(tx: Tx, boardId: string): Promise<ClosedBoa
     select: draftColumns,
     orderBy: { position: 'asc' },
   })
-  const names = board.event.chathamHouse ? new Map() : await readNames(tx, { boardId, hidden: false })
+  const names = board.event.chathamHouse ? new Map() : await readParticipantNames(tx, { boardId, hidden: false })
   const merged = Map.groupBy(rows, ({ mergedInto }) => mergedInto)
   const topics = (merged.get(null) ?? []).flatMap((row) => {
-    const topic = toDraft(row, merged.get(row.id) ?? [], names)
+    const topic = toDraftTopic(row, merged.get(row.id) ?? [], names)
     // Leave out a dropped or withdrawn topic only if it was never discussed and has no notes. Dropping a topic only
     // stops it from being carried over to later events.
     const isBlank = topic.lines.length === 0 && topic.discussedOrder === null
@@ -152,13 +152,13 @@ export async function readBoardNotes(tx: Tx, boardId: string): Promise<ClosedBoa
 }
 
 /** The names of participants by id, as their board shows them. */
-async function readNames(tx: Tx, where: { boardId: string; hidden: boolean }): Promise<Map<string, string>> {
+async function readParticipantNames(tx: Tx, where: { boardId: string; hidden: boolean }): Promise<Map<string, string>> {
   const select = { id: true, name: true, person: { select: { name: true } } } as const
   const rows = await tx.participant.findMany({ where, select })
   return new Map(rows.map(({ id, name, person }) => [id, person?.name ?? name]))
 }
 
-function toDraft(row: DraftRow, merged: readonly DraftRow[], names: ReadonlyMap<string, string>): DraftTopic {
+function toDraftTopic(row: DraftRow, merged: readonly DraftRow[], names: ReadonlyMap<string, string>): DraftTopic {
   const lines = [row, ...merged].flatMap((topic) => topic.lines).toSorted((a, b) => a.position - b.position)
   return {
     title: row.title,
@@ -191,7 +191,7 @@ export async function readHiddenTexts(tx: Tx, eventId: string): Promise<string[]
   const all = [
     ...topics.flatMap(({ title, details }) => [title, ...details.split('\n')]),
     ...lines.map(({ text }) => text),
-    ...(await readNames(tx, where)).values(),
+    ...(await readParticipantNames(tx, where)).values(),
   ]
   return [...new Set(all)].filter(Boolean)
 }

@@ -42,7 +42,11 @@ export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutP
     take: perPage,
   })
   const ids = found.map(({ id }) => id)
-  const [past, counts, ratings] = await Promise.all([getEventsById(actor, ids), readCounts(ids), readRatings(ids)])
+  const [past, counts, ratings] = await Promise.all([
+    getEventsById(actor, ids),
+    readTurnoutCounts(ids),
+    readRatings(ids),
+  ])
   const events = past.map((event) => {
     const { returning = 0, first = 0, topics = null, comparable = false } = counts.get(event.id) ?? {}
     const known = returning + first
@@ -68,7 +72,7 @@ type Counts = { id: string; returning: number; first: number; topics: number | n
  * new if not. Guests who had a seat at an earlier event without check-ins may be neither. `comparable` is true for the
  * first event, and if attendance was counted at an earlier one; without that, all regulars would look new.
  */
-async function readCounts(ids: readonly string[]): Promise<Map<string, Counts>> {
+async function readTurnoutCounts(ids: readonly string[]): Promise<Map<string, Counts>> {
   const rows = await db().$queryRaw<Counts[]>`
     ${prepared} WITH held AS MATERIALIZED (
       SELECT e."id", e."startsAt", ${isAttendanceKnown} AS "counted", ${hasCheckIns} AS "checkedIn" FROM "Event" e
