@@ -59,10 +59,10 @@ export function notesOutlineOf(tree: Root, known: LibraryItemsByHref): Outline {
     chapters.push({ topic: { title, heading: tree.children[firstBlock] as Element, ...facts }, parts })
   }
   addTextBetweenTopics(tree.children.slice(from))
-  return { lead, digest: lead.length > 0 ? [] : chapters.flatMap(digestOf), chapters }
+  return { lead, digest: lead.length > 0 ? [] : chapters.flatMap(takeawayDigestOf), chapters }
 }
 
-function digestOf({ topic, parts }: Chapter): Outline['digest'] {
+function takeawayDigestOf({ topic, parts }: Chapter): Outline['digest'] {
   const id = topic?.heading.properties.id
   const texts = parts.flatMap((part) => (part.kind === 'entries' ? [] : takeawaysIn(part)))
   return texts.map((text) => ({ text, anchor: id ? String(id) : null }))
@@ -115,7 +115,9 @@ function toShownParts(parts: readonly NotesPart[], known: LibraryItemsByHref): S
       continue
     }
     const blocks = part.blocks.map((block, at) => withLeadIn(block, part.blocks[at + 1]))
-    for (const [entry, run] of blocks.flatMap((block) => groupLinesBy(block, (line) => entryOf(line, known)))) {
+    for (const [entry, run] of blocks.flatMap((block) =>
+      groupLinesBy(block, (line) => libraryItemOfLine(line, known)),
+    )) {
       const last = all.at(-1)
       if (entry) addEntry(entry)
       else if (last?.kind === 'text') last.blocks.push(run)
@@ -139,10 +141,10 @@ function withLeadIn(block: Element, next: Element | undefined): Element {
 const contentOf = ({ children }: Element) => children.filter((node) => isElement(node) || textOf(node).trim() !== '')
 
 /** The linked library item, if the line is only a link to one, optionally followed by a dash or colon and a remark. */
-function entryOf(line: Element, known: LibraryItemsByHref): LinkedLibraryItem | undefined {
+function libraryItemOfLine(line: Element, known: LibraryItemsByHref): LinkedLibraryItem | undefined {
   const [link, ...rest] = contentOf(line)
   if (!link || !isElement(link)) return undefined
-  if (link.tagName === 'p') return rest.length === 0 ? entryOf(link, known) : undefined
+  if (link.tagName === 'p') return rest.length === 0 ? libraryItemOfLine(link, known) : undefined
   const href = String(link.properties.href)
   const [item, remark] = [known.get(href), rest.map(textOf).join('').trimEnd()]
   if (!item || ![...link.children, ...rest].every(isPlain) || !/^$|^(?::| [-–—]) /.test(remark)) return undefined
@@ -159,7 +161,7 @@ const span = (className: string, value: string): Element => ({
 })
 
 /** Applies `replace` to the text on the first line of each list item. */
-function withItemTexts(list: Element, replace: (value: string) => ElementContent[]): Element {
+function replaceListItemTexts(list: Element, replace: (value: string) => ElementContent[]): Element {
   const edit = (parent: Element): Element => {
     const [first] = contentOf(parent)
     const children = parent.children.flatMap((node) => {
@@ -173,7 +175,7 @@ function withItemTexts(list: Element, replace: (value: string) => ElementContent
 
 /** Wraps the vote counts of unreached topics in a span for styling, and removes "(0 votes)". */
 const withStyledVotes = (block: Element) =>
-  withItemTexts(block, (value) => {
+  replaceListItemTexts(block, (value) => {
     const found = / \(((\d+) votes?)\)(?=\n?$)/.exec(value)
     if (!found) return [text(value)]
     const votes = found[2] === '0' ? [] : [text(' '), span('notes-votes', found[1] ?? '')]
@@ -182,7 +184,7 @@ const withStyledVotes = (block: Element) =>
 
 /** Wraps an action's ☐ or ☑ character in a span, so that the page can style it as a checkbox. */
 const withStyledCheckboxes = (block: Element) =>
-  withItemTexts(block, (value) =>
+  replaceListItemTexts(block, (value) =>
     /^[☐☑] /.test(value)
       ? [span(value.startsWith('☑') ? 'notes-done' : 'notes-open', value.slice(0, 2)), text(value.slice(2))]
       : [text(value)],

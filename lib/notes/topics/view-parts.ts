@@ -44,7 +44,7 @@ export function notesPartsOf(nodes: readonly RootContent[]): NotesPart[] {
   let end = 0
   for (const [at, block] of blocks.entries()) {
     if (at < end) continue
-    const kind = kindTitledBy(block, blocks[at + 1])
+    const kind = partKindOfTitle(block, blocks[at + 1])
     if (kind) {
       end = endOfPart(blocks, at)
       parts.push({ kind, blocks: blocks.slice(at, end), isTitled: true })
@@ -58,7 +58,7 @@ export function notesPartsOf(nodes: readonly RootContent[]): NotesPart[] {
   return parts
 }
 
-function kindTitledBy(block: Element, next: Element | undefined): NotesPart['kind'] | undefined {
+function partKindOfTitle(block: Element, next: Element | undefined): NotesPart['kind'] | undefined {
   if (block.tagName === 'p') return isList(next) ? partKindOfLabel(blockTextOf(block)) : undefined
   if (!isHeading(block)) return undefined
   return blockTextOf(block) === notReachedHeading ? 'unreached' : partKindOfLabel(blockTextOf(block))
