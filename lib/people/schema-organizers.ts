@@ -9,7 +9,7 @@ export const peopleQuery = z
     show: z.enum(peopleFilters).catch('everybody'),
     page: pageNumber,
   })
-  .transform(({ q, ...wish }) => ({ ...wish, search: q }))
+  .transform(({ q, ...filters }) => ({ ...filters, search: q }))
 
 /** The form for a person’s tags. Tags are lowercased to avoid duplicates. `seen` has the tags that the form showed. */
 export const tagsBody = z.object({

@@ -201,14 +201,14 @@ export async function lockFirstOrganizer(tx: Tx): Promise<void> {
 /** Sets a person's role. A new organizer loses the sessions that were started by an RSVP link. */
 export async function setPersonRole(tx: Tx, personId: string, role: 'member' | 'organizer'): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { role } })
-  if (role === 'organizer') await deleteLinkSessions(tx, personId)
+  if (role === 'organizer') await deleteRsvpLinkSessions(tx, personId)
 }
 
 /**
  * Ends a person's sessions that came from an RSVP link. Such a link can be forwarded, so it must not give organizer
  * rights.
  */
-async function deleteLinkSessions(tx: Tx, personId: string): Promise<void> {
+async function deleteRsvpLinkSessions(tx: Tx, personId: string): Promise<void> {
   await tx.session.deleteMany({ where: { personId, bySignIn: false } })
 }
 
@@ -220,7 +220,7 @@ export async function setNameHidden(tx: Tx, personId: string, nameHidden: boolea
 /** Makes a person an organizer, and unblocks them if needed. */
 export async function reinstateOrganizer(tx: Tx, personId: string): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { role: 'organizer', removedAt: null } })
-  await deleteLinkSessions(tx, personId)
+  await deleteRsvpLinkSessions(tx, personId)
 }
 
 /** The first person with this role, for the sign-in links of local mode. */
