@@ -33,4 +33,4 @@ export const subscribersQuery = z
     show: z.enum(subscriberFilters).catch('subscribed'),
     page: pageNumber,
   })
-  .transform(({ q, ...wish }) => ({ ...wish, search: q }))
+  .transform(({ q, ...filters }) => ({ ...filters, search: q }))

@@ -43,7 +43,7 @@ export type ConsentProof = {
  */
 export async function upsertSubscription(tx: Tx, agreement: ConsentProof): Promise<void> {
   await tx.subscription.createMany({ data: [{ id: newId(), ...agreement }], skipDuplicates: true })
-  const formerIds = (await takeOptOuts(tx, [agreement.email])).flatMap((optOut) => optOut.formerIds)
+  const formerIds = (await deleteOptOuts(tx, [agreement.email])).flatMap((optOut) => optOut.formerIds)
   if (formerIds.length > 0)
     await tx.subscription.update({ where: { email: agreement.email }, data: { formerIds: { push: formerIds } } })
   const { name, ...proof } = agreement
@@ -54,7 +54,7 @@ export async function upsertSubscription(tx: Tx, agreement: ConsentProof): Promi
 }
 
 /** Deletes and returns the opt-outs of these email addresses. */
-async function takeOptOuts(tx: Tx, emails: string[]): Promise<Omit<OptOut, 'emailHash'>[]> {
+async function deleteOptOuts(tx: Tx, emails: string[]): Promise<Omit<OptOut, 'emailHash'>[]> {
   return tx.$queryRaw`
     DELETE FROM "OptOut" WHERE "emailHash" IN (SELECT email_hash(unnest(${emails}::text[]))) RETURNING "endedAt", "formerIds"`
 }
@@ -133,7 +133,7 @@ export async function moveSubscription(tx: Tx, change: { oldEmail: string; newEm
   // Delete the subscriptions of both addresses, so that a database trigger turns ended ones into opt-outs. The new
   // address's row is created below.
   const rows = await tx.$queryRaw<Subscription[]>`DELETE FROM "Subscription" WHERE "email" = ANY(${emails}) RETURNING *`
-  const optOuts = await takeOptOuts(tx, emails)
+  const optOuts = await deleteOptOuts(tx, emails)
   const formerIds = [
     ...new Set([...rows.map(({ id }) => id), ...[...rows, ...optOuts].flatMap((row) => row.formerIds)]),
   ]
