@@ -58,11 +58,11 @@ export async function createEntry(
 /**
  * A library page to store. `slug` gets a numeric suffix if it is taken. The page is a draft if `publishedAt` is null.
  */
-type WholeEntry = store.EntryText & { id: string; slug?: string; formerTitles?: string[]; publishedAt: Date | null }
+type EntryToStore = store.EntryText & { id: string; slug?: string; formerTitles?: string[]; publishedAt: Date | null }
 
 /** Creates or replaces a library page, for imports. A page that was ever published keeps its slug. */
-export async function upsertEntry(tx: Tx, entry: WholeEntry): Promise<{ slug: string }> {
-  const { id, slug: _wish, publishedAt, ...text } = entry
+export async function upsertEntry(tx: Tx, entry: EntryToStore): Promise<{ slug: string }> {
+  const { id, slug: _slug, publishedAt, ...text } = entry
   await store.lockEntry(tx, id)
   const before = await store.readEntry(tx, { id })
   if (!before) return { slug: await insertEntry(tx, entry, null) }
@@ -80,7 +80,7 @@ const authorOf = (actor: Actor) => (actor.kind === 'member' ? actor.id : null)
 const versionOwnerOf = (entryId: string) => ({ notesId: null, entryId })
 
 /** Inserts a library page with the first free slug, stores its first version, and returns the slug. */
-async function insertEntry(tx: Tx, entry: WholeEntry, authorId: string | null): Promise<string> {
+async function insertEntry(tx: Tx, entry: EntryToStore, authorId: string | null): Promise<string> {
   const wanted = entry.slug ?? librarySlugOf(entry.title)
   let slug = wanted
   for (let attempt = 2; !(await store.createEntry(tx, { ...entry, slug })); attempt++)
@@ -139,7 +139,7 @@ export async function saveEntry(
 ): Promise<Result<{ slug: string }>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   if (!isId(which.id)) return noSuchEntry()
-  if (!input) return withdraw(actor, which.id)
+  if (!input) return unpublishEntry(actor, which.id)
   const text = render(input.markdown, intent)
   if (!text.ok) return text
   return transaction(async (tx) => {
@@ -166,7 +166,7 @@ export async function saveEntry(
 }
 
 /** Unpublishes a library page, without checking its revision. */
-async function withdraw(actor: Actor, id: string): Promise<Result<{ slug: string }>> {
+async function unpublishEntry(actor: Actor, id: string): Promise<Result<{ slug: string }>> {
   return transaction(async (tx) => {
     const entry = await store.readEntry(tx, { id })
     if (!entry) return noSuchEntry()
