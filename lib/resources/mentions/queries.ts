@@ -121,11 +121,11 @@ export async function getBrokenLinks(actor: Actor): Promise<Result<{ links: Brok
 
 /** The next event at which a topic can be proposed. Null if no upcoming event accepts topics. */
 export async function getNextEventAcceptingTopics(_actor: Actor): Promise<NextBoard | null> {
-  return readNextBoard(db())
+  return readNextEventAcceptingTopics(db())
 }
 
 /** The next event whose board accepts topics and has not started the discussion. Null if there is none. */
-async function readNextBoard(tx: Tx): Promise<NextBoard | null> {
+async function readNextEventAcceptingTopics(tx: Tx): Promise<NextBoard | null> {
   const [next] = await tx.$queryRaw<NextBoard[]>`
     SELECT e."slug", e."startsAt", e."timeZone" FROM "Event" e LEFT JOIN "Board" b ON b."id" = e."id"
      WHERE e."status" = 'published' AND e."overAt" > clock_timestamp()
