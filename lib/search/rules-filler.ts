@@ -34,12 +34,14 @@ const phrases = new RegExp(
 )
 
 /** Stop words that are still searched for: Go is a programming language, and a talk is a kind of resource. */
-const alsoNames = new Set(['go', 'talk'])
+const searchableStopWords = new Set(['go', 'talk'])
 
 /** The keywords of a text normalized by `foldText`: its words without filler and stop words. */
 export function withoutFiller(text: string): string[] {
   const words = text.replace(phrases, '').split(' ')
-  return words.filter((word) => word !== '' && !fillers.has(word) && (alsoNames.has(word) || !isCommonWord(word)))
+  return words.filter(
+    (word) => word !== '' && !fillers.has(word) && (searchableStopWords.has(word) || !isCommonWord(word)),
+  )
 }
 
 /** Search words that name a kind of resource, with the kinds that each can mean. People mix up talks and videos. */

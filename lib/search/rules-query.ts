@@ -76,18 +76,18 @@ export function resolveTimeExpressions(query: Query, calendar: Calendar): Query 
 const quoted = (word: string) => `'${word}'`
 const phraseOf = (words: readonly string[]) => `(${words.map(quoted).join(' <-> ')})`
 
-const alsoKinds: Readonly<Record<string, string>> = { people: 'person', page: 'about', pages: 'about' }
+const kindAliases: Readonly<Record<string, string>> = { people: 'person', page: 'about', pages: 'about' }
 
 /** The query for a `kind:` or `tag:` filter. `papers`, `paper` and `Paper` are the same kind. */
 function filterQueryOf(field: string, value: string): string {
   const name = wordsOf(value).join('-')
-  const also = Object.hasOwn(alsoKinds, name) ? alsoKinds[name] : name
+  const also = Object.hasOwn(kindAliases, name) ? kindAliases[name] : name
   const names = field === 'tag' ? [name] : [name, name.replace(/s$/, ''), `${name}s`, also]
   return anyWordQuery([...new Set(names)].map((each) => `${field}:${each}`))
 }
 
 /** Parses a search's unquoted words and drops filler words. If all are filler and `needsWords` is set, keeps them. */
-function readSentence(text: string, needsWords: boolean): Pick<Query, 'terms' | 'times' | 'isSentence'> {
+function parseUnquotedWords(text: string, needsWords: boolean): Pick<Query, 'terms' | 'times' | 'isSentence'> {
   const { runs, rest: spaced } = splitUnspaced(text)
   const words = parseSearchWords(spaced)
   const { times, rest } = extractTimes(words.map(({ key }) => key).join(' '))
@@ -115,9 +115,9 @@ function readSentence(text: string, needsWords: boolean): Pick<Query, 'terms' | 
 const part = /(?<not>-)?(?:(?<field>kind|tag|before|after):(?=\S))?(?:"(?<phrase>[^"]*)"?|(?<word>[^\s"]+))/giu
 
 /** Matches “before 2024”, which means before:2024. Also matches quoted phrases, so that they stay unchanged. */
-const limitInWords = /"[^"]*"?|(?<=^|\s)(before|after|since) ((?:19|20)\d\d)(?=[\s?.,]|$)[?.,]*/gi
+const dateFilterInWords = /"[^"]*"?|(?<=^|\s)(before|after|since) ((?:19|20)\d\d)(?=[\s?.,]|$)[?.,]*/gi
 
-function asLimit(found: string, side: string | undefined, year: string): string {
+function toDateFilter(found: string, side: string | undefined, year: string): string {
   if (!side) return found
   return side.toLowerCase() === 'since' ? `after:${Number(year) - 1} ` : `${side}:${year} `
 }
@@ -130,7 +130,9 @@ export function withoutFilters(text: string): string {
     .join(' ')
 }
 
-const partsOf = (text: string) => [...text.replace(/[“”„]/g, '"').replace(limitInWords, asLimit).matchAll(part)]
+const partsOf = (text: string) => [
+  ...text.replace(/[“”„]/g, '"').replace(dateFilterInWords, toDateFilter).matchAll(part),
+]
 
 /**
  * Parses a typed search: words, "a phrase", -without, kind:paper, tag:raft, before:2024, after:2024-05. A phrase
@@ -167,7 +169,7 @@ export function parseSearchQuery(text: string): Result<Query> {
       phraseTerms.push(...parseSearchWords(rest).map(wordTerm))
     }
   }
-  const { terms, times, isSentence } = readSentence(sentence.join(' '), phrases.length + quotedRuns.length === 0)
+  const { terms, times, isSentence } = parseUnquotedWords(sentence.join(' '), phrases.length + quotedRuns.length === 0)
   const asked = [terms, times, quotedRuns, phrases, marks].some((list) => list.length > 0)
   if (!asked && !days.before && !days.after) return fail('invalid', 'nothing-to-find', 'Type a word to search for.')
   return ok({

@@ -68,20 +68,21 @@ export function extractTimes(text: string): { times: TimeExpression[]; rest: str
 /** Converts a YYYY-MM-DD date to the number of months since January of the year 0. */
 const monthOf = (day: string) => Number(day.slice(0, 4)) * 12 + Number(day.slice(5, 7)) - 1
 const range = (first: number, length: number) => Array.from({ length }, (_, at) => first + at)
-const inYear = (month: number) => String((month % 12) + 1).padStart(2, '0')
-const monthMarks = (list: readonly number[]) => list.map((month) => `when:${Math.floor(month / 12)}-${inYear(month)}`)
-const anyYear = (list: readonly number[]) => list.map((month) => `when:${inYear(month)}`)
-const yearMarks = (list: readonly number[]) => list.map((each) => `when:${each}`)
+const twoDigitMonth = (month: number) => String((month % 12) + 1).padStart(2, '0')
+const monthTokens = (list: readonly number[]) =>
+  list.map((month) => `when:${Math.floor(month / 12)}-${twoDigitMonth(month)}`)
+const monthOfAnyYearTokens = (list: readonly number[]) => list.map((month) => `when:${twoDigitMonth(month)}`)
+const yearTokens = (list: readonly number[]) => list.map((each) => `when:${each}`)
 
 /** The date tokens for a time expression: its most likely meaning, other possible meanings, and adjacent dates. */
 type DateTokens = { best: string[]; fair: string[]; near: string[] }
 
-function someMonths(first: number, length: number): DateTokens {
-  return { best: monthMarks(range(first, length)), fair: [], near: monthMarks([first - 1, first + length]) }
+function tokensOfMonthRange(first: number, length: number): DateTokens {
+  return { best: monthTokens(range(first, length)), fair: [], near: monthTokens([first - 1, first + length]) }
 }
 
-function someYears(first: number, length: number): DateTokens {
-  return { best: yearMarks(range(first, length)), fair: [], near: yearMarks([first - 1, first + length]) }
+function tokensOfYearRange(first: number, length: number): DateTokens {
+  return { best: yearTokens(range(first, length)), fair: [], near: yearTokens([first - 1, first + length]) }
 }
 
 function tokensOfMonthOrSeason({ which, name = '', year }: TimeExpression, { today, timeZone }: Calendar): DateTokens {
@@ -101,18 +102,22 @@ function tokensOfMonthOrSeason({ which, name = '', year }: TimeExpression, { tod
   if (year) {
     const first = startIn({ 'last year': thisYear - 1, 'this year': thisYear }[year] ?? Number(year))
     // The winter of 2026 may have begun in 2025.
-    return { ...someMonths(first, length), fair: start + length > 12 ? monthMarks(range(first - 12, length)) : [] }
+    return {
+      ...tokensOfMonthRange(first, length),
+      fair: start + length > 12 ? monthTokens(range(first - 12, length)) : [],
+    }
   }
   const begun = now - ((now - start) % 12)
   const isOver = begun + length <= now
-  if (which === 'next') return someMonths(begun + 12, length)
-  if (which === 'this') return { ...someMonths(begun, length), fair: monthMarks(range(startIn(thisYear), length)) }
+  if (which === 'next') return tokensOfMonthRange(begun + 12, length)
+  if (which === 'this')
+    return { ...tokensOfMonthRange(begun, length), fair: monthTokens(range(startIn(thisYear), length)) }
   const over = isOver ? begun : begun - 12
-  if (which) return { ...someMonths(over, length), fair: monthMarks(range(begun, length)) }
+  if (which) return { ...tokensOfMonthRange(over, length), fair: monthTokens(range(begun, length)) }
   return {
-    best: monthMarks([...range(over, length), ...range(begun, length)]),
-    fair: anyYear(range(begun, length)),
-    near: anyYear([begun - 1, begun + length]),
+    best: monthTokens([...range(over, length), ...range(begun, length)]),
+    fair: monthOfAnyYearTokens(range(begun, length)),
+    near: monthOfAnyYearTokens([begun - 1, begun + length]),
   }
 }
 
@@ -120,27 +125,30 @@ const daysIn: Readonly<Record<string, number>> = { day: 1, yesterday: 1, week: 7
 
 function tokensOfRelativeTime({ which = '', count = '', unit = '' }: TimeExpression, { today }: Calendar): DateTokens {
   const now = monthOf(today)
-  if (unit === 'recently' || unit === 'lately') return someMonths(now - 2, 3)
-  if (which === 'past' && unit === 'year') return someMonths(now - 12, 13)
+  if (unit === 'recently' || unit === 'lately') return tokensOfMonthRange(now - 2, 3)
+  if (which === 'past' && unit === 'year') return tokensOfMonthRange(now - 12, 13)
   const back = { this: 0, next: -1 }[which] ?? (count ? Number(count) : 1)
   const [least, most] = counts[count] ?? [back, back]
-  if (unit === 'month') return someMonths(now - most, most - least + 1)
-  if (unit === 'year') return someYears(Math.floor(now / 12) - most, most - least + 1)
+  if (unit === 'month') return tokensOfMonthRange(now - most, most - least + 1)
+  if (unit === 'year') return tokensOfYearRange(Math.floor(now / 12) - most, most - least + 1)
   // The index has no tokens for days or weeks, so these are rounded to months.
   const monthBefore = (units: number) =>
     monthOf(new Date(Date.parse(today) - units * (daysIn[unit] ?? 1) * 86_400_000).toISOString())
   const margin = unit === 'week' ? 0.5 : 0
   const first = monthBefore(most + margin)
-  return someMonths(first, monthBefore(least - margin) - first + 1)
+  return tokensOfMonthRange(first, monthBefore(least - margin) - first + 1)
 }
 
 function dateTokensOf(time: TimeExpression, calendar: Calendar): DateTokens {
   const { name, year, decade, event } = time
   if (name) return tokensOfMonthOrSeason(time, calendar)
-  if (year) return someYears(Number(year), 1)
-  if (decade) return someYears(Number(decade.padStart(4, '19')), 10)
+  if (year) return tokensOfYearRange(Number(year), 1)
+  if (decade) return tokensOfYearRange(Number(decade.padStart(4, '19')), 10)
   if (!event) return tokensOfRelativeTime(time, calendar)
-  return someMonths(monthOf((event === 'first' ? calendar.firstEvent : calendar.lastEvent) ?? calendar.today), 1)
+  return tokensOfMonthRange(
+    monthOf((event === 'first' ? calendar.firstEvent : calendar.lastEvent) ?? calendar.today),
+    1,
+  )
 }
 
 /** The index's date tokens for these time expressions, with their scores. `worth` is the likeliest meaning's score. */

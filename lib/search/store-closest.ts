@@ -56,7 +56,7 @@ async function filterIndexed(tx: Tx, words: readonly string[]): Promise<string[]
 }
 
 /** The indexed words that are one typo away from a word; if there are none, similar words of titles, authors and tags. */
-async function wordsLike(tx: Tx, word: string): Promise<string[]> {
+async function findTypoCorrections(tx: Tx, word: string): Promise<string[]> {
   // Words of up to three letters are not corrected, since too many others are similar to them.
   if (word.length < 4) return []
   const near = await filterIndexed(tx, typoCandidates(word))
@@ -74,7 +74,7 @@ async function correctTerms(tx: Tx, query: Query, terms: readonly CountedTerm[])
   const guesses = new Map<CountedTerm, Term>()
   await forceTrigramIndex(tx)
   for (const term of unknown) {
-    const words = await wordsLike(tx, term.plain ?? '')
+    const words = await findTypoCorrections(tx, term.plain ?? '')
     const marks = await filterIndexed(tx, acronymTokensOf(term))
     if (words.length + marks.length > 0)
       guesses.set(term, withAcronymTokens(words.length > 0 ? correctedTerm(term, words) : term, marks))
@@ -97,7 +97,7 @@ function weightOf({ count, isGuess }: CountedTerm): number {
  * Queries that together find the best partial matches. A common word has too many matches to score them all, so the
  * items with all common words, or all but one, are looked up separately.
  */
-function lookUpsFor(terms: readonly CountedTerm[]): string[] {
+function partialMatchQueries(terms: readonly CountedTerm[]): string[] {
   const rare = terms.filter(({ count }) => count < maxRanked).map(queryOf)
   const common = terms.filter(({ count }) => count >= maxRanked).map((term) => queryOf(asWholeWordTerm(term)))
   const allButOne = common.length > 2 ? common.slice(0, maxDropped).map((_, at) => allOf(common.toSpliced(at, 1))) : []
@@ -130,7 +130,9 @@ export async function findClosestMatches(
     const found = await findItems(tx, query, asked, who, [0, most])
     if (found.items.length > 0) return found
   }
-  const found = lookUpsFor(known).map((lookUp) => candidatesSql(query, who, allOf([lookUp, asked.marks]), maxRanked))
+  const found = partialMatchQueries(known).map((lookUp) =>
+    candidatesSql(query, who, allOf([lookUp, asked.marks]), maxRanked),
+  )
   const ranking = {
     matches: [Prisma.sql`SELECT DISTINCT ON ("kind", "id") * FROM (${Prisma.join(found, ' UNION ALL ')}) s`],
     score: Prisma.join(

@@ -64,7 +64,7 @@ const isOfKind = (kinds: readonly ItemKind[]) =>
   Prisma.raw(`s."kind" IN (${kinds.map((kind) => `'${kind}'`).join(', ')})`)
 
 /** SQL condition: row `s` of the index matches a query. */
-function has(query: string): Prisma.Sql {
+function matchesQuerySql(query: string): Prisma.Sql {
   return Prisma.sql`s."words" @@ ${query}::tsquery`
 }
 
@@ -118,7 +118,7 @@ const isSecret = Prisma.sql`(s."kind" = 'topic' AND (s."ownerId", s."id") IN (
  * SQL condition: the searcher may see row `s` of the index. `e` is its event. Topics and notes are visible if their
  * event is.
  */
-const visible = ({ organizer, member }: Searcher) => Prisma.sql`
+const isVisibleSql = ({ organizer, member }: Searcher) => Prisma.sql`
   ${organizer ? Prisma.sql`true` : Prisma.sql`s."public" AND (e."id" IS NULL OR e."status" <> 'draft') AND NOT ${isSecret}`}
   AND ${member ? Prisma.sql`true` : Prisma.sql`NOT ${isOfKind(kindsWhere(({ seenBy }) => seenBy !== 'everyone'))}`}`
 
@@ -128,19 +128,19 @@ const isWithinDates = ({ before, after }: Query, date: Prisma.Sql) => Prisma.sql
   AND ${after === null ? Prisma.sql`true` : Prisma.sql`left(${date}, length(${after})) COLLATE "C" > ${after}`}`
 
 /** SQL expression: a day within the limits of the query on which resource `s` was mentioned, or null. */
-const mentionWithin = (query: Query) => Prisma.sql`CASE WHEN s."mentioned" <> '{}'
+const mentionDayInRangeSql = (query: Query) => Prisma.sql`CASE WHEN s."mentioned" <> '{}'
   THEN (SELECT day FROM unnest(s."mentioned") day WHERE ${isWithinDates(query, Prisma.sql`day`)} LIMIT 1) END`
 
 /**
  * SQL: the rows `s` of the index, with their events `e`, that meet a condition and the date filters, and that the
  * searcher may see.
  */
-function matching(query: Query, who: Searcher, where: Prisma.Sql): Prisma.Sql {
+function matchingRowsSql(query: Query, who: Searcher, where: Prisma.Sql): Prisma.Sql {
   // The `::int = 1` below makes the planner expect few rows from the date filter. Otherwise it would scan the table,
   // expecting to reach the LIMIT early.
-  const date = Prisma.sql`coalesce(e."date", ${mentionWithin(query)}, s."day")`
+  const date = Prisma.sql`coalesce(e."date", ${mentionDayInRangeSql(query)}, s."day")`
   return Prisma.sql`
-    FROM "SearchItem" s LEFT JOIN "Event" e ON e."id" = s."ownerId" WHERE ${where} AND ${visible(who)} AND (${isWithinDates(query, date)})::int = 1`
+    FROM "SearchItem" s LEFT JOIN "Event" e ON e."id" = s."ownerId" WHERE ${where} AND ${isVisibleSql(who)} AND (${isWithinDates(query, date)})::int = 1`
 }
 
 /** The most matches of a kind that are scored, so that a common word costs little more than a rare one. */
@@ -162,7 +162,7 @@ export function candidatesSql(query: Query, who: Searcher, compiled: string, mos
   return Prisma.sql`(
     SELECT s."kind", s."ownerId", s."id", setweight(s."words", 'A', '{}') AS "words",
            coalesce(e."date", s."mentioned"[1], s."day") AS "date"
-    ${matching(query, who, has(compiled))} LIMIT ${most})`
+    ${matchingRowsSql(query, who, matchesQuerySql(compiled))} LIMIT ${most})`
 }
 
 /**
@@ -179,7 +179,7 @@ function newestItemsSql(query: Query, who: Searcher, most: number): Prisma.Sql[]
     FROM (${events}) e,
       LATERAL (
         SELECT ${columns} FROM "SearchItem" s
-        WHERE ${isOfKind(kindsWhere(({ date }) => date === 'event'))} AND s."ownerId" = e."id" AND ${visible(who)}
+        WHERE ${isOfKind(kindsWhere(({ date }) => date === 'event'))} AND s."ownerId" = e."id" AND ${isVisibleSql(who)}
         ORDER BY s."kind", s."id" LIMIT ${most}) s
     ORDER BY e."date" DESC, s."kind", s."id" LIMIT ${most})`
   const mentioned = Prisma.sql`(
@@ -192,8 +192,8 @@ function newestItemsSql(query: Query, who: Searcher, most: number): Prisma.Sql[]
     (kind) => Prisma.sql`(
     SELECT ${columns}, s."day" AS "date"
     FROM "SearchItem" s, (SELECT NULL::uuid AS "id", NULL::"EventStatus" AS "status") e
-    WHERE ${isOfKind([kind])} AND ${visible(who)} AND ${isWithinDates(query, Prisma.sql`s."day"`)}
-      AND (s."mentioned" = '{}' OR ${mentionWithin(query)} IS NULL)
+    WHERE ${isOfKind([kind])} AND ${isVisibleSql(who)} AND ${isWithinDates(query, Prisma.sql`s."day"`)}
+      AND (s."mentioned" = '{}' OR ${mentionDayInRangeSql(query)} IS NULL)
       AND ${after === null ? Prisma.sql`true` : Prisma.sql`${date} > ${after}`}
     ORDER BY ${date} DESC NULLS LAST, s."id" LIMIT ${most})`,
   )
@@ -211,9 +211,12 @@ const longTextScore = 0.45
 /** SQL expression: how well row `s` matches a term, from 0 to about 1. */
 export function termScoreSql({ words, hints, near }: CompiledTerm): Prisma.Sql {
   const only = (weight: string) => words.replace(/('[^']*')(?::(\*))?/g, `$1:$2${weight}`)
-  const byPlace = scoreByWeight.map(([weight, worth]) => Prisma.sql`WHEN ${has(only(weight))} THEN ${worth}::real`)
-  const byHint = ({ marks, worth }: Hint) => Prisma.sql`CASE WHEN ${has(anyWordQuery(marks))} THEN ${worth}::real END`
-  const byWords = Prisma.sql`CASE WHEN NOT ${has(words)} THEN 0 ${Prisma.join(byPlace, ' ')} ELSE ${longTextScore}::real END`
+  const byPlace = scoreByWeight.map(
+    ([weight, worth]) => Prisma.sql`WHEN ${matchesQuerySql(only(weight))} THEN ${worth}::real`,
+  )
+  const byHint = ({ marks, worth }: Hint) =>
+    Prisma.sql`CASE WHEN ${matchesQuerySql(anyWordQuery(marks))} THEN ${worth}::real END`
+  const byWords = Prisma.sql`CASE WHEN NOT ${matchesQuerySql(words)} THEN 0 ${Prisma.join(byPlace, ' ')} ELSE ${longTextScore}::real END`
   return Prisma.sql`greatest(${Prisma.join([byWords, ...[...hints, ...(near ? [near] : [])].map(byHint)])})`
 }
 
@@ -229,7 +232,9 @@ export async function readRankedItems(
 ): Promise<FoundItems> {
   const { stems, terms } = compiled
   const starts = [...stems.map((stem) => ` ${stem}`), ...terms.flatMap(({ needle }) => needle?.toLowerCase() ?? [])]
-  const lacking = optional.map((term) => Prisma.sql`CASE WHEN NOT ${has(queryOf(term))} THEN ${term.typed} END`)
+  const lacking = optional.map(
+    (term) => Prisma.sql`CASE WHEN NOT ${matchesQuerySql(queryOf(term))} THEN ${term.typed} END`,
+  )
   const items = await tx.$queryRaw<FoundItem[]>`
     SELECT s."kind", s."id", s."label", s."address", s."title", coalesce(e."date", s."day") AS "date", s."mentioned", s."public",
            e."slug" AS "eventSlug", e."title" AS "eventTitle", e."status"::text AS "eventStatus", found."score"::float,
@@ -258,9 +263,9 @@ export async function findItems(
   page: PageRange,
 ): Promise<FoundItems> {
   const { terms, phrases, marks } = compiled
-  if (terms.length < 2) return findCompiled(tx, query, compiled, who, page)
+  if (terms.length < 2) return findByCompiledQuery(tx, query, compiled, who, page)
   const finished = terms.map((term, at) => (at < terms.length - 1 ? asWholeWordTerm(term) : term))
-  const found = await findCompiled(tx, query, { ...compiled, terms: finished }, who, page)
+  const found = await findByCompiledQuery(tx, query, { ...compiled, terms: finished }, who, page)
   if (found.items.length > 0) return found
   // Count instead of using `LIMIT 1`, which would make the planner scan the table, expecting an early match.
   const exists = async (list: readonly CompiledTerm[]) => {
@@ -268,15 +273,15 @@ export async function findItems(
     return (await tx.$queryRaw<unknown[]>`SELECT 1 WHERE ${count} > 0`).length > 0
   }
   const isPastTheEnd = page[0] > 0 && (await exists(finished))
-  return !isPastTheEnd && (await exists(terms)) ? findCompiled(tx, query, compiled, who, page) : found
+  return !isPastTheEnd && (await exists(terms)) ? findByCompiledQuery(tx, query, compiled, who, page) : found
 }
 
 /** SQL expression: how many items match, up to `maxRanked`. */
 export function matchCountSql(query: Query, who: Searcher, compiled: string): Prisma.Sql {
-  return Prisma.sql`(SELECT count(*)::int FROM (SELECT ${matching(query, who, has(compiled))} LIMIT ${maxRanked}) found)`
+  return Prisma.sql`(SELECT count(*)::int FROM (SELECT ${matchingRowsSql(query, who, matchesQuerySql(compiled))} LIMIT ${maxRanked}) found)`
 }
 
-async function findCompiled(
+async function findByCompiledQuery(
   tx: Tx,
   query: Query,
   compiled: CompiledQuery,
@@ -310,7 +315,9 @@ export async function listMatchingIds(
   who: Searcher,
 ): Promise<string[]> {
   const compiled = allOf([...terms.map(queryOf), phrases, marks])
-  const rows = await tx.$queryRaw<{ id: string }[]>`SELECT s."id" ${matching(query, who, has(compiled))}`
+  const rows = await tx.$queryRaw<
+    { id: string }[]
+  >`SELECT s."id" ${matchingRowsSql(query, who, matchesQuerySql(compiled))}`
   return rows.map(({ id }) => id)
 }
 
