@@ -35,12 +35,12 @@ async function addBackgroundIfLight(open: SharpConstructor, bytes: Buffer): Prom
   const isLight = lightness > 0.8 && coverage < 0.98
   if (!isLight) return open(bytes)
   const edge = 16
-  const plate = await open(bytes)
+  const withBackground = await open(bytes)
     .extend({ top: edge, bottom: edge, left: edge, right: edge, background: { r: 0, g: 0, b: 0, alpha: 0 } })
     .flatten({ background: darkBackground })
     .png()
     .toBuffer()
-  return open(plate)
+  return open(withBackground)
 }
 
 /** The logo for a link preview; null if there is none. */
