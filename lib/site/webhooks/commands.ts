@@ -67,7 +67,7 @@ export async function testWebhook(actor: Actor, id: string): Promise<Result<null
     return added
   })
   if (!deliveryId) return fail('not-found', 'no-such-webhook', 'We can’t find that webhook.')
-  await deliver(deliveryId, true)
+  await attemptDelivery(deliveryId, true)
   return ok(null)
 }
 
@@ -86,13 +86,13 @@ export async function resendWebhook(actor: Actor, deliveryId: string): Promise<R
  * The job `send-webhook`: one attempt to deliver a message. A failure throws, so that the job is retried with backoff.
  */
 export async function sendWebhook(deliveryId: string, { last }: Attempt): Promise<void> {
-  if (!(await store.postponeDelivery(deliveryId))) await deliver(deliveryId, last)
+  if (!(await store.postponeDelivery(deliveryId))) await attemptDelivery(deliveryId, last)
 }
 
 /** The limit on delivery attempts. They are counted in the delivery's row, since postponing a job resets its count. */
 const maxTries = 12
 
-async function deliver(deliveryId: string, last: boolean): Promise<void> {
+async function attemptDelivery(deliveryId: string, last: boolean): Promise<void> {
   const message = await store.beginDelivery(deliveryId)
   if (!message) return
   const { webhookId, messageId, url, tries } = message
