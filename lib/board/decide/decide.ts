@@ -31,6 +31,7 @@ import { ok, type Result } from '#lib/result'
 import { decideCarryIn, dropOrCarryTopics, dropOwnTopic, removeTakeaway, setTakeaway } from './after-meeting.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
 import { anonymizeParticipants, removeParticipant, removeTopic } from './forget.ts'
+import { evolveWithHiddenVotes as evolve, hideEarlyVoteCounts } from './hidden-votes.ts'
 import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './moderator-log.ts'
 import {
   checkTakeOver,
@@ -44,7 +45,6 @@ import {
   setHidden,
   type TakeOverFacts,
 } from './people.ts'
-import { evolveWithHiddenVotes as evolve, hideEarlyVoteCounts } from './seal.ts'
 import { situationOf } from './situation.ts'
 
 /**

@@ -6,8 +6,8 @@ import { type Board, type Hideable, type Id, type Instant, type Phase, votesAreH
 import { tableNumberOf, tableOf } from '#lib/board/model/tables'
 import type { LoggedCommand } from '#lib/board/rules/rules'
 import { ok, type Result } from '#lib/result'
+import { evolveWithHiddenVotes as evolve } from './hidden-votes.ts'
 import type { SystemCommand } from './people.ts'
-import { evolveWithHiddenVotes as evolve } from './seal.ts'
 
 /** Prepends the event that adds a moderator's action to the log, with the data for undoing it. */
 export function withLogEntry(board: Board, command: Logged, by: Id, events: BoardEvent[], at: Instant): BoardEvent[] {

@@ -1,4 +1,4 @@
-import { evolveWithHiddenVotes as evolve } from '#lib/board/decide/seal'
+import { evolveWithHiddenVotes as evolve } from '#lib/board/decide/hidden-votes'
 import { openTopicIdsOf } from '#lib/board/model/order'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {

@@ -1,6 +1,6 @@
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
+import { hideEarlyVoteCounts } from '#lib/board/decide/hidden-votes'
 import { claimableGuest, markAttended, markBoardOpened, type SystemCommand } from '#lib/board/decide/people'
-import { hideEarlyVoteCounts } from '#lib/board/decide/seal'
 import type { Claim } from '#lib/board/identity'
 import { stripTexts } from '#lib/board/model/events'
 import { refuse } from '#lib/board/model/refusals'

@@ -1,5 +1,5 @@
 import { sign } from '#lib/auth/key'
-import { hasPublicEarlyVotes } from '#lib/board/decide/seal'
+import { hasPublicEarlyVotes } from '#lib/board/decide/hidden-votes'
 import type { Board, Deputy, Id, Instant, Meeting } from '#lib/board/model/state'
 import { serverNow } from '#lib/board/server-time'
 import { type NextTimer, nextTimer, nextTimers, type TimerState } from '#lib/board/view/next-timer'
