@@ -5,8 +5,8 @@ import { tableNumberOf, withTable } from '#lib/board/model/tables'
 import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
 import { mergeTopics, unmergeTopic } from './merge.ts'
 import { appendLogEntry, markUndone, withActionUndone } from './rewind.ts'
-import { reassignGuestInUndo, removeRolesFromUndo } from './rewind-people.ts'
 import { seatParticipant, setTables } from './tables.ts'
+import { reassignGuestInUndo, removeRolesFromUndo } from './undo-people.ts'
 import {
   type Ballots,
   moveTopic,

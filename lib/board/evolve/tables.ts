@@ -1,7 +1,7 @@
 import { withFields, withoutEntry } from '#lib/board/model/entries'
 import type { Board, Id } from '#lib/board/model/state'
 import { tableNumberOf, tableOf, thumbVoteAtTable, withTable } from '#lib/board/model/tables'
-import { removeHandAndSpeakerFromUndo } from './rewind-people.ts'
+import { removeHandAndSpeakerFromUndo } from './undo-people.ts'
 
 /** Sets the number of tables. A running topic continues at table 1. People at a removed table must choose again. */
 export function setTables(board: Board, tableCount: number): Board {
