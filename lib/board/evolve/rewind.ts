@@ -2,7 +2,7 @@ import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type Act, type Board, type Id, type UndoData, votesSpent } from '#lib/board/model/state'
 import { votesCast, votesConflictWith } from '#lib/board/rules/votes'
-import { cleanUpAfterUndo, enforceVoteLimits, revertMerges } from './rewind-votes.ts'
+import { cleanUpAfterUndo, enforceVoteLimits, revertMerges } from './undo-votes.ts'
 
 // A moderator's action is undone by restoring the fields that it changed. This works for every kind of action, and also
 // detects whether those fields have changed since.
