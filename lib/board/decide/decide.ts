@@ -1,5 +1,5 @@
 import { paperVotesMoved } from '#lib/board/evolve/merge'
-import { withActionUndone } from '#lib/board/evolve/rewind'
+import { withActionUndone } from '#lib/board/evolve/undo'
 import type { BoardEvent } from '#lib/board/model/events'
 import {
   countVotes,

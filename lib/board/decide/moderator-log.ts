@@ -1,4 +1,4 @@
-import { mayUndo, undoDataOf } from '#lib/board/evolve/rewind'
+import { mayUndo, undoDataOf } from '#lib/board/evolve/undo'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'

@@ -1,4 +1,4 @@
-import { undoableActionId } from '#lib/board/evolve/rewind'
+import { undoableActionId } from '#lib/board/evolve/undo'
 import { introducerOf, topicsMergedInto } from '#lib/board/model/order'
 import {
   type Board,

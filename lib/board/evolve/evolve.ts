@@ -4,8 +4,8 @@ import { type Board, flagsOfPhase, type Hideable, type Id, type Participant, typ
 import { tableNumberOf, withTable } from '#lib/board/model/tables'
 import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
 import { mergeTopics, unmergeTopic } from './merge.ts'
-import { appendLogEntry, markUndone, withActionUndone } from './rewind.ts'
 import { seatParticipant, setTables } from './tables.ts'
+import { appendLogEntry, markUndone, withActionUndone } from './undo.ts'
 import { reassignGuestInUndo, removeRolesFromUndo } from './undo-people.ts'
 import {
   type Ballots,

@@ -1,4 +1,4 @@
-import { undoableActionId } from '#lib/board/evolve/rewind'
+import { undoableActionId } from '#lib/board/evolve/undo'
 import type { Board } from '#lib/board/model/state'
 import { tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'

@@ -1,4 +1,4 @@
-import { undoableActionId } from '#lib/board/evolve/rewind'
+import { undoableActionId } from '#lib/board/evolve/undo'
 import { type Board, findClosingTakeaway, type Id, votesAreHidden, votesSpent } from '#lib/board/model/state'
 import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/limits'

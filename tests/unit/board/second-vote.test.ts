@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { lastUndoableAction } from '#lib/board/evolve/rewind'
+import { lastUndoableAction } from '#lib/board/evolve/undo'
 import type { Board, Settings } from '#lib/board/model/state'
 import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { createDisconnectionTracker, type MissedLine, summarizeMissedChanges } from '#components/board/live/missed.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
-import { lastUndoableAction } from '#lib/board/evolve/rewind'
+import { lastUndoableAction } from '#lib/board/evolve/undo'
 import type { Board } from '#lib/board/model/state'
 import { privateView, viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
