@@ -1,6 +1,6 @@
 import { evolve } from '#lib/board/evolve/evolve'
-import { withFields } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
+import { withFields } from '#lib/board/model/immutable-maps'
 import { type Board, type Instant, votesAreHidden, votingHasEnded } from '#lib/board/model/state'
 
 // `board.sealed` keeps vote counts hidden until voting ends. It is set by the first vote that is cast while counts are

@@ -1,5 +1,5 @@
-import { withEntry, withFields } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
+import { withEntry, withFields } from '#lib/board/model/immutable-maps'
 import type { Board, Current, Id, Instant, Round, Topic } from '#lib/board/model/state'
 import { runningTopicsOf, tableNumberOf, tableOf, withTable } from '#lib/board/model/tables'
 

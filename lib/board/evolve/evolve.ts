@@ -1,5 +1,5 @@
-import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
+import { withEntry, withFields, withoutEntry } from '#lib/board/model/immutable-maps'
 import { type Board, flagsOfPhase, type Hideable, type Id, type Participant, type Topic } from '#lib/board/model/state'
 import { tableNumberOf, withTable } from '#lib/board/model/tables'
 import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'

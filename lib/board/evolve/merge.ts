@@ -1,5 +1,5 @@
-import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
+import { withEntry, withFields, withoutEntry } from '#lib/board/model/immutable-maps'
 import { type Ballot, type Board, type Id, type MergedVotes, votesSpent } from '#lib/board/model/state'
 import { paperVotesAvailable } from '#lib/board/rules/votes'
 

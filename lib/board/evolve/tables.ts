@@ -1,4 +1,4 @@
-import { withFields, withoutEntry } from '#lib/board/model/entries'
+import { withFields, withoutEntry } from '#lib/board/model/immutable-maps'
 import type { Board, Id } from '#lib/board/model/state'
 import { tableNumberOf, tableOf, thumbVoteAtTable, withTable } from '#lib/board/model/tables'
 import { removeHandAndSpeakerFromUndo } from './undo-people.ts'

@@ -1,4 +1,4 @@
-import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
+import { withEntry, withFields, withoutEntry } from '#lib/board/model/immutable-maps'
 import type { UndoData } from '#lib/board/model/state'
 import { type Ballot, type Board, findTopic, type Id, type MergedVotes, type votesSpent } from '#lib/board/model/state'
 import { mergeTopics, unmergeTopic } from './merge.ts'

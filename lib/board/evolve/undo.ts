@@ -1,5 +1,5 @@
-import { withEntry, withFields, withoutEntry } from '#lib/board/model/entries'
 import type { BoardEvent } from '#lib/board/model/events'
+import { withEntry, withFields, withoutEntry } from '#lib/board/model/immutable-maps'
 import { type Act, type Board, type Id, type UndoData, votesSpent } from '#lib/board/model/state'
 import { votesCast, votesConflictWith } from '#lib/board/rules/votes'
 import { cleanUpAfterUndo, enforceVoteLimits, revertMerges } from './undo-votes.ts'

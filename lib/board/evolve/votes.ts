@@ -1,4 +1,4 @@
-import { withEntry, withoutEntry } from '#lib/board/model/entries'
+import { withEntry, withoutEntry } from '#lib/board/model/immutable-maps'
 import { openTopicIdsOf } from '#lib/board/model/order'
 import { type Ballot, type Board, findTopic, type Id, votesAreHidden } from '#lib/board/model/state'
 import { addVotes, withBallot } from './merge.ts'

@@ -1,5 +1,5 @@
 import { MODERATOR_AWAY_MS, MODERATOR_LONG_AWAY_MS } from '#lib/board/decide/people'
-import { diffMaps } from '#lib/board/model/entries'
+import { diffMaps } from '#lib/board/model/immutable-maps'
 import { type Board, type EventStatus, type Id, meetingHasEnded } from '#lib/board/model/state'
 import type { ViewKind } from '#lib/board/rules/policy'
 import { serverNow } from '#lib/board/server-time'

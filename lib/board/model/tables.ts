@@ -1,4 +1,4 @@
-import { withFields } from './entries.ts'
+import { withFields } from './immutable-maps.ts'
 import type { Board, Current, Round, TableState } from './state.ts'
 
 // A room can be split into tables. They share phases, topics and votes; each has its own discussion.

@@ -1,4 +1,4 @@
-import { diffMaps } from '#lib/board/model/entries'
+import { diffMaps } from '#lib/board/model/immutable-maps'
 import type { Board, Id } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'

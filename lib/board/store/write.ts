@@ -1,5 +1,5 @@
-import { diffMaps } from '#lib/board/model/entries'
 import type { LoggedEvent } from '#lib/board/model/events'
+import { diffMaps } from '#lib/board/model/immutable-maps'
 import type { Board, Id, Instant, Privacy, Round, Topic } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'

@@ -1,5 +1,5 @@
 import { recordAuditEntry } from '#lib/auth/audit'
-import { diffMaps } from '#lib/board/model/entries'
+import { diffMaps } from '#lib/board/model/immutable-maps'
 import type { Board, Id, Participant } from '#lib/board/model/state'
 import { lockEarlierTopics } from '#lib/board/store/carry'
 import {
