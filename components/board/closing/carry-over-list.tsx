@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { sameItems } from '#components/board/live/index.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
-import { isLeftover } from '#lib/board/rules/end'
+import { isLeftover } from '#lib/board/rules/after-meeting'
 import type { TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 

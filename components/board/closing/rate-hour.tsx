@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { ratingText } from '#components/board/live/rating-text.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { RATING_PERIOD_MS } from '#lib/board/rules/end'
+import { RATING_PERIOD_MS } from '#lib/board/rules/after-meeting'
 
 const ratingValues = [1, 2, 3, 4, 5]
 const endLabels: Readonly<Record<number, string>> = { 1: 'Not really', 5: 'Definitely' }

@@ -12,7 +12,7 @@ import {
   votesSpent,
 } from '#lib/board/model/state'
 import { tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
-import { countLeftovers } from '#lib/board/rules/end'
+import { countLeftovers } from '#lib/board/rules/after-meeting'
 import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/limits'
 import { isDeputy } from '#lib/board/rules/policy'
 import type { Situation } from '#lib/board/rules/situation'

@@ -2,7 +2,7 @@ import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
-import { checkDropOrCarry, checkOwnTakeaway, checkRateMeeting, checkSetTakeaway, isLeftover } from './end.ts'
+import { checkDropOrCarry, checkOwnTakeaway, checkRateMeeting, checkSetTakeaway, isLeftover } from './after-meeting.ts'
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
 import {
   checkCallOnSpeaker,

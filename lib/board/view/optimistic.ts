@@ -7,7 +7,7 @@ import {
   isHiddenUntilVoting,
   type ThumbValue,
 } from '#lib/board/model/state'
-import { countLeftovers } from '#lib/board/rules/end'
+import { countLeftovers } from '#lib/board/rules/after-meeting'
 import { type LoggedCommand, refusalOfCommand } from '#lib/board/rules/rules'
 import type { Situation } from '#lib/board/rules/situation'
 import { ok, type Result } from '#lib/result'

@@ -1,5 +1,5 @@
 import type { Id, Instant } from '#lib/board/model/state'
-import { checkClosingRound } from '#lib/board/rules/end'
+import { checkClosingRound } from '#lib/board/rules/after-meeting'
 import type { BoardView, LineView, TakeawayView } from './view.ts'
 
 /**

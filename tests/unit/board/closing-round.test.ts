@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { boardCommand } from '#lib/board/model/schema'
 import type { Board, Settings } from '#lib/board/model/state'
-import { CLOSING_ROUND_MS } from '#lib/board/rules/end'
+import { CLOSING_ROUND_MS } from '#lib/board/rules/after-meeting'
 import { diffViews } from '#lib/board/view/patch'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import { privateView, viewBoard } from '#lib/board/view/view'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
-import { RATING_PERIOD_MS } from '#lib/board/rules/end'
+import { RATING_PERIOD_MS } from '#lib/board/rules/after-meeting'
 import { averageRatingOf } from '#lib/board/view/ratings'
 import { privateView, viewBoard } from '#lib/board/view/view'
 import { act, answer, by, discussingTea, minutes, noon, site, withTopics } from './boards.ts'
