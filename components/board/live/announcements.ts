@@ -1,4 +1,4 @@
-import { OVERRULE_MS } from '#lib/board/rules/roman-vote'
+import { OVERRULE_MS } from '#lib/board/rules/thumb-vote'
 import type { BoardView, Me } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 import { votesWereReset } from './missed.ts'

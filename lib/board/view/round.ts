@@ -1,7 +1,7 @@
 import { type Board, findTopic, type Round } from '#lib/board/model/state'
 import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
-import { tallyOf } from '#lib/board/rules/roman-vote'
+import { tallyOf } from '#lib/board/rules/thumb-vote'
 import type { RoundView } from './shape.ts'
 
 /** A table's current or latest thumb vote, as one kind of viewer sees it. Null if there is none. */

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import type { Carried, Current, PhaseClock } from '#lib/board/model/state'
-import type { Tally } from '#lib/board/rules/roman-vote'
+import type { Tally } from '#lib/board/rules/thumb-vote'
 import { boardRules } from '#lib/site/schema-board'
 
 // The schemas of the board's views, for the OpenAPI document, and the types that are inferred from them. Code that

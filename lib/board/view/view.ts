@@ -15,7 +15,7 @@ import { viewTables } from './tables.ts'
 import { viewTopics } from './topics.ts'
 import { ownChathamHouseItemIds } from './unnamed.ts'
 
-export type { Tally } from '#lib/board/rules/roman-vote'
+export type { Tally } from '#lib/board/rules/thumb-vote'
 export type { BoardView, LineView, Me, PersonView, RoundView, TableView, TakeawayView, TopicView } from './shape.ts'
 
 /**

@@ -4,7 +4,7 @@ import type { Claim } from '#lib/board/identity'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Hideable, Id } from '#lib/board/model/state'
 import { earlierTopicKey, type Sources } from '#lib/board/rules/carry'
-import { headCountAt } from '#lib/board/rules/roman-vote'
+import { headCountAt } from '#lib/board/rules/thumb-vote'
 import type { Identity } from '#lib/board/store/read'
 import { isAdmissionCode } from './admission.ts'
 

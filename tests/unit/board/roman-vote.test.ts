@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Board, ThumbValue } from '#lib/board/model/state'
-import { thumbVoteOutcomeOf } from '#lib/board/rules/roman-vote'
+import { thumbVoteOutcomeOf } from '#lib/board/rules/thumb-vote'
 import { viewBoard } from '#lib/board/view/view'
 import {
   aBoard,
