@@ -1,5 +1,5 @@
 import type { ActKind } from '#lib/board/decide/moderator-log'
-import type { ActView } from '#lib/board/view/acts'
+import type { ActView } from '#lib/board/view/moderator-log'
 import type { BoardIndex } from './index.ts'
 import { bidiIsolate } from './texts.ts'
 

@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import type { ActView } from '#lib/board/view/acts'
+import type { ActView } from '#lib/board/view/moderator-log'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 import { bidiIsolate } from './texts.ts'

@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import type { ActView } from './acts.ts'
+import type { ActView } from './moderator-log.ts'
 import type { BoardView, LineView, PersonView, TableView, TakeawayView, TopicView } from './view.ts'
 
 type Lists = {
