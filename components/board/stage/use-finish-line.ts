@@ -3,7 +3,7 @@
 import { useCallback, useRef, useSyncExternalStore } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { Instant, Meeting } from '#lib/board/model/state'
-import { estimateTopicsThatFit, type TopicsThatFit } from '#lib/board/view/finish-line'
+import { estimateTopicsThatFit, type TopicsThatFit } from '#lib/board/view/topics-that-fit'
 
 const tickMs = 1_000
 
