@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { displayNameAmong } from '#lib/board/view/namesakes'
+import { displayNameAmong } from '#lib/board/view/duplicate-names'
 import type { BoardView, LineView, PersonView, TopicView } from '#lib/board/view/view'
 
 /** Maps for looking up a board's topics, people and notes by id. Unchanged objects are reused, to avoid re-renders. */

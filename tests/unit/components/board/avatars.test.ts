@@ -6,7 +6,7 @@ import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { paleColorStyle } from '#components/ui/pale-color.ts'
 import type { Board } from '#lib/board/model/state'
-import { displayNameAmong } from '#lib/board/view/namesakes'
+import { displayNameAmong } from '#lib/board/view/duplicate-names'
 import { aBoard, act, by, discussingTea, site, withTopics } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from './drawn.ts'
 
