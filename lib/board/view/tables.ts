@@ -2,8 +2,8 @@ import { undoableActionId } from '#lib/board/evolve/undo'
 import type { Board } from '#lib/board/model/state'
 import { tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
-import { viewThumbVote } from './round.ts'
 import type { TableView } from './shape.ts'
+import { viewThumbVote } from './thumb-vote.ts'
 
 export type { TableView } from './shape.ts'
 
