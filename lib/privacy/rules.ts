@@ -1,6 +1,6 @@
 import { isHiddenUntilVoting, type Stage } from '#lib/board/model/state'
 import { HIDDEN_TEXT } from '#lib/board/view/hidden'
-import { SECRET_TEXT } from '#lib/board/view/secret'
+import { SECRET_TEXT } from '#lib/board/view/secret-topics'
 import { fail } from '#lib/result'
 
 /** How long after signing in a person may delete their account without signing in again. */

@@ -4,7 +4,7 @@ import { countRemovedTopics, linesLeft, topicsLeft } from '#lib/board/rules/limi
 import { moderatesThisBoard, type ViewKind, viewKind } from '#lib/board/rules/policy'
 import type { Identity } from '#lib/board/store/read'
 import { hiddenTextsKey } from '#lib/board/view/hidden'
-import { secretTopicsKey } from '#lib/board/view/secret'
+import { secretTopicsKey } from '#lib/board/view/secret-topics'
 import { ownChathamHouseItemIds } from '#lib/board/view/unnamed'
 import { privateViewWithCode } from '#lib/board/write/admission'
 import { encodeFrame, type StreamEndReason } from './frames.ts'

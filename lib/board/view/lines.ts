@@ -1,7 +1,7 @@
 import { type Board, findLine, findTopic, isHiddenUntilVoting } from '#lib/board/model/state'
 import { seesNames, seesNotes, type ViewKind } from '#lib/board/rules/policy'
 import { maskIfHidden } from './hidden.ts'
-import { SECRET_TEXT } from './secret.ts'
+import { SECRET_TEXT } from './secret-topics.ts'
 import type { LineView, TakeawayView } from './shape.ts'
 
 /**

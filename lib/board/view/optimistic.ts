@@ -12,7 +12,7 @@ import { type LoggedCommand, refusalOfCommand } from '#lib/board/rules/rules'
 import type { Situation } from '#lib/board/rules/situation'
 import { ok, type Result } from '#lib/result'
 import { withClosingRound } from './patch.ts'
-import { SECRET_TEXT } from './secret.ts'
+import { SECRET_TEXT } from './secret-topics.ts'
 import type { BoardView, LineView, Me, RoundView, TopicView } from './view.ts'
 
 /** A browser's state: the view for its kind of viewer, and its private view (null before joining). */
