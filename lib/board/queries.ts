@@ -6,7 +6,7 @@ import { type Id, participantOf, type Stage } from '#lib/board/model/state'
 import { apiViewKindOf } from '#lib/board/rules/policy'
 import { findByJoinCode, readBoard, readConnectedParticipants, type StoredBoard } from '#lib/board/store/read'
 import { ensureBoard } from '#lib/board/store/write'
-import type { BoardPage } from '#lib/board/view/shape'
+import type { BoardPage } from '#lib/board/view/schemas'
 import { viewBoard } from '#lib/board/view/view'
 import { noSuchBoard } from '#lib/board/write/access-refusals'
 import { normalizeBoardCode, privateViewWithCode } from '#lib/board/write/admission'
@@ -18,7 +18,7 @@ import { mergeSignedInGuest } from './commands.ts'
 import type { Claim } from './identity.ts'
 import { serverNow, syncServerClock } from './server-time.ts'
 
-export type { BoardPage } from '#lib/board/view/shape'
+export type { BoardPage } from '#lib/board/view/schemas'
 
 /**
  * Reads the board as this viewer sees it. Also creates it if the event has none yet, runs timer commands that are due,

@@ -1,9 +1,9 @@
 import type { Privacy } from '#lib/board/model/state'
 import { type Attendee, seesNames, type ViewKind, viewKind } from '#lib/board/rules/policy'
 import { HIDDEN_NAME } from './hidden.ts'
-import type { Origin } from './shape.ts'
+import type { Origin } from './schemas.ts'
 
-export type { Earlier, EarlierTopic, Origin } from './shape.ts'
+export type { Earlier, EarlierTopic, Origin } from './schemas.ts'
 
 /** One meeting in a topic's history. `title` is null if that board no longer shows it. */
 export type TopicHistoryStep = {

@@ -1,5 +1,5 @@
 import type { Board, Id, Line, Topic } from '#lib/board/model/state'
-import type { OwnHidden } from './shape.ts'
+import type { OwnHidden } from './schemas.ts'
 
 /** The placeholders for texts and names that a moderator has hidden. */
 export const HIDDEN_TEXT = 'Hidden by a moderator'

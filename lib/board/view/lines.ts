@@ -1,8 +1,8 @@
 import { type Board, findLine, findTopic, isHiddenUntilVoting } from '#lib/board/model/state'
 import { seesNames, seesNotes, type ViewKind } from '#lib/board/rules/policy'
 import { maskIfHidden } from './hidden.ts'
+import type { LineView, TakeawayView } from './schemas.ts'
 import { SECRET_TEXT } from './secret-topics.ts'
-import type { LineView, TakeawayView } from './shape.ts'
 
 /**
  * The lines as one kind of viewer sees them. Lines of a merged topic appear under the topic that it was merged into.

@@ -1,8 +1,8 @@
 import { type Act, type Board, votesAreHidden } from '#lib/board/model/state'
 import type { ViewKind } from '#lib/board/rules/policy'
-import type { ActView } from './shape.ts'
+import type { ActView } from './schemas.ts'
 
-export type { ActView } from './shape.ts'
+export type { ActView } from './schemas.ts'
 
 const targetsPerson = (kind: string) =>
   kind.endsWith('participant') || kind.endsWith('moderator') || kind.endsWith('person')

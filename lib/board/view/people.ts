@@ -2,7 +2,7 @@ import { type Board, type Id, isRemoved, type Participant } from '#lib/board/mod
 import { tableNumberOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
 import { maskIfHidden } from './hidden.ts'
-import type { PersonView } from './shape.ts'
+import type { PersonView } from './schemas.ts'
 
 type People = {
   people: PersonView[]

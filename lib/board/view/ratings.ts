@@ -1,7 +1,7 @@
 import type { Board } from '#lib/board/model/state'
-import type { Ratings } from './shape.ts'
+import type { Ratings } from './schemas.ts'
 
-export type { Ratings } from './shape.ts'
+export type { Ratings } from './schemas.ts'
 
 /** Fewer ratings than this are not shown: with two, each person could work out the other's. */
 export const MIN_RATINGS = 3

@@ -1,5 +1,5 @@
 import { type Board, type Id, isHiddenUntilVoting, type Topic } from '#lib/board/model/state'
-import type { OwnSecret } from './shape.ts'
+import type { OwnSecret } from './schemas.ts'
 
 /** The placeholder for texts that only their author and moderators may read until voting starts. */
 export const SECRET_TEXT = 'Hidden until voting starts'

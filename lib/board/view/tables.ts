@@ -2,10 +2,10 @@ import { undoableActionId } from '#lib/board/evolve/undo'
 import type { Board } from '#lib/board/model/state'
 import { tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
-import type { TableView } from './shape.ts'
+import type { TableView } from './schemas.ts'
 import { viewThumbVote } from './thumb-vote.ts'
 
-export type { TableView } from './shape.ts'
+export type { TableView } from './schemas.ts'
 
 /** The tables as one kind of viewer sees them. */
 export function viewTables(board: Board, kind: ViewKind): TableView[] {

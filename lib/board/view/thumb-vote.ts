@@ -2,7 +2,7 @@ import { type Board, findTopic, type Round } from '#lib/board/model/state'
 import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
 import { tallyOf } from '#lib/board/rules/thumb-vote'
-import type { RoundView } from './shape.ts'
+import type { RoundView } from './schemas.ts'
 
 /** A table's current or latest thumb vote, as one kind of viewer sees it. Null if there is none. */
 export function viewThumbVote(board: Board, kind: ViewKind, table: number): RoundView | null {

@@ -9,8 +9,8 @@ import {
 } from '#lib/board/model/state'
 import { seesNames, type ViewKind } from '#lib/board/rules/policy'
 import { maskIfHidden } from './hidden.ts'
+import type { TopicView } from './schemas.ts'
 import { SECRET_TEXT } from './secret-topics.ts'
-import type { TopicView } from './shape.ts'
 
 /** The topics as one kind of viewer sees them, in the order in which they are shown. */
 export function viewTopics(board: Board, kind: ViewKind, cancelled: boolean): TopicView[] {

@@ -1,5 +1,5 @@
 import type { Board, Id } from '#lib/board/model/state'
-import type { LineView, TopicView } from './shape.ts'
+import type { LineView, TopicView } from './schemas.ts'
 
 // Under the Chatham House Rule the shared views name no one. People still need to know which items are theirs, so that
 // they can edit them.

@@ -8,15 +8,15 @@ import { viewClosingRound, viewLines } from './lines.ts'
 import { viewModeratorLog } from './moderator-log.ts'
 import { viewPeople } from './people.ts'
 import { viewRatings } from './ratings.ts'
+import type { BoardView, Me } from './schemas.ts'
 import { ownSecretTopicsOf } from './secret-topics.ts'
-import type { BoardView, Me } from './shape.ts'
 import { viewTables } from './tables.ts'
 import { viewThumbVote } from './thumb-vote.ts'
 import { viewTopics } from './topics.ts'
 import { ownChathamHouseItemIds } from './unnamed.ts'
 
 export type { Tally } from '#lib/board/rules/thumb-vote'
-export type { BoardView, LineView, Me, PersonView, RoundView, TableView, TakeawayView, TopicView } from './shape.ts'
+export type { BoardView, LineView, Me, PersonView, RoundView, TableView, TakeawayView, TopicView } from './schemas.ts'
 
 /**
  * The board for one kind of viewer. Hidden votes affect nothing in the view, even for moderators, except `version`: it
