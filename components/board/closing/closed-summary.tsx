@@ -15,8 +15,8 @@ import { paths } from '#lib/paths'
 import { formatCount } from '#lib/wording'
 import { CarryOverList } from './carry-over-list.tsx'
 import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
+import { EventRatingCard } from './event-rating-card.tsx'
 import { Outcomes } from './outcomes.tsx'
-import { EventRatingCard } from './rate-hour.tsx'
 import { ClosedEarlyNotice, ReopenButton } from './reopen.tsx'
 
 /** The closed board: takeaways, rating, next date and topics to carry over. `children` offers the notes by email. */
