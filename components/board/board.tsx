@@ -43,9 +43,9 @@ import type { Instant, Phase } from '#lib/board/model/state'
 import type { Earlier } from '#lib/board/view/carry'
 import { AlertsButton, GuestNameButton, ModeratorLogButton } from './board-footer.tsx'
 import { type BoardEvent, BoardHeader } from './board-header.tsx'
-import { PhaseAdvice } from './guide.tsx'
 import { JoinForm } from './join-form.tsx'
 import { MissedNotice } from './missed-notice.tsx'
+import { PhaseAdvice } from './phase-advice.tsx'
 import { PrivacyNote } from './privacy-note.tsx'
 
 const useClosedSummaryModule = createLazyModuleHook(

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
-import { PhaseAdvice } from '#components/board/guide.tsx'
 import { JoinForm } from '#components/board/join-form.tsx'
+import { PhaseAdvice } from '#components/board/phase-advice.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, discussingTea, withTopics } from '#tests/unit/board/boards'
