@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { sameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
-import { sameItems } from '#components/board/live/index.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { isLeftover } from '#lib/board/rules/after-meeting'

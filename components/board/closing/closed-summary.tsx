@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react'
 import type { BoardEvent } from '#components/board/board-header.tsx'
+import { sameItems } from '#components/board/live/board-index.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { sameItems } from '#components/board/live/index.ts'
 import { DiscussedTopicsChart } from '#components/board/stage/discussed-ring.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'

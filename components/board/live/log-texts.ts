@@ -1,6 +1,6 @@
 import type { ActKind } from '#lib/board/decide/moderator-log'
 import type { ActView } from '#lib/board/view/moderator-log'
-import type { BoardIndex } from './index.ts'
+import type { BoardIndex } from './board-index.ts'
 import { bidiIsolate } from './texts.ts'
 
 /**

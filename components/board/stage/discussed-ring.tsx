@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { sameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
-import { sameItems } from '#components/board/live/index.ts'
 import { TopicTimeRing } from '#components/ui/topic-time-ring.tsx'
 
 /** A ring chart of the time spent on each discussed topic. */

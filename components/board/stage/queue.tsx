@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { sameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
-import { sameItems } from '#components/board/live/index.ts'
 import { useTableComponents } from '#components/board/tables/use-tables.ts'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'

@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { sameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
-import { sameItems } from '#components/board/live/index.ts'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'

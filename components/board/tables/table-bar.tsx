@@ -4,8 +4,8 @@
 
 import { ChevronDown } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
+import { sameItems } from '#components/board/live/board-index.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { sameItems } from '#components/board/live/index.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { Button } from '#components/ui/button.tsx'

@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useId, useState } from 'react'
+import { sameItems } from '#components/board/live/board-index.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { sameItems } from '#components/board/live/index.ts'
 import { isSecondClick, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'

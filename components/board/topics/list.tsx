@@ -1,8 +1,8 @@
 'use client'
 
 import { Fragment, type ReactNode, use, useRef } from 'react'
+import { sameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
-import { sameItems } from '#components/board/live/index.ts'
 import { manualOrderSuffix } from '#components/board/live/texts.ts'
 import { useAfterHydration } from '#components/board/live/use-after-hydration.ts'
 import { AllTopicsContext, allTopicsQuery } from '#components/board/parts/all-topics-context.ts'

@@ -1,8 +1,8 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useState } from 'react'
+import { sameItems } from '#components/board/live/board-index.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { sameItems } from '#components/board/live/index.ts'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button } from '#components/ui/button.tsx'

@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
+import { sameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
-import { sameItems } from '#components/board/live/index.ts'
 import type { Id } from '#lib/board/model/state'
 
 /** The "My votes" and "My topics" filters are offered only for lists with more topics than this. */

@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { sameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
-import { sameItems } from '#components/board/live/index.ts'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import { ownVoteCount } from '#components/board/voting/vote-button.tsx'
 import { Dots } from '#components/ui/dots.tsx'

@@ -1,8 +1,8 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useState } from 'react'
+import { sameItems } from '#components/board/live/board-index.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { sameItems } from '#components/board/live/index.ts'
 import { paperCommandsFromForm } from '#components/board/live/paper-commands.ts'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'

@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { sameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
-import { sameItems } from '#components/board/live/index.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
 import { PhaseTimerCup, VotingProgressCup } from '#components/board/stage/clock.tsx'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'

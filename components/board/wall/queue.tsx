@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { sameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
-import { sameItems } from '#components/board/live/index.ts'
 import { manualOrderSuffix } from '#components/board/live/texts.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
 import { type MeetingEnd, useEventEnd, useTopicsThatFit } from '#components/board/stage/use-finish-line.ts'

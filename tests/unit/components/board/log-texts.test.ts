@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { indexBoard } from '#components/board/live/index.ts'
+import { indexBoard } from '#components/board/live/board-index.ts'
 import { hasLogTemplate, logEntryText } from '#components/board/live/log-texts.ts'
 import type { BoardView } from '#lib/board/view/view'
 import { viewBoard } from '#lib/board/view/view'
