@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createAutoJoin } from '#components/board/live/membership.ts'
+import { createAutoJoin } from '#components/board/live/auto-join.ts'
 import type { Outcome } from '#components/board/live/outbox.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import { privateView, viewBoard } from '#lib/board/view/view'
