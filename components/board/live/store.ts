@@ -14,7 +14,7 @@ import { boardAnnouncement, roleAnnouncement } from './announcements.ts'
 import type { AnnouncementKind } from './announcer.ts'
 import { type BoardIndex, indexBoard } from './board-index.ts'
 import type { ConnectionState } from './connection.ts'
-import type { MissedLine } from './missed.ts'
+import type { MissedLine } from './missed-changes.ts'
 import type { PendingCommand, Refusal } from './outbox.ts'
 
 /**

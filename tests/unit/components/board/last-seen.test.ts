@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createLastSeenStore } from '#components/board/live/last-seen.ts'
-import { createDisconnectionTracker } from '#components/board/live/missed.ts'
+import { createDisconnectionTracker } from '#components/board/live/missed-changes.ts'
 import { viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
 

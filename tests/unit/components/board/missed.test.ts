@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { createDisconnectionTracker, type MissedLine, summarizeMissedChanges } from '#components/board/live/missed.ts'
+import {
+  createDisconnectionTracker,
+  type MissedLine,
+  summarizeMissedChanges,
+} from '#components/board/live/missed-changes.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import { lastUndoableAction } from '#lib/board/evolve/undo'
 import type { Board } from '#lib/board/model/state'
