@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { boardAnnouncement } from '#components/board/live/announcements.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
-import { PhaseProgress } from '#components/board/stage/clock.tsx'
+import { PhaseProgress } from '#components/board/stage/phase-progress.tsx'
 import { parseTimerLength } from '#components/board/stage/phase-timer-menu.tsx'
 import { VotesLeft } from '#components/board/voting/votes-left.tsx'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
