@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { DiscussedTopicsChart } from '#components/board/stage/discussed-ring.tsx'
+import { DiscussedTopicsChart } from '#components/board/stage/discussed-topics-chart.tsx'
 import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
