@@ -6,7 +6,7 @@ import { LineForm } from '#components/board/topics/line-form.tsx'
 import { TopicLines } from '#components/board/topics/lines.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { PrivateNotesNotice } from './notes-withheld.tsx'
+import { PrivateNotesNotice } from './private-notes-notice.tsx'
 import { TimeLeft } from './time-left.tsx'
 
 const sectionId = 'stage-notes'
