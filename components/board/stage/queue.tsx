@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { sameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
-import { useTableComponents } from '#components/board/tables/use-tables.ts'
+import { useTableComponents } from '#components/board/tables/use-table-components.ts'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import type { Instant } from '#lib/board/model/state'
