@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
-import { AssignmentLabel } from '#components/board/topics/line-assign.tsx'
+import { AssignmentLabel } from '#components/board/topics/action-assignment.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { takeawaysOf } from '#lib/board/view/takeaways'
 import type { LineView } from '#lib/board/view/view'
