@@ -16,7 +16,7 @@ export const useModeratorControls = createLazyModuleHook(
   async () => {
     const [phases, menus] = await Promise.all([
       import('#components/board/phase-bar.tsx'),
-      import('#components/board/topics/moderate.tsx'),
+      import('#components/board/topics/moderator-menus.tsx'),
       // Load the timer buttons in parallel, so that hydration waits only once.
       useDiscussionControls.load(),
     ])
