@@ -4,7 +4,7 @@ import { type ReactNode, useMemo } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { isSecondClick } from '#components/board/parts/command-button.tsx'
 import { isSameTopic } from '#lib/search/rules'
-import { useFrequentTopics } from './suggestions.tsx'
+import { useFrequentTopics } from './frequent-topics-context.tsx'
 
 const maxSuggestions = 5
 
