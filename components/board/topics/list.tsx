@@ -14,7 +14,7 @@ import { formatCount } from '#lib/wording'
 import { TopicCard } from './card.tsx'
 import { mayOfferIntro } from './intro.tsx'
 import { useMyTopicsFilter } from './own-filter.tsx'
-import { useReorderAnimation } from './use-slide.ts'
+import { useReorderAnimation } from './use-reorder-animation.ts'
 
 /**
  * How many topics the server renders, enough to fill a large window. The rest are rendered after hydration or, without
