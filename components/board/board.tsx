@@ -33,7 +33,7 @@ import { useReturnedVotesAnnouncement } from '#components/board/topics/merged.ts
 import { TopicAddedToast } from '#components/board/topics/topic-added-toast.tsx'
 import { UnsentNote } from '#components/board/topics/unsent-note.tsx'
 import { usePrefilledProposeDialog } from '#components/board/topics/use-prefilled-propose-dialog.ts'
-import { OwnVotesSummary } from '#components/board/voting/ballot-receipt.tsx'
+import { OwnVotesSummary } from '#components/board/voting/own-votes-summary.tsx'
 import { useMarkEarlyVoterDone } from '#components/board/voting/use-voting.ts'
 import { VotesLeft } from '#components/board/voting/votes-left.tsx'
 import { contentId } from '#components/layout/skip-link.tsx'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { TopicForm } from '#components/board/topics/form.tsx'
 import { MergeTopics } from '#components/board/topics/merge-topics.tsx'
-import { OwnVotesSummary } from '#components/board/voting/ballot-receipt.tsx'
+import { OwnVotesSummary } from '#components/board/voting/own-votes-summary.tsx'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
