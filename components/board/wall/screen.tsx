@@ -12,9 +12,9 @@ import { type MeetingEnd, useLiveEvent } from '#components/board/stage/use-finis
 import { contentId } from '#components/layout/skip-link.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
-import { ProposeAndVoteWall } from './choosing.tsx'
 import { ClosedWall } from './closed.tsx'
 import { DiscussionWall } from './discussion.tsx'
+import { ProposeAndVoteWall } from './propose-and-vote.tsx'
 
 export type WallEvent = MeetingEnd & { title: string; startsAt: string; next?: { when: string } | null }
 
