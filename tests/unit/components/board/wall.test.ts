@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { findBestTextSize } from '#components/board/wall/fit.ts'
 import { splitUrlForWrapping } from '#components/board/wall/join.tsx'
 import { type WallEvent, WallScreen } from '#components/board/wall/screen.tsx'
+import { findBestTextSize } from '#components/board/wall/text-size.ts'
 import { titleShrinkSteps } from '#components/board/wall/title.tsx'
 import { lastUndoableAction } from '#lib/board/evolve/undo'
 import type { Board, ThumbValue } from '#lib/board/model/state'
