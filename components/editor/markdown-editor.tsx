@@ -9,7 +9,7 @@ import type { TextRef } from '#lib/notes/rules-editor'
 import { unreachableFailure, useEditorAction } from './editor-actions.tsx'
 import { TextPreview } from './text-preview.tsx'
 import { useCodeMirror } from './use-code-mirror.ts'
-import { useTextTypedBeforeHydration } from './use-early-typing.ts'
+import { useTextTypedBeforeHydration } from './use-text-typed-before-hydration.ts'
 import { pictureTypes, useUpload } from './use-upload.ts'
 
 type Props = Omit<FieldProps, 'label'> & {
