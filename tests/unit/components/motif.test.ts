@@ -1,8 +1,8 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
-import { HeadCountCup } from '#components/ui/cup.tsx'
 import { Dots } from '#components/ui/dots.tsx'
+import { HeadCountCup } from '#components/ui/head-count-cup.tsx'
 import { ringDots } from '#components/ui/ring.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 
