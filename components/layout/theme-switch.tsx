@@ -4,7 +4,7 @@ import { Monitor, Moon, Sun } from 'lucide'
 import { useRouter } from 'next/navigation'
 import { type ReactNode, type SubmitEvent, useState } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
-import { TooltipArea } from '#components/ui/tips.tsx'
+import { TooltipArea } from '#components/ui/tooltip-area.tsx'
 import { paths } from '#lib/paths'
 
 export type ThemeName = 'light' | 'dark' | 'system'
