@@ -3,7 +3,7 @@
 import { lazy, type ReactNode, Suspense, type SyntheticEvent, useState } from 'react'
 
 // The tooltip's code is loaded when the first tooltip is shown.
-const TipPopup = lazy(() => import('./tip-popup.tsx'))
+const TipPopup = lazy(() => import('./tooltip-popup.tsx'))
 
 const closestWithTooltip = (target: EventTarget): HTMLElement | null =>
   target instanceof Element ? target.closest<HTMLElement>('[data-tip]') : null
