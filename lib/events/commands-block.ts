@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
-import { releaseRoles } from '#lib/events/roles/commands-give-back'
+import { releaseRoles } from '#lib/events/roles/commands-release'
 import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
 import { listActiveRsvpEventIds } from '#lib/events/seats/store-rsvps'
 import { removeRegularEverywhere } from '#lib/events/series/store-regulars'

@@ -14,7 +14,7 @@ import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { notify } from '#lib/realtime/port'
 import { ok, type Result, signInFirst } from '#lib/result'
-import { notifyOrganizersOfRoles } from './commands-give-back.ts'
+import { notifyOrganizersOfRoles } from './commands-release.ts'
 import { type EventRole, noSuchRole, openRoles, roleNeedsSeat, roleTaken } from './rules.ts'
 import * as store from './store.ts'
 

@@ -3,7 +3,7 @@ import { checkToken, readToken } from '#lib/auth/token'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import { limitConcurrency } from '#lib/db/concurrency'
 import type { Rsvp } from '#lib/db/generated/client'
-import { releaseRoles, restoreRoles } from '#lib/events/roles/commands-give-back'
+import { releaseRoles, restoreRoles } from '#lib/events/roles/commands-release'
 import {
   badLink,
   checkPlusOnes,
