@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { CheckInList } from '#components/events/check-in/door-list.tsx'
+import { CheckInList } from '#components/events/check-in/check-in-list.tsx'
 import { ScannedGuest } from '#components/events/check-in/scanned-guest.tsx'
 import { OrganizeEventLayout } from '#components/events/overview/event-frame.tsx'
 import { getCheckInList } from '#lib/events/check-in/queries'
