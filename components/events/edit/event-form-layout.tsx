@@ -8,10 +8,10 @@ import { formValues } from '#components/organize/form-state.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { SavedCoverAndVenue } from '#lib/events/form/cover-venue'
-import { SelectField } from './choice.tsx'
 import { EventOptions } from './event-options.tsx'
 import type { EventFormFields } from './form-fields.ts'
 import { PictureFields } from './picture-fields.tsx'
+import { SelectField } from './select-field.tsx'
 import { ShuffleCover } from './shuffle-cover.tsx'
 
 const hiddenFieldNames =

@@ -15,11 +15,11 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { SavedCoverAndVenue } from '#lib/events/form/cover-venue'
 import { describePattern } from '#lib/events/series/rules'
 import { paths } from '#lib/paths'
-import { SelectField } from './choice.tsx'
 import { ConfirmChange, PreviewBeforeSave } from './confirm-change.tsx'
 import { EventFormLayout } from './event-form-layout.tsx'
 import { EventTimeFields } from './event-time-fields.tsx'
 import { eventFormValues } from './form-fields.ts'
+import { SelectField } from './select-field.tsx'
 
 /** The form to create an event, optionally repeating, or to edit one. Keeps its values after an error. */
 export function EventForm({

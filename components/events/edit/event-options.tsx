@@ -7,10 +7,10 @@ import { eventRoles, wantedFields } from '#lib/events/roles/rules'
 import { questionSlots } from '#lib/events/rules-questions'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { formatCount } from '#lib/wording'
-import { SelectField } from './choice.tsx'
 import type { EventFormFields } from './form-fields.ts'
 import { PictureFields } from './picture-fields.tsx'
 import { QuestionRows } from './question-rows.tsx'
+import { SelectField } from './select-field.tsx'
 
 /** Joins the non-empty parts with commas, and capitalizes the result. */
 function joinSummaryParts(parts: readonly (string | false | undefined)[], none = 'None'): string {

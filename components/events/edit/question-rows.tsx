@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import { questionSlots } from '#lib/events/rules-questions'
-import { SelectField } from './choice.tsx'
 import type { EventFormFields } from './form-fields.ts'
+import { SelectField } from './select-field.tsx'
 
 /**
  * Fields for the RSVP questions, starting at question number `slot`. Each blank row is a nested `<details>`, so adding

@@ -1,11 +1,11 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { SelectField } from '#components/events/edit/choice.tsx'
 import { ConfirmChange } from '#components/events/edit/confirm-change.tsx'
 import { EventFormLayout } from '#components/events/edit/event-form-layout.tsx'
 import { EventTimeFields } from '#components/events/edit/event-time-fields.tsx'
 import { eventFormValues } from '#components/events/edit/form-fields.ts'
+import { SelectField } from '#components/events/edit/select-field.tsx'
 import { type FormValues, initialFormState } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'

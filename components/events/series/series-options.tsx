@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { SelectField } from '#components/events/edit/choice.tsx'
 import type { EventFormFields } from '#components/events/edit/form-fields.ts'
+import { SelectField } from '#components/events/edit/select-field.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { maxEventsAhead } from '#lib/events/series/rules'
