@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
-import { homeRsvpFormId, shortEventDay } from '#components/events/home-actions.tsx'
+import { homeRsvpFormId, shortEventDay } from '#components/events/next-event-buttons.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { HeadCountCup } from '#components/ui/head-count-cup.tsx'
 import { isFull, seatsPrompt, seatsTaken } from '#lib/events/seats/view'

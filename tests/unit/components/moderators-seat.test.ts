@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { NextEventButtons } from '#components/events/home-actions.tsx'
+import { NextEventButtons } from '#components/events/next-event-buttons.tsx'
 import { RsvpCard } from '#components/events/rsvp/rsvp-card.tsx'
 import type { EventPageView } from '#lib/events/view'
 
