@@ -5,7 +5,7 @@ import { announcementStatusText, subscriberCountText } from '#components/events/
 import { LinkedInPost } from '#components/events/messages/linkedin-post.tsx'
 import { MessageList } from '#components/events/messages/message-list.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
-import { OrganizeEventLayout } from '#components/events/overview/event-frame.tsx'
+import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { Section } from '#components/layout/page.tsx'
 import { mailKindLabel } from '#components/organize/mail-kinds.ts'
 import { TextLink } from '#components/ui/text-link.tsx'

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { OrganizeEventLayout } from '#components/events/overview/event-frame.tsx'
+import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { EventRoles } from '#components/events/roles/event-roles.tsx'
 import { mayEditEvents } from '#lib/events/policy'
 import { getManagedEvent } from '#lib/events/queries'
