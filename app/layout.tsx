@@ -1,7 +1,7 @@
 import type { Metadata, Viewport } from 'next'
 import { connection } from 'next/server'
 import type { ReactNode } from 'react'
-import { TimeZoneScript } from '#components/events/rsvp/zone-field.tsx'
+import { TimeZoneScript } from '#components/events/rsvp/time-zone-field.tsx'
 import { linkPreviewMetadata, titlePattern } from '#components/layout/metadata.ts'
 import { SkipLink } from '#components/layout/skip-link.tsx'
 import { BrowserTranslationGuard } from '#components/layout/translation.tsx'

@@ -13,7 +13,7 @@ import { ModeChoice } from './mode-choice.tsx'
 import { PlusOnesField, plusOnesLabel } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { ShowNameCheckbox } from './show-name-checkbox.tsx'
-import { TimeZoneField } from './zone-field.tsx'
+import { TimeZoneField } from './time-zone-field.tsx'
 
 /** Explains what the Confirm button will do: save a seat, join the waitlist, or ask for approval. */
 function confirmExplanation(event: EventPageView, mode: string | null, plusOnes: number): string {

@@ -13,7 +13,7 @@ import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
 import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
-import { TimeZoneField } from './zone-field.tsx'
+import { TimeZoneField } from './time-zone-field.tsx'
 
 /** Says whom an invitation is for, and shows its RSVP form or status. Works without JavaScript. */
 export function InvitationCard({

@@ -24,7 +24,7 @@ import { ModeChoice } from './mode-choice.tsx'
 import { ResendRsvpLink } from './resend-rsvp-link.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
 import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
-import { TimeZoneField } from './zone-field.tsx'
+import { TimeZoneField } from './time-zone-field.tsx'
 
 /** The server actions with which a member makes, cancels or restores an RSVP. */
 export type MemberRsvpActions = Readonly<Record<'rsvp' | 'cancel' | 'undo', (form: FormData) => Promise<void>>>
