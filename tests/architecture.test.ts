@@ -96,7 +96,7 @@ describe('the checks', () => {
     ['app/x/page.tsx', "import { a } from '../y/actions'"],
     ['app/x/error.tsx', "'use client'\nimport { a } from '#lib/events/queries'"],
     ['app/x/error.tsx', "'use client'\nimport { a } from 'node:fs'"],
-    ['components/ui/a.tsx', "import { a } from '#components/events/seats.tsx'"],
+    ['components/ui/a.tsx', "import { a } from '#components/events/seat-availability.tsx'"],
     ['components/ui/a.tsx', "import { a } from '#lib/events/view'"],
     ['components/events/a.tsx', "import { a } from '#components/notes/notes-list.tsx'"],
     ['components/events/a.tsx', "import { getEvent } from '#lib/events/queries'"],

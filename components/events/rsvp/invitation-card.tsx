@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { BoardLink, type BoardState } from '#components/events/board-link.tsx'
-import { SeatAvailability } from '#components/events/seats.tsx'
+import { SeatAvailability } from '#components/events/seat-availability.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextInput } from '#components/ui/field.tsx'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
-import { SeatAvailability } from '#components/events/seats.tsx'
+import { SeatAvailability } from '#components/events/seat-availability.tsx'
 import { MailSent } from '#components/people/mail-sent.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { SeatAvailability } from '#components/events/seats.tsx'
+import { SeatAvailability } from '#components/events/seat-availability.tsx'
 
 it('states who gets a freed seat, and when, once the event is full', () => {
   const shown = (going: number, waiting = 0) =>
