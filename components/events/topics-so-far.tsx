@@ -3,7 +3,7 @@ import { Section } from '#components/layout/page.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { formatCount } from '#lib/wording'
 import { BoardLink } from './board-link.tsx'
-import { type DisplayedTopic, TopicStickyNotes } from './topic-notes.tsx'
+import { type DisplayedTopic, TopicStickyNotes } from './topic-sticky-notes.tsx'
 
 export type TopicsView = {
   stage: 'before' | 'running' | 'closed'
