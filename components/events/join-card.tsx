@@ -9,8 +9,8 @@ import { joinBarrierMessages } from '#lib/events/rules-join'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { AutoRefresh } from './auto-refresh.tsx'
+import { EventDateTime } from './event-date-time.tsx'
 import { JoinDetails } from './getting-there.tsx'
-import { EventDateTime } from './when.tsx'
 
 /** The button to join the online meeting, or the reason why the guest can't join now. Works without JavaScript. */
 export function JoinCard({

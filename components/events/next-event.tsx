@@ -9,8 +9,8 @@ import { seatsLeftOrEmpty } from '#lib/events/seats/view'
 import { type EventView, placeInWords } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { EventCover } from './event-cover.tsx'
+import { DateTimeRow } from './event-date-time.tsx'
 import { LocationRow } from './getting-there.tsx'
-import { DateTimeRow } from './when.tsx'
 
 /**
  * The card for the next event, at the top of the home and Events pages. `children` are its buttons. In a narrow
