@@ -2,8 +2,8 @@
 
 import { refresh } from 'next/cache'
 import { runForm } from '#app/run-form'
-import type { SuccessMessageKey } from '#components/organize/done-notice.tsx'
 import { type FormState, formValues } from '#components/organize/form-state.ts'
+import type { SuccessMessageKey } from '#components/organize/success-notice.tsx'
 import type { TokenState } from '#components/people/access-tokens/token-form.tsx'
 import type { Actor } from '#lib/auth/actor'
 import { parse } from '#lib/http/handler/parse'

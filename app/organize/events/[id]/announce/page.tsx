@@ -6,7 +6,7 @@ import { announcementStatusText } from '#components/events/messages/announce-wor
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
-import { SuccessNotice } from '#components/organize/done-notice.tsx'
+import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getAnnouncement } from '#lib/events/announcements/queries'
 import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
