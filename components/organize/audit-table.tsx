@@ -6,7 +6,7 @@ import type { AuditRow, AuditSubject } from '#lib/events/schema-audit'
 import { paths } from '#lib/paths'
 import { auditActionLabel, auditActorLabel } from './audit-labels.ts'
 import { mailKindLabel } from './mail-kinds.ts'
-import { Timestamp } from './organize-time.tsx'
+import { Timestamp } from './timestamp.tsx'
 
 /** The audit log, newest first. `of` is the kind of subject that the rows are filtered by, or null for all. */
 export function AuditTable({

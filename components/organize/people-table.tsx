@@ -5,7 +5,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { ListedPerson } from '#lib/people/view-organizers'
-import { Timestamp } from './organize-time.tsx'
+import { Timestamp } from './timestamp.tsx'
 import { WithAvatar } from './with-avatar.tsx'
 
 /** The table of members and subscribers. A subscriber without an account links to their entry in the mailing list. */

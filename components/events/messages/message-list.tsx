@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Timestamp } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
-import { Timestamp } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'

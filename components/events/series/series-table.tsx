@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Timestamp } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { describePattern } from '#lib/events/series/rules'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Timestamp } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/timestamp.tsx'
 import type { OfferMessage } from '#lib/people/offers/view'
 
 /**

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
-import { Timestamp } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/timestamp.tsx'
 import { useForm } from '#components/organize/use-form.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { Card } from '#components/ui/card.tsx'

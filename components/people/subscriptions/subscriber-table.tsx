@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
-import { Timestamp } from '#components/organize/organize-time.tsx'
+import { Timestamp } from '#components/organize/timestamp.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
