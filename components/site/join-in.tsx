@@ -4,7 +4,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { mailtoLink } from '#components/ui/mailto.ts'
 import { paths } from '#lib/paths'
 import type { SiteText } from '#lib/site/view'
-import { SiteMarkdown } from './about-text.tsx'
+import { SiteMarkdown } from './site-markdown.tsx'
 
 /** The call for volunteers, speakers and hosts, with links to their forms. */
 export function GetInvolvedSection({ text, contactEmail }: { text: SiteText; contactEmail: string | null }): ReactNode {
