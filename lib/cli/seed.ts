@@ -17,8 +17,8 @@ await runCommand(async (lifecycle) => {
   }
   await lifecycle.open(ensurePrismaClient)
   await openDatabase(lifecycle)
-  const { seedEmptySite: seedEmpty, seedSample } = await import('#lib/sample/seed')
-  await lifecycle.open(() => (name === undefined ? seedSample() : seedEmpty(name)))
+  const { seedEmptySite, seedSample } = await import('#lib/sample/seed')
+  await lifecycle.open(() => (name === undefined ? seedSample() : seedEmptySite(name)))
   printStep(name === undefined ? 'sample community is loaded' : `${name} is ready, without events or people`)
 })
 

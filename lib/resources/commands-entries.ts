@@ -70,7 +70,7 @@ export async function upsertEntry(tx: Tx, entry: EntryToStore): Promise<{ slug: 
   const slug = await reviseEntry(
     tx,
     before,
-    { said: text, status, ...(publishedAt && { publishedAt }), now: await clockTimestamp(tx) },
+    { content: text, status, ...(publishedAt && { publishedAt }), now: await clockTimestamp(tx) },
     null,
   )
   return { slug: slug ?? before.slug }
@@ -100,9 +100,9 @@ async function reviseEntry(
   change: store.EntryChange,
   authorId: string | null,
 ): Promise<string | null> {
-  const names = await slugAndTitlesAfterRename(tx, before, change.said.title)
+  const names = await slugAndTitlesAfterRename(tx, before, change.content.title)
   if (!(await store.updateEntry(tx, before.id, before.revision, { ...change, ...names }))) return null
-  const after = { markdown: change.said.text.markdown, revision: before.revision + 1, updatedAt: change.now }
+  const after = { markdown: change.content.text.markdown, revision: before.revision + 1, updatedAt: change.now }
   await saveVersion(tx, versionOwnerOf(before.id), before, null)
   await saveVersion(tx, versionOwnerOf(before.id), after, authorId)
   return names.slug ?? before.slug
@@ -153,7 +153,7 @@ export async function saveEntry(
     const status = statusAfter[intent]
     const isFirst = status === 'published' && entry.status === 'draft'
     const change = {
-      said: toEntryText(input, text.value),
+      content: toEntryText(input, text.value),
       now,
       ...(status && { status }),
       ...(isFirst && { publishedAt: now }),

@@ -117,7 +117,7 @@ export async function withdrawEntry(tx: Tx, id: string, now: Date): Promise<bool
 }
 
 export type EntryChange = {
-  said: EntryText
+  content: EntryText
   slug?: string
   formerTitles?: string[]
   status?: 'draft' | 'published'
@@ -127,7 +127,7 @@ export type EntryChange = {
 
 /** Saves a library page, unless it was changed since `revision`. Returns false if it was. */
 export async function updateEntry(tx: Tx, id: string, revision: number, change: EntryChange): Promise<boolean> {
-  const { said: content, slug, formerTitles, status, publishedAt, now } = change
+  const { content, slug, formerTitles, status, publishedAt, now } = change
   const saved = await tx.entry.updateMany({
     where: { id, revision },
     data: {

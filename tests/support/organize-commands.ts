@@ -132,7 +132,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const { id } = await anEvent()
     return { run: (actor) => announceEvent(actor, id), act: 'event-announced', subjectId: id, again: 'ok' }
   },
-  writeMessage: async () => {
+  saveOrSendMessage: async () => {
     await aSubscriber()
     const { id: eventId } = await anEvent()
     const same = { eventId, revision: 0, subject: 'Hello', markdown: 'See you.', subscribers: true }
@@ -146,7 +146,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     await db().guestMessage.create({ data: { id, eventId, ...text, sendAt: fromNow(hour) } })
     return { run: (actor) => stopMessage(actor, id, eventId), act: 'message-stopped', subjectId: eventId, again: 'ok' }
   },
-  allowAddress: async () => {
+  unblockEmailAddress: async () => {
     const email = 'gone@example.org'
     await db().suppressedAddress.create({ data: { email, reason: 'It came back.' } })
     return { run: (actor) => unblockEmailAddress(actor, email), act: 'address-allowed', subjectId: null, again: 'ok' }
@@ -264,7 +264,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const run = (actor: Actor) => matchOffers(actor, pair)
     return { run, act: 'offer-matched', subjectId: pair.learnId, again: 'ok' }
   },
-  publishTopic: async () => {
+  publishTalkTopic: async () => {
     const id = await anOffer({ kind: 'speaker', answers: { side: 'learn', topic: 'Clocks' } })
     const run = (actor: Actor) => publishTalkTopic(actor, { id, topic: 'Clocks' })
     return { run, act: 'topic-published', subjectId: id, again: 'ok' }
@@ -367,7 +367,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const run = (actor: Actor) => saveNotes(actor, id, text)
     return { run, act: 'notes-saved', subjectId: id, again: 'edited-meanwhile' }
   },
-  saveDraft: async () => {
+  saveNotesDraft: async () => {
     const { id, text } = await pastNotes()
     const run = (actor: Actor) => saveNotesDraft(actor, id, text)
     return { run, act: 'notes-saved', subjectId: id, again: 'edited-meanwhile' }

@@ -31,7 +31,7 @@ import { ok, type Result } from '#lib/result'
 import { decideCarryIn, dropOrCarryTopics, dropOwnTopic, removeTakeaway, setTakeaway } from './after-meeting.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
 import { anonymizeParticipants, removeParticipant, removeTopic } from './forget.ts'
-import { evolveWithHiddenVotes as evolve, hideEarlyVoteCounts } from './hidden-votes.ts'
+import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
 import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './moderator-log.ts'
 import {
   checkTakeOver,
@@ -86,7 +86,9 @@ export function decide(
   if (hidden) return refuse(hidden)
   const events = eventsOf(board, command, by, at)
   const exceedsRole =
-    isDeputy(board, by.id) && !by.appointed && checkDeputyLimits(board, events.reduce(evolve, board), command, by.id)
+    isDeputy(board, by.id) &&
+    !by.appointed &&
+    checkDeputyLimits(board, events.reduce(evolveWithHiddenVotes, board), command, by.id)
   if (exceedsRole) return refuse(exceedsRole)
   if (isLogged(command)) return ok(withLogEntry(board, command, by.id, events, at))
   // `remove-line` is logged only if a moderator removes someone else's note, not if authors remove their own.
@@ -134,7 +136,7 @@ function checkWithStoredData(
 
 /** Applies the events of an accepted command. The version increases by one, even without events. */
 export function applyEvents(board: Board, events: readonly BoardEvent[], now: Instant): Board {
-  const next = events.reduce(evolve, board)
+  const next = events.reduce(evolveWithHiddenVotes, board)
   return { ...next, version: board.version + 1, lastAt: Math.max(board.lastAt, now) }
 }
 
@@ -377,7 +379,7 @@ function withdrawIntro(board: Board, topicId: Id, at: Instant): BoardEvent[] {
  * first one with fewer votes.
  */
 function requeueTopic(board: Board, event: BoardEvent & { topicId: Id }): BoardEvent[] {
-  const after = evolve(board, event)
+  const after = evolveWithHiddenVotes(board, event)
   const { topicId, at } = event
   const others = openTopicIdsOf(after).filter((id) => id !== topicId)
   if (after.phase !== 'discussing' || others.every((id) => after.topics.get(id)?.rank === null)) return [event]

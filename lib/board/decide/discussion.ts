@@ -87,12 +87,12 @@ export function decideTimerCommand(board: Board, command: TimerCommand, at: Inst
 }
 
 function roundClosedEvent(board: Board, { timebox, table }: RunningTopic, round: Round, at: Instant): BoardEvent {
-  const applyVoteOutcome = thumbVoteOutcomeOf(round, timebox.number >= board.settings.ladder.length)
-  const actsAt = applyVoteOutcome === 'undecided' ? null : at + OVERRULE_MS
+  const outcome = thumbVoteOutcomeOf(round, timebox.number >= board.settings.ladder.length)
+  const actsAt = outcome === 'undecided' ? null : at + OVERRULE_MS
   return {
     type: 'round-closed',
     roundId: round.id,
-    outcome: applyVoteOutcome,
+    outcome,
     actsAt,
     ...tableFieldOf(board, table),
     at,

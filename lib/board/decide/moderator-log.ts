@@ -6,13 +6,13 @@ import { type Board, type Hideable, type Id, type Instant, type Phase, votesAreH
 import { tableNumberOf, tableOf } from '#lib/board/model/tables'
 import type { LoggedCommand } from '#lib/board/rules/rules'
 import { ok, type Result } from '#lib/result'
-import { evolveWithHiddenVotes as evolve } from './hidden-votes.ts'
+import { evolveWithHiddenVotes } from './hidden-votes.ts'
 import type { SystemCommand } from './people.ts'
 
 /** Prepends the event that adds a moderator's action to the log, with the data for undoing it. */
 export function withLogEntry(board: Board, command: Logged, by: Id, events: BoardEvent[], at: Instant): BoardEvent[] {
   if (events.length === 0) return events
-  const kind = logEntryKindOf(command, board, events.reduce(evolve, board))
+  const kind = logEntryKindOf(command, board, events.reduce(evolveWithHiddenVotes, board))
   const act = { kind, by: by || null, target: logEntryTargetOf(command) }
   // Splitting the room has no undo, since people choose tables afterwards. To reverse it, set the table count again.
   if (command.type === 'set-tables') return [{ type: 'acted', actId: command.id, ...act, undo: null, at }, ...events]
@@ -27,7 +27,7 @@ export function withLogEntry(board: Board, command: Logged, by: Id, events: Boar
  * After the undo, the vote's outcome no longer takes effect automatically: the moderator decides.
  */
 export function withUndoableEntry(board: Board, act: LogEntryFields, events: BoardEvent[], at: Instant): BoardEvent[] {
-  const undo = undoDataOf(board, events.reduce(evolve, board))
+  const undo = undoDataOf(board, events.reduce(evolveWithHiddenVotes, board))
     .filter(({ path: [key, , field], from }) => !(key === 'rounds' && field === 'closedAt' && from === null))
     .map((place) => (place.path.at(-1) === 'actsAt' ? { ...place, from: null } : place))
   const { id: actId, ...done } = act
@@ -68,7 +68,7 @@ export function decideUndo(board: Board, command: UndoCommand, by: Id, at: Insta
   const leftMs = last?.kind === 'pause-timebox' ? tableOf(board, tableNumberOf(last)).current?.timebox.leftMs : null
   const end = leftMs ? { endsAt: at + leftMs } : {}
   const undone: BoardEvent = { type: 'undone', actId, by: by || null, ...end, whole: true, at }
-  if (!revealsVotes(board, evolve(board, undone))) return [undone]
+  if (!revealsVotes(board, evolveWithHiddenVotes(board, undone))) return [undone]
   const act = { actId: command.id, kind: 'show-votes' satisfies ActKind, by: by || null, target: null, undo: null }
   return [{ type: 'acted', ...act, at }, undone]
 }

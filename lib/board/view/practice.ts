@@ -1,4 +1,4 @@
-import { evolveWithHiddenVotes as evolve } from '#lib/board/decide/hidden-votes'
+import { evolveWithHiddenVotes } from '#lib/board/decide/hidden-votes'
 import { openTopicIdsOf } from '#lib/board/model/order'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {
@@ -85,7 +85,7 @@ export function newPracticeBoard(name: string, settings: Settings, now: Instant)
     const personId = isGuest(id) ? null : id
     return { type: 'joined' as const, participantId: id, personId, name: given, at: now }
   })
-  return joined.reduce<Board>(evolve, board)
+  return joined.reduce<Board>(evolveWithHiddenVotes, board)
 }
 
 const isGuest = (id: Id) => simulatedIds.indexOf(id) % 4 === 3

@@ -51,7 +51,7 @@ describe('splitAtLinks', () => {
   })
 })
 
-describe('lineToSend', () => {
+describe('normalizeNoteInput', () => {
   it('turns a single address into a link, unless another kind was chosen', () => {
     expect(normalizeNoteInput('note', ' https://example.org/x ')).toEqual({
       kind: 'link',
