@@ -15,6 +15,14 @@ const preparedMarker = '/* prepared */'
  */
 export const prepared = Prisma.raw(preparedMarker)
 
+/**
+ * A short list of ids for `= ANY(…)` in a prepared statement. The subquery hides the values from the planner, which would
+ * otherwise expect a better plan from them, and plan the statement again each time.
+ */
+export function preparedIds(ids: readonly string[]): Prisma.Sql {
+  return Prisma.sql`(SELECT ${ids}::uuid[])::uuid[]`
+}
+
 /** Whether this error code can mean that a prepared statement is gone, or that a migration has changed its types. */
 export function mayBeStalePreparedStatement(sqlState: string | null | undefined): boolean {
   return /^(?:0A|26|42)/.test(sqlState ?? '')
