@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { coverSpecOf, type EventWithCover, generatedCoverSize, generatedCoverUrl } from '#lib/events/pictures/view'
-import { coverColors } from '#lib/events/pictures/view-colors'
+import { coverBackground } from '#lib/events/pictures/view-colors'
 import { type PictureView, srcsetOf } from '#lib/site/pictures/rules'
 
 // Every event has a picture: its uploaded cover, or else a generated one. `EventView` satisfies `EventWithCover`.
@@ -79,4 +79,4 @@ export function CoverTint({ event }: { event: EventWithCover }): ReactNode {
   )
 }
 
-const coverBackgroundOf = ({ generatedCover: { accent, seed } }: EventWithCover) => coverColors(accent, seed).background
+const coverBackgroundOf = ({ generatedCover: { accent, seed } }: EventWithCover) => coverBackground(accent, seed)

@@ -15,11 +15,12 @@ import type { Tx } from './client.ts'
 export const queueStatsSql = `
   SELECT count(*) FILTER (WHERE run_at <= now() AND attempts < max_attempts)::int AS "waiting",
          count(*) FILTER (WHERE attempts >= max_attempts)::int AS "failed",
+         count(*) FILTER (WHERE attempts > 0)::int AS "attempted",
          coalesce(extract(epoch FROM now() - min(run_at) FILTER (WHERE run_at <= now() AND attempts < max_attempts
            AND priority <= 0)), 0)::int AS "oldest",
          coalesce(extract(epoch FROM now() - min(run_at) FILTER (WHERE run_at <= now() AND attempts < max_attempts
-           AND locked_at IS NULL)), 0)::int AS "untaken",
-         extract(epoch FROM now() - max(locked_at))::int AS "taken"
+           AND locked_at IS NULL)), 0)::int AS "longestWait",
+         extract(epoch FROM now() - max(locked_at))::int AS "sinceLastLock"
     FROM graphile_worker._private_jobs`
 
 /** A subquery for the ids of emails whose job has been attempted and has not succeeded yet. */

@@ -3,7 +3,6 @@ import { checkToken, readToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import type { Person, Rsvp } from '#lib/db/generated/client'
 import { checkMayCheckIn } from '#lib/events/check-in/queries'
-import { countAttendance } from '#lib/events/check-in/store-attendance'
 import { checkMaySeeGuests } from '#lib/events/guests/queries'
 import { type GuestState, guestState, isActiveRsvp } from '#lib/events/guests/rules'
 import { hasAgreedToBeNamed } from '#lib/events/guests/store-names'
@@ -246,13 +245,10 @@ async function linkHolderRights(
 }
 
 /** An event with its guest counts and moderators, for its page in Organize. */
-export type ManagedEvent = NonNullable<Awaited<ReturnType<typeof findEvent>>> & {
-  parties: rows.PartyCount[]
-  /** How many people came; null if it is not over, or no one counted them. */
-  came: number | null
-  boardIsClosed: boolean
-  moderators: { id: string; name: string }[]
-}
+export type ManagedEvent = NonNullable<Awaited<ReturnType<typeof findEvent>>> &
+  rows.EventStats & {
+    moderators: { id: string; name: string }[]
+  }
 
 /** An event with its guest counts, for organizers, and for its moderators once it is published. */
 export async function getManagedEvent(actor: Actor, id: string): Promise<Result<ManagedEvent>> {
@@ -266,12 +262,6 @@ export async function getCheckInEvent(actor: Actor, id: string): Promise<Result<
   return event.ok ? ok(await withGuestCounts({ ...event.value, moderators: await rows.listModerators(id) })) : event
 }
 
-async function withGuestCounts(event: Omit<ManagedEvent, 'parties' | 'came' | 'boardIsClosed'>): Promise<ManagedEvent> {
-  const { id } = event
-  const [parties, came, boardIsClosed] = await Promise.all([
-    rows.countParties(id),
-    event.overAt <= new Date() ? countAttendance(db(), id) : null,
-    rows.isBoardClosed(id),
-  ])
-  return { ...event, parties, came, boardIsClosed }
+async function withGuestCounts(event: Omit<ManagedEvent, keyof rows.EventStats>): Promise<ManagedEvent> {
+  return { ...event, ...(await rows.readEventStats(event.id)) }
 }

@@ -156,11 +156,6 @@ export async function readMeetingLink(
 /** In SQL: the event `e` is upcoming or running. */
 export const isUpcoming: Prisma.Sql = Prisma.sql`(e."overAt" > clock_timestamp())`
 
-/** Whether an event's board is closed, which is possible even before the event. */
-export async function isBoardClosed(id: string): Promise<boolean> {
-  return (await db().board.count({ where: { id, stage: 'closed' } })) > 0
-}
-
 type EventFilter = { ahead: boolean | null; drafts: boolean; among?: ReadonlySet<string> | undefined }
 
 function conditionOf({ ahead, drafts, among }: EventFilter): Prisma.Sql {
@@ -292,13 +287,25 @@ export async function listMyRsvps(personId: string): Promise<MyRsvp[]> {
 /** The number of RSVPs with this state and mode, and the number of people including plus-ones. */
 export type PartyCount = Pick<ManagedGuest, 'state' | 'mode'> & { rsvps: number; people: number }
 
+export type EventStats = {
+  parties: PartyCount[]
+  /** How many people came; null if it is not over, or no one counted them. */
+  came: number | null
+  /** The board of an upcoming event can be closed too. */
+  boardIsClosed: boolean
+}
+
 /** Counts an event's RSVPs by state and mode in SQL, so that its pages need not load every guest. */
-export async function countParties(eventId: string): Promise<PartyCount[]> {
-  return db().$queryRaw<PartyCount[]>`
-    ${prepared} SELECT ${guestStateSql('r')} AS "state", CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') END AS "mode",
-           count(*)::int AS "rsvps", (count(*) + sum(r."plusOnes"))::int AS "people"
-      FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
-     WHERE r."eventId" = ${eventId}::uuid GROUP BY 1, 2`
+export async function readEventStats(eventId: string): Promise<EventStats> {
+  const [stats] = await db().$queryRaw<EventStats[]>`
+    ${prepared} SELECT ${attendanceCount} AS "came",
+      EXISTS (SELECT FROM "Board" b WHERE b."id" = e."id" AND b."stage" = 'closed') AS "boardIsClosed",
+      (SELECT coalesce(json_agg(party), '[]') FROM (
+        SELECT ${guestStateSql('r')} AS "state", CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') END AS "mode",
+               count(*) AS "rsvps", count(*) + sum(r."plusOnes") AS "people"
+          FROM "Rsvp" r WHERE r."eventId" = e."id" GROUP BY 1, 2) party) AS "parties"
+      FROM "Event" e WHERE e."id" = ${eventId}::uuid`
+  return stats ?? { parties: [], came: null, boardIsClosed: false }
 }
 
 /** An event’s moderators, sorted by name. */

@@ -47,7 +47,7 @@ export async function readHealthFacts(timeoutMs: number, now: Date): Promise<Rea
   ])
   const queue = rows?.[0]
   const [refusals, backup] = queue
-    ? await Promise.all([orNull(readMailFailureGroups()), orNull(readBackupFacts())])
+    ? await Promise.all([queue.attempted > 0 ? orNull(readMailFailureGroups()) : [], orNull(readBackupFacts())])
     : [null, null]
   const facts: HealthFacts = {
     now,
@@ -100,8 +100,8 @@ async function readBackupFacts(): Promise<BackupFacts> {
   return { madeAt, byWorker, error, onVolume: env().data?.lasts ?? false }
 }
 
-function isWorkerActive({ workers, untaken, taken }: QueueRow): boolean {
-  return workers > 0 && (untaken < workerIdleSeconds || (taken ?? workerIdleSeconds) < workerIdleSeconds)
+function isWorkerActive({ workers, longestWait, sinceLastLock }: QueueRow): boolean {
+  return workers > 0 && (longestWait < workerIdleSeconds || (sinceLastLock ?? workerIdleSeconds) < workerIdleSeconds)
 }
 
 /** A query's result; null if it fails or times out. Extends the timeout (twice at most) while this process is busy. */

@@ -5,16 +5,18 @@ import { livenessLockNamespace } from '#lib/jobs/liveness'
 import type { MailFailureGroup, Problem } from './rules.ts'
 
 /**
- * Statistics of the job queue, with times in seconds. `oldest` and `untaken` are the waits of the oldest due job and
- * the oldest unlocked one. `taken` is the time since a running job was last locked.
+ * Statistics of the job queue, with times in seconds. `oldest` and `longestWait` are the waits of the oldest due job and
+ * the oldest unlocked one. `sinceLastLock` is the time since a running job was last locked.
  */
 export type QueueRow = {
   workers: number
   waiting: number
   failed: number
+  /** Jobs that are running or have failed at least once. */
+  attempted: number
   oldest: number
-  untaken: number
-  taken: number | null
+  longestWait: number
+  sinceLastLock: number | null
 }
 
 /** Counts the live workers and the due jobs. Returns one row. */

@@ -31,17 +31,7 @@ const perPage = 12
 /** One page of past events with their statistics, latest first. Empty for everyone but organizers. */
 export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutPage> {
   if (!isOrganizer(actor)) return { events: [], page: 1, pages: 1 }
-  const where = { status: 'published' as const, overAt: { lte: new Date() } }
-  const pages = Math.max(1, Math.ceil((await db().event.count({ where })) / perPage))
-  const page = Math.min(wanted, pages)
-  const found = await db().event.findMany({
-    where,
-    select: { id: true },
-    orderBy: [{ startsAt: 'desc' }, { id: 'desc' }],
-    skip: (page - 1) * perPage,
-    take: perPage,
-  })
-  const ids = found.map(({ id }) => id)
+  const { ids, page, pages } = await readPastEventsPage(wanted)
   const [past, counts, ratings] = await Promise.all([
     getEventsById(actor, ids),
     readTurnoutCounts(ids),
@@ -63,6 +53,17 @@ export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutP
 export async function getTopicCount(actor: Actor, eventId: string): Promise<number> {
   if (!isOrganizer(actor) && !(await checkMaySeeGuests(actor, eventId)).ok) return 0
   return db().topic.count({ where: { boardId: eventId, hidden: false, status: { notIn: ['merged', 'removed'] } } })
+}
+
+/** The ids of one page of past events. Returns the last page if `wanted` is too high. */
+async function readPastEventsPage(wanted: number): Promise<{ ids: string[]; page: number; pages: number }> {
+  const [found] = await db().$queryRaw<{ ids: string[]; page: number; pages: number }[]>`
+    WITH past AS (SELECT "id", "startsAt" FROM "Event" WHERE "status" = 'published' AND "overAt" <= ${new Date()})
+    SELECT pages, page, ARRAY(
+      SELECT "id"::text FROM past ORDER BY "startsAt" DESC, "id" DESC LIMIT ${perPage} OFFSET (page - 1) * ${perPage}) AS ids
+      FROM (SELECT greatest(1, ceil(count(*) / ${perPage}::numeric))::int AS pages FROM past) counted,
+           LATERAL (SELECT least(${wanted}::numeric, pages)::int AS page) chosen`
+  return found ?? { ids: [], page: 1, pages: 1 }
 }
 
 type Counts = { id: string; returning: number; first: number; topics: number | null; comparable: boolean }

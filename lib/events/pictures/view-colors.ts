@@ -105,11 +105,18 @@ export function coverColors(accent: string | null, seed: number): CoverColors {
   const [lightness, chroma, hue] = backgrounds[at] ?? toOklch(rim)
   const standsOut = ([l, , h]: Oklch) => Math.abs(l - lightness) > 0.22 || hueDistance(h, hue) > 70
   return {
-    background: at === 0 ? rim : toHex([lightness, chroma, hue]),
+    background: coverBackground(accent, seed),
     shade: toHex([lightness * 0.5, chroma * 0.75, darkHue(hue)]),
     ink: lightness > 0.72 ? toHex([0.27, Math.min(chroma, 0.07), darkHue(hue)]) : '#ffffff',
     rim,
     contrasting: baseColors.filter(standsOut).map(toHex),
     papers: papers.filter((paper) => toOklch(paper)[0] - lightness > 0.13 || hueDistance(toOklch(paper)[2], hue) > 45),
   }
+}
+
+/** Only the background of `coverColors`, which lists show behind each cover while it loads. */
+export function coverBackground(accent: string | null, seed: number): string {
+  const rim = accent ?? defaultAccent
+  const at = seed % coverColorCount
+  return at === 0 ? rim : toHex(backgroundsOf(toOklch(rim))[at] ?? toOklch(rim))
 }
