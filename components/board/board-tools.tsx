@@ -15,7 +15,11 @@ import type { BoardEvent } from './board-header.tsx'
 const maxPeopleAtOneTable = 10
 
 /** Buttons for the less frequent moderator actions, shown beside the phase bar. */
-export function BoardTools({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAddress'> | undefined }): ReactNode {
+export function ModeratorToolButtons({
+  event,
+}: {
+  event?: Pick<BoardEvent, 'slug' | 'joinAddress'> | undefined
+}): ReactNode {
   const choosing = useBoard(({ view }) => view.phase === 'collecting' || view.phase === 'voting')
   const voting = useBoard((state) => state.view.voting)
   // While votes are hidden, this client cannot count them, so it assumes that there are some.

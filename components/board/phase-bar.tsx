@@ -15,7 +15,7 @@ import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { Phase } from '#lib/board/model/state'
 import type { BoardEvent } from './board-header.tsx'
-import { BoardTools } from './board-tools.tsx'
+import { ModeratorToolButtons } from './board-tools.tsx'
 
 const switchablePhases: Phase[] = ['collecting', 'voting', 'discussing']
 
@@ -38,7 +38,7 @@ export function PhaseBar({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAdd
       </fieldset>
       <NextPhaseButton event={event} />
       {phase === 'discussing' ? null : <UndoLastAction />}
-      <BoardTools event={event} />
+      <ModeratorToolButtons event={event} />
       <RefusalMessage place="phase" />
     </div>
   )
