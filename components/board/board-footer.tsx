@@ -20,7 +20,7 @@ export function ModeratorLogButton({ timeZone }: { timeZone: string }): ReactNod
 }
 
 /** The button that opens the settings for timer alerts (sound, vibration, notification). */
-export function AlertsButton(): ReactNode {
+export function TimerAlertsButton(): ReactNode {
   const closed = useBoard((state) => state.view.stage === 'closed')
   const openDialog = useDialog()
   if (closed) return null

@@ -41,7 +41,7 @@ import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import type { Instant, Phase } from '#lib/board/model/state'
 import type { Earlier } from '#lib/board/view/carry'
-import { AlertsButton, GuestNameButton, ModeratorLogButton } from './board-footer.tsx'
+import { GuestNameButton, ModeratorLogButton, TimerAlertsButton } from './board-footer.tsx'
 import { type BoardEvent, BoardHeader } from './board-header.tsx'
 import { JoinForm } from './join-form.tsx'
 import { MissedNotice } from './missed-notice.tsx'
@@ -164,7 +164,7 @@ function BoardShell({
         <OwnVotesSummary />
         <div className="board-feet">
           <GuestNameButton named />
-          <AlertsButton />
+          <TimerAlertsButton />
           <BoardShortcuts />
           <ModeratorLogButton timeZone={event.timeZone} />
           <ExportLinks />
