@@ -16,7 +16,7 @@ import { formatCount } from '#lib/wording'
 import { CarryOverList } from './carry-over-list.tsx'
 import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
 import { EventRatingCard } from './event-rating-card.tsx'
-import { Outcomes } from './outcomes.tsx'
+import { BoardOutcomeList } from './outcomes.tsx'
 import { ClosedEarlyNotice, ReopenButton } from './reopen.tsx'
 
 /** The closed board: takeaways, rating, next date and topics to carry over. `children` offers the notes by email. */
@@ -34,7 +34,7 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
     <div className="board-body board-closed">
       {isEarly ? <ClosedEarlyNotice /> : null}
       {wasHeld ? <ClosingRound /> : null}
-      <Outcomes />
+      <BoardOutcomeList />
       {wasHeld ? <EventRatingCard /> : null}
       <Card size="roomy" className="closed-card">
         <div>
