@@ -17,7 +17,7 @@ import { CarryOverList } from './carry-over-list.tsx'
 import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
 import { EventRatingCard } from './event-rating-card.tsx'
 import { BoardOutcomeList } from './outcomes.tsx'
-import { ClosedEarlyNotice, ReopenButton } from './reopen.tsx'
+import { ClosedEarlyNotice, ReopenBoardButton } from './reopen.tsx'
 
 /** The closed board: takeaways, rating, next date and topics to carry over. `children` offers the notes by email. */
 export function ClosedSummary({ event, children }: { event: BoardEvent; children?: ReactNode }): ReactNode {
@@ -51,7 +51,7 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
             ]}
           />
           {wasHeld ? <NotesButtons event={event} /> : null}
-          {isEarly ? null : <ReopenButton className="mt-4" until={event.hasNotes ? event.endsAt : undefined} />}
+          {isEarly ? null : <ReopenBoardButton className="mt-4" until={event.hasNotes ? event.endsAt : undefined} />}
           {children && wasHeld ? <div className="mt-4 max-lg:mb-8">{children}</div> : null}
         </div>
         <DiscussedTopicsChart event={event} />

@@ -9,7 +9,7 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
  * The button that lets moderators reopen a closed board.
  * @param until - the event's planned end time. Pass it only if the notes are published.
  */
-export function ReopenButton({ className, until }: { className?: string; until?: string | undefined }): ReactNode {
+export function ReopenBoardButton({ className, until }: { className?: string; until?: string | undefined }): ReactNode {
   const { pageTime } = useBoardLive()
   const may = useBoard(({ me, view }) => me?.moderator === true && view.deputyId !== me.id && !view.cancelled)
   if (!may) return null
@@ -41,7 +41,7 @@ export function ClosedEarlyNotice(): ReactNode {
   return (
     <div className="board-notice stand-in">
       <p>This event hasn’t started yet, but its board is closed. A moderator can reopen it.</p>
-      <ReopenButton />
+      <ReopenBoardButton />
     </div>
   )
 }
