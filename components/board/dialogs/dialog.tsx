@@ -14,7 +14,7 @@ import { AlertsForm } from './alerts-form.tsx'
 import { InviteDialogContent } from './invite.tsx'
 import { JoinPrompt } from './join-prompt.tsx'
 import { ModeratorLog } from './moderator-log.tsx'
-import { NameForm } from './name-form.tsx'
+import { GuestNameForm } from './name-form.tsx'
 import { PeopleList } from './people-list.tsx'
 import { SettingsForm } from './settings-form.tsx'
 import { ShortcutList } from './shortcut-list.tsx'
@@ -125,7 +125,7 @@ function DialogContent({ dialog, close }: { dialog: DialogKind; close: () => voi
         </PresenceRefresher>
       )
     case 'name':
-      return <NameForm close={close} />
+      return <GuestNameForm close={close} />
     case 'signals':
       return <AlertsForm />
     case 'invite':

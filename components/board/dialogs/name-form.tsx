@@ -7,7 +7,7 @@ import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 
 /** Lets a guest correct their name, or leave the board so that someone else can join from this browser. */
-export function NameForm({ close }: { close: () => void }): ReactNode {
+export function GuestNameForm({ close }: { close: () => void }): ReactNode {
   const { run, boardId } = useBoardLive()
   const name = useBoard(({ me }) => me?.name ?? '')
   const isClosed = useBoard(({ view }) => view.stage === 'closed')
