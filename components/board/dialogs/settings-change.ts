@@ -38,7 +38,7 @@ export function changedSettings(opened: Settings, typed: FormData): Partial<Sett
 }
 
 /** Maps the server's refusal to error messages on the form fields that caused it. */
-export function settingsErrors({ code, message, fields }: Refusal, sent: Partial<Settings>): FieldErrors {
+export function fieldErrorsOfRefusal({ code, message, fields }: Refusal, sent: Partial<Settings>): FieldErrors {
   if (fields) {
     const found: FieldErrors = {}
     for (const [path, messages] of Object.entries(fields)) {

@@ -7,7 +7,7 @@ import { BoardRuleFields } from '#components/site/board-rule-fields.tsx'
 import { boardRuleValues } from '#components/site/board-rule-values.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { changedSettings, type FieldErrors, settingsErrors, validateSettingsForm } from './settings-change.ts'
+import { changedSettings, type FieldErrors, fieldErrorsOfRefusal, validateSettingsForm } from './settings-change.ts'
 
 /** The form for this board's settings. It sends only the settings that were changed. */
 export function SettingsForm({ close }: { close: () => void }): ReactNode {
@@ -45,7 +45,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
     }
     const outcome = await run({ type: 'change-settings', settings }, 'settings')
     if (outcome.ok) close()
-    else showErrors(form, settingsErrors(outcome.refusal, settings))
+    else showErrors(form, fieldErrorsOfRefusal(outcome.refusal, settings))
   }
 
   const field = (name: string) => ({ scope: 'settings', name, errors: errors[name] })

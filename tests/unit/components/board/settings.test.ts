@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest'
-import { changedSettings, settingsErrors, validateSettingsForm } from '#components/board/dialogs/settings-change.ts'
+import {
+  changedSettings,
+  fieldErrorsOfRefusal,
+  validateSettingsForm,
+} from '#components/board/dialogs/settings-change.ts'
 import { SettingsForm } from '#components/board/dialogs/settings-form.tsx'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { boardCommand } from '#lib/board/model/schema'
@@ -26,7 +30,7 @@ function answerTo(change: object) {
   const parsed = parse(boardCommand, JSON.parse(JSON.stringify(order)))
   if (parsed.ok) throw new Error('was not refused')
   const { code, message, fields } = parsed.failure
-  return settingsErrors({ code, message, ...(fields && { fields }) }, change)
+  return fieldErrorsOfRefusal({ code, message, ...(fields && { fields }) }, change)
 }
 
 it('has a field for every setting of a board', () => {
@@ -72,7 +76,9 @@ it('has a checkbox for thumb votes without a time limit', () => {
 
 it('links an error to the field that it is about', () => {
   const refusal = (code: string) => ({ code, message: 'No.' })
-  expect(settingsErrors(refusal('votes-spent'), { votesEach: 1 })).toEqual({ votesEach: ['No.'] })
-  expect(settingsErrors(refusal('votes-cast'), { votesEach: 9, votesNamed: true })).toEqual({ votesNamed: ['No.'] })
-  expect(settingsErrors(refusal('board-closed'), { votesEach: 1 })).toEqual({ form: ['No.'] })
+  expect(fieldErrorsOfRefusal(refusal('votes-spent'), { votesEach: 1 })).toEqual({ votesEach: ['No.'] })
+  expect(fieldErrorsOfRefusal(refusal('votes-cast'), { votesEach: 9, votesNamed: true })).toEqual({
+    votesNamed: ['No.'],
+  })
+  expect(fieldErrorsOfRefusal(refusal('board-closed'), { votesEach: 1 })).toEqual({ form: ['No.'] })
 })
