@@ -9,7 +9,7 @@ export type AlertPoint = 'minute' | 'zero'
 const shortTimerSeconds = 90
 
 /** The alert that became due while a timer went from `before` to `now` seconds left, or null if there is none. */
-export function alertPointBetween(before: number, now: number, lengthSeconds: number): AlertPoint | null {
+export function findTimerAlertDueBetween(before: number, now: number, lengthSeconds: number): AlertPoint | null {
   if (before > 0 && now <= 0) return 'zero'
   const minute = before > 60 && now <= 60 && now > 50
   return minute && lengthSeconds > shortTimerSeconds ? 'minute' : null

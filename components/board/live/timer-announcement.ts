@@ -1,7 +1,7 @@
-import { alertPointBetween } from './alerts.ts'
+import { findTimerAlertDueBetween } from './alerts.ts'
 
 /** "One minute left." or "Time's up." if a timer passed that point going from `before` to `now` seconds, else null. */
 export function timerAnnouncement(lengthMs: number, before: number, now: number): string | null {
-  const moment = alertPointBetween(before, now, lengthMs / 1000)
+  const moment = findTimerAlertDueBetween(before, now, lengthMs / 1000)
   return moment && { minute: 'One minute left.', zero: 'Time’s up.' }[moment]
 }

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createAlertScheduler, type WatchedTimer } from '#components/board/dialogs/alert-scheduler.ts'
 import {
-  alertPointBetween,
+  findTimerAlertDueBetween,
   hasBackgroundAlerts,
   isAlertEnabled,
   playAlerts,
@@ -23,7 +23,7 @@ describe('the moments to notify someone', () => {
     [0, 0, 300, null],
     [0, 180, 180, null],
   ] as const)('from %i to %i seconds left of %i: %s', (before, now, length, moment) => {
-    expect(alertPointBetween(before, now, length)).toBe(moment)
+    expect(findTimerAlertDueBetween(before, now, length)).toBe(moment)
   })
 })
 
