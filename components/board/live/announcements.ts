@@ -16,7 +16,7 @@ const phaseTexts = {
  * The screen reader announcement for a change of phase, tables, acting moderator, timer, thumb vote or topic, or for a
  * reset of the votes. Null for other changes, such as a single vote.
  */
-export function boardAnnouncement(before: BoardView, after: BoardView): string | null {
+export function boardChangeAnnouncement(before: BoardView, after: BoardView): string | null {
   if (before.cancelled !== after.cancelled)
     return after.cancelled ? 'This event is canceled.' : 'This event is back on.'
   const phase = before.phase === after.phase ? null : phaseAnnouncement(before, after)

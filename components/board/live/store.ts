@@ -10,7 +10,7 @@ import { applyPending, type ClientState, checkCommandInBrowser, tableChosen } fr
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import type { BoardView, Me } from '#lib/board/view/view'
-import { boardAnnouncement, roleAnnouncement } from './announcements.ts'
+import { boardChangeAnnouncement, roleAnnouncement } from './announcements.ts'
 import type { AnnouncementKind } from './announcer.ts'
 import { type BoardIndex, indexBoard } from './board-index.ts'
 import type { ConnectionState } from './connection.ts'
@@ -196,7 +196,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
   }
 
   function applyView(view: BoardView): void {
-    const text = boardAnnouncement(narrowToOwnTable(server.view), narrowToOwnTable(view))
+    const text = boardChangeAnnouncement(narrowToOwnTable(server.view), narrowToOwnTable(view))
     server = { ...server, view }
     recompute(text === null ? {} : { news: announcement(text) })
   }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { boardAnnouncement } from '#components/board/live/announcements.ts'
+import { boardChangeAnnouncement } from '#components/board/live/announcements.ts'
 import { announcementIntervalMs, createAnnouncer } from '#components/board/live/announcer.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
@@ -7,7 +7,7 @@ import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, discussingTea, noon, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 
 const told = (before: Board, after: Board) =>
-  boardAnnouncement(viewBoard(before, 'participant'), viewBoard(after, 'participant'))
+  boardChangeAnnouncement(viewBoard(before, 'participant'), viewBoard(after, 'participant'))
 const phase = (board: Board, to: 'collecting' | 'voting' | 'discussing' | 'closed') =>
   act(board, by('mo'), { type: 'set-phase', phase: to })
 
@@ -56,7 +56,7 @@ it('announces the result of a Roman vote once it is counted, and no single thumb
   expect(
     told(next, act(next, by('ana'), { type: 'propose', id: 'late', title: 'Late', details: '' }, end + 3)),
   ).toBeNull()
-  expect(boardAnnouncement(viewBoard(open, 'moderator'), viewBoard(raised, 'moderator'))).toBeNull()
+  expect(boardChangeAnnouncement(viewBoard(open, 'moderator'), viewBoard(raised, 'moderator'))).toBeNull()
   // Nor if no one voted.
   expect(told(open, act(open, by('mo'), { type: 'finish-topic' }, end + 2))).toBe('Done: Tea')
 })

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { boardAnnouncement } from '#components/board/live/announcements.ts'
+import { boardChangeAnnouncement } from '#components/board/live/announcements.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { PhaseProgress } from '#components/board/stage/phase-progress.tsx'
 import { parseTimerLength } from '#components/board/stage/phase-timer-menu.tsx'
@@ -47,7 +47,7 @@ it('offers "done" while people vote at the event, not before it', () => {
 
 it('announces that a countdown was started or stopped', () => {
   const told = (before: typeof voting, after: typeof voting) =>
-    boardAnnouncement(viewBoard(before, 'public'), viewBoard(after, 'public'))
+    boardChangeAnnouncement(viewBoard(before, 'public'), viewBoard(after, 'public'))
   const running = act(voting, by('mo'), { type: 'start-clock', seconds: 120 })
   expect(told(voting, running)).toBe('Timer set to 2 minutes.')
   expect(told(running, act(running, by('mo'), { type: 'stop-clock' }))).toBe('The timer was stopped.')
