@@ -33,7 +33,7 @@ export function boardChangeAnnouncement(before: BoardView, after: BoardView): st
 }
 
 /** The announcement when the viewer is removed or let back in, or gains or loses the moderator role. Otherwise null. */
-export function roleAnnouncement(before: Me | null, after: Me | null): string | null {
+export function ownRoleChangeAnnouncement(before: Me | null, after: Me | null): string | null {
   if (!before || !after || before.id !== after.id) return null
   if (before.removed !== after.removed)
     return after.removed ? 'A moderator removed you from this board.' : 'You’re back on this board.'

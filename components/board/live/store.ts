@@ -10,7 +10,7 @@ import { applyPending, type ClientState, checkCommandInBrowser, tableChosen } fr
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import type { BoardView, Me } from '#lib/board/view/view'
-import { boardChangeAnnouncement, roleAnnouncement } from './announcements.ts'
+import { boardChangeAnnouncement, ownRoleChangeAnnouncement } from './announcements.ts'
 import type { AnnouncementKind } from './announcer.ts'
 import { type BoardIndex, indexBoard } from './board-index.ts'
 import type { ConnectionState } from './connection.ts'
@@ -231,7 +231,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       return true
     },
     applyMe(me: Me | null): void {
-      const text = roleAnnouncement(server.me, me)
+      const text = ownRoleChangeAnnouncement(server.me, me)
       server = { ...server, me }
       recompute(text === null ? {} : { news: announcement(text, 'own') })
     },
