@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import type { BoardEvent } from '#components/board/board-header.tsx'
-import { sameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { DiscussedTopicsChart } from '#components/board/stage/discussed-topics-chart.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
@@ -21,7 +21,7 @@ import { ClosedEarlyNotice, ReopenBoardButton } from './reopen.tsx'
 
 /** The closed board: takeaways, rating, next date and topics to carry over. `children` offers the notes by email. */
 export function ClosedSummary({ event, children }: { event: BoardEvent; children?: ReactNode }): ReactNode {
-  const discussed = useBoard((state) => state.view.topics.filter(({ status }) => status === 'discussed'), sameItems)
+  const discussed = useBoard((state) => state.view.topics.filter(({ status }) => status === 'discussed'), haveSameItems)
   const people = useBoard((state) => state.view.counts.people)
   const open = useBoard((state) => state.view.topics.some(({ status }) => status === 'open'))
   const parked = useBoard((state) => state.view.topics.some(({ status }) => status === 'parked'))

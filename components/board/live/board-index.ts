@@ -40,12 +40,12 @@ function groupLinesByTopic(lines: readonly LineView[], last?: BoardIndex['linesO
   }
   for (const [topicId, group] of groups) {
     const known = last?.get(topicId)
-    if (known && sameItems(known, group)) groups.set(topicId, known as LineView[])
+    if (known && haveSameItems(known, group)) groups.set(topicId, known as LineView[])
   }
   return groups
 }
 
 /** Shallow comparison of two lists. */
-export function sameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
+export function haveSameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
   return a.length === b.length && a.every((item, at) => item === b[at])
 }

@@ -1,13 +1,13 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { sameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { TopicTimeRing } from '#components/ui/topic-time-ring.tsx'
 
 /** A ring chart of the time spent on each discussed topic. */
 export function DiscussedTopicsChart({ event }: { event: { startsAt: string; endsAt: string } }): ReactNode {
-  const discussed = useBoard((state) => state.view.topics.filter(({ status }) => status === 'discussed'), sameItems)
+  const discussed = useBoard((state) => state.view.topics.filter(({ status }) => status === 'discussed'), haveSameItems)
   if (discussed.length === 0) return null
   return (
     <TopicTimeRing

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { sameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { useTableComponents } from '#components/board/tables/use-table-components.ts'
 import { TopicList } from '#components/board/topics/list.tsx'
@@ -17,7 +17,7 @@ export function TopicQueue({ until, timeZone }: { until: Instant | null; timeZon
   const hourCycle = useHourCycle()
   const ids = useBoard(
     ({ view }) => view.topics.filter(({ status, elsewhere }) => status === 'open' && !elsewhere).map(({ id }) => id),
-    sameItems,
+    haveSameItems,
   )
   const end = until === null ? '' : formatTime(new Date(until), timeZone, hourCycle)
   const fitting = line?.fits.length ?? 0

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { sameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
@@ -12,7 +12,7 @@ import { raisedHandsOf } from './hand-button.tsx'
 /** Shows the current speaker and the raised hands. If there are none, it shows a hint on what to do. */
 export function Speakers({ topicId }: { topicId: Id }): ReactNode {
   const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? ''))
-  const hands = useBoard(({ view }) => raisedHandsOf(view), sameItems)
+  const hands = useBoard(({ view }) => raisedHandsOf(view), haveSameItems)
   const takesPart = useBoard(({ me }) => me !== null && !me.removed)
   const controls = useDiscussionControls()
   const waiting = hands.length > 0

@@ -4,7 +4,7 @@
 
 import { ChevronDown } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
-import { sameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
@@ -107,7 +107,10 @@ function useScannedTable(): number | null {
 
 /** Lists the open topics of people at other tables. The viewer's table may start these topics, too. */
 export function OtherTablesTopics(): ReactNode {
-  const ids = useBoard(({ view }) => view.topics.filter(({ elsewhere }) => elsewhere).map(({ id }) => id), sameItems)
+  const ids = useBoard(
+    ({ view }) => view.topics.filter(({ elsewhere }) => elsewhere).map(({ id }) => id),
+    haveSameItems,
+  )
   if (ids.length === 0) return null
   return (
     <details className="fold other-topics">

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useId, useState } from 'react'
-import { sameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { isSecondClick, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { DetailsText } from '#components/board/parts/details-text.tsx'
@@ -24,7 +24,7 @@ export function EarlierTopics(): ReactNode {
   const proposing = useBoard(({ view, me }) => view.proposing && me?.removed !== true)
   const here = useBoard(
     ({ view }) => view.topics.flatMap(({ carried }) => (carried ? earlierTopicKey(carried) : [])),
-    sameItems,
+    haveSameItems,
   )
   const empty = useBoard(({ view }) => view.topics.length === 0)
   const [opened] = useState(empty)

@@ -1,7 +1,7 @@
 'use client'
 
 import { Fragment, type ReactNode, use, useRef } from 'react'
-import { sameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { manualOrderSuffix } from '#components/board/live/texts.ts'
 import { useAfterHydration } from '#components/board/live/use-after-hydration.ts'
@@ -47,7 +47,7 @@ export function TopicList({
   const list = useRef<HTMLUListElement>(null)
   const all = useBoard(
     ({ view }) => view.topics.filter((topic) => topic.status === status && isListed(topic, view)).map(({ id }) => id),
-    sameItems,
+    haveSameItems,
   )
   const [ids, chips] = useMyTopicsFilter(all, status === 'open')
   // While other people's topics are hidden, the heading shows no count, because `HiddenTopicsHint` gives it.

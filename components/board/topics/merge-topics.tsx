@@ -1,7 +1,7 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useState } from 'react'
-import { sameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
@@ -19,7 +19,7 @@ export function MergeTopics({ topicId, close }: { topicId: Id; close: () => void
   const topic = useBoard((state) => state.index.topics.get(topicId))
   const others = useBoard(
     ({ view }) => view.topics.filter(({ id, status }) => status === 'open' && id !== topicId),
-    sameItems,
+    haveSameItems,
   )
   const stacking = useBoard((state) => state.view.settings.stacking)
   const [typed, type] = useState('')

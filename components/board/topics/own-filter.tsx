@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { sameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
 
@@ -17,8 +17,8 @@ export function useMyTopicsFilter(ids: readonly Id[], offered: boolean): [readon
   const on = useBoard(
     ({ view, me }) => offered && ids.length > maxUnfilteredTopics && view.voting && me !== null && !me.removed,
   )
-  const votes = useBoard(({ me }) => (on && me ? me.votes : noIds), sameItems)
-  const topics = useBoard(({ me }) => (on && me ? me.topics : noIds), sameItems)
+  const votes = useBoard(({ me }) => (on && me ? me.votes : noIds), haveSameItems)
+  const topics = useBoard(({ me }) => (on && me ? me.topics : noIds), haveSameItems)
   const [choice, choose] = useState<{ name: string; ids: readonly Id[]; proposed: number } | null>(null)
   if (!on) return [ids, null]
   // Drop the filter when the viewer proposes a topic, so that the new topic is visible.

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { sameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import { ownVoteCount } from '#components/board/voting/vote-button.tsx'
@@ -42,7 +42,10 @@ const maxVoterNames = 4
 
 /** Lists who voted for a topic. Used only if the board shows votes with names. */
 export function TopicVoters({ voters }: { voters: readonly Id[] }): ReactNode {
-  const names = useBoard(({ index }) => voters.map((id) => index.people.get(id)?.name ?? 'someone who left'), sameItems)
+  const names = useBoard(
+    ({ index }) => voters.map((id) => index.people.get(id)?.name ?? 'someone who left'),
+    haveSameItems,
+  )
   if (names.length === 0) return null
   const first = names.slice(0, maxVoterNames).map(bidiIsolate).join(', ')
   const rest = names.length - maxVoterNames

@@ -1,7 +1,7 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useState } from 'react'
-import { sameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { paperCommandsFromForm } from '#components/board/live/paper-commands.ts'
 import { Button } from '#components/ui/button.tsx'
@@ -11,7 +11,7 @@ import { TextInput } from '#components/ui/field.tsx'
 export function PaperVotes({ close }: { close: () => void }): ReactNode {
   const { run, store } = useBoardLive()
   const voters = useBoard((state) => state.view.paperVoters)
-  const topics = useBoard((state) => state.view.topics.filter(({ status }) => status === 'open'), sameItems)
+  const topics = useBoard((state) => state.view.topics.filter(({ status }) => status === 'open'), haveSameItems)
   const [error, setError] = useState<{ name: string; message: string } | null>(null)
 
   async function save(event: FormEvent<HTMLFormElement>): Promise<void> {

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { sameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
 import { PhaseTimerCup, VotingProgressCup } from '#components/board/stage/phase-progress.tsx'
@@ -21,7 +21,7 @@ export function ProposeAndVoteWall({ address, table }: { address: string; table:
   const split = useBoard(({ view }) => view.tables !== undefined)
   const topics = useBoard(
     ({ view }) => waitingTopicsOf(view).filter((topic) => !isHiddenUntilVoting(view, topic)),
-    sameItems,
+    haveSameItems,
   )
   const heading = (
     <div>

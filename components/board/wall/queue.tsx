@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { sameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { manualOrderSuffix } from '#components/board/live/texts.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
@@ -18,7 +18,7 @@ const maxTopicsWithTakeaways = 2
 export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean }): ReactNode {
   const split = useBoard(({ view }) => view.tables !== undefined)
   const nextIsOnStage = useBoard(({ view }) => view.current === null) && !split
-  const waiting = useBoard(({ view }) => waitingTopicsOf(view), sameItems)
+  const waiting = useBoard(({ view }) => waitingTopicsOf(view), haveSameItems)
   const until = useEventEnd(event)
   const fits = useTopicsThatFit(split ? null : until)?.fits.length ?? waiting.length
   const shown = short ? maxTopicsWithTakeaways : maxTopics
