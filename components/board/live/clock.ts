@@ -35,7 +35,7 @@ const noticeableChangeMs = 40
  * @param local - reads this device's clock
  * @param server - the server's time when it rendered the page
  */
-export function createClock(fetchTime: () => Promise<number>, local: () => number, server: number): BoardClock {
+export function createServerClock(fetchTime: () => Promise<number>, local: () => number, server: number): BoardClock {
   const listeners = new Set<() => void>()
   let offset = server - local()
   let measuring = false

@@ -8,7 +8,7 @@ import { formatStreamPosition } from '#lib/board/view/stream-position'
 import { newId } from '#lib/ids'
 import { createAutoJoin } from './auto-join.ts'
 import { tabStorage } from './browser-storage.ts'
-import { createClock } from './clock.ts'
+import { createServerClock } from './clock.ts'
 import { createConnection, type FrameName } from './connection.ts'
 import { createLastSeenStore } from './last-seen.ts'
 import { createDisconnectionTracker } from './missed-changes.ts'
@@ -51,7 +51,7 @@ export function createBoardLive(
   server: BoardServer = createApiServer(boardId, publicly === true),
   fixedTable?: number,
 ) {
-  const clock = createClock(server.time, Date.now, now)
+  const clock = createServerClock(server.time, Date.now, now)
   const store = createBoardStore({ view, me, present }, viewer, clock.now, fixedTable)
   let guestId: Id | null = null
   let hasReachedServer = false

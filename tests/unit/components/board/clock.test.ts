@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { clockOffsetOf, createClock } from '#components/board/live/clock.ts'
+import { clockOffsetOf, createServerClock } from '#components/board/live/clock.ts'
 
 const noon = Date.UTC(2026, 10, 12, 12)
 
@@ -18,14 +18,14 @@ describe('clockOffsetOf', () => {
 describe('createClock', () => {
   it("shows the server's time on a device whose clock is ten minutes off", async () => {
     const local = () => noon - 600_000
-    const clock = createClock(async () => noon, local, noon + 3_000)
+    const clock = createServerClock(async () => noon, local, noon + 3_000)
     expect(clock.now()).toBe(noon + 3_000)
     await clock.measure()
     expect(clock.now()).toBe(noon)
   })
 
   it('updates what is shown if it was noticeably wrong', async () => {
-    const clock = createClock(
+    const clock = createServerClock(
       async () => noon,
       () => noon,
       noon + 2_000,
@@ -40,7 +40,7 @@ describe('createClock', () => {
   it("measures again if the device's clock was changed", async () => {
     let lead = 0
     const ask = vi.fn(async () => noon)
-    const clock = createClock(ask, () => noon + lead, noon)
+    const clock = createServerClock(ask, () => noon + lead, noon)
     clock.checkDrift(noon + 400)
     expect(ask).not.toHaveBeenCalled()
     lead = 60_000
@@ -49,7 +49,7 @@ describe('createClock', () => {
   })
 
   it('keeps the last value while the network is down', async () => {
-    const clock = createClock(
+    const clock = createServerClock(
       () => Promise.reject(new Error('away')),
       () => noon,
       noon + 50,
