@@ -1,4 +1,4 @@
-import { type Connection, createConnection, type FrameName } from '#components/board/live/connection.ts'
+import { type Connection, createEventStreamConnection, type FrameName } from '#components/board/live/connection.ts'
 import { type BoardStore, createBoardStore } from '#components/board/live/store.ts'
 import type { Frames } from '#lib/board/live/frames'
 import type { Id } from '#lib/board/model/state'
@@ -28,7 +28,7 @@ export class Follower {
     const { kind, here: _here, now: _now, going: _going, checkedIn: _checkedIn, joinCode: _code, ...view } = page
     this.store = createBoardStore({ view, me, present }, viewer, Date.now)
     this.arrivals.push({ kind: 'snapshot', version: view.version })
-    this.#connection = createConnection({
+    this.#connection = createEventStreamConnection({
       place: formatStreamPosition({ version: view.version, kind }),
       open: (since) => {
         const port = ports[this.#opened++ % ports.length] ?? 0

@@ -23,7 +23,7 @@ export type StreamConnectionOptions = {
   visible(): boolean
 }
 
-export type Connection = ReturnType<typeof createConnection>
+export type Connection = ReturnType<typeof createEventStreamConnection>
 
 /** A stream without a frame for this long counts as dead. The server sends a heartbeat every 15 s. */
 export const silenceTimeoutMs = 40_000
@@ -40,7 +40,7 @@ const wakeRetries = { attempts: 4, apartMs: 400 }
  * Keeps one server-sent event stream open, and reconnects when it fails. EventSource's own retry is not used: it gives
  * up on some HTTP statuses, never notices a stalled connection, and makes all clients reconnect at the same moment.
  */
-export function createConnection(port: StreamConnectionOptions) {
+export function createEventStreamConnection(port: StreamConnectionOptions) {
   /**
    * The open streams. While connected there is one. While reconnecting there are up to two new attempts and the stalled
    * stream, because a slow stream may still be the first to respond.

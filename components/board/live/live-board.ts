@@ -9,7 +9,7 @@ import { newId } from '#lib/ids'
 import { createAutoJoin } from './auto-join.ts'
 import { tabStorage } from './browser-storage.ts'
 import { createServerClock } from './clock.ts'
-import { createConnection, type FrameName } from './connection.ts'
+import { createEventStreamConnection, type FrameName } from './connection.ts'
 import { createLastSeenStore } from './last-seen.ts'
 import { createDisconnectionTracker } from './missed-changes.ts'
 import { createOutbox, type Outcome, type PendingCommand } from './outbox.ts'
@@ -71,7 +71,7 @@ export function createBoardLive(
   // process that rendered the page may be ahead of the one that serves the stream.
   const participant = me && { removedAt: me.removed ? now : null, attended: !view.notesWithheld }
   const initialViewKind = viewKind(view, { moderator: viewer.moderator, participant, checkedIn: false })
-  const connection = createConnection({
+  const connection = createEventStreamConnection({
     place: formatStreamPosition({ version: view.version, kind: initialViewKind }),
     open: (since) => {
       // Canceling an event changes the view but not its version, so a canceled board always asks for a snapshot.

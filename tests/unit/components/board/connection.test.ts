@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import {
   type ConnectionState,
-  createConnection,
+  createEventStreamConnection,
   type EventStream,
   silenceTimeoutMs,
 } from '#components/board/live/connection.ts'
@@ -12,7 +12,7 @@ function aLine(visible = true) {
   const opened: { since: string | null; closed: boolean; say(name: string, data?: string, id?: string): void }[] = []
   const states: ConnectionState[] = []
   const frames: string[] = []
-  const connection = createConnection({
+  const connection = createEventStreamConnection({
     place: '7.public',
     open(since) {
       const heard = new Map<string, Heard>()
