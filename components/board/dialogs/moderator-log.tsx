@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { logEntryText, undoneText } from '#components/board/live/log-texts.ts'
+import { logEntryText, undoneByText } from '#components/board/live/log-texts.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { UndoButton } from '#components/board/stage/undo-button.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
@@ -39,7 +39,7 @@ export function ModeratorLog({ timeZone }: { timeZone: string }): ReactNode {
               </time>
               <span dir="auto" className="min-w-0 flex-1 wrap-anywhere">
                 {text}
-                {act.undone ? <span className="fact text-muted"> · {undoneText(act, names, meId)}</span> : null}
+                {act.undone ? <span className="fact text-muted"> · {undoneByText(act, names, meId)}</span> : null}
               </span>
               {moderator && (act.id === undoable || tables?.some((table) => table.undoable === act.id)) ? (
                 <UndoButton actId={act.id} text={text} variant="secondary" />

@@ -81,7 +81,7 @@ export function logEntryText(
 }
 
 /** Returns "undone by Mo", or just "undone" if the entry does not say by whom. */
-export function undoneText({ undoneBy }: Pick<ActView, 'undoneBy'>, named: NameIndex, meId?: string): string {
+export function undoneByText({ undoneBy }: Pick<ActView, 'undoneBy'>, named: NameIndex, meId?: string): string {
   if (!undoneBy) return 'undone'
   return `undone by ${undoneBy === meId ? 'you' : nameOf(undoneBy, named, 'a moderator')}`
 }
