@@ -12,7 +12,7 @@ import { createServerClock } from './clock.ts'
 import { createEventStreamConnection, type FrameName } from './connection.ts'
 import { createLastSeenStore } from './last-seen.ts'
 import { createDisconnectionTracker } from './missed-changes.ts'
-import { createOutbox, type Outcome, type PendingCommand } from './outbox.ts'
+import { createCommandOutbox, type Outcome, type PendingCommand } from './outbox.ts'
 import { pendingPhase } from './pending-phase.ts'
 import { type BoardServer, createApiServer } from './server.ts'
 import { createBoardStore, type Snapshot, type Viewer, viewerIdsOf } from './store.ts'
@@ -57,7 +57,7 @@ export function createBoardLive(
   let hasReachedServer = false
   let whenJoined: (() => void) | null = null
 
-  const outbox = createOutbox({
+  const outbox = createCommandOutbox({
     waitForPaint,
     send: server.send,
     onChange: store.setPending,

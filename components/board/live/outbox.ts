@@ -43,7 +43,7 @@ export type OutboxOptions = {
 const maxBackoffMs = 15_000
 
 /** Sends commands one at a time, in order, and retries each with the same id until it is saved or refused. */
-export function createOutbox(port: OutboxOptions) {
+export function createCommandOutbox(port: OutboxOptions) {
   let storedKeys = port.keys()
   let pending: PendingCommand[] = restorePending(port.storage, storedKeys)
   let running = false

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import {
-  createOutbox,
+  createCommandOutbox,
   type OutboxOptions,
   type PendingCommand,
   type SendResult,
@@ -25,7 +25,7 @@ function anOutbox(answers: SendResult[], more: Partial<OutboxOptions> = {}) {
   const sent: string[] = []
   const refused: string[] = []
   let shown: readonly PendingCommand[] = []
-  const outbox = createOutbox({
+  const outbox = createCommandOutbox({
     waitForPaint: async () => undefined,
     send: async ({ id }) => {
       sent.push(id)
