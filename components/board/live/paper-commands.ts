@@ -8,7 +8,7 @@ export type PaperCount = { voters: number; votes: ReadonlyMap<Id, number> }
 type PaperCommand = Extract<CommandDraft, { type: 'set-paper-voters' | 'set-paper-votes' }>
 
 /** The paper voters and paper votes that the board has now, for its open topics. */
-export function paperCountOf({ paperVoters, topics }: Pick<BoardView, 'paperVoters' | 'topics'>): PaperCount {
+export function paperVoteCountsOf({ paperVoters, topics }: Pick<BoardView, 'paperVoters' | 'topics'>): PaperCount {
   const open = topics.filter(({ status }) => status === 'open')
   return { voters: paperVoters, votes: new Map(open.map(({ id, paperVotes = 0 }) => [id, paperVotes])) }
 }
@@ -25,7 +25,7 @@ export function paperCommandsFromForm(
     const text = typed.get(name)
     return typeof text === 'string' ? Number(text.trim()) : now
   }
-  const now = paperCountOf(board)
+  const now = paperVoteCountsOf(board)
   const votes = new Map([...now.votes].map(([id, current]) => [id, count(id, current)]))
   return paperCommandsBetween(now, { voters: count('voters', now.voters), votes })
 }
