@@ -17,7 +17,7 @@ export function paperVoteCountsOf({ paperVoters, topics }: Pick<BoardView, 'pape
  * The commands that save a submitted paper votes form. The form's values are compared with the current board, which may
  * have changed since the form was opened.
  */
-export function paperCommandsFromForm(
+export function paperVoteCommandsFromForm(
   board: Pick<BoardView, 'paperVoters' | 'topics'>,
   typed: Pick<FormData, 'get'>,
 ): PaperCommand[] {

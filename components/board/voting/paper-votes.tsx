@@ -3,7 +3,7 @@
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { paperCommandsFromForm } from '#components/board/live/paper-commands.ts'
+import { paperVoteCommandsFromForm } from '#components/board/live/paper-commands.ts'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 
@@ -18,7 +18,7 @@ export function PaperVotes({ close }: { close: () => void }): ReactNode {
     event.preventDefault()
     const form = event.currentTarget
     setError(null)
-    for (const command of paperCommandsFromForm(store.get().view, new FormData(form))) {
+    for (const command of paperVoteCommandsFromForm(store.get().view, new FormData(form))) {
       const outcome = await run(command, 'paper')
       if (outcome.ok) continue
       const name = 'topicId' in command ? command.topicId : 'voters'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { paperCommandsBetween, paperCommandsFromForm } from '#components/board/live/paper-commands.ts'
+import { paperCommandsBetween, paperVoteCommandsFromForm } from '#components/board/live/paper-commands.ts'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { ResetVotesForm } from '#components/board/voting/reset-votes-form.tsx'
 import type { Board } from '#lib/board/model/state'
@@ -61,7 +61,7 @@ it('sends nothing if nothing changed', () => {
 /** A submitted form with these fields. */
 const form = (fields: Record<string, string>) => ({ get: (name: string) => fields[name] ?? null })
 const sends = (board: Board, fields: Record<string, string>) =>
-  paperCommandsFromForm(viewBoard(board, 'moderator'), form(fields))
+  paperVoteCommandsFromForm(viewBoard(board, 'moderator'), form(fields))
 
 it('reverts a count that was saved before the next one was refused', () => {
   const two = act(single, by('mo'), { type: 'set-paper-voters', count: 2 })
