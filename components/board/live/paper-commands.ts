@@ -27,14 +27,14 @@ export function paperVoteCommandsFromForm(
   }
   const now = paperVoteCountsOf(board)
   const votes = new Map([...now.votes].map(([id, current]) => [id, count(id, current)]))
-  return paperCommandsBetween(now, { voters: count('voters', now.voters), votes })
+  return diffPaperVotesToCommands(now, { voters: count('voters', now.voters), votes })
 }
 
 /**
  * The commands that change the paper votes from the state `from` to the state `to`. They are ordered so that the votes
  * never exceed what the voters may cast: add voters first, then lower votes, then raise votes, and remove voters last.
  */
-export function paperCommandsBetween(from: PaperCount, to: PaperCount): PaperCommand[] {
+export function diffPaperVotesToCommands(from: PaperCount, to: PaperCount): PaperCommand[] {
   const voters: PaperCommand[] = from.voters === to.voters ? [] : [{ type: 'set-paper-voters', count: to.voters }]
   const changed = [...to.votes].filter(([id, votes]) => votes !== (from.votes.get(id) ?? 0))
   const fewerFirst = changed.toSorted(([a, x], [b, y]) => x - (from.votes.get(a) ?? 0) - (y - (from.votes.get(b) ?? 0)))

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { paperCommandsBetween, paperVoteCommandsFromForm } from '#components/board/live/paper-commands.ts'
+import { diffPaperVotesToCommands, paperVoteCommandsFromForm } from '#components/board/live/paper-commands.ts'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { ResetVotesForm } from '#components/board/voting/reset-votes-form.tsx'
 import type { Board } from '#lib/board/model/state'
@@ -37,11 +37,11 @@ it('enters paper votes in an order in which the board accepts every step', () =>
           ['naps', 0],
         ]),
       }
-      const set = (board: Board, steps: ReturnType<typeof paperCommandsBetween>) =>
+      const set = (board: Board, steps: ReturnType<typeof diffPaperVotesToCommands>) =>
         steps.reduce((now, order) => act(now, by('mo'), order), board)
       const board = set(
-        set(single, paperCommandsBetween(nothing, count(from))),
-        paperCommandsBetween(count(from), count(to)),
+        set(single, diffPaperVotesToCommands(nothing, count(from))),
+        diffPaperVotesToCommands(count(from), count(to)),
       )
       expect([board.paperVoters, board.topics.get('tea')?.paperVotes, board.topics.get('naps')?.paperVotes]).toEqual([
         to.voters,
@@ -54,7 +54,7 @@ it('enters paper votes in an order in which the board accepts every step', () =>
 
 it('sends nothing if nothing changed', () => {
   expect(
-    paperCommandsBetween({ voters: 2, votes: new Map([['tea', 1]]) }, { voters: 2, votes: new Map([['tea', 1]]) }),
+    diffPaperVotesToCommands({ voters: 2, votes: new Map([['tea', 1]]) }, { voters: 2, votes: new Map([['tea', 1]]) }),
   ).toEqual([])
 })
 
