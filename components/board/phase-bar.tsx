@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { pendingPhase } from '#components/board/live/pending-phase.ts'
+import { phaseAfterPendingCommands } from '#components/board/live/pending-phase.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate, phaseNames } from '#components/board/live/texts.ts'
 import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
@@ -46,7 +46,7 @@ export function PhaseBar({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAdd
 
 function PhaseButton({ to, now }: { to: Phase; now: boolean }): ReactNode {
   const { run } = useBoardLive()
-  const from = useBoard(pendingPhase)
+  const from = useBoard(phaseAfterPendingCommands)
   const busy = useIsCommandPending('phase', (command) => command.type === 'set-phase' && command.phase === to)
   return (
     <Button
@@ -66,7 +66,7 @@ function PhaseButton({ to, now }: { to: Phase; now: boolean }): ReactNode {
 /** The button for the next phase, with advice on when to press it. Not shown during the discussion. */
 function NextPhaseButton({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
   const phase = useBoard((state) => state.view.phase)
-  const from = useBoard(pendingPhase)
+  const from = useBoard(phaseAfterPendingCommands)
   const hidden = useBoard((state) => state.view.votesHidden)
   const again = useBoard((state) => state.view.phase === 'voting' && hasDiscussedTopic(state))
   const empty = useBoard((state) => waitingTopicsOf(state.view).length === 0)
@@ -123,7 +123,7 @@ function activeTablesText({ view, index }: BoardState): string {
 
 /** Returns a function that asks for confirmation and then closes the board for everyone. */
 function useCloseBoard(): () => void {
-  const from = useBoard(pendingPhase)
+  const from = useBoard(phaseAfterPendingCommands)
   const running = useBoard(activeTablesText)
   const startsAt = useBoard(({ meeting }) => meeting?.startsAt ?? '')
   const notStartedWarning = () =>

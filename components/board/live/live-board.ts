@@ -13,7 +13,7 @@ import { createEventStreamConnection, type FrameName } from './connection.ts'
 import { createLastSeenStore } from './last-seen.ts'
 import { createDisconnectionTracker } from './missed-changes.ts'
 import { createCommandOutbox, type Outcome, type PendingCommand } from './outbox.ts'
-import { pendingPhase } from './pending-phase.ts'
+import { phaseAfterPendingCommands } from './pending-phase.ts'
 import { type BoardServer, createApiServer } from './server.ts'
 import { createBoardStore, type Snapshot, type Viewer, viewerIdsOf } from './store.ts'
 import { watchTabVisibility } from './tab-visibility.ts'
@@ -207,7 +207,7 @@ export function createBoardLive(
   /** Predicts whether the server will accept a command, taking pending phase changes into account. */
   function predictResult(command: BoardCommand): ReturnType<typeof checkCommandInBrowser> {
     const { view, me } = store.get()
-    return checkCommandInBrowser({ ...view, phase: pendingPhase(store.get()) }, me, command, clock.now())
+    return checkCommandInBrowser({ ...view, phase: phaseAfterPendingCommands(store.get()) }, me, command, clock.now())
   }
 
   /**
