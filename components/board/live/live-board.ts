@@ -14,7 +14,7 @@ import { createLastSeenStore } from './last-seen.ts'
 import { createDisconnectionTracker } from './missed-changes.ts'
 import { createCommandOutbox, type Outcome, type PendingCommand } from './outbox.ts'
 import { phaseAfterPendingCommands } from './pending-phase.ts'
-import { type BoardServer, createApiServer } from './server.ts'
+import { type BoardServer, createBoardApiClient } from './server.ts'
 import { createBoardStore, type Snapshot, type Viewer, viewerIdsOf } from './store.ts'
 import { watchTabVisibility } from './tab-visibility.ts'
 
@@ -48,7 +48,7 @@ const settleDelayMs = 60
  */
 export function createBoardLive(
   { boardId, now, present, viewer, view, me, publicly }: InitialBoardState,
-  server: BoardServer = createApiServer(boardId, publicly === true),
+  server: BoardServer = createBoardApiClient(boardId, publicly === true),
   fixedTable?: number,
 ) {
   const clock = createServerClock(server.time, Date.now, now)

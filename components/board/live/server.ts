@@ -22,7 +22,7 @@ export type BoardServer = {
  * The board backend that calls the site's API. With `publicly`, it streams the public view even if someone is signed
  * in.
  */
-export function createApiServer(boardId: Id, publicly: boolean): BoardServer {
+export function createBoardApiClient(boardId: Id, publicly: boolean): BoardServer {
   const as = publicly ? 'public' : undefined
   return {
     send: (command) => sendCommand(boardId, command),
