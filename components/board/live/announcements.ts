@@ -3,7 +3,7 @@ import type { BoardView, Me } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 import { votesWereReset } from './missed-changes.ts'
 import { bidiIsolate, durationText, thumbChoices } from './texts.ts'
-import { deciderName, inSeconds, thumbVoteOutcomeText } from './thumb-vote-texts.ts'
+import { inSeconds, thumbVoteDeciderLabel, thumbVoteOutcomeText } from './thumb-vote-texts.ts'
 
 const phaseTexts = {
   collecting: 'We’re collecting topics.',
@@ -84,7 +84,7 @@ function thumbVoteAnnouncement({ round: was }: BoardView, after: BoardView): str
   const stays = current?.roundId === is.id
   if (!was.open)
     return stays && was.actsAt !== null && is.actsAt === null
-      ? `The countdown was stopped. The ${deciderName(after)} decides.`
+      ? `The countdown was stopped. The ${thumbVoteDeciderLabel(after)} decides.`
       : null
   const { tally, outcome } = is
   const counts = thumbChoices.map(({ value, word }) => `${tally?.[value]} ${word.toLowerCase()}`)

@@ -30,7 +30,7 @@ export function thumbRuleText(view: Pick<BoardView, 'current' | 'settings'>): st
 }
 
 /** The word for who decides when a thumb vote doesn't: "table" in a split room, otherwise "moderator". */
-export function deciderName({ tables }: Pick<BoardView, 'tables'>): string {
+export function thumbVoteDeciderLabel({ tables }: Pick<BoardView, 'tables'>): string {
   return tables ? 'table' : 'moderator'
 }
 
@@ -45,7 +45,7 @@ export function thumbVoteOutcomeText(
     case 'move-on':
       return moveOnLabel(view)
     case 'undecided':
-      return `Not enough votes, so the ${deciderName(view)} decides`
+      return `Not enough votes, so the ${thumbVoteDeciderLabel(view)} decides`
   }
 }
 
@@ -55,7 +55,9 @@ export function thumbVoteResultText(
   view: Pick<BoardView, 'current' | 'settings' | 'topics' | 'tables'>,
 ): string {
   const stopped = outcome !== 'undecided' && actsAt === null
-  return outcome === null || stopped ? `The ${deciderName(view)} decides` : thumbVoteOutcomeText(outcome, view)
+  return outcome === null || stopped
+    ? `The ${thumbVoteDeciderLabel(view)} decides`
+    : thumbVoteOutcomeText(outcome, view)
 }
 
 /** The length of the current topic's next time extension, in seconds. */

@@ -5,9 +5,9 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { thumbChoices } from '#components/board/live/texts.ts'
 import {
-  deciderName,
   inSeconds,
   thumbRuleText,
+  thumbVoteDeciderLabel,
   thumbVotePrompt,
   thumbVoteResultText,
   turnoutText,
@@ -68,7 +68,7 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
 function ThumbVoteStatus({ round, runs }: { round: RoundView; runs: boolean }): ReactNode {
   const closesIn = useSecondsUntil(round.open ? round.endsAt : null)
   const actsIn = useSecondsUntil(round.actsAt)
-  const who = useBoard(({ view }) => deciderName(view))
+  const who = useBoard(({ view }) => thumbVoteDeciderLabel(view))
   if (round.open) {
     const closes = round.endsAt === null ? '' : closesIn > 0 ? ` · closes ${inSeconds(closesIn)}` : ' · counting votes'
     return `${turnoutText(round)}${closes}`
