@@ -9,7 +9,11 @@ export function votesNeededForQuorum({ thumbs, headCount }: Pick<RoundView, 'thu
 }
 
 /** The turnout of a thumb vote, such as "1 of 5 voted, 2 more needed". */
-export function turnoutText({ thumbs, headCount, open }: Pick<RoundView, 'thumbs' | 'headCount' | 'open'>): string {
+export function thumbVoteTurnoutText({
+  thumbs,
+  headCount,
+  open,
+}: Pick<RoundView, 'thumbs' | 'headCount' | 'open'>): string {
   if (thumbs + headCount === 0) return 'No one’s here to vote'
   const missing = votesNeededForQuorum({ thumbs, headCount })
   const voted = `${thumbs} of ${Math.max(headCount, thumbs)} voted`

@@ -10,7 +10,7 @@ import {
   thumbVoteDeciderLabel,
   thumbVotePrompt,
   thumbVoteResultText,
-  turnoutText,
+  thumbVoteTurnoutText,
 } from '#components/board/live/thumb-vote-texts.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import type { Id } from '#lib/board/model/state'
@@ -33,7 +33,7 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
       <h3 id="thumbs-title" className="thumbs-title">
         {result ?? 'Another sip?'}
       </h3>
-      <p className="fact text-muted">{open || !round ? `${question} ${rule}` : turnoutText(round)}</p>
+      <p className="fact text-muted">{open || !round ? `${question} ${rule}` : thumbVoteTurnoutText(round)}</p>
       <fieldset
         className={open ? 'thumbs-row open needs-script' : 'thumbs-row needs-script'}
         aria-labelledby="thumbs-title"
@@ -71,7 +71,7 @@ function ThumbVoteStatus({ round, runs }: { round: RoundView; runs: boolean }): 
   const who = useBoard(({ view }) => thumbVoteDeciderLabel(view))
   if (round.open) {
     const closes = round.endsAt === null ? '' : closesIn > 0 ? ` · closes ${inSeconds(closesIn)}` : ' · counting votes'
-    return `${turnoutText(round)}${closes}`
+    return `${thumbVoteTurnoutText(round)}${closes}`
   }
   if (actsIn > 0) return `Happens ${inSeconds(actsIn)}, unless ${runs ? 'you decide' : `the ${who} decides`} otherwise`
   return round.actsAt === null ? (runs ? 'It’s your call.' : '') : 'One moment…'

@@ -9,7 +9,7 @@ import {
   thumbRuleText,
   thumbVotePrompt,
   thumbVoteResultText,
-  turnoutText,
+  thumbVoteTurnoutText,
 } from '#components/board/live/thumb-vote-texts.ts'
 import { useSecondsUntil } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
@@ -66,7 +66,7 @@ function Countdown({ round }: { round: RoundView }): ReactNode {
       />
       <div>
         <p className="heading">Vote on your phone</p>
-        <p>{turnoutText(round)}</p>
+        <p>{thumbVoteTurnoutText(round)}</p>
         {timed ? null : <p className="text-muted">No time limit. The moderator decides.</p>}
       </div>
     </div>
@@ -78,7 +78,7 @@ function ClosedVoteFooter({ round }: { round: RoundView }): ReactNode {
   return (
     <div className="wall-vote-foot">
       <div className="text-center">
-        <p className="heading">{turnoutText(round)}</p>
+        <p className="heading">{thumbVoteTurnoutText(round)}</p>
         {round.actsAt === null ? null : <p>{actsIn > 0 ? `Happens ${inSeconds(actsIn)}` : 'One moment…'}</p>}
       </div>
     </div>
