@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { phaseAfterPendingCommands } from '#components/board/live/pending-phase.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate, phaseNames } from '#components/board/live/texts.ts'
-import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
+import { topicsLeftToDiscussOf } from '#components/board/live/waiting-topics.ts'
 import { CommandButton, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
@@ -69,7 +69,7 @@ function NextPhaseButton({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
   const from = useBoard(phaseAfterPendingCommands)
   const hidden = useBoard((state) => state.view.votesHidden)
   const again = useBoard((state) => state.view.phase === 'voting' && hasDiscussedTopic(state))
-  const empty = useBoard((state) => waitingTopicsOf(state.view).length === 0)
+  const empty = useBoard((state) => topicsLeftToDiscussOf(state.view).length === 0)
   if (phase !== 'collecting' && phase !== 'voting') return null
   if (phase === 'collecting' && empty)
     return event?.joinAddress ? (

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
+import { topicsLeftToDiscussOf } from '#components/board/live/waiting-topics.ts'
 import { BoardTimer } from '#components/board/stage/timer.tsx'
 import type { MeetingEnd } from '#components/board/stage/use-finish-line.ts'
 import { EmptyCup } from '#components/ui/empty.tsx'
@@ -54,7 +54,7 @@ export function DiscussionWall({ event, address, table }: Props): ReactNode {
  * author sits.
  */
 function UpNext({ table }: Pick<Props, 'table'>): ReactNode {
-  const next = useBoard(({ view }) => waitingTopicsOf(view)[0])
+  const next = useBoard(({ view }) => topicsLeftToDiscussOf(view)[0])
   const title = !next ? 'We’ve covered everything.' : table ? 'Choose your next topic.' : next.title
   return (
     <>

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
-import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
+import { topicsLeftToDiscussOf } from '#components/board/live/waiting-topics.ts'
 import { PhaseTimerCup, VotingProgressCup } from '#components/board/stage/phase-progress.tsx'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { cx } from '#components/ui/cx.ts'
@@ -20,7 +20,7 @@ export function ProposeAndVoteWall({ address, table }: { address: string; table:
   const secret = useBoard(({ view }) => isHiddenUntilVoting(view))
   const split = useBoard(({ view }) => view.tables !== undefined)
   const topics = useBoard(
-    ({ view }) => waitingTopicsOf(view).filter((topic) => !isHiddenUntilVoting(view, topic)),
+    ({ view }) => topicsLeftToDiscussOf(view).filter((topic) => !isHiddenUntilVoting(view, topic)),
     haveSameItems,
   )
   const heading = (
@@ -56,7 +56,7 @@ export function ProposeAndVoteWall({ address, table }: { address: string; table:
 
 /** Shows the timer for proposing or voting, if any, and the number of topics or of people who are done voting. */
 function WallProgress({ voting }: { voting: boolean }): ReactNode {
-  const topics = useBoard((state) => waitingTopicsOf(state.view).length)
+  const topics = useBoard((state) => topicsLeftToDiscussOf(state.view).length)
   const done = useBoard((state) => votingProgressOf(state).done)
   const people = useBoard((state) => votingProgressOf(state).people)
   const votesEach = useBoard((state) => state.view.settings.votesEach)

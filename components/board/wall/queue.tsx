@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { manualOrderSuffix } from '#components/board/live/texts.ts'
-import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
+import { topicsLeftToDiscussOf } from '#components/board/live/waiting-topics.ts'
 import { type MeetingEnd, useEventEnd, useTopicsThatFit } from '#components/board/stage/use-finish-line.ts'
 import { Dots } from '#components/ui/dots.tsx'
 import { formatCount } from '#lib/wording'
@@ -18,7 +18,7 @@ const maxTopicsWithTakeaways = 2
 export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean }): ReactNode {
   const split = useBoard(({ view }) => view.tables !== undefined)
   const nextIsOnStage = useBoard(({ view }) => view.current === null) && !split
-  const waiting = useBoard(({ view }) => waitingTopicsOf(view), haveSameItems)
+  const waiting = useBoard(({ view }) => topicsLeftToDiscussOf(view), haveSameItems)
   const until = useEventEnd(event)
   const fits = useTopicsThatFit(split ? null : until)?.fits.length ?? waiting.length
   const shown = short ? maxTopicsWithTakeaways : maxTopics

@@ -4,7 +4,7 @@ import type { CSSProperties, ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { formatMinutesSeconds, spokenDurationText, thumbChoices } from '#components/board/live/texts.ts'
 import { thumbVoteOutcomeText } from '#components/board/live/thumb-vote-texts.ts'
-import { waitingTopicsOf } from '#components/board/live/waiting-topics.ts'
+import { topicsLeftToDiscussOf } from '#components/board/live/waiting-topics.ts'
 import { useSecondsLeft, useSecondsUntil } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
 import { EmptyCup } from '#components/ui/empty.tsx'
@@ -22,7 +22,7 @@ const maxTilesInOneRow = 3
 /** The wall during the discussion in a split room: one tile per table, and the QR code for joining. */
 export default function TableTiles({ address }: { address: string }): ReactNode {
   const tables = useBoard(({ view }) => view.tables) ?? []
-  const waiting = useBoard(({ view }) => waitingTopicsOf(view).length)
+  const waiting = useBoard(({ view }) => topicsLeftToDiscussOf(view).length)
   const roomy = tables.length <= maxTilesInOneRow
   const style = { '--across': roomy ? tables.length : Math.ceil(Math.sqrt(tables.length)) } as CSSProperties
   return (
