@@ -44,7 +44,7 @@ import type { Earlier } from '#lib/board/view/carry'
 import { GuestNameButton, ModeratorLogButton, TimerAlertsButton } from './board-footer.tsx'
 import { type BoardEvent, BoardHeader } from './board-header.tsx'
 import { JoinForm } from './join-form.tsx'
-import { MissedNotice } from './missed-notice.tsx'
+import { MissedChangesNotice } from './missed-notice.tsx'
 import { PhaseAdvice } from './phase-advice.tsx'
 import { PrivacyNote } from './privacy-note.tsx'
 
@@ -146,7 +146,7 @@ function BoardShell({
         <div className="board-top">
           {cancelled || !moderation ? null : <moderation.PhaseBar event={event} />}
           {cancelled ? null : <ActingModeratorNotice />}
-          <MissedNotice />
+          <MissedChangesNotice />
           <UnsentNote />
           <RefusalMessage place="board" />
           <PhaseAdvice event={event} />

@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { Button } from '#components/ui/button.tsx'
 
 /** The "While you were away" notice. It stays until the user dismisses it or its lines are no longer true. */
-export function MissedNotice(): ReactNode {
+export function MissedChangesNotice(): ReactNode {
   const { store } = useBoardLive()
   const missed = useBoard((state) => state.missed)
   if (missed.length === 0) return null
