@@ -15,7 +15,7 @@ const LazyMarkdown = lazy(() => import('./details-markdown.tsx').catch(() => pla
 /**
  * Shows a topic's details as plain text at first, and as Markdown once the parser has loaded, unless they are `folded`.
  */
-export function DetailsText({ details, folded = false }: { details: string; folded?: boolean }): ReactNode {
+export function TopicDetailsText({ details, folded = false }: { details: string; folded?: boolean }): ReactNode {
   if (!details) return null
   const plain = (
     <p dir="auto" className="topic-details">

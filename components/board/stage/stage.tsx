@@ -6,7 +6,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { capitalizeFirst, formatMinutesSeconds, manualOrderSuffix } from '#components/board/live/texts.ts'
 import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
-import { DetailsText } from '#components/board/parts/details-text.tsx'
+import { TopicDetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden-content-note.tsx'
 import { useDiscussionControls, useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import { AuthorAvatar, bylineOf } from '#components/board/topics/card.tsx'
@@ -83,7 +83,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
       </div>
       <div className="stage-details">
         {topic.carried ? <TopicOrigin topic={topic} carried={topic.carried} /> : null}
-        <DetailsText details={topic.details} />
+        <TopicDetailsText details={topic.details} />
         {topic.merged ? <MergedTopics intoId={topic.id} merged={topic.merged} whole /> : null}
       </div>
     </>

@@ -4,7 +4,7 @@ import { memo, type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate, capitalizeFirst, detailsExcerptOf, formatMinutesSeconds } from '#components/board/live/texts.ts'
-import { DetailsText } from '#components/board/parts/details-text.tsx'
+import { TopicDetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden-content-note.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar } from '#components/board/parts/person-name.tsx'
@@ -129,7 +129,7 @@ function timesText(count: number): string {
 function TopicDetails({ details, brief }: { details: string; brief: boolean }): ReactNode {
   const [unfolded, unfold] = useState(false)
   const excerpt = detailsExcerptOf(details, brief ? 36 : 100)
-  if (excerpt === null) return <DetailsText details={details} />
+  if (excerpt === null) return <TopicDetailsText details={details} />
   return (
     <details className="fold topic-gist" onToggle={(event) => unfold(event.currentTarget.open)}>
       <summary>
@@ -138,7 +138,7 @@ function TopicDetails({ details, brief }: { details: string; brief: boolean }): 
         </span>
         <b className="less">Show less</b>
       </summary>
-      <DetailsText details={details} folded={!unfolded} />
+      <TopicDetailsText details={details} folded={!unfolded} />
     </details>
   )
 }

@@ -4,7 +4,7 @@ import { type ReactNode, useId, useState } from 'react'
 import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { isSecondClick, useIsCommandPending } from '#components/board/parts/command-button.tsx'
-import { DetailsText } from '#components/board/parts/details-text.tsx'
+import { TopicDetailsText } from '#components/board/parts/details-text.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -85,7 +85,7 @@ function EarlierTopicItem({ topic }: { topic: EarlierTopic }): ReactNode {
         <TopicHistoryText origin={topic} title={title} />
         {mine && topic.anonymous ? ' · yours' : null}
       </p>
-      <DetailsText details={details} />
+      <TopicDetailsText details={details} />
       <Button
         size="small"
         variant="secondary"

@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
-import { DetailsText } from '#components/board/parts/details-text.tsx'
+import { TopicDetailsText } from '#components/board/parts/details-text.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { Me, TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
@@ -58,13 +58,13 @@ function MergedDetails({ details, whole }: { details: string; whole: boolean }):
   if (whole)
     return (
       <div className="merged-details">
-        <DetailsText details={details} />
+        <TopicDetailsText details={details} />
       </div>
     )
   return (
     <details className="fold merged-details">
       <summary>Details</summary>
-      <DetailsText details={details} />
+      <TopicDetailsText details={details} />
     </details>
   )
 }

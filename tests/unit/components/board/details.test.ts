@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import DetailsMarkdown from '#components/board/parts/details-markdown.tsx'
-import { DetailsText } from '#components/board/parts/details-text.tsx'
+import { TopicDetailsText } from '#components/board/parts/details-text.tsx'
 
 const drawn = (details: string) =>
   renderToStaticMarkup(createElement(DetailsMarkdown, { details, plain: createElement('p', null, 'as typed') }))
@@ -23,7 +23,7 @@ it('never renders HTML from people, and shows Markdown as typed if it would take
 })
 
 it("shows the text as typed until the page's script runs", () => {
-  const html = renderToStaticMarkup(createElement(DetailsText, { details: '**Bold** and https://x.example.org/' }))
+  const html = renderToStaticMarkup(createElement(TopicDetailsText, { details: '**Bold** and https://x.example.org/' }))
   expect(html).toContain('**Bold**')
   expect(html).toContain('href="https://x.example.org/"')
 })
