@@ -188,7 +188,7 @@ export function RaisedHandButtons({ topicId, person }: { topicId: Id; person: Pe
 }
 
 /** The Start and Undo buttons shown between topics. Start is placed where the Pause button is during a topic. */
-export function StartButtons({ topicId }: { topicId: Id | undefined }): ReactNode {
+export function StartTopicButtons({ topicId }: { topicId: Id | undefined }): ReactNode {
   const seconds = useBoard((state) => state.view.settings.ladder[0] ?? 300)
   const place = 'start next'
   return (

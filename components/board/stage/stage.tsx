@@ -133,7 +133,7 @@ function NextTopic(): ReactNode {
         </p>
         {anyDiscussed && !othersTalk && moderation ? <moderation.CloseBoardButton /> : null}
         {round ? <LastThumbVoteResult round={round} /> : null}
-        {controls ? <controls.StartButtons topicId={undefined} /> : null}
+        {controls ? <controls.StartTopicButtons topicId={undefined} /> : null}
       </div>
     )
   return (
@@ -148,7 +148,7 @@ function NextTopic(): ReactNode {
       {next.votes === undefined ? null : <p className="fact text-muted">{formatCount(next.votes, 'vote')}</p>}
       {intro ? <p className="fact text-muted">{intro}</p> : null}
       <EmptyCup className="my-3 w-32" />
-      {controls ? <controls.StartButtons topicId={next.id} /> : null}
+      {controls ? <controls.StartTopicButtons topicId={next.id} /> : null}
       {runs ? null : (
         <p className="text-muted">
           {split
