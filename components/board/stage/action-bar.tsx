@@ -6,7 +6,7 @@ import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Current } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'
-import { HandButton, ownParticipantId } from './hand-button.tsx'
+import { ownParticipantId, RaiseHandButton } from './hand-button.tsx'
 import { NoteButton } from './notes.tsx'
 import { ThumbBar } from './thumb-bar.tsx'
 
@@ -26,7 +26,7 @@ export function DiscussionActionBar({ current }: { current: Current }): ReactNod
       {controls ? <controls.MainDiscussionButtons current={current} /> : null}
       {runs ? null : (
         <div className="bar-row">
-          <HandButton topicId={current.topicId} variant="secondary" />
+          <RaiseHandButton topicId={current.topicId} variant="secondary" />
           <NoteButton />
         </div>
       )}

@@ -13,7 +13,7 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Current, Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
-import { HandButton, raisedHandsOf } from './hand-button.tsx'
+import { RaiseHandButton, raisedHandsOf } from './hand-button.tsx'
 import { RaiseHandForOther } from './raise-hand-for-other.tsx'
 import { UndoLastAction } from './undo-last.tsx'
 import { useSecondsLeft, useSecondsUntil } from './use-countdown.ts'
@@ -150,7 +150,7 @@ export function SecondaryDiscussionButtons({ current }: { current: Current }): R
             Park
           </CommandButton>
         ) : null}
-        <HandButton topicId={topicId} variant="quiet" />
+        <RaiseHandButton topicId={topicId} variant="quiet" />
       </div>
       <RefusalMessage place="minute" />
       <RaiseHandForOther topicId={topicId} />

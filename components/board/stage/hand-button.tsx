@@ -20,7 +20,7 @@ export function ownParticipantId({ me }: BoardState): Id | null {
 }
 
 /** Raises or lowers your hand. */
-export function HandButton({ topicId, variant }: { topicId: Id; variant: 'secondary' | 'quiet' }): ReactNode {
+export function RaiseHandButton({ topicId, variant }: { topicId: Id; variant: 'secondary' | 'quiet' }): ReactNode {
   const me = useBoard(ownParticipantId)
   const up = useBoard(({ index }) => index.people.get(me ?? '')?.hand !== undefined)
   if (me === null) return null
