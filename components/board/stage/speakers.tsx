@@ -10,7 +10,7 @@ import type { Id } from '#lib/board/model/state'
 import { raisedHandsOf } from './hand-button.tsx'
 
 /** Shows the current speaker and the raised hands. If there are none, it shows a hint on what to do. */
-export function Speakers({ topicId }: { topicId: Id }): ReactNode {
+export function SpeakingQueue({ topicId }: { topicId: Id }): ReactNode {
   const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? ''))
   const hands = useBoard(({ view }) => raisedHandsOf(view), haveSameItems)
   const takesPart = useBoard(({ me }) => me !== null && !me.removed)

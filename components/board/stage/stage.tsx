@@ -21,7 +21,7 @@ import type { TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 import { DiscussionActionBar } from './action-bar.tsx'
 import { SoundButton } from './sound-button.tsx'
-import { Speakers } from './speakers.tsx'
+import { SpeakingQueue } from './speakers.tsx'
 import { LastThumbVoteResult, ThumbVotePanel } from './thumbs.tsx'
 import { BoardTimer } from './timer.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
@@ -76,7 +76,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
               {round ? <LastThumbVoteResult round={round} /> : null}
             </div>
           )}
-          <Speakers topicId={topic.id} />
+          <SpeakingQueue topicId={topic.id} />
           <DiscussionActionBar current={current} />
         </div>
         {controls ? <controls.SecondaryDiscussionButtons current={current} /> : null}
