@@ -8,7 +8,7 @@ import type { Current } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'
 import { ownParticipantId, RaiseHandButton } from './hand-button.tsx'
 import { NoteButton } from './notes.tsx'
-import { ThumbBar } from './thumb-bar.tsx'
+import { ThumbVoteBar } from './thumb-bar.tsx'
 
 /**
  * The viewer's main buttons during a topic: below the timer, or at the bottom of a phone's screen. The bottom row never
@@ -22,7 +22,7 @@ export function DiscussionActionBar({ current }: { current: Current }): ReactNod
   return (
     <div className="hand-bar needs-script">
       <SpeakingTurn />
-      {joined ? <ThumbBar /> : null}
+      {joined ? <ThumbVoteBar /> : null}
       {controls ? <controls.MainDiscussionButtons current={current} /> : null}
       {runs ? null : (
         <div className="bar-row">

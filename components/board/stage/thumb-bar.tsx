@@ -7,7 +7,7 @@ import { thumbVotePrompt, thumbVoteResultText } from '#components/board/live/thu
 import { useSecondsLeft, useSecondsUntil } from './use-countdown.ts'
 
 /** The thumb vote buttons, fixed to the bottom of a phone's screen. Wider screens show them with the current topic. */
-export function ThumbBar(): ReactNode {
+export function ThumbVoteBar(): ReactNode {
   const { run } = useBoardLive()
   const current = useBoard(({ view }) => view.current)
   const round = useBoard(({ view }) => (view.round?.id === view.current?.roundId ? view.round : null))
