@@ -23,7 +23,7 @@ import { DiscussionActionBar } from './action-bar.tsx'
 import { SoundButton } from './sound-button.tsx'
 import { SpeakingQueue } from './speakers.tsx'
 import { LastThumbVoteResult, ThumbVotePanel } from './thumbs.tsx'
-import { BoardTimer } from './timer.tsx'
+import { TopicTimer } from './timer.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
 /** The panel that shows the current topic or, between topics, the next one. */
@@ -61,7 +61,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
         {topic.hidden ? <HiddenContentNote id={topic.id} /> : null}
         <div className={runs ? 'stage-turn moderated' : 'stage-turn'}>
           <div className="cup-room">
-            <BoardTimer current={current} />
+            <TopicTimer current={current} />
           </div>
           {over ? (
             <ThumbVotePanel timeboxId={timebox.id} />

@@ -11,7 +11,7 @@ import { useSecondsLeft } from './use-countdown.ts'
 /**
  * The topic's timer, drawn as a cup of coffee with one dot per person. Once time is up, the dots show how many voted.
  */
-export function BoardTimer({ current }: { current: Current }): ReactNode {
+export function TopicTimer({ current }: { current: Current }): ReactNode {
   const { timebox } = current
   const seconds = useSecondsLeft(timebox)
   // Connections aren't counted by table, so everyone at a table is shown as present.

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { topicsLeftToDiscussOf } from '#components/board/live/waiting-topics.ts'
-import { BoardTimer } from '#components/board/stage/timer.tsx'
+import { TopicTimer } from '#components/board/stage/timer.tsx'
 import type { MeetingEnd } from '#components/board/stage/use-finish-line.ts'
 import { EmptyCup } from '#components/ui/empty.tsx'
 import { formatCount } from '#lib/wording'
@@ -31,7 +31,7 @@ export function DiscussionWall({ event, address, table }: Props): ReactNode {
           <>
             <WallTitle title={title} />
             <div className="wall-cup">
-              <BoardTimer current={current} />
+              <TopicTimer current={current} />
             </div>
             <p className="wall-word">{hands > 0 ? `${formatCount(hands, 'hand')} raised.` : null}</p>
           </>
