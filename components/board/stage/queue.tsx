@@ -8,11 +8,11 @@ import { TopicList } from '#components/board/topics/list.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import type { Instant } from '#lib/board/model/state'
 import { formatTime } from '#lib/date-format'
-import { useTopicsThatFit } from './use-finish-line.ts'
+import { useTopicsFittingTimeLeft } from './use-finish-line.ts'
 
 /** The topics to discuss, with a divider below the last one that will probably fit before the event ends. */
 export function TopicQueue({ until, timeZone }: { until: Instant | null; timeZone: string }): ReactNode {
-  const line = useTopicsThatFit(until)
+  const line = useTopicsFittingTimeLeft(until)
   const tables = useTableComponents()
   const hourCycle = useHourCycle()
   const ids = useBoard(

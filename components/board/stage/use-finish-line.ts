@@ -10,7 +10,7 @@ const tickMs = 1_000
 /**
  * Estimates which open topics can still be discussed before the event ends. Re-renders only when the result changes.
  */
-export function useTopicsThatFit(until: Instant | null): TopicsThatFit | null {
+export function useTopicsFittingTimeLeft(until: Instant | null): TopicsThatFit | null {
   const { store, clock, pageTime } = useBoardLive()
   const last = useRef<TopicsThatFit | null>(null)
   const subscribe = useCallback(
