@@ -13,14 +13,14 @@ import { Card } from '#components/ui/card.tsx'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { formatCount } from '#lib/wording'
-import { needsDecision, TableList } from './table-list.tsx'
+import { needsManualThumbDecision, TableList } from './table-list.tsx'
 
 /** Asks which table the viewer is at. Once they have chosen, it shows their table and collapses the list. */
 export function TableBar(): ReactNode {
   const table = useBoard((state) => state.table)
   const moderator = useBoard(({ me }) => me?.moderator === true)
   const discussing = useBoard(({ view }) => view.phase === 'discussing')
-  const waiting = useBoard(({ view }) => view.tables?.filter(needsDecision).length ?? 0)
+  const waiting = useBoard(({ view }) => view.tables?.filter(needsManualThumbDecision).length ?? 0)
   const [open, unfold] = useState(false)
   const scanned = useScannedTable()
   useRestoreRunTable()

@@ -10,7 +10,7 @@ import type { TableView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 
 /** Whether a person must decide if this table's topic continues, because its thumb vote won't take effect by itself. */
-export function needsDecision({ current, round }: TableView): boolean {
+export function needsManualThumbDecision({ current, round }: TableView): boolean {
   return round !== null && round.id === current?.roundId && round.actsAt === null && !(round.open && round.endsAt)
 }
 
@@ -34,7 +34,7 @@ function TableButton({ table, onChosen }: { table: TableView; onChosen: (() => v
   const own = useBoard((state) => state.table === number)
   const discussing = useBoard(({ view }) => view.phase === 'discussing')
   const title = useBoard(({ index }) => index.topics.get(current?.topicId ?? '')?.title)
-  const waits = needsDecision(table)
+  const waits = needsManualThumbDecision(table)
   function choose(): void {
     if (!own) void run({ type: 'sit', table: number }, 'table')
     onChosen?.()
