@@ -24,7 +24,7 @@ export function introducerTextOf({ index, me }: BoardState, topicId: Id): string
  * False for visitors, who see no authors. While authors are hidden, this is also true for the topic's author, who would
  * otherwise be identifiable.
  */
-export function mayOfferIntro({ view, index, me }: BoardState, topic: TopicView): boolean {
+export function mayVolunteerToIntroduce({ view, index, me }: BoardState, topic: TopicView): boolean {
   const { status, authorId, hidden, introducerId, introduced } = topic
   const settled = introducerId !== undefined || introduced || index.people.has(authorId ?? '')
   return status === 'open' && me !== null && !settled && !hidden && !isHiddenUntilVoting(view, topic)
@@ -34,7 +34,7 @@ export function mayOfferIntro({ view, index, me }: BoardState, topic: TopicView)
 export function IntroButton({ topic }: { topic: TopicView }): ReactNode {
   const { id: topicId, title, status, introducerId } = topic
   const mine = useBoard(({ me }) => status === 'open' && introducerId !== undefined && me?.id === introducerId)
-  const needed = useBoard((state) => mayOfferIntro(state, topic))
+  const needed = useBoard((state) => mayVolunteerToIntroduce(state, topic))
   if (!mine && !needed) return null
   return (
     <CommandButton

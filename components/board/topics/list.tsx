@@ -12,7 +12,7 @@ import { isHiddenUntilVoting, type TopicStatus } from '#lib/board/model/state'
 import type { BoardView, TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 import { TopicCard } from './card.tsx'
-import { mayOfferIntro } from './intro.tsx'
+import { mayVolunteerToIntroduce } from './intro.tsx'
 import { useMyTopicsFilter } from './own-filter.tsx'
 import { useReorderAnimation } from './use-reorder-animation.ts'
 
@@ -124,7 +124,8 @@ function HiddenTopicsHint(): ReactNode {
 /** Explains the "Introduce" button, which appears on topics without a known author. */
 function IntroduceHint(): ReactNode {
   const offered = useBoard(
-    (state) => state.view.stage !== 'closed' && state.view.topics.some((topic) => mayOfferIntro(state, topic)),
+    (state) =>
+      state.view.stage !== 'closed' && state.view.topics.some((topic) => mayVolunteerToIntroduce(state, topic)),
   )
   if (!offered) return null
   return (
