@@ -14,7 +14,7 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { type Id, type Phase, votingHasEnded } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
-import { IntroButton, introducerTextOf } from './intro.tsx'
+import { IntroduceTopicButton, introducerTextOf } from './intro.tsx'
 import { MergedTopics } from './merged.tsx'
 import { TopicNotes } from './notes.tsx'
 import { TopicOrigin } from './origin.tsx'
@@ -64,7 +64,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
               {facts}
             </p>
           ) : null}
-          {closed ? null : <IntroButton topic={topic} />}
+          {closed ? null : <IntroduceTopicButton topic={topic} />}
           {moderation ? <moderation.TopicMenu topic={topic} /> : null}
         </div>
         <TopicButtons topic={topic} />

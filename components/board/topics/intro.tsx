@@ -31,7 +31,7 @@ export function mayVolunteerToIntroduce({ view, index, me }: BoardState, topic: 
 }
 
 /** The button with which the viewer volunteers to introduce a topic, or withdraws that offer. */
-export function IntroButton({ topic }: { topic: TopicView }): ReactNode {
+export function IntroduceTopicButton({ topic }: { topic: TopicView }): ReactNode {
   const { id: topicId, title, status, introducerId } = topic
   const mine = useBoard(({ me }) => status === 'open' && introducerId !== undefined && me?.id === introducerId)
   const needed = useBoard((state) => mayVolunteerToIntroduce(state, topic))
