@@ -6,7 +6,7 @@ import type { DialogKind } from '#components/board/parts/dialog-context.ts'
 import { createLazyModuleHook } from '#components/board/parts/lazy-module-hook.ts'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { TopicForm } from '#components/board/topics/form.tsx'
-import { MergeTopics } from '#components/board/topics/merge-topics.tsx'
+import { MergeTopicsDialogContent } from '#components/board/topics/merge-topics.tsx'
 import { PaperVotes } from '#components/board/voting/paper-votes.tsx'
 import { ResetVotesForm } from '#components/board/voting/reset-votes-form.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -139,7 +139,7 @@ function DialogContent({ dialog, close }: { dialog: DialogKind; close: () => voi
     case 'paper':
       return <PaperVotes close={close} />
     case 'merge':
-      return <MergeTopics topicId={dialog.topicId} close={close} />
+      return <MergeTopicsDialogContent topicId={dialog.topicId} close={close} />
     case 'fresh':
       return <ResetVotesForm close={close} />
     case 'confirm':

@@ -14,7 +14,7 @@ import { formatCount } from '#lib/wording'
 const maxTopicsWithoutSearch = 7
 
 /** The dialog that merges a topic into another one. */
-export function MergeTopics({ topicId, close }: { topicId: Id; close: () => void }): ReactNode {
+export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; close: () => void }): ReactNode {
   const { run } = useBoardLive()
   const topic = useBoard((state) => state.index.topics.get(topicId))
   const others = useBoard(

@@ -2,7 +2,7 @@ import { createElement, type ReactElement, type ReactNode } from 'react'
 import { expect, it, vi } from 'vitest'
 import { BoardDialog } from '#components/board/dialogs/dialog.tsx'
 import { useBoardLive } from '#components/board/live/context.tsx'
-import { MergeTopics } from '#components/board/topics/merge-topics.tsx'
+import { MergeTopicsDialogContent } from '#components/board/topics/merge-topics.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { act, by, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
@@ -43,7 +43,7 @@ function Merging({ sent }: { sent: boolean }): ReactNode {
   const { store } = useBoardLive()
   const command: BoardCommand = { id: 'c', type: 'merge-topics', topicId: 'naps', intoId: 'tea' }
   if (sent) store.setPending([{ command, place: 'merge', state: 'sending', version: null }], false)
-  return createElement(MergeTopics, { topicId: 'naps', close: () => undefined })
+  return createElement(MergeTopicsDialogContent, { topicId: 'naps', close: () => undefined })
 }
 
 it('does not say that there is no topic to merge with while a topic is being merged', () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { TopicForm } from '#components/board/topics/form.tsx'
-import { MergeTopics } from '#components/board/topics/merge-topics.tsx'
+import { MergeTopicsDialogContent } from '#components/board/topics/merge-topics.tsx'
 import { OwnVotesSummary } from '#components/board/voting/own-votes-summary.tsx'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
@@ -38,7 +38,7 @@ it('offers to propose anonymously, and explains it; existing topics stay as they
 
 it('offers the other topics to merge with, except on topics that contain others', () => {
   const close = () => undefined
-  const merge = (board: Board) => shownTo('mo', board, MergeTopics, { topicId: 'tea', close })
+  const merge = (board: Board) => shownTo('mo', board, MergeTopicsDialogContent, { topicId: 'tea', close })
   expect(merge(withTopics())).toMatch(/type="radio"[^>]*value="naps"/)
   expect(merge(withTopics())).not.toContain('type="search"')
   expect(wordsOf(merge(withTopics()))).toContain('People who voted for both get one vote back')
