@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { bidiIsolate, durationText } from '#components/board/live/texts.ts'
-import { NewcomerForm } from '#components/board/topics/newcomer-form.tsx'
+import { NameAndJoinCodeForm } from '#components/board/topics/newcomer-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { checkAdmission } from '#lib/board/decide/people'
 import type { BoardView } from '#lib/board/view/view'
@@ -40,9 +40,9 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
         </p>
       </Notice>
     )
-  if (refused === null) return <NewcomerForm scope={scope} signIn={signIn} lead={lead} asksName />
+  if (refused === null) return <NameAndJoinCodeForm scope={scope} signIn={signIn} lead={lead} asksName />
   if (refused === 'code-needed')
-    return <NewcomerForm scope={scope} signIn={signIn} lead={lead} asksName={member === null} asksCode />
+    return <NameAndJoinCodeForm scope={scope} signIn={signIn} lead={lead} asksName={member === null} asksCode />
   return (
     <Notice silent className="board-join">
       <p>

@@ -13,7 +13,7 @@ type Field = 'name' | 'code'
 const joinCodeRefusals = new Set(['code-needed', 'wrong-code'])
 
 /** The form for joining a board. It asks a guest for their name, and for the join code if the board requires one. */
-export function NewcomerForm({
+export function NameAndJoinCodeForm({
   scope,
   signIn,
   lead,
