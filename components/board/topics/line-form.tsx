@@ -12,7 +12,7 @@ import type { LineView } from '#lib/board/view/view'
 import { findUrls, missingUrlMessage } from '#lib/markdown/urls'
 import { AssignmentFields } from './action-assignment.tsx'
 import { NoteVisibilityHint } from './note-visibility-hint.tsx'
-import { readAssignment } from './read-assignment.ts'
+import { readActionOwnerAndDue } from './read-assignment.ts'
 import { type LineDraft, useLineDraft } from './use-line-draft.ts'
 
 const kinds = Object.keys(noteKindLabels) as LineKind[]
@@ -153,5 +153,5 @@ export function LineForm({
 
 function readLineForm(form: HTMLFormElement): LineDraft {
   const data = new FormData(form)
-  return { kind: data.get('kind') as LineKind, text: String(data.get('text')), ...readAssignment(data) }
+  return { kind: data.get('kind') as LineKind, text: String(data.get('text')), ...readActionOwnerAndDue(data) }
 }
