@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { Dots } from '#components/ui/dots.tsx'
 import { formatCount } from '#lib/wording'
-import { DoneButton } from './voting-progress.tsx'
+import { DoneVotingButton } from './voting-progress.tsx'
 
 /** The viewer's remaining votes, always visible while voting is open: in the sidebar, or at the bottom on a phone. */
 export function VotesLeft(): ReactNode {
@@ -16,7 +16,7 @@ export function VotesLeft(): ReactNode {
     <div className="votes-left needs-script">
       <Dots size="large" filled={left} total={each} own={left} label={`${left} of ${each}`} />
       <span>{left === 0 ? 'No votes left' : `${formatCount(left, 'vote')} left`}</span>
-      <DoneButton />
+      <DoneVotingButton />
     </div>
   )
 }

@@ -17,7 +17,7 @@ export function votingProgressOf({ view, present }: Pick<BoardState, 'view' | 'p
 }
 
 /** The "I'm done" toggle during voting. Casting the last vote also turns it on. */
-export function DoneButton(): ReactNode {
+export function DoneVotingButton(): ReactNode {
   const { run } = useBoardLive()
   const offered = useBoard(({ view, me }) => view.phase === 'voting' && view.voting && me !== null && !me.removed)
   const done = useBoard((state) => state.me?.done === true)

@@ -7,7 +7,7 @@ import type { BoardLive, CommandDraft } from '#components/board/live/live-board.
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import { VoteButton } from '#components/board/voting/vote-button.tsx'
-import { DoneButton } from '#components/board/voting/voting-progress.tsx'
+import { DoneVotingButton } from '#components/board/voting/voting-progress.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, discussingTea, site, withTopics } from '#tests/unit/board/boards'
@@ -106,7 +106,7 @@ it('sends one command for a double click, whose second half may hit what has tak
       name: 'Lock board',
       page: inHands.bind(null, 'mo', voting, InviteDialogContent as FunctionComponent<object>, invite),
     },
-    { name: 'I’m done', page: inHands.bind(null, 'ana', voting, DoneButton, {}) },
+    { name: 'I’m done', page: inHands.bind(null, 'ana', voting, DoneVotingButton, {}) },
     { name: 'Vote for Tea', page: inHands.bind(null, 'ana', voting, VoteButton as FunctionComponent<object>, tea) },
   ]
   for (const { name, page } of tries) {
