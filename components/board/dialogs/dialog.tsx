@@ -7,7 +7,7 @@ import { createLazyModuleHook } from '#components/board/parts/lazy-module-hook.t
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { TopicForm } from '#components/board/topics/form.tsx'
 import { MergeTopicsDialogContent } from '#components/board/topics/merge-topics.tsx'
-import { PaperVotes } from '#components/board/voting/paper-votes.tsx'
+import { PaperVotesForm } from '#components/board/voting/paper-votes.tsx'
 import { ResetVotesForm } from '#components/board/voting/reset-votes-form.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { AlertsForm } from './alerts-form.tsx'
@@ -137,7 +137,7 @@ function DialogContent({ dialog, close }: { dialog: DialogKind; close: () => voi
     case 'settings':
       return <SettingsForm close={close} />
     case 'paper':
-      return <PaperVotes close={close} />
+      return <PaperVotesForm close={close} />
     case 'merge':
       return <MergeTopicsDialogContent topicId={dialog.topicId} close={close} />
     case 'fresh':

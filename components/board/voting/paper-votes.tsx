@@ -8,7 +8,7 @@ import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 
 /** The form in which the moderator enters the votes of people without a phone. */
-export function PaperVotes({ close }: { close: () => void }): ReactNode {
+export function PaperVotesForm({ close }: { close: () => void }): ReactNode {
   const { run, store } = useBoardLive()
   const voters = useBoard((state) => state.view.paperVoters)
   const topics = useBoard((state) => state.view.topics.filter(({ status }) => status === 'open'), haveSameItems)
