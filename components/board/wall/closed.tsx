@@ -8,7 +8,7 @@ import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
 import { HowToJoin } from './join.tsx'
 import { AutoFitPages } from './pages.tsx'
-import { PrivateNotesHint, useViewWithNotes } from './takeaways.tsx'
+import { PrivateNotesHint, useBoardViewWithNotes } from './takeaways.tsx'
 
 /**
  * A card on a closed board's wall: one topic's takeaways, or one closing-round takeaway, which has no title or table.
@@ -31,7 +31,7 @@ type Props = { event: { startsAt: string; endsAt: string; next?: { when: string 
 
 /** The wall of a closed board: the takeaways (or the topics if there are none), the next date and a QR code. */
 export function ClosedWall({ event, address }: Props): ReactNode {
-  const notes = useViewWithNotes()
+  const notes = useBoardViewWithNotes()
   const cards = notes ? takeawayCardsOf(notes) : []
   const now = useCurrentMinute()
   const wasHeld = useBoard(

@@ -9,7 +9,7 @@ import { EmptyCup } from '#components/ui/empty.tsx'
 import { formatCount } from '#lib/wording'
 import { HowToJoin } from './join.tsx'
 import { WallQueue } from './queue.tsx'
-import { LatestTakeaways, latestTakeaways, PrivateNotesHint, useViewWithNotes } from './takeaways.tsx'
+import { LatestTakeaways, latestTakeaways, PrivateNotesHint, useBoardViewWithNotes } from './takeaways.tsx'
 import { ThumbVote } from './thumb-vote.tsx'
 import { WallTitle } from './title.tsx'
 
@@ -21,7 +21,7 @@ export function DiscussionWall({ event, address, table }: Props): ReactNode {
   const title = useBoard(({ view, index }) => index.topics.get(view.current?.topicId ?? '')?.title ?? '')
   const round = useBoard(({ view }) => (view.round?.id === view.current?.roundId ? view.round : null))
   const hands = useBoard(({ view }) => view.counts.hands)
-  const notes = useViewWithNotes()
+  const notes = useBoardViewWithNotes()
   if (round) return <ThumbVote round={round} title={title} />
   const takeaways = notes ? latestTakeaways(notes, table) : []
   return (

@@ -16,7 +16,7 @@ const debounceMs = 300
  * Returns the board view from which the projector reads notes. The projector's public stream omits private notes, so
  * those are fetched with the browser's own session, usually the moderator's. Null until that response arrives.
  */
-export function useViewWithNotes(): BoardView | null {
+export function useBoardViewWithNotes(): BoardView | null {
   const { boardId } = useBoardLive()
   const view = useBoard((state) => state.view)
   const version = view.notesWithheld ? view.version : null
