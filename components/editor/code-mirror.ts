@@ -87,7 +87,7 @@ function documentNonce(): string {
 }
 
 /** Starts CodeMirror in `parent`, copying the text, selection and CSS classes of the textarea `field`. */
-export function openEditor(
+export function mountCodeMirror(
   parent: HTMLElement,
   field: HTMLTextAreaElement,
   host: { onChange: (text: string) => void; findLinks: (typed: string) => Promise<LinkCompletion[]> },

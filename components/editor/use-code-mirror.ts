@@ -28,7 +28,7 @@ export function useCodeMirror(findLinks: (typed: string) => Promise<LinkCompleti
     }
     const hadFocus = document.activeElement === field.current
     const onChange = (text: string) => field.current && setFieldValue(field.current, text)
-    const opened = code.openEditor(parent.current, field.current, { onChange, findLinks })
+    const opened = code.mountCodeMirror(parent.current, field.current, { onChange, findLinks })
     // Render synchronously, so that no keystroke goes to the textarea that is being replaced.
     flushSync(() => setEditor(opened))
     field.current.value = opened.text()
