@@ -19,7 +19,7 @@ const mergeOutcomeTexts = {
 }
 
 /** The top of the form for notes or a page: errors, merge and version notices, and the form's hidden fields. */
-export function TextNotices({
+export function EditorNotices({
   draft,
   scope,
   state,

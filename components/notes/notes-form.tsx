@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { Autosave } from '#components/editor/autosave.tsx'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { SaveAndPublishButtons, saveIntentOf } from '#components/editor/text-buttons.tsx'
-import { TextNotices } from '#components/editor/text-notices.tsx'
+import { EditorNotices } from '#components/editor/text-notices.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
 import { type TextFormAction, textFormValues } from '#components/editor/text-state.ts'
 import { VersionList } from '#components/editor/versions.tsx'
@@ -74,7 +74,7 @@ export function NotesForm({
     >
       <div className="grid gap-5">
         <input type="hidden" name="eventId" value={eventId} readOnly />
-        <TextNotices
+        <EditorNotices
           {...{ scope, state, typed, history }}
           draft={{ who, name: `notes ${eventId}` }}
           saveIntent={saveIntentOf(isPublished)}

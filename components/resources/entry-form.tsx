@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { Autosave } from '#components/editor/autosave.tsx'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { SaveAndPublishButtons, saveIntentOf } from '#components/editor/text-buttons.tsx'
-import { TextNotices } from '#components/editor/text-notices.tsx'
+import { EditorNotices } from '#components/editor/text-notices.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
 import { type TextFormAction, textFormValues } from '#components/editor/text-state.ts'
 import { VersionList } from '#components/editor/versions.tsx'
@@ -41,7 +41,7 @@ export function EntryForm({
   return (
     <form action={submit} className="grid max-w-[46rem] grid-cols-[minmax(0,1fr)] gap-6">
       <input type="hidden" name="id" value={typed.id} readOnly />
-      <TextNotices
+      <EditorNotices
         {...{ scope, state, typed, history }}
         draft={{ who, name: `entry ${values.id}` }}
         saveIntent={saveIntentOf(isPublished)}
