@@ -18,7 +18,11 @@ export type TextFormState = Omit<FormState, 'confirmation'> & {
 export type TextFormAction = (before: TextFormState, form: FormData) => Promise<TextFormState>
 
 /** The values to show in the form: the saved ones, overridden by the autosaved text, then by the submitted values. */
-export function textFormValues(saved: FormValues, { formId, resumed }: TextHistory, state: TextFormState): FormValues {
+export function editorFormValuesOf(
+  saved: FormValues,
+  { formId, resumed }: TextHistory,
+  state: TextFormState,
+): FormValues {
   const unsaved = resumed && { markdown: resumed.markdown, revision: String(resumed.revision), resumedId: resumed.id }
   return { ...saved, opened: serializeOpenedValues(saved), formId, resumedId: '', ...unsaved, ...state.values }
 }

@@ -6,7 +6,7 @@ import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { SaveAndPublishButtons, saveIntentOf } from '#components/editor/text-buttons.tsx'
 import { EditorNotices } from '#components/editor/text-notices.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
-import { type TextFormAction, textFormValues } from '#components/editor/text-state.ts'
+import { editorFormValuesOf, type TextFormAction } from '#components/editor/text-state.ts'
 import { VersionList } from '#components/editor/versions.tsx'
 import { useForm } from '#components/organize/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'
@@ -61,7 +61,7 @@ export function NotesForm({
 }): ReactNode {
   const { state, submit, field, typed } = useForm(action, {
     scope,
-    defaults: (result) => textFormValues(notesValues(notes), history, result),
+    defaults: (result) => editorFormValuesOf(notesValues(notes), history, result),
   })
   const text = { textKind: 'notes', textId: eventId } as const
   const isPublished = notes.status === 'published'

@@ -6,7 +6,7 @@ import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { SaveAndPublishButtons, saveIntentOf } from '#components/editor/text-buttons.tsx'
 import { EditorNotices } from '#components/editor/text-notices.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
-import { type TextFormAction, textFormValues } from '#components/editor/text-state.ts'
+import { editorFormValuesOf, type TextFormAction } from '#components/editor/text-state.ts'
 import { VersionList } from '#components/editor/versions.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
@@ -34,7 +34,7 @@ export function EntryForm({
 }): ReactNode {
   const { state, submit, field, typed } = useForm(action, {
     scope,
-    defaults: (result) => textFormValues(values, history, result),
+    defaults: (result) => editorFormValuesOf(values, history, result),
   })
   const text = textRefOfEntry(values.id ?? 'new')
   const isPublished = status === 'published'
