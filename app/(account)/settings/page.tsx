@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
-import { OwnCalendar } from '#components/events/calendar/own-calendar.tsx'
+import { PersonalCalendarFeed } from '#components/events/calendar/own-calendar.tsx'
 import { ModeratedEvents } from '#components/events/roles/moderated-events.tsx'
 import { AutoRsvpSwitches } from '#components/events/series/auto-rsvp-switches.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
@@ -78,7 +78,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
       </Section>
       {calendar ? (
         <Section title="Your calendar" id="calendar">
-          <OwnCalendar links={calendar} action={replaceCalendar} />
+          <PersonalCalendarFeed links={calendar} action={replaceCalendar} />
         </Section>
       ) : null}
       {series.length > 0 ? (

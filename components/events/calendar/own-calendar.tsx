@@ -6,7 +6,7 @@ import type { CalendarLinks } from '#lib/calendar/subscribe'
 import { CalendarSubscription } from './calendar-subscription.tsx'
 
 /** Links to subscribe to a member's personal calendar feed, and a button that replaces its secret URL. */
-export function OwnCalendar({ links, action }: { links: CalendarLinks; action: FormAction }): ReactNode {
+export function PersonalCalendarFeed({ links, action }: { links: CalendarLinks; action: FormAction }): ReactNode {
   return (
     <>
       <CalendarSubscription key={links.address} links={links}>
