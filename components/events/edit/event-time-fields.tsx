@@ -62,7 +62,7 @@ export function EventTimeFields({
           {...endTime}
           {...watch('endTime')}
           {...hours}
-          hint={isOvernight && (ofSeries ? 'On the next day.' : endHint(typed))}
+          hint={isOvernight && (ofSeries ? 'On the next day.' : endTimeHintOf(typed))}
           label="End"
         />
         <div className="col-span-2 @min-[42.5rem]:col-span-1">
@@ -74,7 +74,15 @@ export function EventTimeFields({
 }
 
 /** The hint next to the end time: the event ends on the next day if the end is before the start. */
-export function endHint({ date, startTime, endTime }: { date: string; startTime: string; endTime: string }): string {
+export function endTimeHintOf({
+  date,
+  startTime,
+  endTime,
+}: {
+  date: string
+  startTime: string
+  endTime: string
+}): string {
   if (!startTime || !endTime || endTime >= startTime) return 'If it’s before the start, it’s the next day.'
   const start = new Date(`${date}T12:00:00Z`)
   if (Number.isNaN(start.getTime())) return 'The next day.'
