@@ -15,7 +15,7 @@ type EventAndSeriesFields = Pick<
 >
 
 /** The values that the forms of an event and of a series share. */
-export function eventAndSeriesValues(saved: EventAndSeriesFields & EventSettings): FormValues {
+export function commonEventFormValuesOf(saved: EventAndSeriesFields & EventSettings): FormValues {
   return {
     id: saved.id,
     revision: String(saved.revision),
@@ -46,7 +46,7 @@ const separateSeatsValue = (mode: string | undefined, separate: boolean) =>
 /** The form’s values for an event. `links` has one link per line: a label, then its URL. */
 export function eventValues(event: ManagedEvent): FormValues {
   const links = (event.links as { label: string; url: string }[]).map(({ label, url }) => `${label} ${url}`)
-  return { ...eventAndSeriesValues(event), date: event.date, links: links.join('\n') }
+  return { ...commonEventFormValuesOf(event), date: event.date, links: links.join('\n') }
 }
 
 /**
@@ -54,7 +54,7 @@ export function eventValues(event: ManagedEvent): FormValues {
  * privacy settings too. Times get defaults, since a past event may have none.
  */
 export function copiedEventValues(event: ManagedEvent): FormValues {
-  const { id: copyOf = '', revision: _revision, ...values } = eventAndSeriesValues(event)
+  const { id: copyOf = '', revision: _revision, ...values } = commonEventFormValuesOf(event)
   return { ...values, startTime: event.startTime ?? '18:00', endTime: event.endTime ?? '19:00', copyOf }
 }
 

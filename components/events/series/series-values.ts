@@ -1,6 +1,6 @@
 import {
+  commonEventFormValuesOf,
   copiedEventValues,
-  eventAndSeriesValues,
   eventFieldLabels,
   newEventValues,
 } from '#components/events/edit/event-values.ts'
@@ -34,7 +34,7 @@ export function repeatPatternOfForm({ repeats: chosen, date = '' }: FormValues):
 export function seriesValues(series: ManagedSeries): FormValues {
   const { repeat, weekday, until } = patternOf(series.rule)
   return {
-    ...eventAndSeriesValues(series),
+    ...commonEventFormValuesOf(series),
     repeat,
     weekday,
     from: series.fromDate ?? series.firstDate,
