@@ -44,7 +44,7 @@ const separateSeatsValue = (mode: string | undefined, separate: boolean) =>
   separate || mode !== 'hybrid' ? 'yes' : 'no'
 
 /** The form’s values for an event. `links` has one link per line: a label, then its URL. */
-export function eventValues(event: ManagedEvent): FormValues {
+export function eventToFormValues(event: ManagedEvent): FormValues {
   const links = (event.links as { label: string; url: string }[]).map(({ label, url }) => `${label} ${url}`)
   return { ...commonEventFormValuesOf(event), date: event.date, links: links.join('\n') }
 }

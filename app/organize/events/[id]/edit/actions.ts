@@ -2,7 +2,7 @@
 
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
-import { eventValues, stateAfterEditConflict } from '#components/events/edit/event-values.ts'
+import { eventToFormValues, stateAfterEditConflict } from '#components/events/edit/event-values.ts'
 import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { previewRequest } from '#lib/events/changes/queries'
@@ -58,5 +58,5 @@ async function mergeWithSavedEvent(
   const event = await getManagedEvent(await currentActor(), eventId)
   if (!event.ok) return { failure: event.failure, values: typed }
   const extras = await getCoverAndVenue(await currentActor(), { of: 'event', id: eventId }, event.value.place)
-  return stateAfterEditConflict(failure, typed, { ...eventValues(event.value), ...extras.values })
+  return stateAfterEditConflict(failure, typed, { ...eventToFormValues(event.value), ...extras.values })
 }

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { EventForm } from '#components/events/edit/event-form.tsx'
-import { eventValues } from '#components/events/edit/event-values.ts'
+import { eventToFormValues } from '#components/events/edit/event-values.ts'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/cover-venue'
@@ -30,7 +30,7 @@ export default async function EditEventPage({
       <EventForm
         who={actor.id}
         action={saveEvent}
-        values={eventValues(event)}
+        values={eventToFormValues(event)}
         extras={await getCoverAndVenue(actor, { of: 'event', id }, place)}
         seriesId={event.seriesId}
         zones={zoneOptions()}
