@@ -53,7 +53,7 @@ export function eventToFormValues(event: ManagedEvent): FormValues {
  * The form’s values for a copy of an event, without its date and links. `copyOf` makes the server copy the cover and
  * privacy settings too. Times get defaults, since a past event may have none.
  */
-export function copiedEventValues(event: ManagedEvent): FormValues {
+export function eventCopyToFormValues(event: ManagedEvent): FormValues {
   const { id: copyOf = '', revision: _revision, ...values } = commonEventFormValuesOf(event)
   return { ...values, startTime: event.startTime ?? '18:00', endTime: event.endTime ?? '19:00', copyOf }
 }

@@ -1,6 +1,6 @@
 import {
   commonEventFormValuesOf,
-  copiedEventValues,
+  eventCopyToFormValues,
   eventFieldLabels,
   newEventValues,
 } from '#components/events/edit/event-values.ts'
@@ -58,7 +58,7 @@ export function newSeriesValues(
   const common = { ...monthlyPatternOf(day), from: given.today, ...seriesDefaults }
   if (!repeated) return { ...newEventValues(given.timeZone, given.last), ...common }
   return {
-    ...copiedEventValues(repeated),
+    ...eventCopyToFormValues(repeated),
     ...common,
     title: repeated.nextTitle,
     from: day > given.today ? dayAfter(day) : given.today,

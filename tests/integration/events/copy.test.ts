@@ -1,6 +1,6 @@
 import sharp from 'sharp'
 import { expect, it } from 'vitest'
-import { copiedEventValues } from '#components/events/edit/event-values.ts'
+import { eventCopyToFormValues } from '#components/events/edit/event-values.ts'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { createEvent, publishEvent } from '#lib/events/commands'
@@ -45,7 +45,7 @@ const read = (id: string) => db().event.findUniqueOrThrow({ where: { id } })
 /** Saves the form for a copy as it opens, with a date. */
 async function copy(olga: Awaited<ReturnType<typeof aMember>>, id: string) {
   const event = valued(await getManagedEvent(olga, id))
-  const values = { ...copiedEventValues(event), title: await getCopyTitle(olga, event.title), date: '2099-08-13' }
+  const values = { ...eventCopyToFormValues(event), title: await getCopyTitle(olga, event.title), date: '2099-08-13' }
   return valued(await createEvent(olga, eventBody.parse(values), copiedFrom.parse(values).copyOf))
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { copiedEventValues, newEventValues } from '#components/events/edit/event-values.ts'
+import { eventCopyToFormValues, newEventValues } from '#components/events/edit/event-values.ts'
 import type { ManagedEvent } from '#lib/events/queries'
 import type { EventView } from '#lib/events/view'
 
@@ -27,7 +27,7 @@ it('takes the zone of a new event from the site, and the hours from the clocks a
 
 it('copies what guests need to join online, with the link', () => {
   const event = { ...last, links: [], joinUrl: 'https://meet.example.org/chat', joinDetails: 'Passcode: mocha' }
-  expect(copiedEventValues(event as unknown as ManagedEvent)).toMatchObject({
+  expect(eventCopyToFormValues(event as unknown as ManagedEvent)).toMatchObject({
     joinUrl: 'https://meet.example.org/chat',
     joinDetails: 'Passcode: mocha',
   })

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
 import { EventForm } from '#components/events/edit/event-form.tsx'
-import { copiedEventValues, newEventValues } from '#components/events/edit/event-values.ts'
+import { eventCopyToFormValues, newEventValues } from '#components/events/edit/event-values.ts'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
@@ -26,7 +26,7 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
   const copied = typeof from === 'string' && isId(from) ? await getManagedEvent(actor, from) : null
   const [site, last] = await Promise.all([currentSite(), getLatestEvent(actor)])
   const values: FormValues = copied?.ok
-    ? { ...copiedEventValues(copied.value), title: await getCopyTitle(actor, copied.value.title) }
+    ? { ...eventCopyToFormValues(copied.value), title: await getCopyTitle(actor, copied.value.title) }
     : newEventValues(site.timeZone, last)
   return (
     <Page>
