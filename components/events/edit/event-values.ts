@@ -59,7 +59,7 @@ export function eventCopyToFormValues(event: ManagedEvent): FormValues {
 }
 
 /** The form’s values for a new event: the community’s time zone, and defaults from the latest event. */
-export function newEventValues(timeZone: string, last: EventView | null): FormValues {
+export function newEventFormDefaults(timeZone: string, last: EventView | null): FormValues {
   const seats = last?.pools?.['in-person'] ?? last
   const timed = last?.hasTime ? last : null
   const hour = (at: string | undefined, unset: string) =>

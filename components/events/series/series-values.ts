@@ -2,7 +2,7 @@ import {
   commonEventFormValuesOf,
   eventCopyToFormValues,
   eventFieldLabels,
-  newEventValues,
+  newEventFormDefaults,
 } from '#components/events/edit/event-values.ts'
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import { dayAfter, dayOf } from '#lib/dates'
@@ -56,7 +56,7 @@ export function newSeriesValues(
   const last = given.last && dayOf(new Date(given.last.startsAt), given.last.timeZone)
   const day = repeated?.date ?? last ?? given.today
   const common = { ...monthlyPatternOf(day), from: given.today, ...seriesDefaults }
-  if (!repeated) return { ...newEventValues(given.timeZone, given.last), ...common }
+  if (!repeated) return { ...newEventFormDefaults(given.timeZone, given.last), ...common }
   return {
     ...eventCopyToFormValues(repeated),
     ...common,

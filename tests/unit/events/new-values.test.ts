@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { eventCopyToFormValues, newEventValues } from '#components/events/edit/event-values.ts'
+import { eventCopyToFormValues, newEventFormDefaults } from '#components/events/edit/event-values.ts'
 import type { ManagedEvent } from '#lib/events/queries'
 import type { EventView } from '#lib/events/view'
 
@@ -9,7 +9,7 @@ const last = {
 } as EventView
 
 it('takes the zone of a new event from the site, and the hours from the clocks at the latest event', () => {
-  expect(newEventValues('Europe/Berlin', last)).toEqual({
+  expect(newEventFormDefaults('Europe/Berlin', last)).toEqual({
     ...{ startTime: '18:00', endTime: '19:30', timeZone: 'Europe/Berlin' },
     ...{
       mode: 'hybrid',
@@ -22,7 +22,11 @@ it('takes the zone of a new event from the site, and the hours from the clocks a
       approves: 'off',
     },
   })
-  expect(newEventValues('Europe/Kiev', null)).toMatchObject({ timeZone: 'Europe/Kyiv', mode: 'online', place: '' })
+  expect(newEventFormDefaults('Europe/Kiev', null)).toMatchObject({
+    timeZone: 'Europe/Kyiv',
+    mode: 'online',
+    place: '',
+  })
 })
 
 it('copies what guests need to join online, with the link', () => {

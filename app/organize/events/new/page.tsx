@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
 import { EventForm } from '#components/events/edit/event-form.tsx'
-import { eventCopyToFormValues, newEventValues } from '#components/events/edit/event-values.ts'
+import { eventCopyToFormValues, newEventFormDefaults } from '#components/events/edit/event-values.ts'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
@@ -27,7 +27,7 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
   const [site, last] = await Promise.all([currentSite(), getLatestEvent(actor)])
   const values: FormValues = copied?.ok
     ? { ...eventCopyToFormValues(copied.value), title: await getCopyTitle(actor, copied.value.title) }
-    : newEventValues(site.timeZone, last)
+    : newEventFormDefaults(site.timeZone, last)
   return (
     <Page>
       <OrganizeNav active="events" />
