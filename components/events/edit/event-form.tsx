@@ -18,7 +18,7 @@ import { paths } from '#lib/paths'
 import { ConfirmChange, PreviewBeforeSave } from './confirm-change.tsx'
 import { EventFormLayout } from './event-form-layout.tsx'
 import { EventTimeFields } from './event-time-fields.tsx'
-import { eventFormValues } from './form-fields.ts'
+import { withSubmittedValues } from './form-fields.ts'
 import { SelectField } from './select-field.tsx'
 
 /** The form to create an event, optionally repeating, or to edit one. Keeps its values after an error. */
@@ -47,7 +47,7 @@ export function EventForm({
   const fields = useForm(action, {
     scope,
     initial: { ...initialFormState, plan: null },
-    defaults: (result) => eventFormValues({ ...seriesDefaults, ...values, ...extras.values }, result),
+    defaults: (result) => withSubmittedValues({ ...seriesDefaults, ...values, ...extras.values }, result),
   })
   const { state, field, hasError } = fields
   const { confirmation, plan } = state

@@ -7,6 +7,6 @@ import { questionRows } from '#lib/events/form/rules'
 export type EventFormFields = ReturnType<typeof useForm<FormState>>
 
 /** The values that an event or series form shows: the saved ones, overridden by the submitted ones. */
-export function eventFormValues(saved: FormValues, { values }: FormState): FormValues {
+export function withSubmittedValues(saved: FormValues, { values }: FormState): FormValues {
   return { ...saved, opened: serializeOpenedValues(saved), ...questionRows(saved.questions ?? ''), ...values }
 }

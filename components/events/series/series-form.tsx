@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { ConfirmChange } from '#components/events/edit/confirm-change.tsx'
 import { EventFormLayout } from '#components/events/edit/event-form-layout.tsx'
 import { EventTimeFields } from '#components/events/edit/event-time-fields.tsx'
-import { eventFormValues } from '#components/events/edit/form-fields.ts'
+import { withSubmittedValues } from '#components/events/edit/form-fields.ts'
 import { SelectField } from '#components/events/edit/select-field.tsx'
 import { type FormValues, initialFormState } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
@@ -39,7 +39,7 @@ export function SeriesForm({
   const fields = useForm(action, {
     scope,
     initial: { ...initialFormState, plan: null },
-    defaults: (result) => eventFormValues({ ...values, ...extras.values }, result),
+    defaults: (result) => withSubmittedValues({ ...values, ...extras.values }, result),
   })
   const { state } = fields
   const { plan } = state
