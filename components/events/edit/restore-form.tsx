@@ -9,7 +9,7 @@ import type { Confirmation } from '#lib/events/changes/view'
 import { ConfirmChange } from './confirm-change.tsx'
 
 /** The form that restores a canceled event. It lists the consequences above its button. */
-export function RestoreForm({
+export function RestoreEventForm({
   action,
   eventId,
   confirmation,

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { RestoreForm } from '#components/events/edit/restore-form.tsx'
+import { RestoreEventForm } from '#components/events/edit/restore-form.tsx'
 import { countExpectedGuests, expectedGuestsText } from '#components/events/guests/guest-counts.ts'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
@@ -69,7 +69,7 @@ export function EventStatusNotice({
           {event.cancelReason}
         </p>
       ) : null}
-      {restoring ? <RestoreForm action={acts.restore} eventId={event.id} confirmation={restoring} /> : null}
+      {restoring ? <RestoreEventForm action={acts.restore} eventId={event.id} confirmation={restoring} /> : null}
     </Notice>
   )
 }
