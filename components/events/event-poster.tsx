@@ -10,7 +10,7 @@ const longTitleLength = 44
  * The layout of an event's page and its invitation. On wide screens, the cover, `people` and `aside` form a side
  * column. Phones show everything in the order of these props.
  */
-export function EventPoster({
+export function EventPageLayout({
   event,
   compact = false,
   kicker,

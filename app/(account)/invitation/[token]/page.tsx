@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { EventPeople } from '#components/events/event-people.tsx'
-import { EventPoster } from '#components/events/event-poster.tsx'
+import { EventPageLayout } from '#components/events/event-poster.tsx'
 import { LocationRow } from '#components/events/getting-there.tsx'
 import { HighlightsCard } from '#components/events/highlights-card.tsx'
 import { InvitationCard } from '#components/events/rsvp/invitation-card.tsx'
@@ -52,7 +52,7 @@ export default async function InvitationPage({
   const rules = privacyFacts(privacy)
   return (
     <Page tight>
-      <EventPoster
+      <EventPageLayout
         event={event}
         compact
         kicker={<p className="eyebrow">You’re invited</p>}
@@ -73,7 +73,7 @@ export default async function InvitationPage({
           </Section>
         ) : null}
         {showsTopics ? <TopicsSoFar board={board} slug={event.slug} past={over} waiting={waiting} /> : null}
-      </EventPoster>
+      </EventPageLayout>
     </Page>
   )
 }

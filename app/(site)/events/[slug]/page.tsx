@@ -7,7 +7,7 @@ import { CancelReason } from '#components/events/cancel-reason.tsx'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { EventJsonLd } from '#components/events/event-json-ld.tsx'
 import { EventPeople } from '#components/events/event-people.tsx'
-import { EventPoster } from '#components/events/event-poster.tsx'
+import { EventPageLayout } from '#components/events/event-poster.tsx'
 import { accessFacts, Directions, LocationRow } from '#components/events/getting-there.tsx'
 import { HighlightsCard } from '#components/events/highlights-card.tsx'
 import { PreviewNotice } from '#components/events/overview/preview-notice.tsx'
@@ -183,7 +183,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
       ) : (
         <EventJsonLd event={event} url={env().siteUrl + paths.event(event.slug)} community={site.name} />
       )}
-      <EventPoster
+      <EventPageLayout
         event={event}
         kicker={live ? <Badge tone="now">Live now</Badge> : null}
         facts={
@@ -275,7 +275,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
             <SubscribeOffer subscribed={subscribed} source="event" />
           </div>
         ) : null}
-      </EventPoster>
+      </EventPageLayout>
     </Page>
   )
 }
