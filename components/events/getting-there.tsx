@@ -62,7 +62,7 @@ export function JoinDetails({ text }: { text: string }): ReactNode {
 }
 
 /** Rows for the `Facts` list that only guests with a seat see: how to join online, and the door code. */
-export function accessFacts(access: EventAccess | null): { label: string; value: ReactNode }[] {
+export function guestAccessRowsOf(access: EventAccess | null): { label: string; value: ReactNode }[] {
   if (!access) return []
   const { joinUrl, joinDetails, doorCode } = access
   return [

@@ -4,7 +4,7 @@ import { brokenLinkPage } from '#app/guard'
 import { CarryOverQuestions } from '#components/board/topics/carry-over-questions.tsx'
 import { AddToCalendar } from '#components/events/calendar/add-to-calendar.tsx'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
-import { accessFacts, Directions, LocationRow } from '#components/events/getting-there.tsx'
+import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/getting-there.tsx'
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { RsvpLinkCard } from '#components/events/rsvp/rsvp-link-card.tsx'
 import { Page } from '#components/layout/page.tsx'
@@ -96,7 +96,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
           />
           <Facts
             items={[
-              ...accessFacts(access && joinUrl ? { ...access, joinUrl: null } : access),
+              ...guestAccessRowsOf(access && joinUrl ? { ...access, joinUrl: null } : access),
               ...(directions || photo
                 ? [{ label: 'Getting there', value: <Directions text={directions} photo={photo} /> }]
                 : []),

@@ -8,7 +8,7 @@ import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { EventJsonLd } from '#components/events/event-json-ld.tsx'
 import { EventPeople } from '#components/events/event-people.tsx'
 import { EventPageLayout } from '#components/events/event-poster.tsx'
-import { accessFacts, Directions, LocationRow } from '#components/events/getting-there.tsx'
+import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/getting-there.tsx'
 import { HighlightsCard } from '#components/events/highlights-card.tsx'
 import { PreviewNotice } from '#components/events/overview/preview-notice.tsx'
 import { RoleList } from '#components/events/roles/role-list.tsx'
@@ -163,7 +163,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
       ? { href: '#rsvp', plain: true, children: title }
       : past && event.hasNotes && { href: paths.notes(event.slug), children: 'Read the notes' }
   const facts = [
-    ...accessFacts(access),
+    ...guestAccessRowsOf(access),
     ...talkFacts(talks),
     ...privacyFacts(privacy),
     ...(event.rsvpsUntil && !over
