@@ -53,7 +53,7 @@ export function Directions({ text, photo }: { text: string; photo: PictureView |
 }
 
 /** Extra details for joining online, such as a passcode. */
-export function JoinDetails({ text }: { text: string }): ReactNode {
+export function OnlineJoinDetails({ text }: { text: string }): ReactNode {
   return (
     <p dir="auto" className="whitespace-pre-line wrap-anywhere">
       {text}
@@ -78,7 +78,7 @@ export function guestAccessRowsOf(access: EventAccess | null): { label: string; 
           },
         ]
       : []),
-    ...(joinDetails ? [{ label: 'How to join', value: <JoinDetails text={joinDetails} /> }] : []),
+    ...(joinDetails ? [{ label: 'How to join', value: <OnlineJoinDetails text={joinDetails} /> }] : []),
     ...(doorCode ? [{ label: 'Door code', value: <strong className="wrap-anywhere">{doorCode}</strong> }] : []),
   ]
 }

@@ -10,7 +10,7 @@ import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { AutoRefresh } from './auto-refresh.tsx'
 import { EventDateTime } from './event-date-time.tsx'
-import { JoinDetails } from './getting-there.tsx'
+import { OnlineJoinDetails } from './getting-there.tsx'
 
 /** The button to join the online meeting, or the reason why the guest can't join now. Works without JavaScript. */
 export function JoinCard({
@@ -30,7 +30,7 @@ export function JoinCard({
     return (
       <Card as="section" className="grid gap-5">
         <Notice title="This event has no link to join.">
-          <JoinDetails text={details} />
+          <OnlineJoinDetails text={details} />
         </Notice>
         <AutoRefresh href={paths.join(token)} wait={0} />
       </Card>
@@ -55,7 +55,7 @@ export function JoinCard({
           ? 'The organizers see that you’re here.'
           : 'This event is over. If people are still talking, you can join.'}
       </p>
-      {details ? <JoinDetails text={details} /> : null}
+      {details ? <OnlineJoinDetails text={details} /> : null}
       <form method="post" action={paths.api.join(token)}>
         <SubmitButton wide>Join</SubmitButton>
       </form>
