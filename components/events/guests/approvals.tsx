@@ -12,7 +12,7 @@ import { modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
 /** The RSVPs that an organizer still has to approve, oldest first. Read-only if `approve` is null. */
-export function Approvals({
+export function RsvpsAwaitingApproval({
   event,
   guests,
   total,

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { Approvals } from '#components/events/guests/approvals.tsx'
+import { RsvpsAwaitingApproval } from '#components/events/guests/approvals.tsx'
 import { addressLines } from '#components/events/guests/guest-addresses.ts'
 import { GuestFilter } from '#components/events/guests/guest-filter.tsx'
 import { AddGuestForm, RemoveGuestForm } from '#components/events/guests/guest-forms.tsx'
@@ -55,7 +55,7 @@ export default async function GuestsPage({
   const href = (page: number) => paths.organizeGuests(id, { q, show, sort, page })
   return (
     <OrganizeEventLayout event={event} activePage="guests" edits={edits} now={now} done={asked.done}>
-      <Approvals
+      <RsvpsAwaitingApproval
         event={event}
         guests={toApprove}
         total={guests.counts['to-approve']}
