@@ -1,5 +1,5 @@
 /** Names and email addresses, one per line, to paste into a mail program (RFC 5322). */
-export function addressLines(people: readonly { name: string; email: string | null }[]): string {
+export function formatEmailRecipients(people: readonly { name: string; email: string | null }[]): string {
   return people
     .filter(({ email }) => email !== null)
     .map(({ name, email }) => (name ? `"${name.replace(/["\\]/g, '\\$&')}" <${email}>` : email))

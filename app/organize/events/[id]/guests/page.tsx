@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { RsvpsAwaitingApproval } from '#components/events/guests/approvals.tsx'
-import { addressLines } from '#components/events/guests/guest-addresses.ts'
+import { formatEmailRecipients } from '#components/events/guests/guest-addresses.ts'
 import { GuestFilter } from '#components/events/guests/guest-filter.tsx'
 import { AddGuestForm, RemoveGuestForm } from '#components/events/guests/guest-forms.tsx'
 import { GuestTable } from '#components/events/guests/guest-table.tsx'
@@ -102,7 +102,7 @@ export default async function GuestsPage({
               {going.length > 0 ? (
                 <details className="fold w-full">
                   <summary>Copy email addresses</summary>
-                  <CopyBox label="Names and email addresses of people going" text={addressLines(going)} />
+                  <CopyBox label="Names and email addresses of people going" text={formatEmailRecipients(going)} />
                 </details>
               ) : null}
             </div>
