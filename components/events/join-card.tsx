@@ -13,7 +13,7 @@ import { EventDateTime } from './event-date-time.tsx'
 import { OnlineJoinDetails } from './getting-there.tsx'
 
 /** The button to join the online meeting, or the reason why the guest can't join now. Works without JavaScript. */
-export function JoinCard({
+export function JoinOnlineMeetingCard({
   token,
   link,
   now,

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
-import { JoinCard } from '#components/events/join-card.tsx'
+import { JoinOnlineMeetingCard } from '#components/events/join-card.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
@@ -32,7 +32,7 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
         readerZone={readerZone}
       />
       <div className="mt-8 grid gap-5">
-        <JoinCard token={token} link={link} now={new Date()} failure={draft?.failure} />
+        <JoinOnlineMeetingCard token={token} link={link} now={new Date()} failure={draft?.failure} />
         {barrier === null || barrier === 'early' || barrier === 'no-address' ? (
           <ButtonLink href={paths.board(link.slug)} variant="secondary" wide>
             See the topics
