@@ -10,7 +10,7 @@ import { zoneName } from '#lib/date-format'
 import type { MessageView } from '#lib/events/messages/queries'
 import { LinkedInPost } from './linkedin-post.tsx'
 import { MessageForm } from './message-form.tsx'
-import { MessageOutcome } from './message-outcome.tsx'
+import { MessageDeliveryStatus } from './message-outcome.tsx'
 
 /** A message's page: the form while it is a draft, and its recipients once it is sent. */
 export function MessageEditor({
@@ -57,7 +57,7 @@ export function MessageEditor({
       ) : null}
       {outcome ? (
         <Section title={state === 'sent' ? 'Who got it' : 'Sending'}>
-          <MessageOutcome eventId={event?.id ?? null} id={id} outcome={outcome} />
+          <MessageDeliveryStatus eventId={event?.id ?? null} id={id} outcome={outcome} />
         </Section>
       ) : null}
       {saved ? (

@@ -15,7 +15,7 @@ const deliveryStatusLabels = {
 } as const
 
 /** The delivery status of a message’s emails: totals, then each recipient with the reason for any failure. */
-export function MessageOutcome({
+export function MessageDeliveryStatus({
   eventId,
   id,
   outcome,
