@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { AnnouncePrompt } from '#components/events/messages/announce-prompt.tsx'
-import { EventNumbers } from '#components/events/overview/event-numbers.tsx'
+import { EventStatistics } from '#components/events/overview/event-numbers.tsx'
 import { EventStatusLine } from '#components/events/overview/event-status-line.tsx'
 import { NextStep } from '#components/events/overview/next-step.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -44,7 +44,7 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
         </p>
       </div>
       <div className="self-start max-sm:col-span-full">
-        <EventNumbers event={view} past={past} invited={invited} topics={topics} ratings={ratings} />
+        <EventStatistics event={view} past={past} invited={invited} topics={topics} ratings={ratings} />
       </div>
       {event.status === 'published' ? (
         <div className="col-span-full grid content-center justify-items-start gap-2 self-stretch border-line max-lg:border-t max-lg:pt-4 lg:col-[3] lg:row-[1/3] lg:w-64 lg:border-s lg:ps-6">

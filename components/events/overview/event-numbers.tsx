@@ -16,7 +16,7 @@ const seatsTakenValue = ({ going, capacity }: { going: number; capacity: number 
 )
 
 /** An event's statistics: invited, going, waitlist and topics. For a past event: seats, attendance and rating. */
-export function EventNumbers({
+export function EventStatistics({
   event,
   past,
   invited,

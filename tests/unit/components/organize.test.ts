@@ -1,7 +1,7 @@
 import { type ComponentProps, createElement, type ReactElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { EventNumbers } from '#components/events/overview/event-numbers.tsx'
+import { EventStatistics } from '#components/events/overview/event-numbers.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { EventNav, OrganizeNav } from '#components/layout/organize-nav.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
@@ -24,8 +24,8 @@ it('names the guests and counts whom they bring, without repeating how many are 
 
 it('shows an event’s numbers before and after it', () => {
   const event = { going: 12, capacity: 20, waiting: 0, pools: null, came: null }
-  const shown = (change: Partial<ComponentProps<typeof EventNumbers>>) =>
-    words(createElement(EventNumbers, { event, past: true, invited: null, topics: 6, ratings: null, ...change }))
+  const shown = (change: Partial<ComponentProps<typeof EventStatistics>>) =>
+    words(createElement(EventStatistics, { event, past: true, invited: null, topics: 6, ratings: null, ...change }))
   expect(shown({ past: false, invited: 300 })).toBe('invited 300 going 12 of 20 waitlist 0 topics 6')
   expect(shown({})).toBe('had a seat 12 came not counted rating none yet')
   expect(shown({ ratings: { count: 2, values: null } })).toContain('2 ratings so far needs 3')
