@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { WantedRoles } from '#components/events/roles/wanted-roles.tsx'
+import { EventsWithOpenRoles } from '#components/events/roles/wanted-roles.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { OfferCards } from '#components/people/offers/offer-cards.tsx'
 import { WantedTalks } from '#components/people/offers/wanted-talks.tsx'
@@ -33,7 +33,7 @@ export default async function GetInvolvedPage(): Promise<ReactNode> {
         lead="This community runs on the people who show up. Here are three ways to pitch in."
       />
       <OfferCards />
-      <WantedRoles events={wanted} />
+      <EventsWithOpenRoles events={wanted} />
       <WantedTalks topics={await getWantedTopics(actor)} />
       <div className="mt-12 sm:mt-16">
         <SiteMarkdown text={texts.call} under={1} />

@@ -6,7 +6,7 @@ import type { EventWithOpenRoles } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 
 /** Upcoming events with open roles, and links to claim one. Renders nothing if there are none. */
-export function WantedRoles({ events }: { events: readonly EventWithOpenRoles[] }): ReactNode {
+export function EventsWithOpenRoles({ events }: { events: readonly EventWithOpenRoles[] }): ReactNode {
   if (events.length === 0) return null
   return (
     <Section title="Help out at an event">
