@@ -70,7 +70,7 @@ function canAddPlusOne({ known, event }: RsvpLinkView): boolean {
 type Props = { token: string; link: RsvpLinkView; draft: Draft | null; board: BoardState; signedInAs: string | null }
 
 /** The page of an RSVP that is not confirmed yet. */
-export function ConfirmRsvp(props: Props): ReactNode {
+export function ConfirmRsvpPage(props: Props): ReactNode {
   const { token, link } = props
   const { known } = link
   if (!known?.rsvp && !known?.otherName) return <ConfirmForm {...props} />

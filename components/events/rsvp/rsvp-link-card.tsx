@@ -18,7 +18,7 @@ import type { Draft } from '#lib/http/handler/drafts'
 import { paths } from '#lib/paths'
 import { AwaitingApprovalNotice, RsvpRejectedNotice } from './approval-notices.tsx'
 import { CancelRsvpButton } from './cancel-rsvp-button.tsx'
-import { ConfirmRsvp } from './confirm-rsvp.tsx'
+import { ConfirmRsvpPage } from './confirm-rsvp.tsx'
 import { Deadline } from './deadline.tsx'
 import { NameAndTopic, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
 import { PlusOnesField } from './plus-ones-field.tsx'
@@ -69,7 +69,7 @@ export function RsvpLinkCard(props: RsvpLinkCardProps): ReactNode {
           <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
         </>
       ) : link.state === 'unconfirmed' ? (
-        <ConfirmRsvp {...props} />
+        <ConfirmRsvpPage {...props} />
       ) : isActiveRsvp(link.state) ? (
         <ManageRsvp {...props} />
       ) : (
