@@ -8,7 +8,7 @@ import { freeSeatCount, isFull, seats } from '#lib/events/seats/view'
 import { type EventPageView, modeNames } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { KnownEmailNotice, OtherEmailForm } from './known-address.tsx'
-import { NameAndTopic, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
+import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
 import { ModeChoice } from './mode-choice.tsx'
 import { PlusOnesField, plusOnesLabel } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
@@ -151,7 +151,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
             />
             <QuestionFields questions={link.event.questions} answers={link.answers ?? []} draft={draft} />
             {link.mayActForGuest ? (
-              <NameAndTopic link={link} draft={draft} board={board} topicLabel="What should we talk about?" />
+              <NameAndTopicFields link={link} draft={draft} board={board} topicLabel="What should we talk about?" />
             ) : null}
             {link.mayActForGuest ? (
               <ShowNameCheckbox checked={draft?.values.named ? draft.values.named !== 'off' : link.named} />

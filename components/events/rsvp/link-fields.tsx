@@ -26,7 +26,7 @@ export function RsvpActionForm({
 }
 
 /** The guest's name and proposed topic: editable fields, or read-only if the guest must sign in to change them. */
-export function NameAndTopic({
+export function NameAndTopicFields({
   link,
   draft,
   board,

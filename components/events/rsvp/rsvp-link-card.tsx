@@ -20,7 +20,7 @@ import { AwaitingApprovalNotice, RsvpRejectedNotice } from './approval-notices.t
 import { CancelRsvpButton } from './cancel-rsvp-button.tsx'
 import { ConfirmRsvpPage } from './confirm-rsvp.tsx'
 import { Deadline } from './deadline.tsx'
-import { NameAndTopic, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
+import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
 import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { SeatSwitch } from './seat-switch.tsx'
@@ -85,7 +85,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
     return (
       <RsvpActionForm token={token} action="change">
         <input type="hidden" name="id" value={props.changeId} />
-        <NameAndTopic link={link} draft={props.draft} board={props.board} topicLabel="Another topic" />
+        <NameAndTopicFields link={link} draft={props.draft} board={props.board} topicLabel="Another topic" />
         <SubmitButton wide>Save</SubmitButton>
         <TextLink href={paths.rsvp(token)}>Cancel</TextLink>
       </RsvpActionForm>
