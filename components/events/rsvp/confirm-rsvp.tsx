@@ -9,7 +9,7 @@ import { type EventPageView, modeNames } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
 import { KnownEmailNotice, OtherEmailForm } from './known-address.tsx'
 import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
-import { ModeChoice } from './mode-choice.tsx'
+import { InPersonOrOnlineField } from './mode-choice.tsx'
 import { PlusOnesField, plusOnesLabel } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { ShowNameCheckbox } from './show-name-checkbox.tsx'
@@ -136,7 +136,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
           <summary>Change details</summary>
           <div className="mt-3 grid gap-5">
             {isNew && link.event.pools ? (
-              <ModeChoice
+              <InPersonOrOnlineField
                 pools={link.event.pools}
                 scope="field"
                 chosen={draft?.values.mode ?? link.mode}

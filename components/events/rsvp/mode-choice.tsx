@@ -4,7 +4,7 @@ import { isFull, seatsLeft } from '#lib/events/seats/view'
 import { modeNames, type Pools } from '#lib/events/view'
 
 /** Radio buttons for in person or online, at an event with separate seats. Neither is preselected. */
-export function ModeChoice({
+export function InPersonOrOnlineField({
   pools,
   scope,
   chosen,

@@ -20,7 +20,7 @@ import { paths } from '#lib/paths'
 import { AwaitingApprovalNotice, RsvpRejectedNotice } from './approval-notices.tsx'
 import { CancelRsvpButton } from './cancel-rsvp-button.tsx'
 import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
-import { ModeChoice } from './mode-choice.tsx'
+import { InPersonOrOnlineField } from './mode-choice.tsx'
 import { ResendRsvpLink } from './resend-rsvp-link.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
 import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
@@ -287,7 +287,7 @@ function ModeratorRsvp({
           <input type="hidden" name="slug" value={event.slug} />
           {event.pools ? (
             <div className="mb-5">
-              <ModeChoice pools={event.pools} scope="rsvp" chosen={null} />
+              <InPersonOrOnlineField pools={event.pools} scope="rsvp" chosen={null} />
             </div>
           ) : null}
           <SubmitButton variant="secondary" wide>

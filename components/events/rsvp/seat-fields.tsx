@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { isFull } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
-import { ModeChoice } from './mode-choice.tsx'
+import { InPersonOrOnlineField } from './mode-choice.tsx'
 import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 
@@ -17,7 +17,7 @@ export function SeatFields({ event, draft }: { event: EventPageView; draft: Draf
   return (
     <>
       {event.pools ? (
-        <ModeChoice pools={event.pools} scope="rsvp" chosen={draft?.values.mode} errors={errors?.mode} />
+        <InPersonOrOnlineField pools={event.pools} scope="rsvp" chosen={draft?.values.mode} errors={errors?.mode} />
       ) : null}
       <PlusOnesField
         most={event.plusOnes}
