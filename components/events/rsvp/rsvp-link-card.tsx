@@ -23,7 +23,7 @@ import { Deadline } from './deadline.tsx'
 import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
 import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
-import { SeatSwitch } from './seat-switch.tsx'
+import { InPersonOrOnlineSwitch } from './seat-switch.tsx'
 import { ShowNameCheckbox } from './show-name-checkbox.tsx'
 import { StillComing } from './still-coming.tsx'
 
@@ -156,7 +156,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
       >
         <summary>Change my RSVP</summary>
         <div className="mt-3 grid gap-5">
-          <SeatSwitch token={token} event={link.event} />
+          <InPersonOrOnlineSwitch token={token} event={link.event} />
           <RsvpDetailsForm {...props} />
           {link.mayActForGuest ? (
             <ButtonLink href={`${paths.rsvp(token)}?change=1`} variant="secondary" wide>

@@ -9,7 +9,7 @@ import { paths } from '#lib/paths'
  * Says whether a guest joins in person or online, with a button to switch. If the other kind of seat is full, the
  * button joins its waitlist instead, and a seated guest keeps their seat meanwhile.
  */
-export function SeatSwitch({ token, event }: { token: string; event: EventPageView }): ReactNode {
+export function InPersonOrOnlineSwitch({ token, event }: { token: string; event: EventPageView }): ReactNode {
   const { mine, pools } = event
   if (!pools || !mine?.mode) return null
   const { mode, wanted, place } = mine
