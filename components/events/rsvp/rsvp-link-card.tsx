@@ -25,7 +25,7 @@ import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { InPersonOrOnlineSwitch } from './seat-switch.tsx'
 import { ShowNameCheckbox } from './show-name-checkbox.tsx'
-import { StillComing } from './still-coming.tsx'
+import { StillComingPrompt } from './still-coming.tsx'
 
 export type RsvpLinkCardProps = {
   token: string
@@ -109,7 +109,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
       ) : null}
       {declines ? leave : null}
       {asksStillComing ? (
-        <StillComing token={token} roles={link.roles} othersWait={pool.waiting > 0} />
+        <StillComingPrompt token={token} roles={link.roles} othersWait={pool.waiting > 0} />
       ) : link.state === 'going' ? (
         <Notice tone="success" title={done === 'undo' ? 'You have your seat back.' : 'Your seat is saved.'}>
           {done === 'confirm' || done === 'accept' ? 'We’re emailing you a calendar invite.' : null}

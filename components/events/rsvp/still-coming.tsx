@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 /**
  * Asks "Still coming?" the day before the event. Answering takes a button press, since email clients prefetch links.
  */
-export function StillComing({
+export function StillComingPrompt({
   token,
   roles,
   othersWait,
