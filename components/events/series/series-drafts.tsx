@@ -7,7 +7,7 @@ import type { SeriesDate } from '#lib/events/series/view'
 import { formatCount } from '#lib/wording'
 
 /** A notice with a button that publishes all drafts of a series. Renders nothing if there are none. */
-export function SeriesDrafts({
+export function PublishSeriesDraftsNotice({
   seriesId,
   dates,
   publish,

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { EndSeriesForm } from '#components/events/series/end-form.tsx'
 import { SeriesDates } from '#components/events/series/series-dates.tsx'
-import { SeriesDrafts } from '#components/events/series/series-drafts.tsx'
+import { PublishSeriesDraftsNotice } from '#components/events/series/series-drafts.tsx'
 import { SeriesForm } from '#components/events/series/series-form.tsx'
 import { seriesValues } from '#components/events/series/series-values.ts'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
@@ -40,7 +40,7 @@ export default async function SeriesPage({
       <SuccessNotice done={done} />
       <PageHeader kicker="Series" title={seriesName(series.title)} lead={`${describePattern(pattern)}${until}.`} />
       <Section title="Upcoming dates">
-        <SeriesDrafts seriesId={id} dates={series.dates} publish={publish} />
+        <PublishSeriesDraftsNotice seriesId={id} dates={series.dates} publish={publish} />
         <SeriesDates seriesId={id} dates={series.dates} now={new Date()} skip={skip} restore={restore} />
         {series.dates.some(({ event }) => event && event.status !== 'cancelled') || !pattern.until ? (
           <div className="mt-6">
