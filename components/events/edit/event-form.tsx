@@ -1,7 +1,11 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { inviteSummary, SeriesOptions, seriesOptionNames } from '#components/events/series/series-options.tsx'
+import {
+  describeInvitationTiming,
+  SeriesOptions,
+  seriesOptionNames,
+} from '#components/events/series/series-options.tsx'
 import { SeriesPreview } from '#components/events/series/series-preview.tsx'
 import type { SeriesAction } from '#components/events/series/series-values.ts'
 import { isRepeating, repeatPatternOfForm, seriesDefaults } from '#components/events/series/series-values.ts'
@@ -124,7 +128,7 @@ export function EventForm({
               {confirmation ? null : (
                 <p className="max-w-[30rem] text-fine text-muted">
                   {repeats
-                    ? `${inviteSummary(live)}${live.inviteDays?.trim() ? ', or right away if an event is closer' : ''}.`
+                    ? `${describeInvitationTiming(live)}${live.inviteDays?.trim() ? ', or right away if an event is closer' : ''}.`
                     : hint}
                 </p>
               )}

@@ -14,7 +14,7 @@ import type { Suggestion } from '#components/ui/suggest-input.tsx'
 import { needsConfirmation } from '#lib/events/changes/view'
 import type { SavedCoverAndVenue } from '#lib/events/form/cover-venue'
 import { type repeats, weekdayNames } from '#lib/events/series/rules'
-import { inviteSummary, SeriesOptions, seriesOptionNames } from './series-options.tsx'
+import { describeInvitationTiming, SeriesOptions, seriesOptionNames } from './series-options.tsx'
 import { SeriesPreview } from './series-preview.tsx'
 import type { SeriesAction } from './series-values.ts'
 
@@ -57,7 +57,11 @@ export function SeriesForm({
         </>
       }
       options={(live) => (
-        <CollapsibleFields title="Series" summary={inviteSummary(live)} open={fields.hasError(...seriesOptionNames)}>
+        <CollapsibleFields
+          title="Series"
+          summary={describeInvitationTiming(live)}
+          open={fields.hasError(...seriesOptionNames)}
+        >
           <SeriesOptions fields={fields} />
         </CollapsibleFields>
       )}

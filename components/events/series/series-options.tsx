@@ -41,7 +41,7 @@ export function SeriesOptions({ fields: { field } }: { fields: EventFormFields }
 }
 
 /** A short summary of when the series invites subscribers. */
-export function inviteSummary({ inviteDays }: FormValues): string {
+export function describeInvitationTiming({ inviteDays }: FormValues): string {
   return inviteDays?.trim()
     ? `Invites subscribers ${inviteDays} ${inviteDays === '1' ? 'day' : 'days'} before`
     : 'Invites no one'
