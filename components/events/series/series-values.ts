@@ -31,7 +31,7 @@ export function repeatPatternOfForm({ repeats: chosen, date = '' }: FormValues):
 }
 
 /** The initial form values for a saved series. */
-export function seriesValues(series: ManagedSeries): FormValues {
+export function seriesToFormValues(series: ManagedSeries): FormValues {
   const { repeat, weekday, until } = patternOf(series.rule)
   return {
     ...commonEventFormValuesOf(series),

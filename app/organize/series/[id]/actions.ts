@@ -4,7 +4,7 @@ import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import { stateAfterEditConflict } from '#components/events/edit/event-values.ts'
-import { type SeriesState, seriesFieldLabels, seriesValues } from '#components/events/series/series-values.ts'
+import { type SeriesState, seriesFieldLabels, seriesToFormValues } from '#components/events/series/series-values.ts'
 import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { choicesBody } from '#lib/events/changes/schema'
@@ -55,7 +55,12 @@ async function mergeWithSavedSeries(typed: FormValues, seriesId: string, failure
   const found = await getManagedSeries(await currentActor(), seriesId)
   if (!found.ok) return { failure: found.failure, values: typed, plan: null }
   const extras = await getCoverAndVenue(await currentActor(), { of: 'series', id: seriesId }, found.value.place)
-  return stateAfterEditConflict(failure, typed, { ...seriesValues(found.value), ...extras.values }, seriesFieldLabels)
+  return stateAfterEditConflict(
+    failure,
+    typed,
+    { ...seriesToFormValues(found.value), ...extras.values },
+    seriesFieldLabels,
+  )
 }
 
 // The timestamp gives each success its own URL, so that the page resets its forms.

@@ -5,7 +5,7 @@ import { EndSeriesForm } from '#components/events/series/end-form.tsx'
 import { SeriesDates } from '#components/events/series/series-dates.tsx'
 import { PublishSeriesDraftsNotice } from '#components/events/series/series-drafts.tsx'
 import { SeriesForm } from '#components/events/series/series-form.tsx'
-import { seriesValues } from '#components/events/series/series-values.ts'
+import { seriesToFormValues } from '#components/events/series/series-values.ts'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { ActionForm } from '#components/organize/action-form.tsx'
@@ -56,7 +56,7 @@ export default async function SeriesPage({
           key={String(at)}
           who={actor.id}
           action={saveSeries}
-          values={seriesValues(series)}
+          values={seriesToFormValues(series)}
           extras={await getCoverAndVenue(actor, { of: 'series', id }, series.place)}
           zones={zoneOptions()}
           button="Save series"
