@@ -49,7 +49,7 @@ export function seriesToFormValues(series: ManagedSeries): FormValues {
  * The initial form values for a new series: copied from the event to repeat (`repeated`), or else defaults from the
  * latest event.
  */
-export function newSeriesValues(
+export function newSeriesFormDefaults(
   given: { timeZone: string; today: string; last: EventView | null },
   repeated: (ManagedEvent & { nextTitle: string }) | null,
 ): FormValues {

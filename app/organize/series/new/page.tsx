@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
 import { SeriesForm } from '#components/events/series/series-form.tsx'
-import { newSeriesValues } from '#components/events/series/series-values.ts'
+import { newSeriesFormDefaults } from '#components/events/series/series-values.ts'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { dayOf, zoneOptions } from '#lib/dates'
@@ -24,7 +24,7 @@ export default async function NewSeriesPage({ searchParams }: PageProps<'/organi
   const found = typeof from === 'string' && isId(from) ? await getManagedEvent(actor, from) : null
   const repeated = found?.ok ? { ...found.value, nextTitle: await getCopyTitle(actor, found.value.title) } : null
   const [{ timeZone }, last] = await Promise.all([currentSite(), getLatestEvent(actor)])
-  const values = newSeriesValues({ timeZone, today: dayOf(new Date(), timeZone), last }, repeated)
+  const values = newSeriesFormDefaults({ timeZone, today: dayOf(new Date(), timeZone), last }, repeated)
   return (
     <Page>
       <OrganizeNav active="events" />
