@@ -5,7 +5,7 @@ import type { Problem } from '#lib/health/rules'
 import { paths } from '#lib/paths'
 
 /** A warning for each failed health check, with its cause and what to do. */
-export function ProblemList({ problems }: { problems: readonly Problem[] }): ReactNode {
+export function FailedHealthChecks({ problems }: { problems: readonly Problem[] }): ReactNode {
   return problems.map(({ check, title, advice }) => (
     <Notice key={check} tone="warning" title={title} silent className="my-3">
       <p className="wrap-anywhere">{advice}</p>

@@ -1,6 +1,6 @@
 import { ChevronRight } from 'lucide'
 import type { ReactNode } from 'react'
-import { ProblemList } from '#components/health/problem-list.tsx'
+import { FailedHealthChecks } from '#components/health/problem-list.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -39,7 +39,7 @@ export function ToDoList({
   return (
     <Card as="section" className="mb-5">
       <h2 className="mb-1 text-lead">To do</h2>
-      <ProblemList problems={problems} />
+      <FailedHealthChecks problems={problems} />
       {rows.length > 0 ? (
         <ul className="divide-y divide-line">
           {rows.map(([words, href, title]) => (

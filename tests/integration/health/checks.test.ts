@@ -6,7 +6,7 @@ import { Client } from 'pg'
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { ProblemList } from '#components/health/problem-list.tsx'
+import { FailedHealthChecks } from '#components/health/problem-list.tsx'
 import { BackupText } from '#components/privacy/backup-text.tsx'
 import { visitor } from '#lib/auth/actor'
 import { saveDailyBackup } from '#lib/db/backup/file'
@@ -127,7 +127,9 @@ describe('the daily backup', () => {
     const repair = blockFolder()
     await backUp(0)
     const problems = await getHealthProblems(await aMember('Olga', 'organizer'))
-    expect(renderToStaticMarkup(createElement(ProblemList, { problems }))).toContain(`${backups()} is not a folder`)
+    expect(renderToStaticMarkup(createElement(FailedHealthChecks, { problems }))).toContain(
+      `${backups()} is not a folder`,
+    )
     expect(await getHealthProblems(await aMember('Ana'))).toEqual([])
     expect((await renderMetrics()).text).toMatch(/\{check="mail"\} 0\n.*\{check="backup"\} 1\n[\s\S]*_free_bytes \d+\n/)
     repair()
