@@ -7,7 +7,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import { formatAddedCounts, type Progress, peopleCount, type Report } from '#lib/import/view'
 import type { Failure } from '#lib/result'
 import { ImportSummary } from './import-summary.tsx'
-import { GuessCorrectionFields, ImportQuestionFields, PublishingFields } from './item-fields.tsx'
+import { DetectedValueOverrideFields, ImportQuestionFields, PublishingFields } from './item-fields.tsx'
 import { countSelected, NewItems, SkippedItemsAndWarnings } from './item-lists.tsx'
 import { PeoplePreview } from './people-preview.tsx'
 import { encodeFiles, sendImport, type Upload } from './send-import.ts'
@@ -113,7 +113,7 @@ export function ImportForm({
               <div className="grid gap-2">
                 <NewItems report={report} skip={options.skip} onSkip={(skip) => updateOptions({ skip })} />
                 <SkippedItemsAndWarnings report={report} />
-                <GuessCorrectionFields {...fields} />
+                <DetectedValueOverrideFields {...fields} />
               </div>
               <PublishingFields {...fields} />
             </>

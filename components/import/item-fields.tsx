@@ -74,7 +74,7 @@ export function ImportQuestionFields({
 /**
  * Fields to correct what the import guessed: the kind of each text file, and whether events without a place are online.
  */
-export function GuessCorrectionFields({
+export function DetectedValueOverrideFields({
   report: { files, added },
   options: { as = [], mode },
   onChange,
