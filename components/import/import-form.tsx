@@ -7,7 +7,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import { formatAddedCounts, type Progress, peopleCount, type Report } from '#lib/import/view'
 import type { Failure } from '#lib/result'
 import { ImportSummary } from './import-summary.tsx'
-import { DetectedValueOverrideFields, ImportQuestionFields, PublishingFields } from './item-fields.tsx'
+import { DetectedValueOverrideFields, ImportOptionCheckboxes, ImportQuestionFields } from './item-fields.tsx'
 import { countSelected, NewItems, SkippedItemsAndWarnings } from './item-lists.tsx'
 import { PeoplePreview } from './people-preview.tsx'
 import { encodeFiles, sendImport, type Upload } from './send-import.ts'
@@ -115,7 +115,7 @@ export function ImportForm({
                 <SkippedItemsAndWarnings report={report} />
                 <DetectedValueOverrideFields {...fields} />
               </div>
-              <PublishingFields {...fields} />
+              <ImportOptionCheckboxes {...fields} />
             </>
           )}
           <div className="flex flex-wrap gap-3">

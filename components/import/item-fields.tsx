@@ -138,7 +138,7 @@ export function DetectedValueOverrideFields({
  * Checkboxes for import options: overwrite the site's texts, rewrite links to the community's old tools, import as
  * drafts.
  */
-export function PublishingFields({ report, options, onChange }: Props): ReactNode {
+export function ImportOptionCheckboxes({ report, options, onChange }: Props): ReactNode {
   const { added, isExport, canReplaceTexts, canReplaceLinks } = report
   if (isExport) return null
   return (
