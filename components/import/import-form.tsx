@@ -8,7 +8,7 @@ import { formatAddedCounts, type Progress, peopleCount, type Report } from '#lib
 import type { Failure } from '#lib/result'
 import { ImportSummary } from './import-summary.tsx'
 import { DetectedValueOverrideFields, ImportOptionCheckboxes, ImportQuestionFields } from './item-fields.tsx'
-import { countSelected, NewItems, SkippedItemsAndWarnings } from './item-lists.tsx'
+import { countSelectedItemsByKind, NewItems, SkippedItemsAndWarnings } from './item-lists.tsx'
 import { PeoplePreview } from './people-preview.tsx'
 import { encodeFiles, sendImport, type Upload } from './send-import.ts'
 import { UploadFields } from './upload-fields.tsx'
@@ -92,7 +92,7 @@ export function ImportForm({
     const isPeople = report.items.length === 0
     const hasNew = isPeople
       ? report.counts.new > 0
-      : formatAddedCounts(countSelected(report, options.skip)) !== '' || report.isExport
+      : formatAddedCounts(countSelectedItemsByKind(report, options.skip)) !== '' || report.isExport
     const board = report.boards[0] && { eventId: options.eventId ?? report.boards[0].id }
     return (
       <form

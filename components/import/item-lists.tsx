@@ -98,7 +98,7 @@ function ItemCheckbox({
 }
 
 /** Counts the new items of each kind that are still selected. `skip` lists deselected items by key, and whole kinds. */
-export function countSelected({ added, items }: Report, skip: readonly string[] = []): Report['added'] {
+export function countSelectedItemsByKind({ added, items }: Report, skip: readonly string[] = []): Report['added'] {
   const chosen = { ...added }
   for (const { kind, key, outcome } of items) if (outcome === 'new' && skip.includes(key)) chosen[kind] -= 1
   for (const kind of itemKinds) if (skip.includes(kind)) chosen[kind] = 0
@@ -115,7 +115,7 @@ export function NewItems({
   skip: string[] | undefined
   onSkip: (skip: string[]) => void
 }): ReactNode {
-  const chosen = countSelected(report, skip)
+  const chosen = countSelectedItemsByKind(report, skip)
   const kinds = itemKinds.filter((kind) => report.added[kind] > 0)
   return kinds.map((kind) => {
     const all = report.added[kind]
