@@ -25,7 +25,7 @@ const hasUnknown = ({ values }: StatusColumn) => values.some(({ known }) => !kno
 /**
  * Lets the organizer map each value in a spreadsheet's status columns to an outcome, such as "Import" or "Leave out".
  */
-export function StatusMeaningFields({
+export function StatusMappingFields({
   columns,
   decisions = [],
   forGuests,

@@ -4,7 +4,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import type { Report } from '#lib/import/view'
 import { ConsentFields } from './consent-fields.tsx'
-import { StatusMeaningFields } from './meaning-fields.tsx'
+import { StatusMappingFields } from './meaning-fields.tsx'
 import { ColumnFields, PeopleByOutcome } from './preview.tsx'
 
 /**
@@ -34,7 +34,7 @@ export function PeoplePreview({
         chosen={options.columns}
         onChange={(columns) => onChange({ columns, meanings: undefined })}
       />
-      <StatusMeaningFields
+      <StatusMappingFields
         columns={report.statusColumns}
         decisions={options.meanings}
         forGuests={options.eventId !== undefined}
