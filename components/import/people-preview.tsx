@@ -5,7 +5,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import type { Report } from '#lib/import/view'
 import { ConsentFields } from './consent-fields.tsx'
 import { StatusMappingFields } from './meaning-fields.tsx'
-import { ColumnFields, PeopleByOutcome } from './preview.tsx'
+import { ColumnMappingFields, PeopleByOutcome } from './preview.tsx'
 
 /**
  * Previews the import of a list of people. `onChange` updates options and requests a new preview; `onText` doesn't
@@ -29,7 +29,7 @@ export function PeoplePreview({
   const canAsk = report.statusColumns.some(({ values }) => values.some(({ means }) => means === 'unconfirmed'))
   return (
     <>
-      <ColumnFields
+      <ColumnMappingFields
         report={report}
         chosen={options.columns}
         onChange={(columns) => onChange({ columns, meanings: undefined })}

@@ -15,7 +15,7 @@ import { CollapsibleList } from './item-lists.tsx'
 /**
  * Dropdowns to pick the columns with the email address, name and status. Renders nothing for a list without columns.
  */
-export function ColumnFields({
+export function ColumnMappingFields({
   report: { headers, columns },
   chosen,
   onChange,
