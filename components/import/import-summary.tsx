@@ -5,7 +5,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import { formatAddedCounts, peopleCount, type Report } from '#lib/import/view'
 import { paths } from '#lib/paths'
 import { SkippedItemsAndWarnings } from './item-lists.tsx'
-import { PeopleByOutcome } from './preview.tsx'
+import { PeopleByImportResult } from './preview.tsx'
 
 /** The summary of a finished import, with links to what it added. */
 export function ImportSummary({
@@ -43,7 +43,7 @@ export function ImportSummary({
         ))}
       </div>
       {isPeople ? (
-        <PeopleByOutcome report={report} />
+        <PeopleByImportResult report={report} />
       ) : (
         <div className="grid gap-2">
           <SkippedItemsAndWarnings report={report} />

@@ -5,7 +5,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import type { Report } from '#lib/import/view'
 import { ConsentFields } from './consent-fields.tsx'
 import { StatusMappingFields } from './meaning-fields.tsx'
-import { ColumnMappingFields, PeopleByOutcome } from './preview.tsx'
+import { ColumnMappingFields, PeopleByImportResult } from './preview.tsx'
 
 /**
  * Previews the import of a list of people. `onChange` updates options and requests a new preview; `onText` doesn't
@@ -51,7 +51,7 @@ export function PeoplePreview({
           <option value="online">Online</option>
         </Select>
       ) : null}
-      <PeopleByOutcome report={report} />
+      <PeopleByImportResult report={report} />
       {report.counts.new > 0 || options.consent || canAsk ? (
         <ConsentFields
           options={options}

@@ -51,7 +51,7 @@ export function ColumnMappingFields({
 }
 
 /** Lists the people by outcome (new, known, repeated, left out, unusable), each with their line number. */
-export function PeopleByOutcome({ report: { counts, rows, problems } }: { report: Report }): ReactNode {
+export function PeopleByImportResult({ report: { counts, rows, problems } }: { report: Report }): ReactNode {
   const keyed = rows.map((row, key) => ({ ...row, key }))
   return (
     <div className="grid gap-2">
