@@ -12,7 +12,7 @@ import { HomeRsvp } from '#components/events/rsvp/home-rsvp.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { Hero } from '#components/layout/hero.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
-import { SubscribeOffer } from '#components/layout/subscribe-form.tsx'
+import { SubscribePrompt } from '#components/layout/subscribe-form.tsx'
 import { SetupNeededNotice } from '#components/sample/setup-needed-notice.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -54,7 +54,7 @@ export default async function HomePage(): Promise<ReactNode> {
   const state = next?.mine?.state ?? remembered?.state
   // Only visitors get the RSVP form here. Members RSVP on the event’s page.
   const form = actor.kind === 'visitor' && next !== null && !next.rsvpsClosed && !isActiveRsvp(state)
-  const invite = <SubscribeOffer subscribed={subscribed} source="home" />
+  const invite = <SubscribePrompt subscribed={subscribed} source="home" />
   return (
     <Page tight>
       <SetupNeededNotice stage={site.stage} />

@@ -39,7 +39,7 @@ export function SubscribeForm({ source, draft = null }: { source: FormSource; dr
 }
 
 /** Offers the mailing list: the form for visitors, a link to the settings for members, and nothing for subscribers. */
-export function SubscribeOffer({
+export function SubscribePrompt({
   subscribed,
   source,
 }: {

@@ -18,7 +18,7 @@ import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
 import { escapeTitle, linkPreviewMetadata } from '#components/layout/metadata.ts'
 import { Page, Section } from '#components/layout/page.tsx'
-import { SubscribeOffer } from '#components/layout/subscribe-form.tsx'
+import { SubscribePrompt } from '#components/layout/subscribe-form.tsx'
 import { privacyFacts } from '#components/site/privacy-words.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -272,7 +272,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
         ) : null}
         {over ? (
           <div className="order-1 mt-5 empty:hidden">
-            <SubscribeOffer subscribed={subscribed} source="event" />
+            <SubscribePrompt subscribed={subscribed} source="event" />
           </div>
         ) : null}
       </EventPageLayout>
