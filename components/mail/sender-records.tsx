@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { SenderRecord } from '#lib/mail/rules'
 
 /** Lists the DNS records (SPF, DKIM, DMARC) that the sender's domain needs for emails to arrive. */
-export function SenderRecords({
+export function SenderDnsRecords({
   from,
   host,
   records,

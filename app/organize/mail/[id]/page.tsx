@@ -5,7 +5,7 @@ import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { DeliveryStatusNotice } from '#components/mail/delivery-status.tsx'
 import { DeliveryStatusPoller } from '#components/mail/delivery-status-poller.tsx'
-import { SenderRecords } from '#components/mail/sender-records.tsx'
+import { SenderDnsRecords } from '#components/mail/sender-records.tsx'
 import { mailKindLabel } from '#components/organize/mail-kinds.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { env } from '#lib/env'
@@ -37,7 +37,7 @@ export default async function DeliveryStatusPage({ params }: PageProps<'/organiz
       {open ? <DeliveryStatusPoller href={paths.organizeMailStatus(id)} /> : null}
       {kind === 'test' ? (
         <Section title="If it didn’t arrive">
-          <SenderRecords {...sender.value} />
+          <SenderDnsRecords {...sender.value} />
         </Section>
       ) : null}
       <p className="mt-10">
