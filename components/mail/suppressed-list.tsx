@@ -7,7 +7,7 @@ import { Table } from '#components/ui/table.tsx'
 import type { SuppressedRecipient } from '#lib/mail/queries'
 
 /** The email addresses that we stopped sending to after a bounce, each with a button to allow it again. */
-export function SuppressedList({
+export function SuppressedAddressList({
   addresses,
   zone,
   allow,

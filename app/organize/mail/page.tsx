@@ -7,7 +7,7 @@ import { FailedMails, ResendAll } from '#components/mail/failed-mails.tsx'
 import { InboundStatus } from '#components/mail/inbound-status.tsx'
 import { MailCounts } from '#components/mail/mail-counts.tsx'
 import { RetryingMailsNotice } from '#components/mail/retrying-mails-notice.tsx'
-import { SuppressedList } from '#components/mail/suppressed-list.tsx'
+import { SuppressedAddressList } from '#components/mail/suppressed-list.tsx'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
@@ -45,7 +45,7 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
       <Pager page={mails.value.page} pages={mails.value.pages} href={(page) => paths.organizeMail({ page })} />
       {suppressed.length > 0 ? (
         <Section title="Email addresses that don’t work">
-          <SuppressedList addresses={suppressed} zone={zone} allow={allow} />
+          <SuppressedAddressList addresses={suppressed} zone={zone} allow={allow} />
         </Section>
       ) : null}
       <Section title="Do our emails arrive?">
