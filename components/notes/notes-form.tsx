@@ -16,7 +16,7 @@ import type { NotesForEditor } from '#lib/notes/view'
 import type { TextHistory } from '#lib/site/rules-versions'
 import { BoardPrivacyFields } from './board-privacy-fields.tsx'
 import { MissingBoardItems } from './missing-board-items.tsx'
-import { NotesReaders } from './notes-readers.tsx'
+import { NotesVisibilityHint } from './notes-readers.tsx'
 import { notesValues } from './notes-values.ts'
 import { ParticipantNamesWarning } from './participant-names-warning.tsx'
 import { PhotosField } from './photos-field.tsx'
@@ -114,7 +114,7 @@ export function NotesForm({
       </div>
       <div className="grid gap-5">
         {record ? <ParticipantNamesWarning {...{ record, typed }} onChathamHouseChange={setMarksNames} /> : null}
-        <NotesReaders {...{ isPublished, mayPublish }} eventIsDraft={record?.eventIsDraft === true} />
+        <NotesVisibilityHint {...{ isPublished, mayPublish }} eventIsDraft={record?.eventIsDraft === true} />
         <SaveAndPublishButtons isPublished={isPublished} mayPublish={mayPublish} unpublish="unpublish" />
         {children}
         <VersionList history={history} />
