@@ -71,7 +71,7 @@ export function NotesText({ tree, known, next }: Text & { next: NextBoard | null
 }
 
 /** Renders the notes on a single topic as a card, without the topic's title. */
-export function TopicText({ tree, known }: Text): ReactNode {
+export function TopicNotesCard({ tree, known }: Text): ReactNode {
   const { parts, ...facts } = topicBodyOf(tree.children, known)
   return (
     <Card className="notes-parts">

@@ -5,7 +5,7 @@ import { notFoundPage } from '#app/guard'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { escapeTitle, linkPreviewMetadata } from '#components/layout/metadata.ts'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { TopicText } from '#components/notes/notes-text.tsx'
+import { TopicNotesCard } from '#components/notes/notes-text.tsx'
 import { BacklinkList, BacklinkSection, dayInWords } from '#components/resources/backlinks.tsx'
 import { ProposeLink } from '#components/resources/propose-link.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
@@ -76,7 +76,7 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
       />
       <div className="grid items-start gap-x-10 gap-y-5 lg:grid-cols-[minmax(0,1fr)_20rem]">
         <article aria-label="Notes on this topic" className="notes">
-          <TopicText tree={tree} known={await getLinkedLibraryItems(actor, tree)} />
+          <TopicNotesCard tree={tree} known={await getLinkedLibraryItems(actor, tree)} />
         </article>
         <Card className="grid grid-cols-1 gap-4">
           <EventCover event={topic.covered} shape="card" className="aspect-video max-lg:hidden" />
