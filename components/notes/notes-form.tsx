@@ -17,7 +17,7 @@ import type { TextHistory } from '#lib/site/rules-versions'
 import { BoardPrivacyFields } from './board-privacy-fields.tsx'
 import { MissingBoardItems } from './missing-board-items.tsx'
 import { NotesVisibilityHint } from './notes-readers.tsx'
-import { notesValues } from './notes-values.ts'
+import { notesToFormValues } from './notes-values.ts'
 import { ParticipantNamesWarning } from './participant-names-warning.tsx'
 import { PhotosField } from './photos-field.tsx'
 
@@ -61,7 +61,7 @@ export function NotesForm({
 }): ReactNode {
   const { state, submit, field, typed } = useForm(action, {
     scope,
-    defaults: (result) => editorFormValuesOf(notesValues(notes), history, result),
+    defaults: (result) => editorFormValuesOf(notesToFormValues(notes), history, result),
   })
   const text = { textKind: 'notes', textId: eventId } as const
   const isPublished = notes.status === 'published'

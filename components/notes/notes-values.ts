@@ -4,7 +4,7 @@ import { pictureMarkdown } from '#lib/markdown/links'
 import type { NotesForEditor } from '#lib/notes/view'
 
 /** The form’s values for notes. Photos are Markdown, one per line. */
-export function notesValues({ markdown, revision, extras }: NonNullable<NotesForEditor['notes']>): FormValues {
+export function notesToFormValues({ markdown, revision, extras }: NonNullable<NotesForEditor['notes']>): FormValues {
   return {
     markdown,
     revision: String(revision),

@@ -12,7 +12,7 @@ import {
 import { runForm } from '#app/run-form'
 import type { TextFormState } from '#components/editor/text-state.ts'
 import { changedPrivacySettings } from '#components/notes/board-privacy-values.ts'
-import { mergeNotesEdit, notesValues } from '#components/notes/notes-values.ts'
+import { mergeNotesEdit, notesToFormValues } from '#components/notes/notes-values.ts'
 import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
@@ -60,7 +60,7 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
   return stateAfterTextConflict(
     text,
     { failure: answer.failure, values },
-    notesValues(savedNotes.value.notes),
+    notesToFormValues(savedNotes.value.notes),
     mergeNotesEdit,
   )
 }
