@@ -7,7 +7,7 @@ import { ToDoList } from '#components/events/overview/to-do-list.tsx'
 import { TurnoutTable } from '#components/events/overview/turnout-table.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { OpenActions } from '#components/notes/open-actions.tsx'
+import { OpenActionItems } from '#components/notes/open-actions.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -81,7 +81,12 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
           )}
           <ToDoList problems={problems} toDos={toDos} suggestions={suggestions}>
             {actions.length > 0 ? (
-              <OpenActions actions={actions} checkOff={checkOff} folded={false} className="mt-2 [&>ul]:max-w-none" />
+              <OpenActionItems
+                actions={actions}
+                checkOff={checkOff}
+                folded={false}
+                className="mt-2 [&>ul]:max-w-none"
+              />
             ) : null}
           </ToDoList>
         </>

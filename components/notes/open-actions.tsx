@@ -14,7 +14,7 @@ import { paths } from '#lib/paths'
 const maxExpandedActions = 3
 
 /** Open action items from earlier events. If `checkOff` is given, each has a Done button. */
-export function OpenActions({
+export function OpenActionItems({
   actions,
   checkOff,
   folded = actions.length > maxExpandedActions,

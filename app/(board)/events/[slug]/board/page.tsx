@@ -5,7 +5,7 @@ import { notFoundPage } from '#app/guard'
 import { Board } from '#components/board/board.tsx'
 import { SiteShell } from '#components/layout/site-shell.tsx'
 import { NotesRequestForm } from '#components/notes/notes-request-form.tsx'
-import { OpenActions } from '#components/notes/open-actions.tsx'
+import { OpenActionItems } from '#components/notes/open-actions.tsx'
 import { isOrganizer } from '#lib/auth/actor'
 import { currentActor, currentCookies, currentFormDraft, currentTheme } from '#lib/auth/current-request'
 import { claimOf } from '#lib/board/identity'
@@ -109,7 +109,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
       }
       frequent={frequent}
       actions={
-        <OpenActions
+        <OpenActionItems
           actions={actions}
           checkOff={moderates ? checkOff : null}
           folded={false}
