@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { CopyBox } from '#components/organize/copy-box.tsx'
+import { CopyableTextBox } from '#components/organize/copy-box.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { embedSnippets } from '#lib/events/view-embed'
 import { paths } from '#lib/paths'
@@ -18,7 +18,7 @@ export function EmbedSection({ name, siteUrl }: { name: string; siteUrl: string 
           </a>
           .
         </p>
-        <CopyBox label="HTML for a website" text={frame} button="Copy HTML" />
+        <CopyableTextBox label="HTML for a website" text={frame} button="Copy HTML" />
       </div>
       <div>
         <p>
@@ -33,7 +33,7 @@ export function EmbedSection({ name, siteUrl }: { name: string; siteUrl: string 
           loading="lazy"
           className="mt-3 h-auto w-96 max-w-full rounded-field"
         />
-        <CopyBox label="Markdown for a README" text={readme} button="Copy Markdown" />
+        <CopyableTextBox label="Markdown for a README" text={readme} button="Copy Markdown" />
       </div>
     </CollapsibleFields>
   )

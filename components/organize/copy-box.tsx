@@ -7,7 +7,7 @@ import { cx } from '#components/ui/cx.ts'
 const subscribeToNothing = () => () => undefined
 
 /** A read-only box that selects its text on focus. Has a Copy button if the browser offers the clipboard API. */
-export function CopyBox({
+export function CopyableTextBox({
   label,
   text,
   short = false,

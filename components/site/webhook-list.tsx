@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ActionForm } from '#components/organize/action-form.tsx'
-import { CopyBox } from '#components/organize/copy-box.tsx'
+import { CopyableTextBox } from '#components/organize/copy-box.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
@@ -34,7 +34,7 @@ export function WebhookList({
           </div>
           <details className="fold">
             <summary>Signing secret</summary>
-            <CopyBox label={`Signing secret of ${shortUrl(url)}`} text={secret} short />
+            <CopyableTextBox label={`Signing secret of ${shortUrl(url)}`} text={secret} short />
           </details>
           <div className="flex flex-wrap items-start gap-3">
             <ActionForm action={test} fields={{ id }} className="grid gap-2">

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { CopyBox } from '#components/organize/copy-box.tsx'
+import { CopyableTextBox } from '#components/organize/copy-box.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import type { CalendarLinks } from '#lib/calendar/subscribe'
 
@@ -25,7 +25,7 @@ export function CalendarSubscription({ links, children }: { links: CalendarLinks
       <p className="mt-6 text-fine text-muted">
         Or add this address in your calendar’s settings. Some calendars take up to a day to show changes.
       </p>
-      <CopyBox label="Calendar address" text={links.address} short />
+      <CopyableTextBox label="Calendar address" text={links.address} short />
     </div>
   )
 }

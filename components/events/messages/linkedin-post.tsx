@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { CopyBox } from '#components/organize/copy-box.tsx'
+import { CopyableTextBox } from '#components/organize/copy-box.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 
@@ -24,7 +24,7 @@ export function LinkedInPost({
       <summary>{title}</summary>
       <div className="mt-3 grid max-w-[46rem] gap-6">
         <p className="text-muted">Copy the text into a new post, then add the picture.</p>
-        <CopyBox label="Text of the post" text={text} />
+        <CopyableTextBox label="Text of the post" text={text} />
         {/* biome-ignore lint/performance/noImgElement: rendered by the site at this size */}
         <img src={picture} loading="lazy" width={1200} height={627} alt={alt} className="h-auto w-full rounded-lg" />
         <div>

@@ -1,7 +1,7 @@
 import { Copy, Globe, Repeat, StickyNote } from 'lucide'
 import type { ReactNode } from 'react'
 import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/guest-counts.ts'
-import { CopyBox } from '#components/organize/copy-box.tsx'
+import { CopyableTextBox } from '#components/organize/copy-box.tsx'
 import { Avatars } from '#components/ui/avatar.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Facts } from '#components/ui/facts.tsx'
@@ -94,7 +94,7 @@ export function EventSummary({
       <Card as="section">
         <h2 className="text-lead">Links</h2>
         {event.status === 'published' && !past ? (
-          <CopyBox label="Link to the event" text={url} button="Copy link" short />
+          <CopyableTextBox label="Link to the event" text={url} button="Copy link" short />
         ) : null}
         <ul className="mt-2 divide-y divide-line">
           {links.map(({ label, icon, href }) => (

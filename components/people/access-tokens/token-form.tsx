@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { CopyBox } from '#components/organize/copy-box.tsx'
+import { CopyableTextBox } from '#components/organize/copy-box.tsx'
 import { type FormState, initialFormState } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'
@@ -27,7 +27,7 @@ export function TokenForm({
       {token ? (
         <Notice tone="success" title="Copy your new token now." className="mb-6">
           <p>We only show it once.</p>
-          <CopyBox key={token} label="New access token" text={token} short />
+          <CopyableTextBox key={token} label="New access token" text={token} short />
         </Notice>
       ) : null}
       <form action={submit} className="grid max-w-[28rem] gap-3">

@@ -8,7 +8,7 @@ import { AddGuestForm, RemoveGuestForm } from '#components/events/guests/guest-f
 import { GuestTable } from '#components/events/guests/guest-table.tsx'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { Section } from '#components/layout/page.tsx'
-import { CopyBox } from '#components/organize/copy-box.tsx'
+import { CopyableTextBox } from '#components/organize/copy-box.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
@@ -102,7 +102,10 @@ export default async function GuestsPage({
               {going.length > 0 ? (
                 <details className="fold w-full">
                   <summary>Copy email addresses</summary>
-                  <CopyBox label="Names and email addresses of people going" text={formatEmailRecipients(going)} />
+                  <CopyableTextBox
+                    label="Names and email addresses of people going"
+                    text={formatEmailRecipients(going)}
+                  />
                 </details>
               ) : null}
             </div>
