@@ -1,5 +1,5 @@
 import type { Root } from 'hast'
-import { serializeOpenedValues } from '#components/organize/edit-conflict.ts'
+import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import type { Merge } from '#lib/notes/editor'
 import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/rules-versions'
@@ -24,5 +24,5 @@ export function editorFormValuesOf(
   state: TextFormState,
 ): FormValues {
   const unsaved = resumed && { markdown: resumed.markdown, revision: String(resumed.revision), resumedId: resumed.id }
-  return { ...saved, opened: serializeOpenedValues(saved), formId, resumedId: '', ...unsaved, ...state.values }
+  return { ...saved, opened: serializeInitialFormValues(saved), formId, resumedId: '', ...unsaved, ...state.values }
 }

@@ -4,7 +4,7 @@ import type { FormValues } from './form-state.ts'
 export type Conflict = { fields: Record<string, string[]>; values: FormValues }
 
 /** Serializes a form's initial values for its hidden field `opened`, the base version for merging an edit conflict. */
-export function serializeOpenedValues({ markdown: _hasVersions, ...saved }: FormValues): string {
+export function serializeInitialFormValues({ markdown: _hasVersions, ...saved }: FormValues): string {
   return JSON.stringify(saved)
 }
 
@@ -36,7 +36,7 @@ export function mergeConcurrentEdit(
 ): Conflict {
   const opened = parseOpenedValues(typed)
   const fields: Conflict['fields'] = {}
-  const values: FormValues = { ...typed, revision: saved.revision ?? '', opened: serializeOpenedValues(saved) }
+  const values: FormValues = { ...typed, revision: saved.revision ?? '', opened: serializeInitialFormValues(saved) }
   for (const [name, word] of Object.entries(fieldLabels)) {
     const [mine, theirs, base] = [
       normalizeText(typed[name]),

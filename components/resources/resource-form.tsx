@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { serializeOpenedValues } from '#components/organize/edit-conflict.ts'
+import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import { ErrorSummary } from '#components/organize/error-summary.tsx'
 import type { FormAction, FormValues } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
@@ -49,7 +49,7 @@ export function ResourceForm({
       ) : null}
       <input type="hidden" name="id" value={typed.id} readOnly />
       <input type="hidden" name="revision" value={typed.revision ?? 0} readOnly />
-      <input type="hidden" name="opened" value={typed.opened ?? serializeOpenedValues(values)} readOnly />
+      <input type="hidden" name="opened" value={typed.opened ?? serializeInitialFormValues(values)} readOnly />
       <TextInput {...field('title')} label="Title" required />
       <TextInput
         {...field('url')}

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { serializeOpenedValues } from '#components/organize/edit-conflict.ts'
+import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import { ErrorSummary } from '#components/organize/error-summary.tsx'
 import type { FormAction, FormValues } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
@@ -24,7 +24,7 @@ export function TagForm({ who, action, values }: { who: string; action: FormActi
       <ErrorSummary failure={failure} scope={scope} />
       <input type="hidden" name="tag" value={typed.tag} readOnly />
       <input type="hidden" name="revision" value={typed.revision} readOnly />
-      <input type="hidden" name="opened" value={typed.opened ?? serializeOpenedValues(values)} readOnly />
+      <input type="hidden" name="opened" value={typed.opened ?? serializeInitialFormValues(values)} readOnly />
       <TextArea {...field('definition')} label="Definition" optional hint="What it is, in a few sentences." rows={5} />
       <TextInput {...field('source')} type="url" label="Source" optional placeholder="https://" />
       {/* React resets a select after an action. The new key makes it use the new default value. */}

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
-import { serializeOpenedValues } from '#components/organize/edit-conflict.ts'
+import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import { ErrorSummary } from '#components/organize/error-summary.tsx'
 import type { FormAction, FormValues } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
@@ -68,7 +68,7 @@ export function SettingsForm({
       <UnsavedDraft who={who} name="site" answer={state} />
       <ErrorSummary failure={failure} scope={scope} />
       <input key={`revision ${typed.revision}`} type="hidden" name="revision" value={typed.revision} readOnly />
-      <input type="hidden" name="opened" value={typed.opened ?? serializeOpenedValues(values)} readOnly />
+      <input type="hidden" name="opened" value={typed.opened ?? serializeInitialFormValues(values)} readOnly />
       <div className="grid items-start gap-6 sm:grid-cols-2">
         <TextInput {...field('name')} label="Name" required />
         <SuggestInput {...field('timeZone')} label="Time zone" options={zones} required />

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { stateAfterEditConflict } from '#components/events/edit/event-values.ts'
 import { mergeNotesEdit } from '#components/notes/notes-values.ts'
-import { serializeOpenedValues } from '#components/organize/edit-conflict.ts'
+import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import { mergeLibraryEdit } from '#components/resources/library-values.ts'
 import { mergeSettingsEdit } from '#components/site/settings-values.ts'
 import { questionRows } from '#lib/events/form/rules'
@@ -9,16 +9,21 @@ import { editConflict } from '#lib/result'
 
 it('names no field that only I changed', () => {
   const saved = { revision: '1', markdown: 'Tea', recordingUrl: '', came: '' }
-  const mine = { ...saved, opened: serializeOpenedValues(saved), recordingUrl: 'https://example.org/video', came: '14' }
+  const mine = {
+    ...saved,
+    opened: serializeInitialFormValues(saved),
+    recordingUrl: 'https://example.org/video',
+    came: '14',
+  }
   expect(mergeNotesEdit(mine, { ...saved, revision: '2', markdown: 'Coffee' })).toEqual({
     fields: {},
-    values: { ...mine, revision: '2', opened: serializeOpenedValues({ ...saved, revision: '2' }) },
+    values: { ...mine, revision: '2', opened: serializeInitialFormValues({ ...saved, revision: '2' }) },
   })
 })
 
 it('takes what only they changed, and names what both changed', () => {
   const saved = { title: 'Tea', author: 'Ana', tags: 'tea', year: '1999' }
-  const mine = { ...saved, opened: serializeOpenedValues(saved), author: 'Cy', tags: 'milk', year: '2000' }
+  const mine = { ...saved, opened: serializeInitialFormValues(saved), author: 'Cy', tags: 'milk', year: '2000' }
   const theirs = { title: 'Coffee', author: 'Bo', tags: 'tea', year: '2000' }
   const { fields, values } = mergeLibraryEdit(mine, theirs)
   expect(fields).toEqual({ author: ['The saved author is “Bo”.'] })
@@ -28,7 +33,7 @@ it('takes what only they changed, and names what both changed', () => {
 })
 
 it('counts a box that is not sent as unchecked', () => {
-  const opened = serializeOpenedValues({ votesHidden: 'on' })
+  const opened = serializeInitialFormValues({ votesHidden: 'on' })
   const { fields, values } = mergeSettingsEdit({ opened }, { votesHidden: 'on', noThumbLimit: 'on' })
   expect([fields, values.votesHidden, values.noThumbLimit]).toEqual([{}, undefined, 'on'])
 })
@@ -42,7 +47,12 @@ it.each(['', '[1]', '{"title":1}', 'null'])('keeps my value and names theirs if 
 
 it('shows the questions that only they changed in the rows of an event’s form', () => {
   const saved = { title: 'Tea', questions: 'Milk?\nSugar?' }
-  const mine = { ...saved, ...questionRows(saved.questions), opened: serializeOpenedValues(saved), title: 'Coffee' }
+  const mine = {
+    ...saved,
+    ...questionRows(saved.questions),
+    opened: serializeInitialFormValues(saved),
+    title: 'Coffee',
+  }
   const state = stateAfterEditConflict(editConflict('saved').failure, mine, { ...saved, questions: 'Cake?' })
   expect(state.failure?.fields).toEqual({})
   expect(state.values).toMatchObject({ title: 'Coffee', questionText1: 'Cake?', questionText2: '' })
