@@ -1,7 +1,7 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import type { TextFormState } from '#components/editor/text-state.ts'
-import { type Conflict, parseOpenedValues } from '#components/organize/edit-conflict.ts'
+import { type Conflict, parseInitialFormValues } from '#components/organize/edit-conflict.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
@@ -88,7 +88,7 @@ export async function stateAfterTextConflict(
   refresh()
   const { markdown, ...merge } = merged.value
   const conflict = conflictOf(values, saved)
-  const lists = mergeLists(parseOpenedValues(values) ?? {}, saved, values)
+  const lists = mergeLists(parseInitialFormValues(values) ?? {}, saved, values)
   return { failure: { ...failure, fields: conflict.fields }, values: { ...conflict.values, ...lists, markdown }, merge }
 }
 

@@ -9,7 +9,7 @@ export function serializeInitialFormValues({ markdown: _hasVersions, ...saved }:
 }
 
 /** Parses a form's initial values from its hidden field `opened`. Returns null if the field is missing or invalid. */
-export function parseOpenedValues({ opened = '' }: FormValues): FormValues | null {
+export function parseInitialFormValues({ opened = '' }: FormValues): FormValues | null {
   try {
     const values: unknown = JSON.parse(opened)
     const isValid = values instanceof Object && Object.values(values).every((value) => typeof value === 'string')
@@ -34,7 +34,7 @@ export function mergeConcurrentEdit(
   saved: FormValues,
   valueLabel: (name: string, value: string) => string | null = () => null,
 ): Conflict {
-  const opened = parseOpenedValues(typed)
+  const opened = parseInitialFormValues(typed)
   const fields: Conflict['fields'] = {}
   const values: FormValues = { ...typed, revision: saved.revision ?? '', opened: serializeInitialFormValues(saved) }
   for (const [name, word] of Object.entries(fieldLabels)) {
