@@ -6,7 +6,7 @@ import { Notice } from '#components/ui/notice.tsx'
 const subscribeToNothing = () => () => undefined
 
 /** A warning for browsers that block cookies, since signing in needs them. */
-export function CookiesNeeded(): ReactNode {
+export function CookiesBlockedWarning(): ReactNode {
   const blocked = useSyncExternalStore(
     subscribeToNothing,
     () => !navigator.cookieEnabled,

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { CookiesNeeded } from '#components/people/cookies-needed.tsx'
+import { CookiesBlockedWarning } from '#components/people/cookies-needed.tsx'
 import { ProviderButtons } from '#components/people/provider-buttons.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextInput } from '#components/ui/field.tsx'
@@ -25,7 +25,7 @@ export default async function SignInPage({ searchParams }: PageProps<'/sign-in'>
   return (
     <Page width="narrow">
       <PageHeader title="Sign in" lead={`${why}No password. We’ll email you a link and a code.`} />
-      <CookiesNeeded />
+      <CookiesBlockedWarning />
       <Card tone="act">
         <form method="post" action={paths.api.signIn()} className="grid gap-5">
           <FormErrors failure={draft?.failure} />

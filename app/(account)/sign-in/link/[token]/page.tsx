@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { BrokenLink } from '#components/layout/broken-link.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { CookiesNeeded } from '#components/people/cookies-needed.tsx'
+import { CookiesBlockedWarning } from '#components/people/cookies-needed.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
@@ -44,7 +44,7 @@ export default async function SignInLinkPage({
           </>
         }
       />
-      <CookiesNeeded />
+      <CookiesBlockedWarning />
       <Card tone="act">
         <form method="post" action={paths.api.signInLink()} className="grid gap-5">
           <FormErrors failure={draft?.failure} />
