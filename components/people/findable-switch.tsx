@@ -4,7 +4,7 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
 /** A button that toggles whether other members can find this person by name in the search. */
-export function FindableSwitch({ findable, action }: { findable: boolean; action: FormAction }): ReactNode {
+export function SearchVisibilitySwitch({ findable, action }: { findable: boolean; action: FormAction }): ReactNode {
   return (
     <ActionForm
       key={String(findable)}

@@ -7,7 +7,7 @@ import { AutoRsvpSwitches } from '#components/events/series/auto-rsvp-switches.t
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { EmailChangeForm } from '#components/people/address/email-change-form.tsx'
 import { PendingEmailChange } from '#components/people/address/pending-email-change.tsx'
-import { FindableSwitch } from '#components/people/findable-switch.tsx'
+import { SearchVisibilitySwitch } from '#components/people/findable-switch.tsx'
 import { MyRsvps } from '#components/people/my-rsvps.tsx'
 import { ProfileForm } from '#components/people/profile-form.tsx'
 import { Sessions } from '#components/people/sessions.tsx'
@@ -95,7 +95,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
         <InvitationSwitch subscribed={subscribed === true} action={switchInvitations} />
       </Section>
       <Section title="Search" id="search">
-        <FindableSwitch findable={findable} action={switchFindable} />
+        <SearchVisibilitySwitch findable={findable} action={switchFindable} />
       </Section>
       <Section title="Your devices" id="devices">
         <Sessions
