@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { MailSent } from '#components/people/mail-sent.tsx'
+import { CheckYourEmailNotice } from '#components/people/mail-sent.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -29,9 +29,9 @@ export function NotesRequestForm({
   return (
     <div id="email-notes" className="max-w-[30rem]">
       {sent && !draft ? (
-        <MailSent mailbox={mailbox} again={paths.askForNotes(slug)}>
+        <CheckYourEmailNotice mailbox={mailbox} again={paths.askForNotes(slug)}>
           We sent you a link. Open it and confirm, and you’ll get the notes.
-        </MailSent>
+        </CheckYourEmailNotice>
       ) : (
         <form method="post" action={paths.api.notesRequests(slug)} className="grid gap-3">
           <FormErrors failure={draft?.failure} scope={scope} />

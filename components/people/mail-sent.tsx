@@ -5,7 +5,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 /**
  * The "Check your email" notice. `children` says what the link does, and must not reveal whether the address is known.
  */
-export function MailSent({
+export function CheckYourEmailNotice({
   mailbox,
   again,
   children,

@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SubscribeForm } from '#components/layout/subscribe-form.tsx'
-import { MailSent } from '#components/people/mail-sent.tsx'
+import { CheckYourEmailNotice } from '#components/people/mail-sent.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { currentFormDraft } from '#lib/auth/current-request'
 import { env } from '#lib/env'
@@ -23,9 +23,9 @@ export default async function SubscribePage({ searchParams }: PageProps<'/subscr
       <PageHeader title="Invite me to future events" lead="One email when we announce a new event. That’s all." />
       <Card tone="act" as="section">
         {sent ? (
-          <MailSent mailbox={env().mode === 'local' ? paths.localMail() : null} again={paths.subscribe()}>
+          <CheckYourEmailNotice mailbox={env().mode === 'local' ? paths.localMail() : null} again={paths.subscribe()}>
             We sent you a link. Open it and confirm, and you’re on the list.
-          </MailSent>
+          </CheckYourEmailNotice>
         ) : (
           <SubscribeForm source="page" draft={formDraft} />
         )}

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
 import { SeatAvailability } from '#components/events/seat-availability.tsx'
-import { MailSent } from '#components/people/mail-sent.tsx'
+import { CheckYourEmailNotice } from '#components/people/mail-sent.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
@@ -100,9 +100,9 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
         {upcoming && !event.moderates ? <SeatAvailability event={event} /> : null}
       </div>
       {canResendLink && props.sent === 'link' ? (
-        <MailSent mailbox={props.mailbox} again={`${paths.event(event.slug)}#rsvp`}>
+        <CheckYourEmailNotice mailbox={props.mailbox} again={`${paths.event(event.slug)}#rsvp`}>
           If you have an RSVP with this address, we’ve sent you its link.
-        </MailSent>
+        </CheckYourEmailNotice>
       ) : open ? (
         <RsvpCardBody {...props} full={full} undo={undo} />
       ) : (
@@ -129,9 +129,9 @@ function RsvpCardBody({
 }: RsvpCardProps & { full: boolean; undo: UndoView | null }): ReactNode {
   if (sent && !member)
     return (
-      <MailSent mailbox={mailbox} again={`${paths.event(event.slug)}#rsvp`}>
+      <CheckYourEmailNotice mailbox={mailbox} again={`${paths.event(event.slug)}#rsvp`}>
         Open the link we sent you and confirm. Your RSVP isn’t final until you do.
-      </MailSent>
+      </CheckYourEmailNotice>
     )
   if (remembered)
     return (

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { MailSent } from '#components/people/mail-sent.tsx'
+import { CheckYourEmailNotice } from '#components/people/mail-sent.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { paths } from '#lib/paths'
 import type { OfferKind } from '#lib/people/offers/view-forms'
@@ -15,9 +15,9 @@ export function OfferSent({
   mailbox: string | null
 }): ReactNode {
   return (
-    <MailSent mailbox={mailbox} again={paths.getInvolvedAs(kind, { side })}>
+    <CheckYourEmailNotice mailbox={mailbox} again={paths.getInvolvedAs(kind, { side })}>
       Open the link we sent you and confirm. The organizers see your offer once you do.
-    </MailSent>
+    </CheckYourEmailNotice>
   )
 }
 
