@@ -9,7 +9,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 
 /** The form that emails an answer to the person who made an offer. */
-export function OfferAnswer({
+export function OfferReplyForm({
   who,
   action,
   id,

@@ -6,7 +6,7 @@ import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
-import { OfferAnswer } from '#components/people/offers/offer-answer.tsx'
+import { OfferReplyForm } from '#components/people/offers/offer-answer.tsx'
 import { OfferDetails, OfferKindLabel } from '#components/people/offers/offer-details.tsx'
 import { OfferEventForm } from '#components/people/offers/offer-event.tsx'
 import { OfferMessages } from '#components/people/offers/offer-messages.tsx'
@@ -99,7 +99,7 @@ export default async function OrganizeOfferPage({
       ) : null}
       <Section title={offer.emails.length > 0 ? 'Emails' : 'Answer'}>
         <OfferMessages messages={offer.emails} zone={zone} />
-        <OfferAnswer
+        <OfferReplyForm
           key={`answer ${round}`}
           who={actor.id}
           action={answer}
