@@ -2,7 +2,7 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { EventsWithOpenRoles } from '#components/events/roles/wanted-roles.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { OfferCards } from '#components/people/offers/offer-cards.tsx'
+import { GetInvolvedCards } from '#components/people/offers/offer-cards.tsx'
 import { WantedTalks } from '#components/people/offers/wanted-talks.tsx'
 import { SiteMarkdown } from '#components/site/site-markdown.tsx'
 import { currentActor } from '#lib/auth/current-request'
@@ -32,7 +32,7 @@ export default async function GetInvolvedPage(): Promise<ReactNode> {
         title="Get involved"
         lead="This community runs on the people who show up. Here are three ways to pitch in."
       />
-      <OfferCards />
+      <GetInvolvedCards />
       <EventsWithOpenRoles events={wanted} />
       <WantedTalks topics={await getWantedTopics(actor)} />
       <div className="mt-12 sm:mt-16">
