@@ -5,7 +5,7 @@ import { paths } from '#lib/paths'
 import type { OfferKind } from '#lib/people/offers/view-forms'
 
 /** Asks a visitor to confirm their offer by email. The text must not reveal whether the address is known. */
-export function OfferSent({
+export function ConfirmOfferByEmailNotice({
   kind,
   side,
   mailbox,
