@@ -22,7 +22,7 @@ export function ConfirmOfferByEmailNotice({
 }
 
 /** Thanks a member for their offer. It needs no confirmation, so organizers already see it. */
-export function OfferReceived(): ReactNode {
+export function OfferReceivedNotice(): ReactNode {
   return (
     <Notice tone="success" title="Thank you. The organizers have it.">
       They’ll email you an answer.

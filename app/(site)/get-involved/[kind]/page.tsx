@@ -4,7 +4,7 @@ import { notFoundPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { OfferForm } from '#components/people/offers/offer-form.tsx'
 import { OfferOrRequestTalk } from '#components/people/offers/offer-or-request-talk.tsx'
-import { ConfirmOfferByEmailNotice, OfferReceived } from '#components/people/offers/offer-sent.tsx'
+import { ConfirmOfferByEmailNotice, OfferReceivedNotice } from '#components/people/offers/offer-sent.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
@@ -33,7 +33,7 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
     <Page width="text">
       <PageHeader kicker="Get involved" title={title} lead={lead} />
       {said === 'sent' ? <ConfirmOfferByEmailNotice kind={kind} side={side} mailbox={mailbox} /> : null}
-      {said === 'kept' ? <OfferReceived /> : null}
+      {said === 'kept' ? <OfferReceivedNotice /> : null}
       {kind === 'speaker' && !said ? <OfferOrRequestTalk side={side} /> : null}
       {said ? null : (
         <Card tone="act" size="roomy">
