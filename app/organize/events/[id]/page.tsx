@@ -5,7 +5,7 @@ import { EventOverviewCard } from '#app/organize/event-lead.tsx'
 import { CancelOrDeleteEvent, EventStatusNotice } from '#components/events/overview/event-status-notice.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
-import { PlannedOffers } from '#components/people/offers/planned-offers.tsx'
+import { OffersPlannedForEvent } from '#components/people/offers/planned-offers.tsx'
 import { previewRemoval, previewRequest } from '#lib/events/changes/queries'
 import { getLatestGuests } from '#lib/events/guests/queries'
 import { mayEditEvents } from '#lib/events/policy'
@@ -52,7 +52,7 @@ export default async function OrganizeEventPage({
         url={eventUrl(event)}
         {...(await getLatestGuests(actor, id))}
       />
-      <PlannedOffers offers={await getPlannedOffers(actor, id)} />
+      <OffersPlannedForEvent offers={await getPlannedOffers(actor, id)} />
       {edits ? (
         <CancelOrDeleteEvent
           event={event}
