@@ -22,7 +22,7 @@ const textsByKind = {
 }
 
 /** The form to publish or unpublish a requested topic or a planned talk. */
-export function TopicForm({
+export function PublishTalkTopicForm({
   id,
   kind,
   isOpen,

@@ -13,7 +13,7 @@ import { OfferMessages } from '#components/people/offers/offer-messages.tsx'
 import { OfferNoteForm } from '#components/people/offers/offer-note-form.tsx'
 import { OfferBadge, OfferStateButtons } from '#components/people/offers/offer-state.tsx'
 import { TalkMatches } from '#components/people/offers/talk-matches.tsx'
-import { TopicForm } from '#components/people/offers/topic-form.tsx'
+import { PublishTalkTopicForm } from '#components/people/offers/topic-form.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { Actor } from '#lib/auth/actor'
@@ -87,7 +87,7 @@ export default async function OrganizeOfferPage({
         </Section>
       ) : null}
       {offer.kind === 'speaker' ? (
-        <TopicForm
+        <PublishTalkTopicForm
           key={`topic ${round}`}
           id={id}
           kind={speaks ? 'talk' : 'topic'}
