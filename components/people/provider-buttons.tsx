@@ -3,7 +3,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
 
 /** A button for each sign-in provider. */
-export function ProviderButtons({
+export function SignInProviderButtons({
   providers,
   to = '',
 }: {

@@ -3,7 +3,7 @@ import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { CookiesBlockedWarning } from '#components/people/cookies-needed.tsx'
-import { ProviderButtons } from '#components/people/provider-buttons.tsx'
+import { SignInProviderButtons } from '#components/people/provider-buttons.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
@@ -43,7 +43,7 @@ export default async function SignInPage({ searchParams }: PageProps<'/sign-in'>
           <p className="text-fine text-muted">New here? The same email creates your account.</p>
         </form>
       </Card>
-      <ProviderButtons providers={env().signInProviders} to={target} />
+      <SignInProviderButtons providers={env().signInProviders} to={target} />
     </Page>
   )
 }
