@@ -10,7 +10,7 @@ import { PendingEmailChange } from '#components/people/address/pending-email-cha
 import { SearchVisibilitySwitch } from '#components/people/findable-switch.tsx'
 import { MyRsvps } from '#components/people/my-rsvps.tsx'
 import { ProfileForm } from '#components/people/profile-form.tsx'
-import { Sessions } from '#components/people/sessions.tsx'
+import { SignedInDevices } from '#components/people/sessions.tsx'
 import { InvitationSwitch } from '#components/people/subscriptions/invitation-switch.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -98,7 +98,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
         <SearchVisibilitySwitch findable={findable} action={switchFindable} />
       </Section>
       <Section title="Your devices" id="devices">
-        <Sessions
+        <SignedInDevices
           sessions={sessions}
           zone={zone}
           end={endOneSession}
