@@ -11,7 +11,7 @@ import { SearchVisibilitySwitch } from '#components/people/findable-switch.tsx'
 import { MyRsvps } from '#components/people/my-rsvps.tsx'
 import { ProfileForm } from '#components/people/profile-form.tsx'
 import { SignedInDevices } from '#components/people/sessions.tsx'
-import { InvitationSwitch } from '#components/people/subscriptions/invitation-switch.tsx'
+import { InvitationEmailsSwitch } from '#components/people/subscriptions/invitation-switch.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { calendarSubscribeLinks } from '#lib/calendar/subscribe'
@@ -92,7 +92,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
         </Section>
       ) : null}
       <Section title="Invitations to future events" id="invitations">
-        <InvitationSwitch subscribed={subscribed === true} action={switchInvitations} />
+        <InvitationEmailsSwitch subscribed={subscribed === true} action={switchInvitations} />
       </Section>
       <Section title="Search" id="search">
         <SearchVisibilitySwitch findable={findable} action={switchFindable} />

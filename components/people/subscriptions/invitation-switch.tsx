@@ -3,7 +3,7 @@ import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
-export function InvitationSwitch({ subscribed, action }: { subscribed: boolean; action: FormAction }): ReactNode {
+export function InvitationEmailsSwitch({ subscribed, action }: { subscribed: boolean; action: FormAction }): ReactNode {
   return (
     <ActionForm
       key={String(subscribed)}
