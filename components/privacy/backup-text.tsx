@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { keptBackups } from '#lib/privacy/rules-retention'
 
 /** The privacy page's text about backups. `daily` is true if the site makes one every day. */
-export function BackupText({ daily }: { daily: boolean }): ReactNode {
+export function BackupPrivacyText({ daily }: { daily: boolean }): ReactNode {
   return (
     <>
       <p>

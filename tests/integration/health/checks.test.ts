@@ -7,7 +7,7 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { FailedHealthChecks } from '#components/health/problem-list.tsx'
-import { BackupText } from '#components/privacy/backup-text.tsx'
+import { BackupPrivacyText } from '#components/privacy/backup-text.tsx'
 import { visitor } from '#lib/auth/actor'
 import { saveDailyBackup } from '#lib/db/backup/file'
 import { restoreBackup } from '#lib/db/backup/restore'
@@ -106,7 +106,7 @@ describe('the daily backup', () => {
   })
 
   it('is not made, promised or missed with BACKUPS=off', async () => {
-    const promise = async () => renderToStaticMarkup(createElement(BackupText, await getBackupStatus(visitor)))
+    const promise = async () => renderToStaticMarkup(createElement(BackupPrivacyText, await getBackupStatus(visitor)))
     await backUp(0)
     expect(await promise()).toContain('once a day')
     use({ backups: 'off' })
