@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { TableOfContentsItems } from '#lib/resources/view-entry'
 
 /** The table of contents: beside the text on wide screens, otherwise collapsed above it. Works without JavaScript. */
-export function EntryContents({ contents }: { contents: TableOfContentsItems }): ReactNode {
+export function EntryTableOfContents({ contents }: { contents: TableOfContentsItems }): ReactNode {
   if (contents.length < 2) return null
   return (
     <>

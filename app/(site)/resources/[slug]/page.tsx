@@ -4,7 +4,7 @@ import { notFoundPage } from '#app/guard'
 import { escapeTitle } from '#components/layout/metadata.ts'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BacklinkSection, dayInWords } from '#components/resources/backlinks.tsx'
-import { EntryContents } from '#components/resources/entry-contents.tsx'
+import { EntryTableOfContents } from '#components/resources/entry-contents.tsx'
 import { AdjacentPageLinks, DiscussionQuestions, EntrySources } from '#components/resources/entry-foot.tsx'
 import { EntryText } from '#components/resources/entry-text.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
@@ -80,7 +80,7 @@ export default async function EntryPage({ params, searchParams }: Props): Promis
           </Notice>
         ) : null}
         <div className="entry-columns">
-          <EntryContents contents={tableOfContentsOf(tree)} />
+          <EntryTableOfContents contents={tableOfContentsOf(tree)} />
           <div className="min-w-0">
             <EntryText tree={tree} />
             <EntrySources sources={sources} />
