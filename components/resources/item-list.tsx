@@ -9,7 +9,7 @@ import { itemKindName, itemPath, type LibraryItem } from '#lib/resources/view-li
 export const displayHostOf = (url: string): string | undefined => URL.parse(url)?.hostname.replace(/^www\./, '')
 
 /** A list of resources and pages. Each title links to the item's library page, and its hostname to the external URL. */
-export function ItemList({ items }: { items: readonly LibraryItem[] }): ReactNode {
+export function LibraryItemList({ items }: { items: readonly LibraryItem[] }): ReactNode {
   return (
     <ul className="card entry-rows">
       {items.map((item) => (

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Pager } from '#components/organize/pager.tsx'
-import { ItemList } from '#components/resources/item-list.tsx'
+import { LibraryItemList } from '#components/resources/item-list.tsx'
 import { LibraryFilter } from '#components/resources/library-filter.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
@@ -68,7 +68,7 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
               <h2 className="sr-only">
                 {listQuery.kind ? libraryKinds[listQuery.kind].many : 'Everything'} {library.found}
               </h2>
-              <ItemList items={library.items} />
+              <LibraryItemList items={library.items} />
               <Pager page={library.page} pages={library.pages} href={(page) => href({ ...listQuery, page })} />
             </section>
           ) : (

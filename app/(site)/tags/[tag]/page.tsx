@@ -5,7 +5,7 @@ import { escapeTitle } from '#components/layout/metadata.ts'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { AdoptionStage } from '#components/resources/adoption-curve.tsx'
-import { ItemList } from '#components/resources/item-list.tsx'
+import { LibraryItemList } from '#components/resources/item-list.tsx'
 import { DiscussionList, TagDefinition } from '#components/resources/tag-parts.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -79,7 +79,7 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
           ) : null}
           {shelves.map(({ title, kind, items, hasMore }) => (
             <Section key={title} title={title}>
-              <ItemList items={items} />
+              <LibraryItemList items={items} />
               {hasMore ? (
                 <p className="mt-4">
                   <TextLink href={paths.resources(kind, { tag: tag.key })}>

@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
-import { ItemList } from '#components/resources/item-list.tsx'
+import { LibraryItemList } from '#components/resources/item-list.tsx'
 import { LibraryFilter } from '#components/resources/library-filter.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { KindIcon } from '#components/search/kind-icon.tsx'
@@ -33,7 +33,7 @@ it('has one line of facts for an entry', () => {
     ...{ line: 'Consensus.', tags: ['raft'], revision: 0, mentionCount: 2, meetingCount: 2 },
     ...{ lastMentionDay: '2026-05-14', kind: 'paper' as const, page: null, otherNames: [] },
   }
-  const lines = renderToStaticMarkup(<ItemList items={[item]} />).split(/<\/(?:p|h3)>/)
+  const lines = renderToStaticMarkup(<LibraryItemList items={[item]} />).split(/<\/(?:p|h3)>/)
   expect(lines.map(plain).filter(Boolean)).toEqual([
     'Raft',
     'Paper · Ongaro · 2014 · Mentioned twice · example.org',
