@@ -1,7 +1,7 @@
 import type { Element, Root } from 'hast'
 import { Gavel, Lightbulb, ListChecks } from 'lucide'
 import type { ReactNode } from 'react'
-import { ItemFacts } from '#components/resources/item-list.tsx'
+import { LibraryItemMetadata } from '#components/resources/item-list.tsx'
 import { EntryRow } from '#components/search/entry-row.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
@@ -161,7 +161,7 @@ function LinkedLibraryItems({ entries }: { entries: readonly LinkedLibraryItem[]
             kind={item.kind}
             title={item.title}
             href={isInternal ? href : itemPath(item)}
-            facts={<ItemFacts item={{ ...item, lastMentionDay: null }} url={isInternal ? item.url : href} />}
+            facts={<LibraryItemMetadata item={{ ...item, lastMentionDay: null }} url={isInternal ? item.url : href} />}
           >
             {said}
           </EntryRow>

@@ -19,7 +19,7 @@ export function LibraryItemList({ items }: { items: readonly LibraryItem[] }): R
           kind={item.kind}
           title={item.title}
           href={itemPath(item)}
-          facts={<ItemFacts item={item} />}
+          facts={<LibraryItemMetadata item={item} />}
         >
           {item.line}
         </EntryRow>
@@ -29,7 +29,7 @@ export function LibraryItemList({ items }: { items: readonly LibraryItem[] }): R
 }
 
 /** An item's metadata line: type, author, year and so on. `url` overrides the item's URL, to link to a part of it. */
-export function ItemFacts({ item, url = item.url }: { item: LibraryItem; url?: string | null }): ReactNode {
+export function LibraryItemMetadata({ item, url = item.url }: { item: LibraryItem; url?: string | null }): ReactNode {
   const length = item.page && `${minutesToRead(item.page.words)} min`
   // Unicode isolates keep a right-to-left name from reordering the text around it.
   const author = item.author && `\u2068${item.author}\u2069`
