@@ -7,7 +7,7 @@ import { itemKindName, type LibraryItem } from '#lib/resources/view-library'
 import { type DeadLink, linkProblems } from '#lib/resources/view-link-check'
 
 /** The organizers' table of resources and pages, including drafts. Each title links to the editor. */
-export function ItemTable({ items }: { items: readonly LibraryItem[] }): ReactNode {
+export function LibraryItemTable({ items }: { items: readonly LibraryItem[] }): ReactNode {
   return (
     <Table
       caption="Resources and pages"

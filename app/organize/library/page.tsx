@@ -6,7 +6,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { LibraryFilter } from '#components/resources/library-filter.tsx'
-import { ItemTable } from '#components/resources/library-tables.tsx'
+import { LibraryItemTable } from '#components/resources/library-tables.tsx'
 import { WaitingSuggestions } from '#components/resources/suggestion-lists.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
@@ -55,7 +55,7 @@ export default async function OrganizeLibraryPage({
         <LibraryFilter {...{ listQuery, library, choices, search, href }} defaultSort="added" />
       ) : null}
       {library.found > 0 ? (
-        <ItemTable items={library.items} />
+        <LibraryItemTable items={library.items} />
       ) : (
         <EmptyState>
           {isFiltered(listQuery)
