@@ -4,7 +4,7 @@ import type { SavedResource } from '#lib/resources/view'
 import type { EntryForEditor } from '#lib/resources/view-entry'
 
 /** The form’s values for a library page. Sources and questions are one per line. */
-export function entryValues(entry: EntryForEditor): FormValues {
+export function entryFormValuesOf(entry: EntryForEditor): FormValues {
   return {
     id: entry.id,
     revision: String(entry.revision),

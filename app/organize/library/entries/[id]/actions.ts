@@ -9,7 +9,7 @@ import {
 } from '#app/organize/text-steps'
 import type { TextFormState } from '#components/editor/text-state.ts'
 import { type FormValues, formValues } from '#components/organize/form-state.ts'
-import { entryValues, mergeLibraryEdit } from '#components/resources/library-values.ts'
+import { entryFormValuesOf, mergeLibraryEdit } from '#components/resources/library-values.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
@@ -56,7 +56,7 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
   return stateAfterTextConflict(
     textRefOfEntry(id),
     { failure: answer.failure, values },
-    entryValues(theirs.value),
+    entryFormValuesOf(theirs.value),
     mergeLibraryEdit,
   )
 }

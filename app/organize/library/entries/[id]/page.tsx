@@ -6,7 +6,7 @@ import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { EntryForm } from '#components/resources/entry-form.tsx'
-import { entryValues, newEntryValues } from '#components/resources/library-values.ts'
+import { entryFormValuesOf, newEntryValues } from '#components/resources/library-values.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { dayOf } from '#lib/dates'
@@ -70,7 +70,7 @@ export default async function EditEntryPage({
           history={history}
           who={actor.id}
           action={writeEntry}
-          values={entryValues(entry.value)}
+          values={entryFormValuesOf(entry.value)}
           status={status}
         />
       </ResetOnSave>
