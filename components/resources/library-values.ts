@@ -21,7 +21,7 @@ export function entryFormValuesOf(entry: EntryForEditor): FormValues {
 }
 
 /** The form’s values for a new library page. `today` is the date in the site’s time zone. */
-export function newEntryValues(today: string): FormValues {
+export function newEntryFormValues(today: string): FormValues {
   return { id: 'new', revision: '0', kind: 'article', day: today }
 }
 

@@ -6,7 +6,7 @@ import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { EntryForm } from '#components/resources/entry-form.tsx'
-import { entryFormValuesOf, newEntryValues } from '#components/resources/library-values.ts'
+import { entryFormValuesOf, newEntryFormValues } from '#components/resources/library-values.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { dayOf } from '#lib/dates'
@@ -40,7 +40,7 @@ export default async function EditEntryPage({
           <EntryForm
             who={actor.id}
             action={writeEntry}
-            values={newEntryValues(today)}
+            values={newEntryFormValues(today)}
             history={history}
             status="draft"
           />
