@@ -25,7 +25,7 @@ export function newEntryFormValues(today: string): FormValues {
   return { id: 'new', revision: '0', kind: 'article', day: today }
 }
 
-export function resourceValues(resource: SavedResource): FormValues {
+export function resourceFormValuesOf(resource: SavedResource): FormValues {
   const { id, title, url, kind, author, year, line, tags } = resource
   const textFields = { id, revision: String(resource.revision), title, kind, line, tags: tags.join(', ') }
   const otherNames = resource.otherNames.join('\n')

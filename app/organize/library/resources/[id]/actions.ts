@@ -4,7 +4,7 @@ import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/organize/form-state.ts'
-import { mergeLibraryEdit, resourceValues } from '#components/resources/library-values.ts'
+import { mergeLibraryEdit, resourceFormValuesOf } from '#components/resources/library-values.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
 import { addResource, editResource, mergeResource, removeResource } from '#lib/resources/commands-resources'
@@ -27,7 +27,7 @@ export async function writeResource(_before: FormState, form: FormData): Promise
     done: () => redirect(`${paths.organizeLibrary()}?done=saved`),
     stale: async (actor, _input, values) => {
       const theirs = await getResourceForEditor(actor, id)
-      return theirs.ok ? mergeLibraryEdit(values, resourceValues(theirs.value)) : null
+      return theirs.ok ? mergeLibraryEdit(values, resourceFormValuesOf(theirs.value)) : null
     },
     refused: async ({ failure, values }, { url }) => {
       if (failure.code !== 'already-in-library') return { failure, values }

@@ -5,7 +5,7 @@ import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
-import { resourceValues } from '#components/resources/library-values.ts'
+import { resourceFormValuesOf } from '#components/resources/library-values.ts'
 import { MergeChoices } from '#components/resources/merge-choices.tsx'
 import { ResourceForm } from '#components/resources/resource-form.tsx'
 import { LookUpNotice, UrlLookupForm } from '#components/resources/url-lookup-form.tsx'
@@ -53,7 +53,7 @@ export default async function EditResourcePage({
         key={id}
         who={actor.id}
         action={writeResource}
-        values={resourceValues(resource.value)}
+        values={resourceFormValuesOf(resource.value)}
         button="Save"
       />
       <Section id="merge" title="Is it a duplicate?">
