@@ -7,7 +7,7 @@ import { paths } from '#lib/paths'
 import { type ManagedResource, resourceKinds } from '#lib/resources/view'
 
 /** Lists the resources that resource `id` can be merged into, each with a Merge button. */
-export function MergeChoices({
+export function ResourceMergeTargets({
   id,
   others,
   merge,

@@ -6,7 +6,7 @@ import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { resourceFormValuesOf } from '#components/resources/library-values.ts'
-import { MergeChoices } from '#components/resources/merge-choices.tsx'
+import { ResourceMergeTargets } from '#components/resources/merge-choices.tsx'
 import { ResourceForm } from '#components/resources/resource-form.tsx'
 import { LookUpNotice, UrlLookupForm } from '#components/resources/url-lookup-form.tsx'
 import { ListFilter } from '#components/search/list-filter.tsx'
@@ -64,7 +64,7 @@ export default async function EditResourcePage({
           action={`${paths.organizeResource(id)}#merge`}
           all={paths.organizeResource(id)}
         />
-        <MergeChoices id={id} others={lookalikes.ok ? lookalikes.value : []} merge={mergeInto} />
+        <ResourceMergeTargets id={id} others={lookalikes.ok ? lookalikes.value : []} merge={mergeInto} />
       </Section>
       <Section title="Remove from library">
         <ActionForm action={takeAway} fields={{ id }} className="grid justify-items-start gap-3">
