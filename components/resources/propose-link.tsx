@@ -6,7 +6,7 @@ import { paths } from '#lib/paths'
 import { type NextBoard, toTopicTitle } from '#lib/resources/mentions/view'
 
 /** Links to the next event's board, with the topic prefilled. If there is no next event, links to the mailing list. */
-export function ProposeLink({
+export function ProposeTopicLink({
   title,
   next,
   variant = 'primary',

@@ -7,7 +7,7 @@ import { escapeTitle, linkPreviewMetadata } from '#components/layout/metadata.ts
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { TopicNotesCard } from '#components/notes/notes-text.tsx'
 import { BacklinkList, BacklinkSection, dayInWords } from '#components/resources/backlinks.tsx'
-import { ProposeLink } from '#components/resources/propose-link.tsx'
+import { ProposeTopicLink } from '#components/resources/propose-link.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -81,9 +81,9 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
         <Card className="grid grid-cols-1 gap-4">
           <EventCover event={topic.covered} shape="card" className="aspect-video max-lg:hidden" />
           <p className="text-muted">We talked about this on {dayInWords(day)}.</p>
-          <ProposeLink title={title} next={next}>
+          <ProposeTopicLink title={title} next={next}>
             Propose again
-          </ProposeLink>
+          </ProposeTopicLink>
         </Card>
       </div>
       <Discussions title="Later discussions" topics={topic.later} />

@@ -7,7 +7,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BacklinkSection } from '#components/resources/backlinks.tsx'
 import { displayHostOf } from '#components/resources/item-list.tsx'
 import { LibraryLinks } from '#components/resources/library-links.tsx'
-import { ProposeLink } from '#components/resources/propose-link.tsx'
+import { ProposeTopicLink } from '#components/resources/propose-link.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { KindIcon } from '#components/search/kind-icon.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
@@ -89,9 +89,9 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
                   Open on {displayHostOf(url)}
                 </ButtonLink>
               ) : null}
-              <ProposeLink title={title} next={next} variant={url ? 'secondary' : 'primary'}>
+              <ProposeTopicLink title={title} next={next} variant={url ? 'secondary' : 'primary'}>
                 Propose as a topic
-              </ProposeLink>
+              </ProposeTopicLink>
             </div>
           </Card>
           <BacklinkSection title="Where it came up" backlinks={mentions} path={paths.resource(slug)} />
