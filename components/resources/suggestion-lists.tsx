@@ -111,7 +111,13 @@ export function SuggestionList({
 }
 
 /** Links in published notes that are not in the library. */
-export function NotesLinks({ links, decline }: { links: readonly LinkNotInLibrary[]; decline: FormAction }): ReactNode {
+export function SuggestedLinksFromNotes({
+  links,
+  decline,
+}: {
+  links: readonly LinkNotInLibrary[]
+  decline: FormAction
+}): ReactNode {
   return (
     <ul className={listClass}>
       {links.map(({ url, label, said, topic, event }) => (

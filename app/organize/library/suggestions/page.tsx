@@ -5,7 +5,7 @@ import { PastedLinks } from '#components/board/dialogs/pasted-links.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
-import { NotesLinks, SuggestionList } from '#components/resources/suggestion-lists.tsx'
+import { SuggestedLinksFromNotes, SuggestionList } from '#components/resources/suggestion-lists.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { getNewUrlsFromNotes } from '#lib/board/queries-links'
 import { paths } from '#lib/paths'
@@ -46,7 +46,7 @@ export default async function SuggestionsPage({
         ) : null}
         {ofNotes.length > 0 ? (
           <Section title="Links from notes">
-            <NotesLinks links={ofNotes} decline={setAside} />
+            <SuggestedLinksFromNotes links={ofNotes} decline={setAside} />
           </Section>
         ) : null}
         {ofBoards.length > 0 ? (
