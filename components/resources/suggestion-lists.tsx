@@ -150,7 +150,7 @@ export function SuggestedLinksFromNotes({
 }
 
 /** Tells organizers that suggestions are waiting. Nothing if there are none. */
-export function WaitingSuggestions({ count }: { count: number }): ReactNode {
+export function PendingSuggestionsNotice({ count }: { count: number }): ReactNode {
   if (count === 0) return null
   return (
     <Notice silent className="mb-8">

@@ -7,7 +7,7 @@ import { Pager } from '#components/organize/pager.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { LibraryFilter } from '#components/resources/library-filter.tsx'
 import { LibraryItemTable } from '#components/resources/library-tables.tsx'
-import { WaitingSuggestions } from '#components/resources/suggestion-lists.tsx'
+import { PendingSuggestionsNotice } from '#components/resources/suggestion-lists.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { paths } from '#lib/paths'
@@ -50,7 +50,7 @@ export default async function OrganizeLibraryPage({
           </>
         }
       />
-      <WaitingSuggestions count={waiting} />
+      <PendingSuggestionsNotice count={waiting} />
       {library.found > 0 || isFiltered(listQuery) ? (
         <LibraryFilter {...{ listQuery, library, choices, search, href }} defaultSort="added" />
       ) : null}
