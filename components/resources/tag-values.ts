@@ -2,7 +2,7 @@ import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-co
 import type { FormValues } from '#components/organize/form-state.ts'
 import { curveStages, stageOf, type TagView } from '#lib/resources/view-tags'
 
-export function tagValues({ key, definition, source, stage, revision }: TagView): FormValues {
+export function tagFormValuesOf({ key, definition, source, stage, revision }: TagView): FormValues {
   return { tag: key, definition, source: source ?? '', stage: stage ?? '', revision: String(revision) }
 }
 

@@ -2,7 +2,7 @@
 
 import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/organize/form-state.ts'
-import { mergeTagEdit, tagValues } from '#components/resources/tag-values.ts'
+import { mergeTagEdit, tagFormValuesOf } from '#components/resources/tag-values.ts'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { tagBody } from '#lib/resources/schema-tags'
@@ -16,7 +16,7 @@ export async function writeTag(_before: FormState, form: FormData): Promise<Form
     done: () => redirectWithConfirmation(paths.tag(tag), 'saved'),
     stale: async (actor, _input, values) => {
       const theirs = await getTag(actor, tag)
-      return theirs && mergeTagEdit(values, tagValues(theirs))
+      return theirs && mergeTagEdit(values, tagFormValuesOf(theirs))
     },
   })
 }

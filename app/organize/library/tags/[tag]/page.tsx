@@ -4,7 +4,7 @@ import { forbiddenPage, notFoundPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { TagForm } from '#components/resources/tag-form.tsx'
-import { tagValues } from '#components/resources/tag-values.ts'
+import { tagFormValuesOf } from '#components/resources/tag-values.ts'
 import { decodePathParam, paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getTag } from '#lib/resources/tags'
@@ -22,7 +22,7 @@ export default async function EditTagPage({ params }: PageProps<'/organize/libra
     <Page>
       <OrganizeNav active="library" />
       <PageHeader kicker="Tag" title={tag.name} />
-      <TagForm who={actor.id} action={writeTag} values={tagValues(tag)} />
+      <TagForm who={actor.id} action={writeTag} values={tagFormValuesOf(tag)} />
     </Page>
   )
 }
