@@ -42,7 +42,7 @@ export function UrlLookupForm({
 }
 
 /** The result of looking up a URL. Renders nothing if the URL is new and its page could be read. */
-export function LookUpNotice({ found }: { found: UrlLookup }): ReactNode {
+export function UrlLookupNotice({ found }: { found: UrlLookup }): ReactNode {
   if (found.is === 'in-library')
     return (
       <Notice title="That’s already in the library." className="mb-8">

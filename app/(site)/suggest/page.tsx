@@ -5,7 +5,7 @@ import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { ResourceForm } from '#components/resources/resource-form.tsx'
 import { OwnSuggestions } from '#components/resources/suggestion-lists.tsx'
-import { LookUpNotice, UrlLookupForm } from '#components/resources/url-lookup-form.tsx'
+import { UrlLookupForm, UrlLookupNotice } from '#components/resources/url-lookup-form.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { getOwnSuggestions, lookUpUrl } from '#lib/resources/suggestions'
@@ -26,7 +26,7 @@ export default async function SuggestPage({ searchParams }: PageProps<'/suggest'
         title="Suggest a link"
         lead="An organizer looks at it first. The library won’t show your name."
       />
-      {found?.ok ? <LookUpNotice found={found.value} /> : null}
+      {found?.ok ? <UrlLookupNotice found={found.value} /> : null}
       {found?.ok && found.value.is === 'new' ? (
         <ResourceForm
           key={typed}

@@ -8,7 +8,7 @@ import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { resourceFormValuesOf } from '#components/resources/library-values.ts'
 import { ResourceMergeTargets } from '#components/resources/merge-choices.tsx'
 import { ResourceForm } from '#components/resources/resource-form.tsx'
-import { LookUpNotice, UrlLookupForm } from '#components/resources/url-lookup-form.tsx'
+import { UrlLookupForm, UrlLookupNotice } from '#components/resources/url-lookup-form.tsx'
 import { ListFilter } from '#components/search/list-filter.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
@@ -99,7 +99,7 @@ async function NewResource({ actor, url, title }: { actor: Member; url: unknown;
         title="Add a resource"
         lead="A book, a talk, a tool: something that came up and is worth people’s time."
       />
-      {found?.ok && !(known && title) ? <LookUpNotice found={found.value} /> : null}
+      {found?.ok && !(known && title) ? <UrlLookupNotice found={found.value} /> : null}
       {known ? (
         form
       ) : (
