@@ -1,6 +1,6 @@
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { Checklist } from '#components/sample/checklist.tsx'
+import { SetupChecklist } from '#components/sample/checklist.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
 import { getFirstSteps } from '#lib/sample/first-steps'
@@ -13,5 +13,5 @@ export async function GettingStarted(): Promise<ReactNode> {
   if (stage === 'empty') redirect(paths.welcome())
   if (stage !== 'starting') return null
   const done = await getFirstSteps(await currentActor())
-  return done && <Checklist done={done} hide={hideChecklist} />
+  return done && <SetupChecklist done={done} hide={hideChecklist} />
 }

@@ -26,7 +26,7 @@ const steps = [
 ] as const
 
 /** The setup checklist for a new community. */
-export function Checklist({ done, hide }: { done: FirstSteps; hide: FormAction }): ReactNode {
+export function SetupChecklist({ done, hide }: { done: FirstSteps; hide: FormAction }): ReactNode {
   return (
     <Card as="section" aria-labelledby="first-steps" className="mb-10">
       <div className="flex flex-wrap items-center justify-between gap-x-4">
