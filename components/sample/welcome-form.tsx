@@ -18,7 +18,7 @@ const subscribeToNothing = () => () => undefined
 const browserZone = () => currentZoneName(Intl.DateTimeFormat().resolvedOptions().timeZone)
 
 /** The setup form for a new community. With a `backupFolder`, it warns that the sample community will be replaced. */
-export function WelcomeForm({
+export function CommunitySetupForm({
   action,
   name,
   asksEmail,

@@ -3,7 +3,7 @@ import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { WelcomeForm } from '#components/sample/welcome-form.tsx'
+import { CommunitySetupForm } from '#components/sample/welcome-form.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { zoneOptions } from '#lib/dates'
 import { requireLocalRequest } from '#lib/http/local'
@@ -25,7 +25,7 @@ export default async function WelcomePage(): Promise<ReactNode> {
   return (
     <Page width="narrow">
       <PageHeader title="Start your community" lead="You can change all of this later." />
-      <WelcomeForm
+      <CommunitySetupForm
         action={start}
         name={name}
         asksEmail={!organizer}
