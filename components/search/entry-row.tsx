@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { type IconKind, KindIcon } from './kind-icon.tsx'
+import { type IconKind, ItemKindIcon } from './kind-icon.tsx'
 
 /** An item of a `ul.entry-rows` list: an icon, a title, one line of details and an optional short text. */
 export function EntryRow({
@@ -20,7 +20,7 @@ export function EntryRow({
 }): ReactNode {
   return (
     <li className="entry-row">
-      <KindIcon kind={kind} />
+      <ItemKindIcon kind={kind} />
       <div>
         <Title className="entry-title">
           {href === null ? (

@@ -60,7 +60,7 @@ const iconAndColorByKind: Readonly<Record<IconKind, readonly [IconNode, string]>
 }
 
 /** The icon of an item kind on a colored background. Screen readers skip it, so name the kind in text beside it. */
-export function KindIcon({ kind, large = false }: { kind: IconKind; large?: boolean }): ReactNode {
+export function ItemKindIcon({ kind, large = false }: { kind: IconKind; large?: boolean }): ReactNode {
   const [icon, color] = iconAndColorByKind[kind]
   return (
     <span className={cx('kind-icon', large && 'kind-icon-large', color)}>

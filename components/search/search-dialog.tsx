@@ -5,7 +5,7 @@ import { Button } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 import { maxQueryLength } from '#lib/search/rules'
 import { formatCount } from '#lib/wording'
-import { KindIcon } from './kind-icon.tsx'
+import { ItemKindIcon } from './kind-icon.tsx'
 import { iconKindOf, resultDetailsOf } from './search-results.tsx'
 import { type Suggestion, useSuggestions } from './use-suggestions.ts'
 
@@ -112,7 +112,7 @@ function Option({
       className={`flex gap-3.5 rounded-field p-2 text-ink no-underline wrap-anywhere hover:bg-soft ${chosen ? 'bg-rim-soft' : ''}`}
       onClick={onOpen}
     >
-      <KindIcon kind={iconKindOf(result)} />
+      <ItemKindIcon kind={iconKindOf(result)} />
       <span className="min-w-0">
         <bdi className="entry-title">{result.title}</bdi>
         <span className="fact block text-muted">{resultDetailsOf(result)}</span>

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { LibraryItemList } from '#components/resources/item-list.tsx'
 import { LibraryFilter } from '#components/resources/library-filter.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
-import { KindIcon } from '#components/search/kind-icon.tsx'
+import { ItemKindIcon } from '#components/search/kind-icon.tsx'
 import { paths } from '#lib/paths'
 import { type LibraryFilters, libraryKindOrder } from '#lib/resources/view-library'
 
@@ -23,7 +23,9 @@ const linksOf = (html: string) =>
   )
 
 it('has a different icon for each kind', () => {
-  const icons = libraryKindOrder.map((kind) => /<svg.*svg>/.exec(renderToStaticMarkup(<KindIcon kind={kind} />))?.[0])
+  const icons = libraryKindOrder.map(
+    (kind) => /<svg.*svg>/.exec(renderToStaticMarkup(<ItemKindIcon kind={kind} />))?.[0],
+  )
   expect(new Set(icons).size).toBe(libraryKindOrder.length)
 })
 

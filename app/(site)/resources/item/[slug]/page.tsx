@@ -9,7 +9,7 @@ import { displayHostOf } from '#components/resources/item-list.tsx'
 import { LibraryLinks } from '#components/resources/library-links.tsx'
 import { ProposeTopicLink } from '#components/resources/propose-link.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
-import { KindIcon } from '#components/search/kind-icon.tsx'
+import { ItemKindIcon } from '#components/search/kind-icon.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -66,7 +66,7 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
         <div className="min-w-0">
           <Card className="grid grid-cols-1 gap-5">
             <div className="flex items-center gap-4">
-              <KindIcon kind={kind} large />
+              <ItemKindIcon kind={kind} large />
               <div className="min-w-0 wrap-anywhere">
                 <p className="heading text-lead">{resourceKinds[kind].one}</p>
                 <p className="text-muted">{[author, year, url && displayHostOf(url)].filter(Boolean).join(' · ')}</p>
