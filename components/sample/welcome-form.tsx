@@ -5,7 +5,7 @@ import { ErrorSummary } from '#components/organize/error-summary.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { PictureField } from '#components/organize/picture-field.tsx'
 import { useForm } from '#components/organize/use-form.ts'
-import { AccentField } from '#components/site/accent-field.tsx'
+import { AccentColorField } from '#components/site/accent-field.tsx'
 import { notesHiddenCheckbox } from '#components/site/board-checkboxes.ts'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -73,7 +73,7 @@ export function CommunitySetupForm({
         required
       />
       <PictureField name="logo" scope={scope} label="Logo" optional errors={failure?.fields?.logo} />
-      <AccentField {...field('accent')} />
+      <AccentColorField {...field('accent')} />
       <Checkbox scope={scope} {...notesHiddenCheckbox} defaultChecked={!failure || typed.notesHidden === 'on'} />
       {backupFolder ? (
         <Notice silent title="This replaces the sample, and anything you added to it.">

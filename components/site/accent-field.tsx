@@ -18,7 +18,7 @@ const swatches = {
 }
 
 /** The field for the community's accent color: preset swatches, the browser's color picker, and a preview. */
-export function AccentField({
+export function AccentColorField({
   defaultValue = defaultAccent,
   ...field
 }: Omit<FieldProps, 'label'> & { defaultValue?: string | undefined }): ReactNode {

@@ -12,7 +12,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { defaultHeadline } from '#lib/site/view'
-import { AccentField } from './accent-field.tsx'
+import { AccentColorField } from './accent-field.tsx'
 import { BoardRuleFields } from './board-rule-fields.tsx'
 import { hourCycleLabels, settingsCheckboxNames } from './settings-values.ts'
 
@@ -87,7 +87,7 @@ export function SettingsForm({
         placeholder={values.name}
         hint="Shown on every event."
       />
-      <AccentField {...field('accent')} />
+      <AccentColorField {...field('accent')} />
       <div className="border-line border-t">
         <CollapsibleFields
           title="Contact and times"
