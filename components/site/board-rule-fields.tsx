@@ -13,7 +13,7 @@ export const admissionLabels: Record<Admission, string> = {
 }
 
 /** Fields for a board's settings. Most moderators need only the first three. `values` are strings, as in form data. */
-export function BoardRuleFields({
+export function BoardSettingsFields({
   field,
   values,
 }: {

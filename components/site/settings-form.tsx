@@ -13,7 +13,7 @@ import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { defaultHeadline } from '#lib/site/view'
 import { AccentColorField } from './accent-field.tsx'
-import { BoardRuleFields } from './board-rule-fields.tsx'
+import { BoardSettingsFields } from './board-rule-fields.tsx'
 import { hourCycleLabels, settingsCheckboxNames } from './settings-values.ts'
 
 const scope = 'site'
@@ -150,7 +150,7 @@ export function SettingsForm({
           open={hasError(boardFields)}
         >
           <p className="text-muted">Existing boards keep their settings.</p>
-          <BoardRuleFields field={field} values={typed} />
+          <BoardSettingsFields field={field} values={typed} />
         </CollapsibleFields>
       </div>
       <div>

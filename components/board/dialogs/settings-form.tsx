@@ -3,7 +3,7 @@
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
-import { BoardRuleFields } from '#components/site/board-rule-fields.tsx'
+import { BoardSettingsFields } from '#components/site/board-rule-fields.tsx'
 import { boardRuleValues } from '#components/site/board-rule-values.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -53,7 +53,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
     <form className="grid gap-5" noValidate onSubmit={(event) => void save(event)}>
       <p className="text-muted">Changes apply to this board right away, for everyone.</p>
       {errors.form ? <p className="refusal">{errors.form.join(' ')}</p> : null}
-      <BoardRuleFields field={field} values={values} />
+      <BoardSettingsFields field={field} values={values} />
       <div className="dialog-foot">
         <Button type="submit" aria-busy={busy}>
           Save
