@@ -6,7 +6,7 @@ import { boardCheckboxes } from './board-checkboxes.ts'
  * The form’s values for a board’s settings. The field `ladder` has the minutes per topic, `extensions` the extra
  * minutes.
  */
-export function boardRuleValues(board: BoardDefaults): Record<string, string> {
+export function boardSettingsFormValuesOf(board: BoardDefaults): Record<string, string> {
   const { votesEach, admission, ladder, romanVoteSeconds: seconds } = board
   const checked = boardCheckboxes.filter(({ name }) => board[name]).map(({ name }) => [name, 'on'])
   return {

@@ -5,7 +5,7 @@ import { defaultAccent } from '#lib/site/rules-accent'
 import { type Admission, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'
 import { boardCheckboxes } from './board-checkboxes.ts'
 import { admissionLabels } from './board-rule-fields.tsx'
-import { boardRuleValues } from './board-rule-values.ts'
+import { boardSettingsFormValuesOf } from './board-rule-values.ts'
 
 /** The checkboxes of the form. Browsers send "on" for checked ones, and nothing for others. */
 export const settingsCheckboxNames = ['noThumbLimit', ...boardCheckboxes.map(({ name }) => name)]
@@ -64,6 +64,6 @@ export function settingsValues(site: SiteView, texts: SiteTexts): FormValues {
     contactEmail: contactEmail ?? '',
     topics: topics.join('\n'),
     ...Object.fromEntries(siteTextKeys.map((key) => [key, texts[key].markdown])),
-    ...boardRuleValues(board),
+    ...boardSettingsFormValuesOf(board),
   }
 }

@@ -4,7 +4,7 @@ import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { BoardSettingsFields } from '#components/site/board-rule-fields.tsx'
-import { boardRuleValues } from '#components/site/board-rule-values.ts'
+import { boardSettingsFormValuesOf } from '#components/site/board-rule-values.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { changedSettings, type FieldErrors, fieldErrorsOfRefusal, validateSettingsForm } from './settings-change.ts'
@@ -14,7 +14,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
   const { run, store } = useBoardLive()
   const current = useBoard((state) => state.view.settings)
   const [opened] = useState(current)
-  const values = boardRuleValues(opened)
+  const values = boardSettingsFormValuesOf(opened)
   const [errors, setErrors] = useState<FieldErrors>({})
   const busy = useIsCommandPending('settings')
 
