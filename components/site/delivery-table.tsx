@@ -14,7 +14,7 @@ const states = {
 }
 
 /** The latest messages to webhooks, with a button to send a failed one again. */
-export function DeliveryTable({
+export function WebhookDeliveryTable({
   deliveries,
   zone,
   resend,

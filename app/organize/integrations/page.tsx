@@ -6,7 +6,7 @@ import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { TokenForm } from '#components/people/access-tokens/token-form.tsx'
 import { TokenTable } from '#components/people/access-tokens/token-table.tsx'
-import { DeliveryTable } from '#components/site/delivery-table.tsx'
+import { WebhookDeliveryTable } from '#components/site/delivery-table.tsx'
 import { WebhookForm } from '#components/site/webhook-form.tsx'
 import { WebhookList } from '#components/site/webhook-list.tsx'
 import { paths } from '#lib/paths'
@@ -57,7 +57,7 @@ export default async function IntegrationsPage({
         {webhooks.length > 0 ? <WebhookList webhooks={webhooks} test={testHook} remove={removeHook} /> : null}
         {deliveries.length > 0 ? (
           <div className="mt-10">
-            <DeliveryTable deliveries={deliveries} zone={zone} resend={resendMessage} />
+            <WebhookDeliveryTable deliveries={deliveries} zone={zone} resend={resendMessage} />
           </div>
         ) : null}
       </Section>
