@@ -2,10 +2,10 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { privacyFacts } from '#components/site/privacy-words.ts'
+import { privacySummaryRowsOf } from '#components/site/privacy-words.ts'
 
 /** Says whether the Chatham House Rule applies, and who reads the notes. */
 export function PrivacyNote(): ReactNode {
-  const facts = privacyFacts(useBoard(({ view }) => view.settings))
+  const facts = privacySummaryRowsOf(useBoard(({ view }) => view.settings))
   return facts.length > 0 ? <p className="text-fine text-muted">{facts.map(({ value }) => value).join(' ')}</p> : null
 }

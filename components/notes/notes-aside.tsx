@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { privacyFacts } from '#components/site/privacy-words.ts'
+import { privacySummaryRowsOf } from '#components/site/privacy-words.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Facts } from '#components/ui/facts.tsx'
@@ -70,7 +70,7 @@ export function NotesAside({
           { label: 'When', value: when },
           { label: 'Where', value: <span dir="auto">{placeLabel(event, true)}</span> },
           ...(came ? [{ label: 'Who', value: `${peopleText(came)} came` }] : []),
-          ...privacyFacts(privacy),
+          ...privacySummaryRowsOf(privacy),
           {
             label: 'Event',
             value: <TextLink href={paths.event(event.slug)}>See its page</TextLink>,

@@ -1,7 +1,7 @@
 import type { Privacy } from '#lib/board/model/state'
 
 /** The privacy rows shown on an event's page, board and published notes. Empty if nothing is private. */
-export function privacyFacts({ chathamHouse, notesHidden }: Privacy): { label: string; value: string }[] {
+export function privacySummaryRowsOf({ chathamHouse, notesHidden }: Privacy): { label: string; value: string }[] {
   return [
     ...(chathamHouse ? [{ label: 'Rule', value: 'Chatham House: share what was said, but not who said it.' }] : []),
     ...(notesHidden ? [{ label: 'Board', value: 'Only people who take part can read the board’s notes.' }] : []),

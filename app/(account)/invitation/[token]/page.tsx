@@ -9,7 +9,7 @@ import { HighlightsCard } from '#components/events/highlights-card.tsx'
 import { InvitationCard } from '#components/events/rsvp/invitation-card.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
-import { privacyFacts } from '#components/site/privacy-words.ts'
+import { privacySummaryRowsOf } from '#components/site/privacy-words.ts'
 import { Facts } from '#components/ui/facts.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
@@ -49,7 +49,7 @@ export default async function InvitationPage({
     currentFormDraft('invitation', (await searchParams).draft),
   ])
   const { board, privacy } = gathering
-  const rules = privacyFacts(privacy)
+  const rules = privacySummaryRowsOf(privacy)
   return (
     <Page tight>
       <EventPageLayout

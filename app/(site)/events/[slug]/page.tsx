@@ -19,7 +19,7 @@ import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
 import { escapeTitle, linkPreviewMetadata } from '#components/layout/metadata.ts'
 import { Page, Section } from '#components/layout/page.tsx'
 import { SubscribePrompt } from '#components/layout/subscribe-form.tsx'
-import { privacyFacts } from '#components/site/privacy-words.ts'
+import { privacySummaryRowsOf } from '#components/site/privacy-words.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
@@ -165,7 +165,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const facts = [
     ...guestAccessRowsOf(access),
     ...talkFacts(talks),
-    ...privacyFacts(privacy),
+    ...privacySummaryRowsOf(privacy),
     ...(event.rsvpsUntil && !over
       ? [
           {
