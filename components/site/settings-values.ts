@@ -49,7 +49,7 @@ export function mergeSettingsEdit(typed: FormValues, saved: FormValues): Conflic
   })
 }
 
-export function settingsValues(site: SiteView, texts: SiteTexts): FormValues {
+export function settingsFormValuesOf(site: SiteView, texts: SiteTexts): FormValues {
   const { name, tagline, frequency, timeZone, hourCycle, contactEmail, topics, revision, board } = site
   return {
     revision: String(revision),

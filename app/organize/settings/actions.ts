@@ -4,7 +4,7 @@ import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/organize/form-state.ts'
-import { mergeSettingsEdit, settingsValues } from '#components/site/settings-values.ts'
+import { mergeSettingsEdit, settingsFormValuesOf } from '#components/site/settings-values.ts'
 import { switchReminder } from '#lib/events/reminders/commands'
 import { reminderSwitch } from '#lib/events/reminders/schema'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
@@ -28,7 +28,7 @@ export async function saveSettings(_before: FormState, form: FormData): Promise<
     command: saveSiteSettings,
     done: () => done('saved'),
     stale: async (actor, _input, values) => {
-      const theirs = settingsValues(await getSite(actor), await getSiteTexts(actor))
+      const theirs = settingsFormValuesOf(await getSite(actor), await getSiteTexts(actor))
       return mergeSettingsEdit(values, theirs)
     },
   })

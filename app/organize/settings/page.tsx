@@ -9,7 +9,7 @@ import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { LogoForm } from '#components/site/logo-form.tsx'
 import { SettingsForm } from '#components/site/settings-form.tsx'
-import { settingsValues } from '#components/site/settings-values.ts'
+import { settingsFormValuesOf } from '#components/site/settings-values.ts'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { FlashMessage } from '#components/ui/flash-message.tsx'
 import { zoneOptions } from '#lib/dates'
@@ -47,7 +47,7 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
         key={`form ${since}`}
         who={actor.id}
         action={saveSettings}
-        values={settingsValues(site, texts)}
+        values={settingsFormValuesOf(site, texts)}
         zones={zoneOptions()}
       />
       <div className="mt-10 max-w-[46rem] border-line border-t">
