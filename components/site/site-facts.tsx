@@ -14,7 +14,7 @@ function formatSeconds(seconds: number): string {
 }
 
 /** The community at a glance: when it meets, its rules, hosts and topics. */
-export function SiteFacts({ site }: { site: SiteView }): ReactNode {
+export function CommunityOverview({ site }: { site: SiteView }): ReactNode {
   const { votesEach, ladder } = site.board
   const [first = 300, ...more] = ladder
   const facts = [

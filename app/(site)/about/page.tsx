@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { LeanCoffeeSteps } from '#components/events/lean-coffee-steps.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { GetInvolvedSection } from '#components/site/get-involved-section.tsx'
-import { SiteFacts } from '#components/site/site-facts.tsx'
+import { CommunityOverview } from '#components/site/site-facts.tsx'
 import { SiteMarkdown } from '#components/site/site-markdown.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -45,7 +45,7 @@ export default async function AboutPage(): Promise<ReactNode> {
         <div className="min-w-0">
           <SiteMarkdown text={texts.about} under={1} />
         </div>
-        <SiteFacts site={site} />
+        <CommunityOverview site={site} />
       </div>
       <Section id="format" title="How Lean Coffee works here">
         {texts.format.markdown ? <SiteMarkdown text={texts.format} /> : <LeanCoffeeSteps />}
