@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Dots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/dots.tsx'
 import { seatModes } from '#lib/events/schema'
 import { isFull, seatsLeft, seatsTaken, waitlistExplanation } from '#lib/events/seats/view'
 import { modeNames, type Pools, type PoolView } from '#lib/events/view'
@@ -32,7 +32,7 @@ function SeatCountLine({ seats, name }: { seats: PoolView; name: string }): Reac
   return (
     <p className="flex flex-wrap items-center gap-x-3 gap-y-1 [&_.fact]:hidden">
       {capacity === null ? null : (
-        <Dots filled={Math.min(going, capacity)} total={capacity} label={seatsTaken(seats)} />
+        <CountDots filled={Math.min(going, capacity)} total={capacity} label={seatsTaken(seats)} />
       )}
       <span>
         {name}

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { Dots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/dots.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { formatCount } from '#lib/wording'
 
@@ -25,7 +25,7 @@ export function TopicStickyNotes({
           {votes ? (
             <p>
               <b aria-hidden="true">{votes}</b>
-              <Dots
+              <CountDots
                 filled={votes}
                 own={mine ? 1 : 0}
                 label={formatCount(votes, 'vote') + (mine ? ', one is yours' : '')}

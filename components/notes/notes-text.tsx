@@ -5,7 +5,7 @@ import { LibraryItemMetadata } from '#components/resources/item-list.tsx'
 import { EntryRow } from '#components/search/entry-row.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
-import { Dots, maxDots } from '#components/ui/dots.tsx'
+import { CountDots, maxDots } from '#components/ui/dots.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { Markdown, topHeadingLevel } from '#components/ui/markdown.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -119,7 +119,7 @@ function TopicFacts({ votes, facts }: Omit<TopicBody, 'parts'>): ReactNode {
     <p className="fact flex flex-wrap items-center gap-x-2.5 text-muted">
       {votes && votes <= maxDots ? (
         <span aria-hidden="true" className="flex">
-          <Dots filled={votes} label={facts} />
+          <CountDots filled={votes} label={facts} />
         </span>
       ) : null}
       {facts}

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { setFieldValue, watchField } from '#components/editor/field-value.ts'
 import { buttonClass } from '#components/ui/button-class.ts'
-import { Dots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/dots.tsx'
 import { Field, type FieldProps } from '#components/ui/field.tsx'
 import { accentProperties, defaultAccent } from '#lib/site/rules-accent'
 
@@ -63,7 +63,7 @@ export function AccentColorField({
             className="flex items-center gap-3 noscript:hidden"
           >
             <span className={`${buttonClass({ size: 'small' })} pointer-events-none`}>Save a seat</span>
-            <Dots filled={4} total={7} label="Seats" />
+            <CountDots filled={4} total={7} label="Seats" />
           </div>
         </div>
       )}

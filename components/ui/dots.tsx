@@ -8,7 +8,7 @@ export const maxDots = 24
  * A row of dots for votes or seats. `label` is the text for screen readers. `own` is how many of the filled ones are the
  * viewer's; these come first. Without `total` there are no empty dots.
  */
-export function Dots({
+export function CountDots({
   filled,
   total = filled,
   own = 0,

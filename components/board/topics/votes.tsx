@@ -5,7 +5,7 @@ import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import { ownVoteCount } from '#components/board/voting/vote-button.tsx'
-import { Dots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/dots.tsx'
 import type { Id } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'
 
@@ -20,7 +20,7 @@ export function TopicVotes({ topicId }: { topicId: Id }): ReactNode {
   const own = useBoard((state) => ownVoteCount(state, topicId))
   const idle = useBoard(({ view }) => view.phase === 'collecting' && !view.voting)
   if (votes === undefined)
-    return own ? <Dots filled={own} own={own} label={own === 1 ? 'Your vote' : `Your ${own} votes`} /> : null
+    return own ? <CountDots filled={own} own={own} label={own === 1 ? 'Your vote' : `Your ${own} votes`} /> : null
   // Don't show "0" before voting has opened.
   if (votes === 0 && idle) return null
   const yours = own === 0 ? '' : own === 1 ? ', 1 is yours' : `, ${own} are yours`
@@ -29,7 +29,7 @@ export function TopicVotes({ topicId }: { topicId: Id }): ReactNode {
   const count = own > 0 && !dots ? 'vote-count own' : 'vote-count'
   return (
     <span className="topic-votes">
-      {dots ? <Dots filled={votes} own={own} label={label} /> : null}
+      {dots ? <CountDots filled={votes} own={own} label={label} /> : null}
       <span {...(dots ? { 'aria-hidden': true } : { role: 'img', 'aria-label': label })} className={count}>
         {votes}
       </span>

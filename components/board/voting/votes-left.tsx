@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { Dots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/dots.tsx'
 import { formatCount } from '#lib/wording'
 import { DoneVotingButton } from './voting-progress.tsx'
 
@@ -14,7 +14,7 @@ export function VotesLeft(): ReactNode {
   if (!voting || left === null) return null
   return (
     <div className="votes-left needs-script">
-      <Dots size="large" filled={left} total={each} own={left} label={`${left} of ${each}`} />
+      <CountDots size="large" filled={left} total={each} own={left} label={`${left} of ${each}`} />
       <span>{left === 0 ? 'No votes left' : `${formatCount(left, 'vote')} left`}</span>
       <DoneVotingButton />
     </div>

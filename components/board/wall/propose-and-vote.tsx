@@ -7,7 +7,7 @@ import { topicsLeftToDiscussOf } from '#components/board/live/waiting-topics.ts'
 import { PhaseTimerCup, VotingProgressCup } from '#components/board/stage/phase-progress.tsx'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { cx } from '#components/ui/cx.ts'
-import { Dots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/dots.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isHiddenUntilVoting } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'
@@ -40,7 +40,7 @@ export function ProposeAndVoteWall({ address, table }: { address: string; table:
                 <p dir="auto" className="heading text-wrap">
                   {title}
                 </p>
-                {votes ? <Dots filled={votes} label={formatCount(votes, 'vote')} /> : null}
+                {votes ? <CountDots filled={votes} label={formatCount(votes, 'vote')} /> : null}
               </StickyNote>
             ))}
           </ul>

@@ -6,7 +6,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { manualOrderSuffix } from '#components/board/live/texts.ts'
 import { topicsLeftToDiscussOf } from '#components/board/live/waiting-topics.ts'
 import { type MeetingEnd, useEventEnd, useTopicsFittingTimeLeft } from '#components/board/stage/use-finish-line.ts'
-import { Dots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/dots.tsx'
 import { formatCount } from '#lib/wording'
 import { AutoFitPages } from './pages.tsx'
 
@@ -40,7 +40,7 @@ export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean 
         {topics.slice(0, shown).map(({ id, title, votes }) => (
           <li key={id}>
             <span dir="auto">{title}</span>
-            {votes ? <Dots filled={votes} label={formatCount(votes, 'vote')} /> : null}
+            {votes ? <CountDots filled={votes} label={formatCount(votes, 'vote')} /> : null}
           </li>
         ))}
       </ol>

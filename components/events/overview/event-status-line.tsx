@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/guest-counts.ts'
 import { Badge } from '#components/ui/badge.tsx'
-import { Dots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/dots.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatEventTime } from '#lib/date-format'
 import type { ManagedEvent } from '#lib/events/queries'
@@ -65,7 +65,7 @@ function SeatsTaken({
   if (capacity === null) return past ? null : <span className="fact max-sm:hidden">{taken}</span>
   return (
     <span className="flex flex-wrap items-center gap-x-3 max-sm:hidden">
-      <Dots filled={Math.min(going, capacity)} total={capacity} label={taken} />
+      <CountDots filled={Math.min(going, capacity)} total={capacity} label={taken} />
       {capacity <= 24 || going >= capacity ? <span className="fact">{taken}</span> : null}
     </span>
   )

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
-import { Dots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/dots.tsx'
 import { HeadCountCup } from '#components/ui/head-count-cup.tsx'
 import { ringDots } from '#components/ui/ring.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
@@ -12,15 +12,17 @@ function count(html: string, part: string): number {
 
 describe('dots', () => {
   it('draws filled dots first, own ones leading, with an aria-label', () => {
-    const html = renderToStaticMarkup(createElement(Dots, { filled: 3, total: 5, own: 1, label: '3 of 5 seats taken' }))
+    const html = renderToStaticMarkup(
+      createElement(CountDots, { filled: 3, total: 5, own: 1, label: '3 of 5 seats taken' }),
+    )
     expect(count(html, '<i')).toBe(5)
     expect(html).toContain('<i class="on own"></i><i class="on"></i><i class="on"></i><i></i><i></i>')
     expect(html).toContain('role="img" aria-label="3 of 5 seats taken"')
   })
 
   it('become one bar with "n of m" above 24', () => {
-    const dots = renderToStaticMarkup(createElement(Dots, { filled: 6, total: 24, label: 'x' }))
-    const bar = renderToStaticMarkup(createElement(Dots, { filled: 6, total: 25, label: 'x' }))
+    const dots = renderToStaticMarkup(createElement(CountDots, { filled: 6, total: 24, label: 'x' }))
+    const bar = renderToStaticMarkup(createElement(CountDots, { filled: 6, total: 25, label: 'x' }))
     expect(count(dots, '<i')).toBe(24)
     expect(count(bar, '<i')).toBe(0)
     expect(bar).toContain('6 of 25')
