@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { privacySummaryRowsOf } from '#components/site/privacy-words.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { Facts } from '#components/ui/facts.tsx'
+import { LabeledDetailsList } from '#components/ui/facts.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { DateTile } from '#components/ui/tile.tsx'
 import { TopicTimeRing } from '#components/ui/topic-time-ring.tsx'
@@ -64,7 +64,7 @@ export function NotesAside({
       aria-label="Event details"
       className="grid grid-cols-1 items-start gap-5 self-start [grid-area:aside] sm:max-lg:grid-cols-2 print:grid-cols-2"
     >
-      <Facts
+      <LabeledDetailsList
         className="card text-[0.9375rem]"
         items={[
           { label: 'When', value: when },

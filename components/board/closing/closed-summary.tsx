@@ -8,7 +8,7 @@ import { DiscussedTopicsChart } from '#components/board/stage/discussed-topics-c
 import { TopicList } from '#components/board/topics/list.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { Facts } from '#components/ui/facts.tsx'
+import { LabeledDetailsList } from '#components/ui/facts.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { roundToWholeMinutes } from '#components/ui/topic-time-ring.tsx'
 import { paths } from '#lib/paths'
@@ -39,7 +39,7 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
       <Card size="roomy" className="closed-card">
         <div>
           <h2 className="heading-tight text-display">This board is closed.</h2>
-          <Facts
+          <LabeledDetailsList
             className="mt-5"
             items={[
               { label: 'Discussed', value: formatCount(discussed.length, 'topic') },

@@ -4,7 +4,7 @@ import { countExpectedGuests, countSeatedPeople } from '#components/events/guest
 import { CopyableTextBox } from '#components/organize/copy-box.tsx'
 import { Avatars } from '#components/ui/avatar.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { Facts } from '#components/ui/facts.tsx'
+import { LabeledDetailsList } from '#components/ui/facts.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
@@ -52,7 +52,7 @@ export function EventSummary({
     <div className="mb-5 grid gap-5 lg:grid-cols-[minmax(0,1fr)_20rem]">
       <Card as="section">
         <h2 className="mb-3 text-lead">Details</h2>
-        <Facts
+        <LabeledDetailsList
           items={[
             ...(names.length > 0 ? [{ label: 'Guests', value: guests }] : []),
             ...(plusOnes > 0 && !past ? [{ label: 'They bring', value: peopleText(plusOnes) }] : []),

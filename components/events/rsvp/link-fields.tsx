@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
-import { Facts } from '#components/ui/facts.tsx'
+import { LabeledDetailsList } from '#components/ui/facts.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { RsvpLinkView } from '#lib/events/queries'
@@ -72,7 +72,7 @@ export function NameAndTopicFields({
 export function SignInToEdit({ link }: { link: RsvpLinkView }): ReactNode {
   const signIn = paths.signIn(paths.board(link.event.slug))
   return (
-    <Facts
+    <LabeledDetailsList
       items={[
         {
           label: 'Name',

@@ -10,7 +10,7 @@ import { InvitationCard } from '#components/events/rsvp/invitation-card.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
 import { privacySummaryRowsOf } from '#components/site/privacy-words.ts'
-import { Facts } from '#components/ui/facts.tsx'
+import { LabeledDetailsList } from '#components/ui/facts.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
@@ -66,7 +66,7 @@ export default async function InvitationPage({
         aside={lastTime ? <HighlightsCard heading="Last time" of={lastTime} /> : null}
       >
         <InvitationCard token={token} invitation={found.value} board={board} draft={draft} />
-        {rules.length > 0 ? <Facts items={rules} /> : null}
+        {rules.length > 0 ? <LabeledDetailsList items={rules} /> : null}
         {event.summary ? (
           <Section title="About this event">
             <Markdown tree={await resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` })} />

@@ -8,7 +8,7 @@ import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/g
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { RsvpLinkCard } from '#components/events/rsvp/rsvp-link-card.tsx'
 import { Page } from '#components/layout/page.tsx'
-import { Facts } from '#components/ui/facts.tsx'
+import { LabeledDetailsList } from '#components/ui/facts.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getTopicsOf } from '#lib/board/queries'
@@ -94,7 +94,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
             words={placeLabelForViewer(attended, past, { state, access })}
             map={!past && event.status === 'published'}
           />
-          <Facts
+          <LabeledDetailsList
             items={[
               ...guestAccessRowsOf(access && joinUrl ? { ...access, joinUrl: null } : access),
               ...(directions || photo

@@ -23,7 +23,7 @@ import { privacySummaryRowsOf } from '#components/site/privacy-words.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
-import { Facts } from '#components/ui/facts.tsx'
+import { LabeledDetailsList } from '#components/ui/facts.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { isOrganizer, timeZoneOfActor } from '#lib/auth/actor'
@@ -225,7 +225,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
             <ButtonLink {...shortcut} wide />
           </p>
         ) : null}
-        {facts.length > 0 ? <Facts items={facts} /> : null}
+        {facts.length > 0 ? <LabeledDetailsList items={facts} /> : null}
         <div inert={inert} className={cx('grid gap-3', shortcut && 'poster-last', live && 'second-choice')}>
           <RsvpCard {...card} />
           {!preview && (event.moderates || isOrganizer(actor)) ? (

@@ -11,7 +11,7 @@ import { Timestamp } from '#components/organize/timestamp.tsx'
 import { BlockPersonForm } from '#components/people/block-person-form.tsx'
 import { MyRsvps } from '#components/people/my-rsvps.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { Facts } from '#components/ui/facts.tsx'
+import { LabeledDetailsList } from '#components/ui/facts.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { isActiveRsvp } from '#lib/events/guests/rules'
 import { getPersonForOrganizer } from '#lib/events/queries-people'
@@ -38,7 +38,7 @@ export default async function PersonPage({
       <OrganizeNav active="people" />
       <SuccessNotice done={(await searchParams).done} />
       <PageHeader title={person.name || 'No name yet'} />
-      <Facts
+      <LabeledDetailsList
         items={[
           { label: 'Email', value: <span className="wrap-anywhere">{person.email}</span> },
           { label: 'Role', value: person.role === 'organizer' ? 'Organizer' : 'Member' },
