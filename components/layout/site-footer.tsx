@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
-import { MailAddress } from '#components/ui/mail-address.tsx'
+import { ObfuscatedEmailAddress } from '#components/ui/mail-address.tsx'
 import { splitEmailAddress } from '#components/ui/mailto.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
@@ -66,7 +66,7 @@ export function SiteFooter({
             </li>
             {contactEmail ? (
               <li className="col-span-2 text-muted">
-                <MailAddress {...splitEmailAddress(contactEmail)} />
+                <ObfuscatedEmailAddress {...splitEmailAddress(contactEmail)} />
               </li>
             ) : null}
           </ul>

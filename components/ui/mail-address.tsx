@@ -7,7 +7,7 @@ import { mailtoLink } from './mailto.ts'
  * An email address that is hidden from address harvesters: it is sent in two parts, shown as "name (at) host" without
  * JavaScript, and as a link with it.
  */
-export function MailAddress({ user, host }: { user: string; host: string }): ReactNode {
+export function ObfuscatedEmailAddress({ user, host }: { user: string; host: string }): ReactNode {
   const [hydrated, setHydrated] = useState(false)
   useEffect(() => setHydrated(true), [])
   if (!hydrated)

@@ -6,7 +6,7 @@ import { CookieTable, RetentionTable } from '#components/privacy/privacy-tables.
 import { Prose } from '#components/privacy/privacy-text.tsx'
 import { RetainedDataList } from '#components/privacy/retained-data-list.tsx'
 import { SiteMarkdown } from '#components/site/site-markdown.tsx'
-import { MailAddress } from '#components/ui/mail-address.tsx'
+import { ObfuscatedEmailAddress } from '#components/ui/mail-address.tsx'
 import { splitEmailAddress } from '#components/ui/mailto.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/auth/current-request'
@@ -144,7 +144,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
         )}
         {site.contactEmail ? (
           <p className="mt-4">
-            Email <MailAddress {...splitEmailAddress(site.contactEmail)} />
+            Email <ObfuscatedEmailAddress {...splitEmailAddress(site.contactEmail)} />
           </p>
         ) : null}
       </Section>
@@ -155,7 +155,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
 function ContactLink({ contact }: { contact: string | null }): ReactNode {
   return contact ? (
     <>
-      email <MailAddress {...splitEmailAddress(contact)} />
+      email <ObfuscatedEmailAddress {...splitEmailAddress(contact)} />
     </>
   ) : (
     <>talk to the organizers</>
