@@ -10,7 +10,7 @@ function roundToTwoDecimals(value: number): number {
 /**
  * The centers and radius of `total` dots on a ring in a 200 × 200 box, clockwise from the top. Many dots are smaller.
  */
-export function ringDots(total: number): { x: number; y: number; r: number }[] {
+export function layOutDotsOnRing(total: number): { x: number; y: number; r: number }[] {
   const r = roundToTwoDecimals(Math.min(7.6, ((2 * Math.PI * radius) / Math.max(total, 1)) * 0.27))
   return Array.from({ length: total }, (_, at) => {
     const angle = (at / total) * 2 * Math.PI
@@ -42,7 +42,7 @@ export function DotRing({ total, filled }: { total: number; filled: number }): R
       </g>
     )
   }
-  return ringDots(total).map((dot, at) => (
+  return layOutDotsOnRing(total).map((dot, at) => (
     <circle
       key={`${dot.x} ${dot.y}`}
       cx={dot.x}

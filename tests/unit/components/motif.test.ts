@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
 import { CountDots } from '#components/ui/dots.tsx'
 import { HeadCountCup } from '#components/ui/head-count-cup.tsx'
-import { ringDots } from '#components/ui/ring.tsx'
+import { layOutDotsOnRing } from '#components/ui/ring.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 
 function count(html: string, part: string): number {
@@ -32,13 +32,13 @@ describe('dots', () => {
 
 describe('the ring', () => {
   it('starts at the top, goes clockwise, and its dots never touch', () => {
-    expect(ringDots(4).map(({ x, y }) => [x, y])).toEqual([
+    expect(layOutDotsOnRing(4).map(({ x, y }) => [x, y])).toEqual([
       [100, 12],
       [188, 100],
       [100, 188],
       [12, 100],
     ])
-    const [a, b] = ringDots(24)
+    const [a, b] = layOutDotsOnRing(24)
     if (!a || !b) throw new Error('no dots')
     expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2 * a.r)
   })
