@@ -9,6 +9,6 @@ export function sign(purpose: string, ...parts: string[]): Buffer {
 }
 
 /** Compares two signatures in constant time. */
-export function sameBytes(left: Buffer, right: Buffer): boolean {
+export function isEqualInConstantTime(left: Buffer, right: Buffer): boolean {
   return left.length === right.length && timingSafeEqual(left, right)
 }

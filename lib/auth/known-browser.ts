@@ -1,5 +1,5 @@
 import { readCookie, setCookie } from '#lib/http/cookies'
-import { sameBytes, sign } from './key.ts'
+import { isEqualInConstantTime, sign } from './key.ts'
 
 const name = 'known'
 const yearSeconds = 365 * 86_400
@@ -16,5 +16,5 @@ export function knownBrowserCookie(email: string): string {
 /** Whether the Cookie header shows that this browser has signed in with this email address before. */
 export function hasSignedInBefore(header: string | null, email: string): boolean {
   const signature = readCookie(header, name)
-  return signature !== null && sameBytes(Buffer.from(signature), Buffer.from(signatureOf(email)))
+  return signature !== null && isEqualInConstantTime(Buffer.from(signature), Buffer.from(signatureOf(email)))
 }

@@ -1,4 +1,4 @@
-import { sameBytes, sign } from './key.ts'
+import { isEqualInConstantTime, sign } from './key.ts'
 
 /** The six-digit code of a sign-in email. Derived from the request's id and the site key, so it is not stored. */
 export function signInCodeFor(requestId: string): string {
@@ -7,5 +7,5 @@ export function signInCodeFor(requestId: string): string {
 
 /** Whether the typed text is the code of this sign-in request. Ignores spaces. */
 export function isSignInCodeFor(requestId: string, typed: string): boolean {
-  return sameBytes(Buffer.from(signInCodeFor(requestId)), Buffer.from(typed.replace(/\s/g, '')))
+  return isEqualInConstantTime(Buffer.from(signInCodeFor(requestId)), Buffer.from(typed.replace(/\s/g, '')))
 }

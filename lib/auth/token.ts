@@ -1,5 +1,5 @@
 import { isId } from '#lib/ids'
-import { sameBytes, sign } from './key.ts'
+import { isEqualInConstantTime, sign } from './key.ts'
 
 /**
  * The purpose of an emailed link. Each token has exactly one (rule 5). An `rsvp` link manages one RSVP, and every other
@@ -50,6 +50,6 @@ export function readToken(text: string): UncheckedToken | null {
 
 /** Checks the signature for this scope, then the expiry. */
 export function checkToken(token: UncheckedToken, scope: TokenScope, now: Date): 'good' | 'expired' | 'bad' {
-  if (!sameBytes(macOf(token.id, seconds(token.expiresAt), scope), token.mac)) return 'bad'
+  if (!isEqualInConstantTime(macOf(token.id, seconds(token.expiresAt), scope), token.mac)) return 'bad'
   return now < token.expiresAt ? 'good' : 'expired'
 }

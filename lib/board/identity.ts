@@ -1,4 +1,4 @@
-import { sameBytes, sign } from '#lib/auth/key'
+import { isEqualInConstantTime, sign } from '#lib/auth/key'
 import { sessionIdFromCookie } from '#lib/auth/session'
 import type { Id } from '#lib/board/model/state'
 import { readCookie, setCookie } from '#lib/http/cookies'
@@ -36,5 +36,5 @@ export async function claimOf(header: string | null, boardId: Id): Promise<Claim
 export function claimedGuest(header: string | null, boardId: Id): Id | null {
   const [participantId, mac, more] = (readCookie(header, cookieNameOf(boardId)) ?? '').split('.')
   if (!participantId || !mac || more !== undefined || !isId(participantId)) return null
-  return sameBytes(macOf(boardId, participantId), Buffer.from(mac, 'base64url')) ? participantId : null
+  return isEqualInConstantTime(macOf(boardId, participantId), Buffer.from(mac, 'base64url')) ? participantId : null
 }

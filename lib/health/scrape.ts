@@ -1,4 +1,4 @@
-import { sameBytes, sign } from '#lib/auth/key'
+import { isEqualInConstantTime, sign } from '#lib/auth/key'
 import { db, openPools } from '#lib/db/client'
 import { env } from '#lib/env'
 import { type Meters, meters } from '#lib/metrics/meters'
@@ -10,7 +10,7 @@ import { checkNames } from './rules.ts'
 export function hasMetricsToken(header: string | null): boolean {
   const { metricsToken } = env()
   const [, given = ''] = /^bearer +(\S+)$/i.exec(header ?? '') ?? []
-  return metricsToken !== null && sameBytes(sign('metrics', given), sign('metrics', metricsToken))
+  return metricsToken !== null && isEqualInConstantTime(sign('metrics', given), sign('metrics', metricsToken))
 }
 
 /** All metrics in Prometheus's text format. */

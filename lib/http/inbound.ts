@@ -1,4 +1,4 @@
-import { sameBytes, sign } from '#lib/auth/key'
+import { isEqualInConstantTime, sign } from '#lib/auth/key'
 import { env } from '#lib/env'
 import { problemResponse } from '#lib/http/handler/problem'
 import { log } from '#lib/log'
@@ -26,7 +26,7 @@ async function readInboundEmailBody(request: Request): Promise<Result<InboundBod
     return fail('not-found', 'inbound-off', 'This site takes no emails. Set MAIL_INBOUND_SECRET to change that.')
   const mark = (secret: string) => sign('inbound', secret)
   const secret = secretOfAuthHeader(request.headers.get('authorization'))
-  if (!sameBytes(mark(secret), mark(mailInboundSecret))) {
+  if (!isEqualInConstantTime(mark(secret), mark(mailInboundSecret))) {
     if (secret) log().warn('the inbound hook got a wrong secret')
     return fail('unauthenticated', 'wrong-secret', 'Send the secret in MAIL_INBOUND_SECRET as a bearer token.')
   }

@@ -1,4 +1,4 @@
-import { sameBytes, sign } from '#lib/auth/key'
+import { isEqualInConstantTime, sign } from '#lib/auth/key'
 import type { Board, Id } from '#lib/board/model/state'
 import { type Me, privateView } from '#lib/board/view/view'
 import { codeAlphabet } from '#lib/ids'
@@ -28,7 +28,7 @@ export function admissionCode(boardId: Id, codeNumber: number): string {
 
 /** Whether this is the board's admission code. */
 export function isAdmissionCode(boardId: Id, codeNumber: number, typed: string): boolean {
-  return sameBytes(Buffer.from(admissionCode(boardId, codeNumber)), Buffer.from(normalizeBoardCode(typed)))
+  return isEqualInConstantTime(Buffer.from(admissionCode(boardId, codeNumber)), Buffer.from(normalizeBoardCode(typed)))
 }
 
 /**
