@@ -46,7 +46,7 @@ export async function startOAuth(
 }
 
 /** This browser's pending sign-in. Null if there is none or it has expired. */
-export function pendingSignIn(header: string | null): PendingSignIn | null {
+export function readPendingSignIn(header: string | null): PendingSignIn | null {
   try {
     return JSON.parse(readCookie(header, 'provider') ?? 'null') as PendingSignIn | null
   } catch {

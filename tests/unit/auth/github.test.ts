@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
-import { finishOAuth, pendingSignIn, startOAuth } from '#lib/auth/oauth'
+import { finishOAuth, readPendingSignIn, startOAuth } from '#lib/auth/oauth'
 import type { SignInProvider } from '#lib/env'
 import { log } from '#lib/log'
 import { checkProviderProfile } from '#lib/people/rules-providers'
@@ -44,7 +44,7 @@ beforeEach(() => {
 async function signIn() {
   const started = await startOAuth(github)
   const state = new URL(started?.to ?? '').searchParams.get('state') ?? ''
-  const pending = pendingSignIn(started?.cookie.split(';')[0] ?? null)
+  const pending = readPendingSignIn(started?.cookie.split(';')[0] ?? null)
   if (!pending) throw new Error('The browser has nothing to come back with.')
   const profile = await finishOAuth(github, { code: 'a code', state }, pending)
   return profile && checkProviderProfile(profile, 'GitHub')

@@ -1,5 +1,11 @@
 import { knownBrowserCookie } from '#lib/auth/known-browser'
-import { clearPendingSignInCookie, findProvider, finishOAuth, type PendingSignIn, pendingSignIn } from '#lib/auth/oauth'
+import {
+  clearPendingSignInCookie,
+  findProvider,
+  finishOAuth,
+  type PendingSignIn,
+  readPendingSignIn,
+} from '#lib/auth/oauth'
 import { sessionCookie } from '#lib/auth/session'
 import type { SignInProvider } from '#lib/env'
 import { acceptModeratorInvitations } from '#lib/events/moderators'
@@ -30,7 +36,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   if (!provider) return fail('not-found', 'not-found', 'This site doesn’t offer that way to sign in.')
   const cookies = request.headers.get('cookie')
   const browser = identifyBrowser(cookies)
-  const pending = pendingSignIn(cookies)
+  const pending = readPendingSignIn(cookies)
   const to = returnPath.parse(pending?.returnTo)
 
   /** Returns to the sign-in form, with the error and the provider's email address. */
