@@ -6,14 +6,14 @@ import { type Draft, readCookielessDraft, readDraft } from '#lib/http/handler/dr
 import { themeOf } from '#lib/http/theme'
 import type { Theme } from '#lib/http/themes'
 import type { Actor } from './actor.ts'
-import { actorOf } from './session.ts'
+import { actorOfCookieHeader } from './session.ts'
 
 /** The actor of this request, read once. For pages and server actions only. */
 export const currentActor: () => Promise<Actor> = cache(async () => {
   const header = (await headers()).get('cookie')
   const context = currentContext()
   if (context) context.identified = true
-  return actorOf(header)
+  return actorOfCookieHeader(header)
 })
 
 /** The hash of the cookie that identifies this request's browser, or null if there is no such cookie. */

@@ -45,7 +45,7 @@ export async function sessionIdFromCookie(header: string | null): Promise<string
 }
 
 /** Looks up the signed-in person for a Cookie header. Returns `visitor` if there is no valid session. */
-export async function actorOf(header: string | null): Promise<Actor> {
+export async function actorOfCookieHeader(header: string | null): Promise<Actor> {
   const sessionId = await sessionIdFromCookie(header)
   if (!sessionId) return visitor
   const [found] = await db().$queryRaw<(Omit<Member, 'kind' | 'sessionId'> & { seenAt: Date })[]>`

@@ -1,5 +1,5 @@
 import { isOrganizer, visitor } from '#lib/auth/actor'
-import { actorOf } from '#lib/auth/session'
+import { actorOfCookieHeader } from '#lib/auth/session'
 import { readHealth } from '#lib/health/queries'
 import { requestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
@@ -23,5 +23,5 @@ export const GET = handle(api.readHealth, async ({ request }) => {
 /** Only requests from localhost and from organizers get details. While the database is down, only localhost does. */
 async function maySeeHealthDetails(request: Request): Promise<boolean> {
   if (requestContext().loopback) return true
-  return isOrganizer(await actorOf(request.headers.get('cookie')).catch(() => visitor))
+  return isOrganizer(await actorOfCookieHeader(request.headers.get('cookie')).catch(() => visitor))
 }

@@ -1,4 +1,4 @@
-import { actorOf } from '#lib/auth/session'
+import { actorOfCookieHeader } from '#lib/auth/session'
 import { getPicture } from '#lib/events/pictures/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { fileResponse } from '#lib/http/stored-file'
@@ -11,7 +11,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
   try {
     const { id } = await params
     const size = new URL(request.url).searchParams.get('size') === 'small' ? 'small' : 'large'
-    const picture = await getPicture(await actorOf(request.headers.get('cookie')), id, size)
+    const picture = await getPicture(await actorOfCookieHeader(request.headers.get('cookie')), id, size)
     if (!picture) return pictureNotFound()
     const { bytes, isPublic } = picture
     const caching = isPublic ? 'forever' : 'private'

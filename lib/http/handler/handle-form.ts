@@ -1,6 +1,6 @@
 import type { z } from 'zod'
 import type { Actor } from '#lib/auth/actor'
-import { actorOf } from '#lib/auth/session'
+import { actorOfCookieHeader } from '#lib/auth/session'
 import { type Browser, identifyBrowser } from '#lib/http/browser'
 import { requestContext } from '#lib/http/context'
 import { limitFormDrafts } from '#lib/http/limits'
@@ -133,7 +133,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     const body = parseOptional(spec.body, data)
     const { address } = requestContext()
     const done = body.ok
-      ? await work({ actor: await actorOf(cookie), request, address, browser, params, body: body.value })
+      ? await work({ actor: await actorOfCookieHeader(cookie), request, address, browser, params, body: body.value })
       : body
     if (!done.ok)
       return kind === 'json'

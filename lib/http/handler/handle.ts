@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import { actorOfToken, bearerToken } from '#lib/auth/access-token'
 import { type Actor, visitor } from '#lib/auth/actor'
-import { actorOf } from '#lib/auth/session'
+import { actorOfCookieHeader } from '#lib/auth/session'
 import { isOutage, outageMessage } from '#lib/db/outage'
 import { env } from '#lib/env'
 import { requestContext } from '#lib/http/context'
@@ -66,7 +66,7 @@ async function checkBody<B extends Schema>(
 /** Identifies the caller by their access token, or else by their session. */
 async function callerOf({ identify, byToken }: Pick<Operation, 'identify' | 'byToken'>, request: Request) {
   const token = byToken ? bearerToken(request.headers.get('authorization')) : null
-  if (token === null) return ok(identify === false ? visitor : await actorOf(request.headers.get('cookie')))
+  if (token === null) return ok(identify === false ? visitor : await actorOfCookieHeader(request.headers.get('cookie')))
   const actor = await actorOfToken(token)
   if (actor?.kind !== 'member')
     return fail('unauthenticated', 'bad-token', 'This access token doesn’t work. It may have been revoked.')

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { actorOf } from '#lib/auth/session'
+import { actorOfCookieHeader } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import {
   acceptInvitation,
@@ -36,7 +36,7 @@ it.each([
 ] as const)('remembers only a name and a state, and signs no one in: %s', async (state, change) => {
   const { seat, cookie } = await aSavedSeat(change)
   expect(await seat()).toEqual({ name: 'Ana', state })
-  expect(await actorOf(cookie)).toEqual(visitor)
+  expect(await actorOfCookieHeader(cookie)).toEqual(visitor)
 })
 
 it('lasts until a week after the event, or until “Not you?”', async () => {

@@ -2,7 +2,7 @@ import { ServerResponse } from 'node:http'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { hasSignedInBefore } from '#lib/auth/known-browser'
-import { actorOf } from '#lib/auth/session'
+import { actorOfCookieHeader } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import { env, type SignInProvider, setEnv } from '#lib/env'
 import { browserHashOf } from '#lib/http/browser'
@@ -92,7 +92,7 @@ class Browser {
   }
 }
 
-const signedIn = (browser: Browser) => actorOf(browser.cookies)
+const signedIn = (browser: Browser) => actorOfCookieHeader(browser.cookies)
 
 it('signs in the person whose email address the provider has verified, whatever its case', async () => {
   const ana = await aPerson('Ana')

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { actorOf, sessionCookie } from '#lib/auth/session'
+import { actorOfCookieHeader, sessionCookie } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { assignModerator } from '#lib/events/moderators'
@@ -18,13 +18,13 @@ const wish = (change: object = {}) => peopleQuery.parse(change)
 it('ends all sessions of a removed person at once', async () => {
   const [olga, mia] = [await aMember('Olga', 'organizer'), await aMember('Mia')]
   const cookie = (await sessionCookie(mia.sessionId)).split(';')[0] ?? ''
-  expect(await actorOf(cookie)).toMatchObject({ name: 'Mia' })
+  expect(await actorOfCookieHeader(cookie)).toMatchObject({ name: 'Mia' })
   valued(await blockPerson(olga, mia.id))
-  expect(await actorOf(cookie)).toEqual(visitor)
+  expect(await actorOfCookieHeader(cookie)).toEqual(visitor)
   expect(await db().session.count({ where: { personId: mia.id } })).toBe(0)
   expect(codeOf(await rsvpAsMember(mia, (await anEvent()).id))).toBe('removed')
   valued(await unblockPerson(olga, mia.id))
-  expect(await actorOf(cookie)).toEqual(visitor)
+  expect(await actorOfCookieHeader(cookie)).toEqual(visitor)
 })
 
 it('gives their seats at upcoming events to the waitlist, for good, and keeps past RSVPs', async () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { actorOf, sessionCookie } from '#lib/auth/session'
+import { actorOfCookieHeader, sessionCookie } from '#lib/auth/session'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { endOtherSessions, endSession, requestSignIn, signInByCode } from '#lib/people/commands'
@@ -52,7 +52,7 @@ it('closes the streams of the ended session only', async () => {
   const phone = { sessionId: await alsoAt(personId), guest: null }
   valued(await run(claim, boardId, { type: 'propose', title: 'Tea' }))
   const [here, there] = [await watch(claim, boardId), await watch(phone, boardId)]
-  const actor = await actorOf((await sessionCookie(claim.sessionId ?? '')).split(';')[0] ?? '')
+  const actor = await actorOfCookieHeader((await sessionCookie(claim.sessionId ?? '')).split(';')[0] ?? '')
   valued(await endSession(actor, phone.sessionId))
   await there.until(({ event, data }) => event === 'bye' && data.reason === 'signed-out')
   valued(await run(claim, boardId, { type: 'propose', title: 'Milk' }))
@@ -65,11 +65,11 @@ it('updates the last use of a session once an hour', async () => {
   const cookie = (await sessionCookie(ana.sessionId)).split(';')[0] ?? ''
   const seenAt = async () => (await db().session.findUniqueOrThrow({ where: { id: ana.sessionId } })).seenAt.getTime()
   const before = await seenAt()
-  await actorOf(cookie)
+  await actorOfCookieHeader(cookie)
   expect(await seenAt()).toBe(before)
   const longAgo = fromNow(-2 * 3_600_000)
   await db().session.update({ where: { id: ana.sessionId }, data: { seenAt: longAgo } })
-  await actorOf(cookie)
+  await actorOfCookieHeader(cookie)
   expect(await seenAt()).toBeGreaterThanOrEqual(before)
 })
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { hasSignedInBefore, knownBrowserCookie } from '#lib/auth/known-browser'
-import { actorOf, sessionCookie } from '#lib/auth/session'
+import { actorOfCookieHeader, sessionCookie } from '#lib/auth/session'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { requestSignIn, signInByCode, signInByLink, signOut, signOutEverywhere } from '#lib/people/commands'
@@ -33,7 +33,7 @@ it('signs in by the code in the browser that asked, and returns to the page befo
   const { requestId, code } = await asks(ana, laptop, '/events')
   const done = valued(await byCode(requestId, `${code.slice(0, 3)} ${code.slice(3)}`))
   expect(done.to).toBe('/events')
-  expect(await actorOf(await cookieOf(done.sessionId))).toMatchObject({ kind: 'member', email: ana })
+  expect(await actorOfCookieHeader(await cookieOf(done.sessionId))).toMatchObject({ kind: 'member', email: ana })
   expect(codeOf(await byCode(requestId, code))).toBe('sign-in-ended')
 })
 
@@ -149,12 +149,12 @@ it('ends one session or all of them, at once', async () => {
   const { token } = await asks(mia.email)
   const other = valued(await byLink(token)).sessionId
   const [here, there] = [await cookieOf(mia.sessionId), await cookieOf(other)]
-  expect(await actorOf(here)).toMatchObject({ id: mia.id })
+  expect(await actorOfCookieHeader(here)).toMatchObject({ id: mia.id })
   valued(await signOut(mia))
-  expect(await actorOf(here)).toEqual(visitor)
-  expect(await actorOf(there)).toMatchObject({ id: mia.id, sessionId: other })
+  expect(await actorOfCookieHeader(here)).toEqual(visitor)
+  expect(await actorOfCookieHeader(there)).toMatchObject({ id: mia.id, sessionId: other })
   valued(await signOutEverywhere({ ...mia, sessionId: other }))
-  expect(await actorOf(there)).toEqual(visitor)
+  expect(await actorOfCookieHeader(there)).toEqual(visitor)
   expect(codeOf(await signOut(visitor))).toBe('sign-in-first')
 })
 
@@ -162,7 +162,7 @@ it('refuses a removed person, also in a session that was open', async () => {
   const mia = await aMember('Mia')
   const { token, requestId, code } = await asks(mia.email)
   await db().person.update({ where: { id: mia.id }, data: { removedAt: new Date() } })
-  expect(await actorOf(await cookieOf(mia.sessionId))).toEqual(visitor)
+  expect(await actorOfCookieHeader(await cookieOf(mia.sessionId))).toEqual(visitor)
   expect(codeOf(await byLink(token))).toBe('removed')
   expect(codeOf(await byCode(requestId, code))).toBe('removed')
 })
@@ -171,11 +171,11 @@ it('reads the current role at each request, and refuses expired and forged sessi
   const mia = await aMember('Mia')
   const cookie = await cookieOf(mia.sessionId)
   await db().person.update({ where: { id: mia.id }, data: { role: 'organizer' } })
-  expect(await actorOf(cookie)).toMatchObject({ role: 'organizer' })
-  expect(await actorOf(cookie.replace('session=', 'session=x'))).toEqual(visitor)
-  expect(await actorOf(null)).toEqual(visitor)
+  expect(await actorOfCookieHeader(cookie)).toMatchObject({ role: 'organizer' })
+  expect(await actorOfCookieHeader(cookie.replace('session=', 'session=x'))).toEqual(visitor)
+  expect(await actorOfCookieHeader(null)).toEqual(visitor)
   await db().session.updateMany({ data: { expiresAt: fromNow(-1) } })
-  expect(await actorOf(cookie)).toEqual(visitor)
+  expect(await actorOfCookieHeader(cookie)).toEqual(visitor)
 })
 
 it('sends the same email and answer to known and unknown addresses', async () => {
@@ -205,7 +205,7 @@ it('normalizes the address given to the organizer command', async () => {
   expect(codeOf(await makeOrganizer('nobody'))).toBe('invalid')
   const { requestId, code } = await asks()
   const { sessionId } = valued(await byCode(requestId, code))
-  expect(await actorOf(await cookieOf(sessionId))).toMatchObject({ role: 'organizer', email: ana })
+  expect(await actorOfCookieHeader(await cookieOf(sessionId))).toMatchObject({ role: 'organizer', email: ana })
   expect(await db().person.count()).toBe(1)
 })
 

@@ -1,4 +1,4 @@
-import { actorOf } from '#lib/auth/session'
+import { actorOfCookieHeader } from '#lib/auth/session'
 import { getEventCalendar } from '#lib/events/queries'
 import { outageResponse, plainTextResponse } from '#lib/http/feed'
 import { slugParams } from '#lib/slugs'
@@ -16,7 +16,7 @@ export async function GET(request: Request, context: Context): Promise<Response>
 
 async function calendarResponse(request: Request, { params }: Context): Promise<Response> {
   const parsed = slugParams.safeParse(await params)
-  const actor = await actorOf(request.headers.get('cookie'))
+  const actor = await actorOfCookieHeader(request.headers.get('cookie'))
   const token = new URL(request.url).searchParams.get('rsvp') ?? undefined
   const file = parsed.success ? await getEventCalendar(actor, parsed.data.slug, token) : null
   if (!file) return plainTextResponse(404, 'We can’t find that event.')

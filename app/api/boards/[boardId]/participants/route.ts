@@ -1,4 +1,4 @@
-import { actorOf } from '#lib/auth/session'
+import { actorOfCookieHeader } from '#lib/auth/session'
 import * as api from '#lib/board/api'
 import { joinBoard } from '#lib/board/commands'
 import { claimOf, guestCookie } from '#lib/board/identity'
@@ -14,7 +14,8 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
   // The rate limit applies to members too, since their cookie may belong to an ended session.
   const limited = await limitBoardJoins(address)
   if (!limited.ok) return limited
-  const guests = (await actorOf(cookies)).kind === 'visitor' ? await limitGuestsPerNetwork(boardId, address) : null
+  const guests =
+    (await actorOfCookieHeader(cookies)).kind === 'visitor' ? await limitGuestsPerNetwork(boardId, address) : null
   if (guests && !guests.ok) return guests
   let isNewParticipant = false
   try {
