@@ -22,7 +22,7 @@ type Author = { id: Id; name: string; nameHidden: boolean }
  * Carries a person's own topic over from an earlier board, in the caller's transaction. The caller must hold the locks
  * on the Person and Event rows, taken in that order (rule 1). A retry with the same `id` changes nothing.
  */
-export async function carryOverForMember(
+export async function carryOverTopicForMember(
   tx: Tx,
   { eventId, person, from, going, id }: { eventId: Id; person: Author; from: TopicRef; going: boolean; id: Id },
 ): Promise<Result<Answer>> {
@@ -62,6 +62,6 @@ export async function dropTopicForMember(
 /** The callbacks with which an RSVP proposes, carries over or drops a topic. */
 export const guestTopics: GuestTopics = {
   propose: proposeForMember,
-  bring: carryOverForMember,
+  bring: carryOverTopicForMember,
   letGo: dropTopicForMember,
 }

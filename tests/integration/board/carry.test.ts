@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { runBoardCommand } from '#lib/board/commands'
-import { carryOverForMember } from '#lib/board/commands-carry'
+import { carryOverTopicForMember } from '#lib/board/commands-carry'
 import { getEarlierTopics, getWaitingTopics } from '#lib/board/queries-carry'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
@@ -135,7 +135,7 @@ it('makes a second board wait until the first one has decided', async () => {
   const from = { boardId: old, topicId: tea }
   const person = { id: ana.personId, name: 'Ana', nameHidden: false }
   const second = await transaction(async (tx) => {
-    accepted(await carryOverForMember(tx, { eventId: next, person, from, going: true, id: newId() }))
+    accepted(await carryOverTopicForMember(tx, { eventId: next, person, from, going: true, id: newId() }))
     let settled = false
     const answer = bring(bo, tea, other).finally(() => {
       settled = true
