@@ -11,7 +11,7 @@ import type { Tx } from '#lib/db/client'
 import type { GuestTopics } from '#lib/events/rsvp/held-topics'
 import { newId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
-import { proposeForMember } from './commands.ts'
+import { proposeTopicForMember } from './commands.ts'
 import type { Claim } from './identity.ts'
 
 const emptyClaim: Claim = { sessionId: null, guest: null }
@@ -61,7 +61,7 @@ export async function dropTopicForMember(
 
 /** The callbacks with which an RSVP proposes, carries over or drops a topic. */
 export const guestTopics: GuestTopics = {
-  propose: proposeForMember,
+  propose: proposeTopicForMember,
   bring: carryOverTopicForMember,
   letGo: dropTopicForMember,
 }

@@ -50,7 +50,7 @@ export function joinBoard(
  * hold the locks on the Person and Event rows, taken in that order (rule 1). A refusal changes nothing, and neither
  * does a retry with the same `commandId`.
  */
-export async function proposeForMember(
+export async function proposeTopicForMember(
   tx: Tx,
   proposal: {
     boardId: Id

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { joinBoard, proposeForMember } from '#lib/board/commands'
+import { joinBoard, proposeTopicForMember } from '#lib/board/commands'
 import type { Claim } from '#lib/board/identity'
 import { getBoard } from '#lib/board/queries'
 import { db, transaction } from '#lib/db/client'
@@ -81,7 +81,9 @@ describe('under the Chatham House Rule', () => {
     const { id } = await running({ chathamHouse: true })
     const [zora, max] = [await aMember('Zora'), await aMember('Max')]
     const author = { boardId: id, personId: zora.personId, name: 'Zora', nameHidden: false, going: true }
-    accepted(await transaction((tx) => proposeForMember(tx, { ...author, title: 'My burnout', commandId: newId() })))
+    accepted(
+      await transaction((tx) => proposeTopicForMember(tx, { ...author, title: 'My burnout', commandId: newId() })),
+    )
     await aTopic(max.claim, id)
     const [yan] = [await aGuest(id, 'Yan'), await aGuest(id, 'Abe')]
     expect(accepted(await getBoard(yan, id)).counts.people).toBe(2)

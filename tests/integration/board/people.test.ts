@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { joinBoard, proposeForMember, runBoardCommand } from '#lib/board/commands'
+import { joinBoard, proposeTopicForMember, runBoardCommand } from '#lib/board/commands'
 import type { Claim } from '#lib/board/identity'
 import { getBoard, getTopicsOf } from '#lib/board/queries'
 import { runOnBoard } from '#lib/board/write/run-batch'
@@ -128,13 +128,13 @@ it('proposes for a member within another transaction: once, and not at all if th
   const { personId } = await aMember('Mia')
   const proposal = { boardId, personId, name: 'Mia', nameHidden: false, going: true, title: 'Naps', commandId: newId() }
   const rolledBack = transaction(async (tx) => {
-    accepted(await proposeForMember(tx, proposal))
+    accepted(await proposeTopicForMember(tx, proposal))
     throw new Error('no')
   })
   await expect(rolledBack).rejects.toThrow('no')
   expect(await db().topic.count({ where: { boardId } })).toBe(0)
-  const first = await transaction((tx) => proposeForMember(tx, proposal))
-  expect(await transaction((tx) => proposeForMember(tx, proposal))).toEqual(first)
+  const first = await transaction((tx) => proposeTopicForMember(tx, proposal))
+  expect(await transaction((tx) => proposeTopicForMember(tx, proposal))).toEqual(first)
   expect(await db().topic.findMany({ where: { boardId } })).toMatchObject([{ id: proposal.commandId, title: 'Naps' }])
   const actor = { kind: 'visitor' } as const
   expect(await getTopicsOf(actor, boardId)).toMatchObject({ topics: [{ title: 'Naps', votes: 0, mine: false }] })
