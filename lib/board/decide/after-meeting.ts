@@ -54,7 +54,7 @@ export function dropOwnTopic(
  * is anonymous only if the sender carries over their own anonymous topic. The author of an anonymous original is never
  * revealed.
  */
-export function decideCarryIn(
+export function decideCarryOverTopic(
   board: Board,
   command: Extract<BoardCommand, { type: 'carry-in' }>,
   by: { id: Id; sources?: Sources },

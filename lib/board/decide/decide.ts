@@ -28,7 +28,7 @@ import { isDeputy, isLessPrivate, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusalOfCommand } from '#lib/board/rules/rules'
 import { checkAgainstVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
-import { decideCarryIn, dropOrCarryTopics, dropOwnTopic, removeTakeaway, setTakeaway } from './after-meeting.ts'
+import { decideCarryOverTopic, dropOrCarryTopics, dropOwnTopic, removeTakeaway, setTakeaway } from './after-meeting.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
 import { anonymizeParticipants, removeParticipant, removeTopic } from './forget.ts'
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
@@ -194,7 +194,7 @@ function eventsOf(board: Board, command: BoardCommand, by: ParticipantActor, at:
       return [{ type: 'topic-proposed', ...fields, ...(anonymous && { anonymous }) }]
     }
     case 'carry-in':
-      return decideCarryIn(board, command, by, at)
+      return decideCarryOverTopic(board, command, by, at)
     case 'edit-topic': {
       const { topicId, title, details } = command
       return [{ type: 'topic-edited', topicId, title, details, at }]
