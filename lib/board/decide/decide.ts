@@ -32,7 +32,7 @@ import { decideCarryOverTopic, dropOrCarryTopics, dropOwnTopic, removeTakeaway, 
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
 import { anonymizeParticipants, removeParticipant, removeTopic } from './forget.ts'
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
-import { checkUndoConflict, decideModeratorBack, decideUndo, withLogEntry } from './moderator-log.ts'
+import { checkUndoConflict, decideEndActingModerator, decideUndo, withLogEntry } from './moderator-log.ts'
 import {
   checkTakeOver,
   claimGuest,
@@ -157,7 +157,7 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
     case 'list':
       return ok(markBoardOpened(board, command.participantId, at))
     case 'moderator-back':
-      return decideModeratorBack(board, command, at)
+      return decideEndActingModerator(board, command, at)
     case 'meeting-started':
       return ok(hideEarlyVoteCounts(board, at))
     case 'clear-attendance':

@@ -40,7 +40,7 @@ type LogEntryFields = { id: Id; kind: ActKind; by: Id | null; target: Id | null;
  * Ends the acting moderator's role because a moderator is back, even on a closed board. Refused if the acting moderator
  * has changed since. The log entry cannot be undone, and does not prevent undoing earlier entries.
  */
-export function decideModeratorBack(
+export function decideEndActingModerator(
   board: Board,
   command: Extract<SystemCommand, { type: 'moderator-back' }>,
   at: Instant,
