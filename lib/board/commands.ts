@@ -1,4 +1,4 @@
-import { claimableGuest } from '#lib/board/decide/people'
+import { findGuestToMerge } from '#lib/board/decide/people'
 import { type BoardCommand, boardCommand, type ParticipantBody } from '#lib/board/model/schema'
 import type { Board, Id } from '#lib/board/model/state'
 import { type Answer, type Identity, readEventStatus } from '#lib/board/store/read'
@@ -82,7 +82,7 @@ export async function mergeSignedInGuest(
   boardId: Id,
   board: Board,
 ): Promise<boolean> {
-  if (!who || !claimableGuest(board, claim.guest, who.personId)) return false
+  if (!who || !findGuestToMerge(board, claim.guest, who.personId)) return false
   const claimed = await boardQueues().push(boardId, { type: 'claim', claim })
   return claimed.ok
 }

@@ -132,7 +132,7 @@ export function checkAdmission(
  * The guest participant to merge into a signed-in person's account, or undefined if there is none. A guest whom a
  * moderator removed is returned only if the person has not joined as a member; the removal then applies to the member.
  */
-export function claimableGuest(board: Board, guestId: Id | null, personId: Id): Participant | undefined {
+export function findGuestToMerge(board: Board, guestId: Id | null, personId: Id): Participant | undefined {
   const guest = guestId === null ? undefined : board.participants.get(guestId)
   if (!guest || guest.personId !== null) return undefined
   const isClaimable = guest.removedAt === null || (isRemoved(guest) && !participantOf(board, personId))
@@ -152,7 +152,7 @@ export function claimGuest(
   const guest = board.participants.get(guestId)
   if (!guest) return refuse('no-such-participant')
   if (guest.personId !== null && guest.personId !== personId) return refuse('not-a-guest')
-  if (!claimableGuest(board, guestId, personId)) return ok([])
+  if (!findGuestToMerge(board, guestId, personId)) return ok([])
   const member = participantOf(board, personId)
   if (member) return ok([{ type: 'guest-merged', guestId, participantId: member.id, at }])
   const hideEvents = command.hidden ? setHidden(board, 'person', guestId, true, at) : []

@@ -1,6 +1,6 @@
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import { hideEarlyVoteCounts } from '#lib/board/decide/hidden-votes'
-import { claimableGuest, markAttended, markBoardOpened, type SystemCommand } from '#lib/board/decide/people'
+import { findGuestToMerge, markAttended, markBoardOpened, type SystemCommand } from '#lib/board/decide/people'
 import type { Claim } from '#lib/board/identity'
 import { stripTexts } from '#lib/board/model/events'
 import { refuse } from '#lib/board/model/refusals'
@@ -236,7 +236,7 @@ export class CommandBatch {
   }
 
   #claimGuest(who: Identity, claim: Claim): void {
-    const guest = claimableGuest(this.#board, claim.guest, who.personId)
+    const guest = findGuestToMerge(this.#board, claim.guest, who.personId)
     if (!guest) return
     const member = this.#participant(who)
     const command: SystemCommand = {
