@@ -35,8 +35,8 @@ import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
 import { checkUndoConflict, decideEndActingModerator, decideUndo, withLogEntry } from './moderator-log.ts'
 import {
   checkTakeOver,
-  claimGuest,
   joinParticipant,
+  linkGuestToMember,
   markAttended,
   markBoardOpened,
   renameParticipant,
@@ -163,7 +163,7 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
     case 'clear-attendance':
       return ok([{ type: 'attendance-cleared', at }])
     case 'claim-guest':
-      return claimGuest(board, command, at)
+      return linkGuestToMember(board, command, at)
     case 'forget':
       return ok(anonymizeParticipants(board, command.participantIds, command.words, command.copies ?? [], at))
     case 'import-topic':

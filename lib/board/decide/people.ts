@@ -143,7 +143,7 @@ export function findGuestToMerge(board: Board, guestId: Id | null, personId: Id)
  * Records that a guest has signed in. The guest's participant becomes the member's, or is merged into it if the member
  * has joined before.
  */
-export function claimGuest(
+export function linkGuestToMember(
   board: Board,
   command: Extract<SystemCommand, { type: 'claim-guest' }>,
   at: Instant,
