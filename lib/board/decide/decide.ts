@@ -34,7 +34,7 @@ import { anonymizeParticipants, removeParticipant, removeTopic } from './forget.
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
 import { checkUndoConflict, decideEndActingModerator, decideUndo, withLogEntry } from './moderator-log.ts'
 import {
-  checkTakeOver,
+  checkBecomeActingModerator,
   joinParticipant,
   linkGuestToMember,
   markAttended,
@@ -119,7 +119,7 @@ function checkWithStoredData(
 ): RefusalCode | null {
   switch (command.type) {
     case 'take-over':
-      return checkTakeOver(standIn ?? { going: false, awayMs: null }, board, id, at)
+      return checkBecomeActingModerator(standIn ?? { going: false, awayMs: null }, board, id, at)
     case 'remove-participant':
       return isDeputy(board, id) && office?.has(command.participantId) ? 'not-for-deputies' : null
     // The notes editor warns if notes contain a hidden name. After a rename it could no longer find that name.

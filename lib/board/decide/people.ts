@@ -174,7 +174,7 @@ export const MODERATOR_LONG_AWAY_MS = 180_000
 export type TakeOverFacts = { going: boolean; awayMs: number | null }
 
 /** Why this participant may not become acting moderator, or null. */
-export function checkTakeOver(
+export function checkBecomeActingModerator(
   { going, awayMs }: TakeOverFacts,
   { deputy, participants }: Board,
   id: Id,
