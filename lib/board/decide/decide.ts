@@ -42,7 +42,7 @@ import {
   renameParticipant,
   SYSTEM_COMMANDS,
   type SystemCommand,
-  setHidden,
+  setTextOrNameHidden,
   type TakeOverFacts,
 } from './people.ts'
 import { situationOf } from './situation.ts'
@@ -174,7 +174,7 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
       return ok([{ type: 'settings-changed', settings: command.settings, at }])
     case 'hide-name':
     case 'restore-name':
-      return ok(setHidden(board, 'person', command.participantId, command.type === 'hide-name', at))
+      return ok(setTextOrNameHidden(board, 'person', command.participantId, command.type === 'hide-name', at))
     case 'rename':
       return ok(renameParticipant(board, command.participantId, command.name, at))
     default:
@@ -315,7 +315,7 @@ function eventsOf(board: Board, command: BoardCommand, by: ParticipantActor, at:
       return [{ type: 'moderator-ended', participantId: command.participantId, at }]
     case 'hide':
     case 'restore':
-      return setHidden(board, command.what, command.targetId, command.type === 'hide', at)
+      return setTextOrNameHidden(board, command.what, command.targetId, command.type === 'hide', at)
     default:
       return command satisfies never
   }

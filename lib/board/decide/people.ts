@@ -155,7 +155,7 @@ export function linkGuestToMember(
   if (!findGuestToMerge(board, guestId, personId)) return ok([])
   const member = participantOf(board, personId)
   if (member) return ok([{ type: 'guest-merged', guestId, participantId: member.id, at }])
-  const hideEvents = command.hidden ? setHidden(board, 'person', guestId, true, at) : []
+  const hideEvents = command.hidden ? setTextOrNameHidden(board, 'person', guestId, true, at) : []
   return ok([{ type: 'guest-claimed', participantId: guestId, personId, name, at }, ...hideEvents])
 }
 
@@ -189,7 +189,13 @@ export function checkBecomeActingModerator(
 }
 
 /** Hides a text or a name, or shows it again. Idempotent. */
-export function setHidden(board: Board, what: Hideable, targetId: Id, hidden: boolean, at: Instant): BoardEvent[] {
+export function setTextOrNameHidden(
+  board: Board,
+  what: Hideable,
+  targetId: Id,
+  hidden: boolean,
+  at: Instant,
+): BoardEvent[] {
   const rows = { topic: board.topics, line: board.lines, person: board.participants }[what]
   const target = rows.get(targetId)
   if (!target || target.hidden === hidden) return []
