@@ -45,7 +45,7 @@ import {
   setTextOrNameHidden,
   type TakeOverFacts,
 } from './people.ts'
-import { situationOf } from './situation.ts'
+import { buildSituationForRuleChecks } from './situation.ts'
 
 /**
  * The sender of a command: a participant or the site itself. The role is read while the board is locked. The optional
@@ -77,7 +77,7 @@ export function decide(
   const at = Math.max(now, board.lastAt)
   if (isSystemCommand(command)) return 'system' in by ? decideSystemCommand(board, command, at) : refuse('not-admitted')
   if ('system' in by) return refuse('not-admitted')
-  const refused = refusalOfCommand(situationOf(board, by), command, at)
+  const refused = refusalOfCommand(buildSituationForRuleChecks(board, by), command, at)
   if (refused) return refused
   const hidden =
     checkAgainstVotes(board, command) ??
