@@ -4,7 +4,7 @@ import { type Board, flagsOfPhase, type Hideable, type Id, type Participant, typ
 import { tableNumberOf, withTable } from '#lib/board/model/tables'
 import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
 import { mergeTopics, unmergeTopic } from './merge.ts'
-import { seatParticipant, setTables } from './tables.ts'
+import { moveParticipantToTable, setTables } from './tables.ts'
 import { appendLogEntry, markUndone, withActionUndone } from './undo.ts'
 import { reassignGuestInUndo, removeRolesFromUndo } from './undo-people.ts'
 import {
@@ -106,7 +106,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'tables-set':
       return setTables(board, event.count)
     case 'sat':
-      return seatParticipant(board, event.participantId, event.table)
+      return moveParticipantToTable(board, event.participantId, event.table)
     case 'topic-started':
       return startTopic(board, event)
     case 'round-opened':
@@ -292,7 +292,7 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
   const both = withParticipant(gone, memberId, { rating, attended: either('attended'), listed: either('listed') })
   const joined = isFinal && !takesBallot ? withoutRoles(both, guestId) : withoutRolesAndVotes(both, guestId)
   const table = board.participants.get(guestId)?.table
-  const left = table && memberIsHere ? seatParticipant(joined, memberId, table) : joined
+  const left = table && memberIsHere ? moveParticipantToTable(joined, memberId, table) : joined
   const voting: Ballots = takesBallot ? transferVotes(left, board, guestId, memberId) : left
   const one = {
     ...left,

@@ -8,7 +8,7 @@ export function setTables(board: Board, tableCount: number): Board {
   const unseated = [...board.participants.values()].filter(
     ({ table }) => table !== null && (tableCount === 1 || table > tableCount),
   )
-  const left = unseated.reduce((next, { id }) => seatParticipant(next, id, null), board)
+  const left = unseated.reduce((next, { id }) => moveParticipantToTable(next, id, null), board)
   return { ...left, tableCount, topics: withFields(board.topics, board.current?.topicId ?? '', { table: 1 }) }
 }
 
@@ -16,7 +16,7 @@ export function setTables(board: Board, tableCount: number): Board {
  * Moves a participant to a table. If it is another table, they lose their raised hand, their speaker role and their
  * thumb in an open vote. A later undo does not restore these.
  */
-export function seatParticipant(board: Board, id: Id, table: number | null): Board {
+export function moveParticipantToTable(board: Board, id: Id, table: number | null): Board {
   const moves = tableNumberOf(board.participants.get(id)) !== tableNumberOf({ table })
   const left = moves
     ? { ...withoutThumb(withoutSpeakerRole(board, id), id), acts: removeHandAndSpeakerFromUndo(board.acts, id) }
