@@ -12,7 +12,7 @@ import {
   moveTopic,
   RESET_ON_LEAVING,
   resetVotes,
-  transferVotes,
+  transferGuestVotesToMember,
   withoutRoles,
   withoutRolesAndVotes,
   withoutSelfVotes,
@@ -293,7 +293,7 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
   const joined = isFinal && !takesBallot ? withoutRoles(both, guestId) : withoutRolesAndVotes(both, guestId)
   const table = board.participants.get(guestId)?.table
   const left = table && memberIsHere ? moveParticipantToTable(joined, memberId, table) : joined
-  const voting: Ballots = takesBallot ? transferVotes(left, board, guestId, memberId) : left
+  const voting: Ballots = takesBallot ? transferGuestVotesToMember(left, board, guestId, memberId) : left
   const one = {
     ...left,
     ...voting,

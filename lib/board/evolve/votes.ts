@@ -25,7 +25,7 @@ export function withoutRolesAndVotes(board: Board, participantId: Id): Board {
 }
 
 /** Moves a guest's votes to the member after sign-in. */
-export function transferVotes(now: Ballots, before: Ballots, guestId: Id, memberId: Id): Ballots {
+export function transferGuestVotesToMember(now: Ballots, before: Ballots, guestId: Id, memberId: Id): Ballots {
   const ballot = before.ballots.get(guestId)
   const merged = [...now.merged].map(([topicId, people]) => {
     const guestVotes = people.get(guestId)
