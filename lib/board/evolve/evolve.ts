@@ -16,7 +16,7 @@ import {
   withoutRoles,
   withoutRolesAndVotes,
   withoutSelfVotes,
-  withVotes,
+  withVotesAdded,
 } from './votes.ts'
 
 /** Returns the board after one event, without validating the event. Leaves `version` and `lastAt` to `applyEvents`. */
@@ -89,9 +89,9 @@ export function evolve(board: Board, event: BoardEvent): Board {
       return withTopic(board, event.topicId, { status: 'open' })
 
     case 'voted':
-      return withVotes(board, event.participantId, event.topicId, 1)
+      return withVotesAdded(board, event.participantId, event.topicId, 1)
     case 'unvoted':
-      return withVotes(board, event.participantId, event.topicId, -1)
+      return withVotesAdded(board, event.participantId, event.topicId, -1)
     case 'ballots-renewed':
       return resetVotes(board)
     case 'votes-sealed':

@@ -56,7 +56,7 @@ export function withoutSelfVotes(board: Board, participantId: Id): Board['ballot
 }
 
 /** Adds a participant's votes on a topic; subtracts them if `by` is negative. */
-export function withVotes(board: Board, participantId: Id, topicId: Id, by: number): Board {
+export function withVotesAdded(board: Board, participantId: Id, topicId: Id, by: number): Board {
   const ballot = addVotes(board.ballots.get(participantId) ?? new Map(), topicId, by)
   return { ...board, ballots: withBallot(board.ballots, participantId, ballot) }
 }
