@@ -28,7 +28,7 @@ export function clearGuestCookie(boardId: Id): string {
 }
 
 /** Reads the session and this board's guest from a Cookie header. Each is null unless its signature is valid. */
-export async function claimOf(header: string | null, boardId: Id): Promise<Claim> {
+export async function readSessionAndGuestCookies(header: string | null, boardId: Id): Promise<Claim> {
   return { sessionId: await sessionIdFromCookie(header), guest: claimedGuest(header, boardId) }
 }
 

@@ -1,5 +1,5 @@
 import { joinBoard, runBoardCommand } from '#lib/board/commands'
-import { claimOf as claimInCookies, guestCookie } from '#lib/board/identity'
+import { readSessionAndGuestCookies as claimInCookies, guestCookie } from '#lib/board/identity'
 import { type BoardCommandInput, boardCommand } from '#lib/board/model/schema'
 import { type BoardPage, getBoard } from '#lib/board/queries'
 import { linkRememberedSeat } from '#lib/events/announcements/invitation'

@@ -1,5 +1,5 @@
 import { readBoard } from '#lib/board/api'
-import { claimOf, clearGuestCookie } from '#lib/board/identity'
+import { clearGuestCookie, readSessionAndGuestCookies } from '#lib/board/identity'
 import { getBoard } from '#lib/board/queries'
 import { identifyBrowser } from '#lib/http/browser'
 import { handle } from '#lib/http/handler/handle'
@@ -7,7 +7,7 @@ import { handle } from '#lib/http/handler/handle'
 /** The board's current state, with only what the caller may see. */
 export const GET = handle(readBoard, async ({ request, params: { boardId } }) => {
   const cookies = request.headers.get('cookie')
-  const claim = await claimOf(cookies, boardId)
+  const claim = await readSessionAndGuestCookies(cookies, boardId)
   const board = await getBoard(claim, boardId)
   if (!board.ok) return board
   const headers = new Headers({ 'cache-control': 'no-store' })

@@ -8,7 +8,7 @@ import { NotesRequestForm } from '#components/notes/notes-request-form.tsx'
 import { OpenActionItems } from '#components/notes/open-actions.tsx'
 import { isOrganizer } from '#lib/auth/actor'
 import { currentActor, currentCookies, currentFormDraft, currentTheme } from '#lib/auth/current-request'
-import { claimOf } from '#lib/board/identity'
+import { readSessionAndGuestCookies } from '#lib/board/identity'
 import { getBoard } from '#lib/board/queries'
 import { getEarlierTopicsFor } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
@@ -42,7 +42,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const { slug: asked } = await params
   const event = await readEvent(asked)
   if (event && event.slug !== asked) redirect(keepQuery(paths.board(event.slug), await searchParams))
-  const claim = event ? await claimOf(await currentCookies(), event.id) : null
+  const claim = event ? await readSessionAndGuestCookies(await currentCookies(), event.id) : null
   const board = event && claim ? await getBoard(claim, event.id) : null
   if (!event || !claim || !board?.ok)
     return (

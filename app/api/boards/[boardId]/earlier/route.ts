@@ -1,10 +1,13 @@
 import { readEarlier } from '#lib/board/api'
-import { claimOf } from '#lib/board/identity'
+import { readSessionAndGuestCookies } from '#lib/board/identity'
 import { getEarlierTopics } from '#lib/board/queries-carry'
 import { handle } from '#lib/http/handler/handle'
 
 /** The topics left open at earlier events, limited to those that the caller may see. */
 export const GET = handle(readEarlier, async ({ request, params: { boardId } }) => {
-  const earlier = await getEarlierTopics(await claimOf(request.headers.get('cookie'), boardId), boardId)
+  const earlier = await getEarlierTopics(
+    await readSessionAndGuestCookies(request.headers.get('cookie'), boardId),
+    boardId,
+  )
   return earlier.ok ? Response.json(earlier.value, { headers: { 'cache-control': 'no-store' } }) : earlier
 })

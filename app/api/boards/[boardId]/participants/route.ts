@@ -1,7 +1,7 @@
 import { actorOfCookieHeader } from '#lib/auth/session'
 import * as api from '#lib/board/api'
 import { joinBoard } from '#lib/board/commands'
-import { claimOf, guestCookie } from '#lib/board/identity'
+import { guestCookie, readSessionAndGuestCookies } from '#lib/board/identity'
 import { linkRememberedSeat } from '#lib/events/announcements/invitation'
 import { browserHashOf } from '#lib/http/browser'
 import { handle } from '#lib/http/handler/handle'
@@ -23,7 +23,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
     // not affected.
     const { code, ...name } = body
     const codes = code === undefined ? ok(null) : await limitJoinCodeAttempts(boardId, address)
-    const claim = await claimOf(cookies, boardId)
+    const claim = await readSessionAndGuestCookies(cookies, boardId)
     const joined = await joinBoard(claim, boardId, codes.ok ? body : name, browserHashOf(cookies))
     if (!joined.ok) {
       if (joined.failure.code === 'wrong-code') await countWrongJoinCode(boardId, address)

@@ -1,4 +1,4 @@
-import { claimOf } from '#lib/board/identity'
+import { readSessionAndGuestCookies } from '#lib/board/identity'
 import { handle } from '#lib/http/handler/handle'
 import { limitTypeaheadRequests } from '#lib/http/lookups'
 import { findSimilarTopics } from '#lib/notes/api'
@@ -6,7 +6,7 @@ import { getSimilarTopics } from '#lib/notes/queries-similar'
 
 /** Topics and notes similar to a topic that someone is typing. */
 export const GET = handle(findSimilarTopics, async ({ actor, request, address, params: { boardId }, query }) => {
-  const { sessionId, guest } = await claimOf(request.headers.get('cookie'), boardId)
+  const { sessionId, guest } = await readSessionAndGuestCookies(request.headers.get('cookie'), boardId)
   const limited = await limitTypeaheadRequests(sessionId ?? guest, address)
   return limited.ok ? getSimilarTopics(actor, boardId, query.q) : limited
 })
