@@ -29,11 +29,11 @@ export function clearGuestCookie(boardId: Id): string {
 
 /** Reads the session and this board's guest from a Cookie header. Each is null unless its signature is valid. */
 export async function readSessionAndGuestCookies(header: string | null, boardId: Id): Promise<Claim> {
-  return { sessionId: await sessionIdFromCookie(header), guest: claimedGuest(header, boardId) }
+  return { sessionId: await sessionIdFromCookie(header), guest: guestIdFromCookie(header, boardId) }
 }
 
 /** The guest that a Cookie header names for this board, if its signature is right. */
-export function claimedGuest(header: string | null, boardId: Id): Id | null {
+export function guestIdFromCookie(header: string | null, boardId: Id): Id | null {
   const [participantId, mac, more] = (readCookie(header, cookieNameOf(boardId)) ?? '').split('.')
   if (!participantId || !mac || more !== undefined || !isId(participantId)) return null
   return isEqualInConstantTime(macOf(boardId, participantId), Buffer.from(mac, 'base64url')) ? participantId : null

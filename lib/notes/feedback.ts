@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
-import { claimedGuest } from '#lib/board/identity'
+import { guestIdFromCookie } from '#lib/board/identity'
 import { type Ratings, ratingsFromCounts } from '#lib/board/view/ratings'
 import { formatEventTime } from '#lib/date-format'
 import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
@@ -80,7 +80,7 @@ export async function submitFeedback(
     const rsvp = await findRsvpByFeedbackToken(tx, text, now)
     if (!rsvp) return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
     if ((await lockPerson(tx, rsvp.personId))?.removedAt !== null) return removedPerson()
-    const guestId = claimedGuest(cookies, rsvp.eventId)
+    const guestId = guestIdFromCookie(cookies, rsvp.eventId)
     if (guestId) await linkParticipant(tx, rsvp.id, guestId)
     if (act.action === 'rate') await saveRating(tx, rsvp.id, act.value)
     else if (act.action === 'comment') await saveComment(tx, rsvp.id, act.comment)
