@@ -1,4 +1,4 @@
-import { type Hub, hub } from '#lib/board/live/hub'
+import { type Hub, liveBoardHub } from '#lib/board/live/hub'
 import type { Viewer } from '#lib/board/live/reader'
 import type { Room } from '#lib/board/live/room'
 import { createStreamSink, highWaterMark } from '#lib/board/live/sink'
@@ -32,7 +32,7 @@ export type StreamRequest = {
  */
 export async function openBoardStream(
   opening: StreamRequest,
-  boardHub: Hub = hub(),
+  boardHub: Hub = liveBoardHub(),
 ): Promise<Result<ReadableStream<Uint8Array>>> {
   for (;;) {
     const stream = await boardHub.trackChangesDuring((changedPeople) => tryOpenStream(opening, boardHub, changedPeople))

@@ -184,7 +184,7 @@ export class Hub {
 const shared = globalThis as { __quorumHub?: Hub }
 
 /** Returns this process's single `Hub`, and creates it on first use. */
-export function hub(): Hub {
+export function liveBoardHub(): Hub {
   shared.__quorumHub ??= new Hub()
   return shared.__quorumHub
 }

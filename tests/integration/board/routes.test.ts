@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http'
 import { expect, it, vi } from 'vitest'
 import { sessionCookie } from '#lib/auth/session'
-import { hub } from '#lib/board/live/hub'
+import { liveBoardHub } from '#lib/board/live/hub'
 import { db } from '#lib/db/client'
 import { withContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
@@ -166,7 +166,7 @@ it('streams without caching or buffering, and sends no body for HEAD', async () 
   expect(new TextDecoder().decode((await reader?.read())?.value)).toMatch(/^event: beat\ndata: {"now":\d+}\n\n$/)
   abort.abort()
   const head = await call(getStream, boardId, { method: 'HEAD' })
-  expect([head.status, head.response.body, hub().room(boardId).readers.size]).toEqual([200, null, 0])
+  expect([head.status, head.response.body, liveBoardHub().room(boardId).readers.size]).toEqual([200, null, 0])
 })
 
 it("returns the database's time, even if this process's clock differs", async () => {

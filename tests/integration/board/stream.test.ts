@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { hub } from '#lib/board/live/hub'
+import { liveBoardHub } from '#lib/board/live/hub'
 import { getBoard } from '#lib/board/queries'
 import { openBoardStream } from '#lib/board/stream'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
@@ -239,7 +239,7 @@ it('disconnects a reader that receives nothing, who can then resume; others miss
   }
   expect(destroyed).toBe(true)
   await expect(slow.getReader().read()).rejects.toThrow('too slow')
-  expect(hub().room(boardId).readers.size).toBe(1)
+  expect(liveBoardHub().room(boardId).readers.size).toBe(1)
   await caughtUp(good, boardId)
   expect(viewAfter(good.seen)).toEqual(await viewIn(boardId))
   good.close()
