@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { accessOf } from '#lib/board/live/reader'
+import { viewerAccessOf } from '#lib/board/live/reader'
 import { identifySession } from '#lib/board/live/viewers'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry'
@@ -26,7 +26,7 @@ export async function getEarlierTopics(claim: Claim, boardId: string): Promise<R
   const [found, who] = await Promise.all([readBoard(db(), boardId), identifySession(boardId, claim.sessionId)])
   if (!found || (found.status === 'draft' && !who?.organizer)) return noSuchBoard()
   const { board, status, over } = found
-  const { kind } = accessOf(board, { sessionId: claim.sessionId, who, guest: claim.guest }, over)
+  const { kind } = viewerAccessOf(board, { sessionId: claim.sessionId, who, guest: claim.guest }, over)
   const seen = viewBoard(board, kind, status === 'cancelled')
   return ok(await getEarlierTopicsFor(claim, boardId, { ...seen, kind: apiViewKindOf(kind) }))
 }

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { isOrganizer } from '#lib/auth/actor'
-import { accessOf } from '#lib/board/live/reader'
+import { viewerAccessOf } from '#lib/board/live/reader'
 import { identifySession } from '#lib/board/live/viewers'
 import { type Id, participantOf, type Stage } from '#lib/board/model/state'
 import { apiViewKindOf } from '#lib/board/rules/policy'
@@ -38,7 +38,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
     (await runDueTimers(boardId, first.board, first.now)) ||
     (await hideEarlyVotesIfDue(boardId, first.board, first.meeting))
   const { board, status, joinCode, over } = claimed || settled ? ((await readBoard(db(), boardId)) ?? first) : first
-  const { kind, moderator, participant } = accessOf(
+  const { kind, moderator, participant } = viewerAccessOf(
     board,
     { sessionId: claim.sessionId, who, guest: claim.guest },
     over,

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
-import { accessOf } from '#lib/board/live/reader'
+import { viewerAccessOf } from '#lib/board/live/reader'
 import type { Id } from '#lib/board/model/state'
 import { readBoard, readIdentities, type StoredBoard } from '#lib/board/store/read'
 import { viewBoard } from '#lib/board/view/view'
@@ -64,7 +64,7 @@ async function holdingsOf(boardId: Id, clients: readonly Client[]): Promise<Hold
   const people = await readIdentities(db(), boardId, sessions)
   return clients.map(({ name, sessionId, person, follower }) => {
     const who = people.get(sessionId ?? '') ?? null
-    const { kind, moderator, participant } = accessOf(
+    const { kind, moderator, participant } = viewerAccessOf(
       found.board,
       { sessionId, who, guest: person.guestId },
       found.over,

@@ -25,7 +25,7 @@ const maxBacklogBytes = 64 * 1024
  * What a viewer may see and do. A guest is identified by their cookie until they sign in, then by the session.
  * @param over - the meeting has ended, even if its board is still open
  */
-export function accessOf(board: Board, viewer: Viewer, over: boolean): ViewerAccess {
+export function viewerAccessOf(board: Board, viewer: Viewer, over: boolean): ViewerAccess {
   const { who, guest } = viewer
   const id = who ? memberIdsOf(board).get(who.personId) : guest
   const found = id ? board.participants.get(id) : undefined

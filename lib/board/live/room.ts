@@ -11,7 +11,7 @@ import { countOpenStreams } from '#lib/realtime/streams'
 import { Channel } from './channel.ts'
 import { encodeFrame, type Frames, meetingHeartbeatMs, patchDelayMs, type StreamEndReason } from './frames.ts'
 import { LiveBoard } from './live-board.ts'
-import { accessOf, isModerator, Reader, type Sink, type Viewer } from './reader.ts'
+import { isModerator, Reader, type Sink, type Viewer, viewerAccessOf } from './reader.ts'
 
 /**
  * How long to wait after a Postgres NOTIFY before reloading the board, in ms. This process's own commits arrive in
@@ -62,7 +62,7 @@ export class Room {
   enter(viewer: Viewer, sink: Sink, position: StreamPosition | null): Reader {
     const { board } = this.live
     if (!board) throw new Error('The board must be read before a reader can enter.')
-    const reader = new Reader(viewer, accessOf(board, viewer, this.#hasEnded()), sink)
+    const reader = new Reader(viewer, viewerAccessOf(board, viewer, this.#hasEnded()), sink)
     const sentVersion = this.#channels.get(reader.access.kind)?.version ?? board.version
     // A client must not get an older state than another process has sent it, so pending changes are sent now.
     if (position && position.version > sentVersion && this.#timers.has('flush')) this.#flush()
@@ -304,7 +304,7 @@ export class Room {
 
   #sendTo(reader: Reader, board: Board, patches: ReadonlyMap<ViewKind, Uint8Array | null>): void {
     const before = reader.access
-    reader.access = accessOf(board, reader.viewer, this.#hasEnded())
+    reader.access = viewerAccessOf(board, reader.viewer, this.#hasEnded())
     const { kind, participant } = reader.access
     if (before.participant) {
       // A guest who has signed in elsewhere reconnects with the new cookies.
