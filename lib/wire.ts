@@ -1,6 +1,6 @@
 import { clearBoardAttendance } from '#lib/board/commands-attendance'
 import { guestTopics } from '#lib/board/commands-carry'
-import { stillInterestedBlocks } from '#lib/board/mail'
+import { buildCarryOverMailBlocks } from '#lib/board/mail'
 import { transaction } from '#lib/db/client'
 import { queueAnnouncementMails } from '#lib/events/announcements/commands'
 import { announcementMails } from '#lib/events/announcements/mail'
@@ -60,7 +60,7 @@ export const mailTemplates: MailTemplates = {
   ...eventRoleMails,
   ...messageMails,
   ...approvalMails,
-  ...seatMails(stillInterestedBlocks),
+  ...seatMails(buildCarryOverMailBlocks),
   ...notesMails,
   ...thanksMails,
   ...notesRequestMails,

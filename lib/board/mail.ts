@@ -9,7 +9,7 @@ const maxNamedTopics = 3
  * The "Still interested?" part of an email: a guest's topics from earlier meetings that can be carried over, with a
  * link to answer. Empty if there are none. Anonymous topics are not named, since emails get forwarded.
  */
-export async function stillInterestedBlocks(
+export async function buildCarryOverMailBlocks(
   { personId, eventId }: { personId: string; eventId: string },
   link: string,
 ): Promise<MailBlock[]> {
