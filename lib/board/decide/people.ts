@@ -5,7 +5,7 @@ import {
   type Hideable,
   type Id,
   type Instant,
-  isRemoved,
+  isRemovedByModerator,
   type Participant,
   type Privacy,
   participantOf,
@@ -135,7 +135,7 @@ export function checkAdmission(
 export function findGuestToMerge(board: Board, guestId: Id | null, personId: Id): Participant | undefined {
   const guest = guestId === null ? undefined : board.participants.get(guestId)
   if (!guest || guest.personId !== null) return undefined
-  const isClaimable = guest.removedAt === null || (isRemoved(guest) && !participantOf(board, personId))
+  const isClaimable = guest.removedAt === null || (isRemovedByModerator(guest) && !participantOf(board, personId))
   return isClaimable ? guest : undefined
 }
 

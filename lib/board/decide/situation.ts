@@ -7,7 +7,7 @@ import {
   findTopic,
   type Id,
   isHiddenUntilVoting,
-  isRemoved,
+  isRemovedByModerator,
   votesAreHidden,
   votesSpent,
 } from '#lib/board/model/state'
@@ -83,7 +83,7 @@ export function buildSituationForRuleChecks(board: Board, by: { id: Id; moderato
     },
     removed: (id) => {
       const person = board.participants.get(id)
-      return person !== undefined && isRemoved(person)
+      return person !== undefined && isRemovedByModerator(person)
     },
     votesFor: (topicId) => board.ballots.get(by.id)?.get(topicId) ?? 0,
   }

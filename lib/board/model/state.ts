@@ -374,7 +374,7 @@ export function findClosingTakeaway({ lines }: Pick<Board, 'lines'>, participant
  * Whether a participant was removed by a moderator and can be readmitted. False for guests who became members, and for
  * people who left the community.
  */
-export function isRemoved({ removedAt, personId, name }: Participant): boolean {
+export function isRemovedByModerator({ removedAt, personId, name }: Participant): boolean {
   return removedAt !== null && (personId !== null || name !== '')
 }
 

@@ -1,4 +1,4 @@
-import { type Board, type Id, isRemoved, type Participant } from '#lib/board/model/state'
+import { type Board, type Id, isRemovedByModerator, type Participant } from '#lib/board/model/state'
 import { tableNumberOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
 import { maskIfHidden } from './hidden.ts'
@@ -38,7 +38,7 @@ const byName = (a: PersonView, b: PersonView) => alphabet.compare(a.name, b.name
 
 function peopleOf(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
   const people = participants.filter((participant) => participant.removedAt === null)
-  const removed = participants.filter(isRemoved)
+  const removed = participants.filter(isRemovedByModerator)
   const hands = handPositionsOf(people)
   const names = kind === 'public' ? null : numberDuplicateNames(participants)
   const shown = ({ id, name, personId, hidden, moderates, table }: Participant): PersonView => {
