@@ -28,14 +28,14 @@ export async function getEarlierTopics(claim: Claim, boardId: string): Promise<R
   const { board, status, over } = found
   const { kind } = viewerAccessOf(board, { sessionId: claim.sessionId, who, guest: claim.guest }, over)
   const seen = viewBoard(board, kind, status === 'cancelled')
-  return ok(await getEarlierTopicsFor(claim, boardId, { ...seen, kind: apiViewKindOf(kind) }))
+  return ok(await getEarlierTopicsForLoadedBoard(claim, boardId, { ...seen, kind: apiViewKindOf(kind) }))
 }
 
 /**
  * Like `getEarlierTopics`, for a caller that has already read the board. The result is not part of the board's stream,
  * since its names and votes come from the earlier boards.
  */
-export async function getEarlierTopicsFor(
+export async function getEarlierTopicsForLoadedBoard(
   claim: Claim,
   boardId: string,
   { kind, phase, settings, proposing, topics }: Pick<BoardPage, 'kind' | 'phase' | 'settings' | 'proposing' | 'topics'>,

@@ -10,7 +10,7 @@ import { isOrganizer } from '#lib/auth/actor'
 import { currentActor, currentCookies, currentFormDraft, currentTheme } from '#lib/auth/current-request'
 import { readSessionAndGuestCookies } from '#lib/board/identity'
 import { getBoard } from '#lib/board/queries'
-import { getEarlierTopicsFor } from '#lib/board/queries-carry'
+import { getEarlierTopicsForLoadedBoard } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
 import { getRememberedSeat } from '#lib/events/announcements/invitation'
 import { getMyJoinPath } from '#lib/events/join'
@@ -67,7 +67,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   }
   const { idea, all, said, draft } = await searchParams
   const [earlier, frequent, { logoVersion }, callUrl, joinPath, next, formDraft, actions] = await Promise.all([
-    getEarlierTopicsFor(claim, event.id, { ...view, kind }),
+    getEarlierTopicsForLoadedBoard(claim, event.id, { ...view, kind }),
     view.proposing ? getFrequentTopics(actor, event.id) : [],
     currentSite(),
     getMeetingUrl(actor, event.id),
