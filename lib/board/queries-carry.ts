@@ -87,7 +87,7 @@ export type CarryQuestions = {
 }
 
 /** The topics for the "Still interested?" question on the page of an RSVP link. The caller has checked the link. */
-export async function getCarryQuestions(
+export async function getCarryOverTopicsForRsvp(
   _actor: Actor,
   { eventId, personId, mayActForGuest }: { eventId: string; personId: string; mayActForGuest: boolean },
 ): Promise<CarryQuestions> {

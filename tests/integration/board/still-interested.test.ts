@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { runBoardCommand } from '#lib/board/commands'
-import { getCarryQuestions } from '#lib/board/queries-carry'
+import { getCarryOverTopicsForRsvp } from '#lib/board/queries-carry'
 import { ensureBoard } from '#lib/board/store/write'
 import { db } from '#lib/db/client'
 import { getRsvpLink } from '#lib/events/queries'
@@ -33,7 +33,7 @@ async function anaComes() {
   const answer = (action: 'bring' | 'let-go', topicId: string, actor: Actor = visitor, id: string = newId()) =>
     actByRsvpLink(actor, token, { action, boardId: old, topicId, id }, 'a test')
   const asked = async (mayActForGuest = true) =>
-    getCarryQuestions(visitor, { eventId: event.id, personId: ana.personId, mayActForGuest })
+    getCarryOverTopicsForRsvp(visitor, { eventId: event.id, personId: ana.personId, mayActForGuest })
   const here = () =>
     db().topic.findMany({ where: { boardId: event.id, status: { not: 'removed' } }, orderBy: { position: 'asc' } })
   return { old, event, ana, mo, tea: tea.id, naps: naps.id, mail, token, answer, asked, here }

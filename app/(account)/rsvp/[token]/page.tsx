@@ -12,7 +12,7 @@ import { LabeledDetailsList } from '#components/ui/facts.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getTopicsOf } from '#lib/board/queries'
-import { getCarryQuestions } from '#lib/board/queries-carry'
+import { getCarryOverTopicsForRsvp } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
 import { isOnWaitlist } from '#lib/events/guests/rules'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
@@ -44,7 +44,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const showsCarryOver =
     personId !== null && !past && event.status === 'published' && (state === 'going' || isOnWaitlist(state))
   const questions = showsCarryOver
-    ? await getCarryQuestions(actor, { eventId: event.id, personId, mayActForGuest })
+    ? await getCarryOverTopicsForRsvp(actor, { eventId: event.id, personId, mayActForGuest })
     : null
   const draft = await currentFormDraft('rsvp-link', draftId)
   const access = await getLinkAccess(actor, link.value)
