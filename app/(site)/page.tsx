@@ -18,7 +18,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
 import { currentActor, currentCookies } from '#lib/auth/current-request'
-import { getWaitingTopics } from '#lib/board/queries-carry'
+import { getCarryOverTopicTitles } from '#lib/board/queries-carry'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { zoneName } from '#lib/date-format'
 import { getRememberedSeat } from '#lib/events/announcements/invitation'
@@ -47,7 +47,7 @@ export default async function HomePage(): Promise<ReactNode> {
     getTeasers(actor, recent),
     next && getTopicsAndGuests(actor, next.id),
     next ? getLaterEvents(actor, next, 3) : [],
-    next ? getWaitingTopics(actor, next.id) : [],
+    next ? getCarryOverTopicTitles(actor, next.id) : [],
     next && getRememberedSeat(actor, await currentCookies(), next.id),
   ])
   const board = gathering?.board ?? null

@@ -115,6 +115,9 @@ export async function getCarryOverTopicsForRsvp(
  * The titles of topics that can be carried over to an event, as its board shows them to everyone. The caller has
  * checked that the actor may see the event.
  */
-export async function getWaitingTopics(_actor: Actor, eventId: string): Promise<{ id: string; title: string }[]> {
+export async function getCarryOverTopicTitles(
+  _actor: Actor,
+  eventId: string,
+): Promise<{ id: string; title: string }[]> {
   return (await readTopicsToCarryOver(db(), eventId)).map(({ topicId, title }) => ({ id: topicId, title }))
 }

@@ -1,6 +1,6 @@
 import { type Actor, visitor } from '#lib/auth/actor'
 import { getTopicsOf } from '#lib/board/queries'
-import { getWaitingTopics } from '#lib/board/queries-carry'
+import { getCarryOverTopicTitles } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
 import { isolateBidi, type MailBlock } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
@@ -16,7 +16,7 @@ export type WarmUp = {
 /** Leftover topics and the previous event's highlights, for an upcoming event that the actor may see. */
 export async function getEventWarmUp(actor: Actor, eventId: string): Promise<WarmUp> {
   const [waiting, lastTime] = await Promise.all([
-    getWaitingTopics(actor, eventId),
+    getCarryOverTopicTitles(actor, eventId),
     getPreviousEventHighlights(actor, eventId),
   ])
   return { waiting, lastTime }

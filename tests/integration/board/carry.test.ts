@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { runBoardCommand } from '#lib/board/commands'
 import { carryOverTopicForMember } from '#lib/board/commands-carry'
-import { getEarlierTopics, getWaitingTopics } from '#lib/board/queries-carry'
+import { getCarryOverTopicTitles, getEarlierTopics } from '#lib/board/queries-carry'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { forgetMe } from '#lib/privacy/commands'
@@ -51,7 +51,7 @@ it('offers the topics with the most votes first, also those of an older meeting 
   accepted(await run(mo.claim, later, { type: 'set-phase', phase: 'closed' }))
   const offered = async () => {
     const titles = accepted(await getEarlierTopics(stranger, next)).waiting.map(({ title }) => title)
-    expect((await getWaitingTopics(visitor, next)).map(({ title }) => title)).toEqual(titles)
+    expect((await getCarryOverTopicTitles(visitor, next)).map(({ title }) => title)).toEqual(titles)
     return titles
   }
   expect(await offered()).toEqual(['Tea', 'One vote', 'No votes', 'Naps', 'Cats'])

@@ -14,7 +14,7 @@ import { LabeledDetailsList } from '#components/ui/facts.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
-import { getWaitingTopics } from '#lib/board/queries-carry'
+import { getCarryOverTopicTitles } from '#lib/board/queries-carry'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { getInvitation } from '#lib/events/announcements/invitation'
 import { isPast, placeInWords } from '#lib/events/view'
@@ -45,7 +45,7 @@ export default async function InvitationPage({
     currentSite(),
     getTopicsAndGuests(actor, event.id),
     over ? null : getPreviousEventHighlights(actor, event.id),
-    showsTopics && !over ? getWaitingTopics(actor, event.id) : [],
+    showsTopics && !over ? getCarryOverTopicTitles(actor, event.id) : [],
     currentFormDraft('invitation', (await searchParams).draft),
   ])
   const { board, privacy } = gathering
