@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import type { Privacy } from '#lib/board/model/state'
 import { getGuestNames } from '#lib/events/guests/queries'
 import { getPrivacy } from './privacy.ts'
-import { getTopicsOf, type OpenTopics } from './queries.ts'
+import { getPublicTopicsOfEvent, type OpenTopics } from './queries.ts'
 
 /** What pages show of an event's topics and people. */
 export type TopicsAndGuests = {
@@ -18,7 +18,7 @@ export type TopicsAndGuests = {
 /** The topics and guest names of an event. The caller has checked that the actor may see the event. */
 export async function getTopicsAndGuests(actor: Actor, eventId: string): Promise<TopicsAndGuests> {
   const [board, privacy, names] = await Promise.all([
-    getTopicsOf(actor, eventId),
+    getPublicTopicsOfEvent(actor, eventId),
     getPrivacy(actor, eventId),
     getGuestNames(actor, eventId),
   ])

@@ -79,7 +79,7 @@ export type OpenTopics = {
  * The topics in the public view of an event's board, without those that are hidden or that their author deleted on
  * leaving. Most votes first, if votes may be seen. Null if there is no board yet.
  */
-export async function getTopicsOf(actor: Actor, eventId: Id): Promise<OpenTopics | null> {
+export async function getPublicTopicsOfEvent(actor: Actor, eventId: Id): Promise<OpenTopics | null> {
   const found = await readBoard(db(), eventId)
   if (!found || (found.status === 'draft' && !isOrganizer(actor))) return null
   const { board, status } = found

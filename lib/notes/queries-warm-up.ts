@@ -1,5 +1,5 @@
 import { type Actor, visitor } from '#lib/auth/actor'
-import { getTopicsOf } from '#lib/board/queries'
+import { getPublicTopicsOfEvent } from '#lib/board/queries'
 import { getCarryOverTopicTitles } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
 import { isolateBidi, type MailBlock } from '#lib/mail/layout'
@@ -27,7 +27,10 @@ export async function teaserMailBlocks(
   { id }: { id: string },
   mayShow: (title: string) => boolean,
 ): Promise<MailBlock[]> {
-  const [board, { waiting, lastTime }] = await Promise.all([getTopicsOf(visitor, id), getEventWarmUp(visitor, id)])
+  const [board, { waiting, lastTime }] = await Promise.all([
+    getPublicTopicsOfEvent(visitor, id),
+    getEventWarmUp(visitor, id),
+  ])
   const shown = (topics: { title: string }[] = []) =>
     topics
       .map(({ title }) => title)

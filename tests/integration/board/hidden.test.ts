@@ -3,7 +3,7 @@ import type { Actor } from '#lib/auth/actor'
 import { runBoardCommand } from '#lib/board/commands'
 import { hideName } from '#lib/board/commands-hide-name'
 import { type Board, newBoard } from '#lib/board/model/state'
-import { getBoard, getTopicsOf } from '#lib/board/queries'
+import { getBoard, getPublicTopicsOfEvent } from '#lib/board/queries'
 import { readBoard } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
@@ -49,7 +49,9 @@ it('hides a topic, a line and a name from everyone but moderators and their auth
       { id: line.id, text: 'Rudeline' },
     ],
   })
-  expect((await getTopicsOf({ kind: 'visitor' }, boardId))?.topics.map(({ title }) => title)).toEqual(['Kindtopic'])
+  expect((await getPublicTopicsOfEvent({ kind: 'visitor' }, boardId))?.topics.map(({ title }) => title)).toEqual([
+    'Kindtopic',
+  ])
 
   const late = await watch(other, boardId, { since: { version: before, kind: 'participant' } })
   await late.until((frame) => frame.event === 'presence')

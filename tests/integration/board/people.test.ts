@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { joinBoard, proposeTopicForMember, runBoardCommand } from '#lib/board/commands'
 import type { Claim } from '#lib/board/identity'
-import { getBoard, getTopicsOf } from '#lib/board/queries'
+import { getBoard, getPublicTopicsOfEvent } from '#lib/board/queries'
 import { runOnBoard } from '#lib/board/write/run-batch'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
@@ -137,7 +137,9 @@ it('proposes for a member within another transaction: once, and not at all if th
   expect(await transaction((tx) => proposeTopicForMember(tx, proposal))).toEqual(first)
   expect(await db().topic.findMany({ where: { boardId } })).toMatchObject([{ id: proposal.commandId, title: 'Naps' }])
   const actor = { kind: 'visitor' } as const
-  expect(await getTopicsOf(actor, boardId)).toMatchObject({ topics: [{ title: 'Naps', votes: 0, mine: false }] })
+  expect(await getPublicTopicsOfEvent(actor, boardId)).toMatchObject({
+    topics: [{ title: 'Naps', votes: 0, mine: false }],
+  })
 })
 
 it('lets other writers in between the batches of the queue', async () => {

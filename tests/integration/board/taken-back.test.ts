@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { anonymizePersonOnBoard } from '#lib/board/commands-forget'
 import { deletedTopicTitle as title } from '#lib/board/decide/forget'
-import { getTopicsOf } from '#lib/board/queries'
+import { getPublicTopicsOfEvent } from '#lib/board/queries'
 import { getEarlierTopics } from '#lib/board/queries-carry'
 import { readBoard } from '#lib/board/store/read'
 import { db, transaction } from '#lib/db/client'
@@ -38,7 +38,7 @@ it('leaves a topic that was taken back out of the list for pages and emails', as
   await aTopic(ana.claim, boardId, 'Tea')
   const id = await aTopic(bo.claim, boardId, title)
   await takeBack(boardId, ana.personId)
-  expect((await getTopicsOf(visitor, boardId))?.topics).toMatchObject([{ id }])
+  expect((await getPublicTopicsOfEvent(visitor, boardId))?.topics).toMatchObject([{ id }])
 })
 
 it('links notes with the placeholder as a heading, unless it stands for a topic that was taken back', async () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { newBoard } from '#lib/board/model/state'
-import { getTopicsOf } from '#lib/board/queries'
+import { getPublicTopicsOfEvent } from '#lib/board/queries'
 import { readBoard } from '#lib/board/store/read'
 import { db, transaction } from '#lib/db/client'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -124,7 +124,7 @@ it('keeps discussed topics without the name, and updates open pages at once', as
   expect(board.topics.get(topic.id)?.title).toBe('Her topic')
   expect([...board.lines.values()].map(({ text }) => text).sort()).toEqual(['Her line', 'His line'])
   expect([...board.ballots.values()].filter((ballot) => ballot.has(topic.id))).toHaveLength(2)
-  expect((await getTopicsOf(visitor, event.id))?.topics[0]?.votes).toBe(2)
+  expect((await getPublicTopicsOfEvent(visitor, event.id))?.topics[0]?.votes).toBe(2)
   const log = await db().boardCommand.findMany({ where: { boardId: event.id }, orderBy: { version: 'asc' } })
   const told = replay(
     board.settings,

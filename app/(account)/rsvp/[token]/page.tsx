@@ -11,7 +11,7 @@ import { Page } from '#components/layout/page.tsx'
 import { LabeledDetailsList } from '#components/ui/facts.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
-import { getTopicsOf } from '#lib/board/queries'
+import { getPublicTopicsOfEvent } from '#lib/board/queries'
 import { getCarryOverTopicsForRsvp } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
 import { isOnWaitlist } from '#lib/events/guests/rules'
@@ -39,7 +39,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const { event } = link.value
   const attended = asAttended(event)
   const past = isPast(event, new Date())
-  const board = await getTopicsOf(actor, event.id)
+  const board = await getPublicTopicsOfEvent(actor, event.id)
   const { personId, mayActForGuest, state } = link.value
   const showsCarryOver =
     personId !== null && !past && event.status === 'published' && (state === 'going' || isOnWaitlist(state))
