@@ -5,7 +5,7 @@ import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
-import { isLeftover } from '#lib/board/rules/after-meeting'
+import { isUndiscussedTopic } from '#lib/board/rules/after-meeting'
 import type { TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 
@@ -15,7 +15,7 @@ const byVotes = (a: TopicView, b: TopicView) => (b.votes ?? 0) - (a.votes ?? 0)
 export function CarryOverList(): ReactNode {
   const moderator = useBoard((state) => state.me?.moderator === true || state.viewer.moderator)
   const cancelled = useBoard((state) => state.view.cancelled)
-  const topics = useBoard((state) => state.view.topics.filter(isLeftover).toSorted(byVotes), haveSameItems)
+  const topics = useBoard((state) => state.view.topics.filter(isUndiscussedTopic).toSorted(byVotes), haveSameItems)
   if (!moderator || cancelled || topics.length === 0) return null
   const carriedCount = topics.filter(({ dropped }) => !dropped).length
   return (

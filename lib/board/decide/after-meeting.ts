@@ -3,7 +3,7 @@ import { nextPosition } from '#lib/board/model/order'
 import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, findClosingTakeaway, findTopic, type Id, type Instant } from '#lib/board/model/state'
-import { isLeftover } from '#lib/board/rules/after-meeting'
+import { isUndiscussedTopic } from '#lib/board/rules/after-meeting'
 import { earlierTopicKey, type Sources } from '#lib/board/rules/carry'
 import { ok, type Result } from '#lib/result'
 import type { SystemCommand } from './people.ts'
@@ -31,7 +31,9 @@ export function removeTakeaway(board: Board, authorId: Id, at: Instant): BoardEv
 export function dropOrCarryTopics(board: Board, topicId: Id | null, drop: boolean, at: Instant): BoardEvent[] {
   const type = drop ? 'topic-dropped' : 'topic-carried'
   return [...board.topics.values()]
-    .filter((topic) => (topicId === null || topic.id === topicId) && isLeftover(topic) && topic.dropped !== drop)
+    .filter(
+      (topic) => (topicId === null || topic.id === topicId) && isUndiscussedTopic(topic) && topic.dropped !== drop,
+    )
     .map(({ id }): BoardEvent => ({ type, topicId: id, at }))
 }
 
@@ -45,7 +47,7 @@ export function dropOwnTopic(
   if (!topic) return refuse('no-such-topic')
   if (topic.authorId !== participantId) return refuse('not-yours')
   if (board.stage !== 'closed') return refuse('not-closed')
-  if (!isLeftover(topic)) return refuse('did-not-stay')
+  if (!isUndiscussedTopic(topic)) return refuse('did-not-stay')
   return ok(topic.dropped ? [] : [{ type: 'topic-dropped', topicId, at }])
 }
 

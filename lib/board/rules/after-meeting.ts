@@ -10,14 +10,14 @@ export const RATING_PERIOD_MS = 7 * 86_400_000
 export const CLOSING_ROUND_MS = 86_400_000
 
 /** Whether a topic remains for the next meeting: it was not discussed, merged or removed. */
-export function isLeftover({ status }: { status: TopicStatus }): boolean {
+export function isUndiscussedTopic({ status }: { status: TopicStatus }): boolean {
   return status === 'open' || status === 'parked'
 }
 
 /** Counts the undiscussed topics: those that are carried over to the next meeting, and those that are dropped. */
 export function countLeftovers(topics: readonly { status: TopicStatus; dropped?: boolean }[]): Situation['leftovers'] {
   const stayed = { carried: 0, dropped: 0 }
-  for (const topic of topics) if (isLeftover(topic)) stayed[topic.dropped ? 'dropped' : 'carried'] += 1
+  for (const topic of topics) if (isUndiscussedTopic(topic)) stayed[topic.dropped ? 'dropped' : 'carried'] += 1
   return stayed
 }
 
@@ -74,6 +74,6 @@ export function checkDropOrCarry(
   if (topicId === null) return (drop ? stayed.carried : stayed.dropped) > 0 ? null : already
   const one = topic(topicId)
   if (!one) return 'no-such-topic'
-  if (!isLeftover(one)) return 'did-not-stay'
+  if (!isUndiscussedTopic(one)) return 'did-not-stay'
   return one.dropped === drop ? already : null
 }

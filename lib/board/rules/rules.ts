@@ -2,7 +2,13 @@ import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
-import { checkDropOrCarry, checkOwnTakeaway, checkRateMeeting, checkSetTakeaway, isLeftover } from './after-meeting.ts'
+import {
+  checkDropOrCarry,
+  checkOwnTakeaway,
+  checkRateMeeting,
+  checkSetTakeaway,
+  isUndiscussedTopic,
+} from './after-meeting.ts'
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
 import {
   checkCallOnSpeaker,
@@ -287,7 +293,7 @@ function checkOwnTopic(situation: Situation, topicId: Id): RefusalCode | null {
   const topic = situation.topic(topicId)
   if (!topic) return 'no-such-topic'
   if (!topic.mine) return 'not-yours'
-  return isLeftover(topic) ? null : 'topic-not-open'
+  return isUndiscussedTopic(topic) ? null : 'topic-not-open'
 }
 
 function checkEditTopic(situation: Situation, topicId: Id): RefusalCode | null {
