@@ -12,7 +12,7 @@ import {
   votesSpent,
 } from '#lib/board/model/state'
 import { tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
-import { countLeftovers } from '#lib/board/rules/after-meeting'
+import { countUndiscussedTopics } from '#lib/board/rules/after-meeting'
 import { boardSizeOf, linesLeft, topicsLeft } from '#lib/board/rules/limits'
 import { isDeputy } from '#lib/board/rules/policy'
 import type { Situation } from '#lib/board/rules/situation'
@@ -25,7 +25,7 @@ export function buildSituationForRuleChecks(board: Board, by: { id: Id; moderato
   const numbers = stage === 'closed' ? [1] : tableNumbers(board)
   return {
     ...{ stage, phase, proposing, voting, locked, clock, closedAt },
-    leftovers: countLeftovers([...board.topics.values()]),
+    leftovers: countUndiscussedTopics([...board.topics.values()]),
     votesHidden: votesAreHidden(board),
     stacking: settings.stacking,
     selfVotes: settings.selfVotes,

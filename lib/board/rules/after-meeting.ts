@@ -15,7 +15,9 @@ export function isUndiscussedTopic({ status }: { status: TopicStatus }): boolean
 }
 
 /** Counts the undiscussed topics: those that are carried over to the next meeting, and those that are dropped. */
-export function countLeftovers(topics: readonly { status: TopicStatus; dropped?: boolean }[]): Situation['leftovers'] {
+export function countUndiscussedTopics(
+  topics: readonly { status: TopicStatus; dropped?: boolean }[],
+): Situation['leftovers'] {
   const stayed = { carried: 0, dropped: 0 }
   for (const topic of topics) if (isUndiscussedTopic(topic)) stayed[topic.dropped ? 'dropped' : 'carried'] += 1
   return stayed

@@ -7,7 +7,7 @@ import {
   isHiddenUntilVoting,
   type ThumbValue,
 } from '#lib/board/model/state'
-import { countLeftovers } from '#lib/board/rules/after-meeting'
+import { countUndiscussedTopics } from '#lib/board/rules/after-meeting'
 import { type LoggedCommand, refusalOfCommand } from '#lib/board/rules/rules'
 import type { Situation } from '#lib/board/rules/situation'
 import { ok, type Result } from '#lib/result'
@@ -58,7 +58,7 @@ function situationOfView({ view, me }: ClientState): Situation {
   const tables = view.tables ?? [{ ...view, undoable: null }]
   return {
     ...{ stage, phase, proposing, voting, votesHidden, locked, clock, closedAt },
-    leftovers: countLeftovers(view.topics),
+    leftovers: countUndiscussedTopics(view.topics),
     stacking: settings.stacking,
     selfVotes: settings.selfVotes,
     tables: tables.map((table) => (table.round?.id === table.current?.roundId ? table : { ...table, round: null })),
