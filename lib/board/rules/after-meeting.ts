@@ -66,7 +66,7 @@ export function checkOwnTakeaway({ me, line }: Situation): RefusalCode | null {
 }
 
 /** Why a topic, or all of them if `topicId` is null, may not be dropped or carried over; otherwise null. */
-export function checkDropOrCarry(
+export function checkDropOrCarryOverTopic(
   { stage, leftovers: stayed, topic }: Situation,
   drop: boolean,
   topicId: Id | null,

@@ -3,7 +3,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
 import {
-  checkDropOrCarry,
+  checkDropOrCarryOverTopic,
   checkOwnTakeaway,
   checkRateMeeting,
   checkSetTakeaway,
@@ -187,7 +187,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
       return checkUnmerge(situation, command.topicId)
     case 'drop-topic':
     case 'carry-topic':
-      return checkDropOrCarry(situation, command.type === 'drop-topic', command.topicId)
+      return checkDropOrCarryOverTopic(situation, command.type === 'drop-topic', command.topicId)
     case 'rate':
       return checkRateMeeting(situation, now)
     case 'set-takeaway':
