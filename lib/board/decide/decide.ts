@@ -22,7 +22,7 @@ import {
   votesAreHidden,
 } from '#lib/board/model/state'
 import { runningTopicsOf, tableFieldOf, tableNumberOf } from '#lib/board/model/tables'
-import { checkCarryOver, checkRestoredCopies, type Sources } from '#lib/board/rules/carry'
+import { checkCarryOver, checkUndoDuplicatesCarryOver, type Sources } from '#lib/board/rules/carry'
 import { boardSizeOf, checkBoardCapacity } from '#lib/board/rules/limits'
 import { isDeputy, isLessPrivate, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusalOfCommand } from '#lib/board/rules/rules'
@@ -128,7 +128,7 @@ function checkWithStoredData(
     case 'carry-in':
       return checkCarryOver(board, { boardId: command.fromBoardId, topicId: command.fromTopicId }, sources)
     case 'undo':
-      return checkRestoredCopies(board, withActionUndone(board, command.actId, true), sources)
+      return checkUndoDuplicatesCarryOver(board, withActionUndone(board, command.actId, true), sources)
     default:
       return null
   }

@@ -40,7 +40,7 @@ export function checkCarryOver(
 }
 
 /** Refuses an undo that would restore a carried-over topic which has been carried over again since. */
-export function checkRestoredCopies(
+export function checkUndoDuplicatesCarryOver(
   before: Pick<Board, 'topics'>,
   after: Pick<Board, 'topics'>,
   sources: Sources,
