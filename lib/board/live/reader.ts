@@ -1,6 +1,6 @@
 import { type Board, findClosingTakeaway, type Id, type Participant } from '#lib/board/model/state'
 import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
-import { countRemovedTopics, linesLeft, topicsLeft } from '#lib/board/rules/limits'
+import { countRemovedTopics, linesLeft, remainingTopicQuotaOf } from '#lib/board/rules/limits'
 import { moderatesThisBoard, type ViewKind, viewKind } from '#lib/board/rules/policy'
 import type { Identity } from '#lib/board/store/read'
 import { ownChathamHouseItemIds } from '#lib/board/view/chatham-house'
@@ -108,7 +108,7 @@ export class Reader {
     const ballot = id ? board.ballots.get(id) : undefined
     const left = id
       ? [
-          topicsLeft(board, id, moderator),
+          remainingTopicQuotaOf(board, id, moderator),
           linesLeft(board, id, moderator),
           hiddenTextsKey(board, id),
           secretTopicsKey(board, id),

@@ -52,7 +52,7 @@ export function checkTextCapacity(shown: BoardSize, guest: boolean): 'full-for-g
 }
 
 /** How many topics this participant may still propose. */
-export function topicsLeft(board: BoardWith<'topics'>, participantId: Id, moderator: boolean): number {
+export function remainingTopicQuotaOf(board: BoardWith<'topics'>, participantId: Id, moderator: boolean): number {
   const { topics } = participantLimitsOf({ moderator, guest: isGuest(board, participantId) })
   return Math.max(0, topics - countByAuthor(board.topics, participantId))
 }
