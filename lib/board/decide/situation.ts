@@ -13,7 +13,7 @@ import {
 } from '#lib/board/model/state'
 import { tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { countUndiscussedTopics } from '#lib/board/rules/after-meeting'
-import { boardSizeOf, linesLeft, remainingTopicQuotaOf } from '#lib/board/rules/limits'
+import { boardSizeOf, remainingLineQuotaOf, remainingTopicQuotaOf } from '#lib/board/rules/limits'
 import { isDeputy } from '#lib/board/rules/policy'
 import type { Situation } from '#lib/board/rules/situation'
 
@@ -48,7 +48,7 @@ export function buildSituationForRuleChecks(board: Board, by: { id: Id; moderato
           table: me.table,
           votesLeft: settings.votesEach - votesSpent(board, by.id),
           topicsLeft: remainingTopicQuotaOf(board, by.id, by.moderator),
-          linesLeft: linesLeft(board, by.id, by.moderator),
+          linesLeft: remainingLineQuotaOf(board, by.id, by.moderator),
           takeaway: findClosingTakeaway(board, by.id),
         }
       : null,

@@ -1,6 +1,6 @@
 import { type Board, findClosingTakeaway, type Id, type Participant } from '#lib/board/model/state'
 import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
-import { countRemovedTopics, linesLeft, remainingTopicQuotaOf } from '#lib/board/rules/limits'
+import { countRemovedTopics, remainingLineQuotaOf, remainingTopicQuotaOf } from '#lib/board/rules/limits'
 import { moderatesThisBoard, type ViewKind, viewKind } from '#lib/board/rules/policy'
 import type { Identity } from '#lib/board/store/read'
 import { ownChathamHouseItemIds } from '#lib/board/view/chatham-house'
@@ -109,7 +109,7 @@ export class Reader {
     const left = id
       ? [
           remainingTopicQuotaOf(board, id, moderator),
-          linesLeft(board, id, moderator),
+          remainingLineQuotaOf(board, id, moderator),
           hiddenTextsKey(board, id),
           secretTopicsKey(board, id),
           ownChathamHouseItemIds(board, id).join(),

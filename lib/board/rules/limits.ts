@@ -58,7 +58,7 @@ export function remainingTopicQuotaOf(board: BoardWith<'topics'>, participantId:
 }
 
 /** How many lines this participant may still write. Lines on removed topics count, removed lines do not. */
-export function linesLeft(board: BoardWith<'lines'>, participantId: Id, moderator: boolean): number {
+export function remainingLineQuotaOf(board: BoardWith<'lines'>, participantId: Id, moderator: boolean): number {
   const { lines } = participantLimitsOf({ moderator, guest: isGuest(board, participantId) })
   return Math.max(0, lines - countByAuthor(board.lines, participantId))
 }

@@ -1,7 +1,7 @@
 import { undoableActionId } from '#lib/board/evolve/undo'
 import { type Board, findClosingTakeaway, type Id, votesAreHidden, votesSpent } from '#lib/board/model/state'
 import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
-import { boardSizeOf, linesLeft, remainingTopicQuotaOf } from '#lib/board/rules/limits'
+import { boardSizeOf, remainingLineQuotaOf, remainingTopicQuotaOf } from '#lib/board/rules/limits'
 import { seesNotes, type ViewKind } from '#lib/board/rules/policy'
 import { ownChathamHouseItemIds } from './chatham-house.ts'
 import { ownHiddenTextsOf } from './hidden.ts'
@@ -82,7 +82,7 @@ export function privateView(board: Board, participantId: Id, moderator: boolean)
     released: votesReleasedByMerges(board, participantId),
     done: participant.done,
     topicsLeft: remainingTopicQuotaOf(board, participantId, moderator),
-    linesLeft: linesLeft(board, participantId, moderator),
+    linesLeft: remainingLineQuotaOf(board, participantId, moderator),
     topics: topics.filter((topic) => topic.authorId === participantId).map((topic) => topic.id),
     thumb: thumbVoteAtTable(board, tableNumberOf(participant))?.thumbs.get(participantId) ?? null,
     rating: participant.rating,
