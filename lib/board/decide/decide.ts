@@ -24,7 +24,7 @@ import {
 import { runningTopicsOf, tableFieldOf, tableNumberOf } from '#lib/board/model/tables'
 import { checkCarryOver, checkUndoDuplicatesCarryOver, type Sources } from '#lib/board/rules/carry'
 import { boardSizeOf, checkBoardCapacity } from '#lib/board/rules/limits'
-import { isDeputy, isLessPrivate, isPrivate } from '#lib/board/rules/policy'
+import { isLessPrivate, isOnlyActingModerator, isPrivate } from '#lib/board/rules/policy'
 import { isLogged, refusalOfCommand } from '#lib/board/rules/rules'
 import { checkAgainstVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
@@ -86,7 +86,7 @@ export function decide(
   if (hidden) return refuse(hidden)
   const events = eventsOf(board, command, by, at)
   const exceedsRole =
-    isDeputy(board, by.id) &&
+    isOnlyActingModerator(board, by.id) &&
     !by.appointed &&
     checkDeputyLimits(board, events.reduce(evolveWithHiddenVotes, board), command, by.id)
   if (exceedsRole) return refuse(exceedsRole)
@@ -121,7 +121,7 @@ function checkWithStoredData(
     case 'take-over':
       return checkBecomeActingModerator(standIn ?? { going: false, awayMs: null }, board, id, at)
     case 'remove-participant':
-      return isDeputy(board, id) && office?.has(command.participantId) ? 'not-for-deputies' : null
+      return isOnlyActingModerator(board, id) && office?.has(command.participantId) ? 'not-for-deputies' : null
     // The notes editor warns if notes contain a hidden name. After a rename it could no longer find that name.
     case 'change-name':
       return id !== null && board.participants.get(id)?.hidden ? 'name-hidden' : null

@@ -14,7 +14,7 @@ import {
 import { tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { countUndiscussedTopics } from '#lib/board/rules/after-meeting'
 import { boardSizeOf, remainingLineQuotaOf, remainingTopicQuotaOf } from '#lib/board/rules/limits'
-import { isDeputy } from '#lib/board/rules/policy'
+import { isOnlyActingModerator } from '#lib/board/rules/policy'
 import type { Situation } from '#lib/board/rules/situation'
 
 /** Collects the facts about a board and a command's sender that the checks in lib/board/rules need. */
@@ -42,7 +42,7 @@ export function buildSituationForRuleChecks(board: Board, by: { id: Id; moderato
     me: me
       ? {
           moderator: by.moderator,
-          deputy: isDeputy(board, by.id),
+          deputy: isOnlyActingModerator(board, by.id),
           guest: me.personId === null,
           removed: me.removedAt !== null,
           table: me.table,

@@ -72,7 +72,7 @@ export function moderatesThisBoard(
 }
 
 /** Whether a participant is the acting moderator, and was not also made a moderator of this board. */
-export function isDeputy(
+export function isOnlyActingModerator(
   board: { deputy: { id: string } | null; participants: ReadonlyMap<string, { moderates: boolean }> },
   id: string,
 ): boolean {
