@@ -25,7 +25,7 @@ import { runningTopicsOf, tableFieldOf, tableNumberOf } from '#lib/board/model/t
 import { checkCarryOver, checkUndoDuplicatesCarryOver, type Sources } from '#lib/board/rules/carry'
 import { boardSizeOf, checkBoardCapacity } from '#lib/board/rules/limits'
 import { isLessPrivate, isOnlyActingModerator, isPrivate } from '#lib/board/rules/policy'
-import { isLogged, refusalOfCommand } from '#lib/board/rules/rules'
+import { isRecordedInModeratorLog, refusalOfCommand } from '#lib/board/rules/rules'
 import { checkAgainstVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
 import { decideCarryOverTopic, dropOrCarryTopics, dropOwnTopic, removeTakeaway, setTakeaway } from './after-meeting.ts'
@@ -90,7 +90,7 @@ export function decide(
     !by.appointed &&
     checkDeputyLimits(board, events.reduce(evolveWithHiddenVotes, board), command, by.id)
   if (exceedsRole) return refuse(exceedsRole)
-  if (isLogged(command)) return ok(withLogEntry(board, command, by.id, events, at))
+  if (isRecordedInModeratorLog(command)) return ok(withLogEntry(board, command, by.id, events, at))
   // `remove-line` is logged only if a moderator removes someone else's note, not if authors remove their own.
   const removesOthers = command.type === 'remove-line' && events.some(({ type }) => type === 'line-taken')
   return ok(removesOthers ? withLogEntry(board, command, by.id, events, at) : events)

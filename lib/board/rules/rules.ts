@@ -121,7 +121,7 @@ export type LoggedCommand = Extract<
 >
 
 /** Whether this command is recorded in the moderator log. */
-export function isLogged(command: BoardCommand): command is LoggedCommand {
+export function isRecordedInModeratorLog(command: BoardCommand): command is LoggedCommand {
   return accessTo(command.type).logged === true
 }
 
