@@ -2,7 +2,7 @@ import type { RefusalCode } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import type { Situation } from './situation.ts'
-import { checkControlsTable, staleCommandRefusal, tableDiscussing } from './tables.ts'
+import { checkControlsTable, findTableDiscussingTopic, staleCommandRefusal } from './tables.ts'
 
 type CommandOf<T extends BoardCommand['type']> = Extract<BoardCommand, { type: T }>
 
@@ -11,7 +11,7 @@ export function checkCallOnSpeaker(
   situation: Situation,
   { topicId, participantId }: CommandOf<'call-on'>,
 ): RefusalCode | null {
-  const table = tableDiscussing(situation, topicId)
+  const table = findTableDiscussingTopic(situation, topicId)
   if (!table) return staleCommandRefusal(situation)
   const refused = checkControlsTable(situation, table)
   if (refused || participantId === null) return refused
@@ -54,7 +54,7 @@ export function checkRaiseOrLowerHand(
   { type, topicId, participantId }: CommandOf<'raise-hand' | 'lower-hand'>,
 ): RefusalCode | null {
   const up = type === 'raise-hand'
-  const table = tableDiscussing(situation, topicId)
+  const table = findTableDiscussingTopic(situation, topicId)
   if (!table) return staleCommandRefusal(situation)
   const person = situation.person(participantId)
   if (!person) return 'no-such-participant'

@@ -18,7 +18,7 @@ import {
   checkRemoveParticipant,
 } from './people.ts'
 import type { Situation } from './situation.ts'
-import { checkChooseTable, checkControlsTable, checkSetTables, tableDiscussing } from './tables.ts'
+import { checkChooseTable, checkControlsTable, checkSetTables, findTableDiscussingTopic } from './tables.ts'
 import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
 import {
   checkMerge,
@@ -137,7 +137,7 @@ export function refusalOfCommand(situation: Situation, command: BoardCommand, no
     return fail(
       'conflict',
       code,
-      `Table ${tableDiscussing(situation, command.topicId)} is already discussing this topic.`,
+      `Table ${findTableDiscussingTopic(situation, command.topicId)} is already discussing this topic.`,
     )
   return code === null ? null : refuse(code)
 }
@@ -303,7 +303,7 @@ function checkEditTopic(situation: Situation, topicId: Id): RefusalCode | null {
 
 function checkRemoveTopic(situation: Situation, topicId: Id): RefusalCode | null {
   if (!situation.topic(topicId)) return 'no-such-topic'
-  return tableDiscussing(situation, topicId) ? 'topic-in-progress' : null
+  return findTableDiscussingTopic(situation, topicId) ? 'topic-in-progress' : null
 }
 
 function checkSetPhase(

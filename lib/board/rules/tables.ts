@@ -3,7 +3,7 @@ import type { Id } from '#lib/board/model/state'
 import type { Situation } from './situation.ts'
 
 /** The number of the table that is discussing this topic, or 0. */
-export function tableDiscussing({ tables }: Situation, topicId: Id): number {
+export function findTableDiscussingTopic({ tables }: Situation, topicId: Id): number {
   return tables.findIndex(({ current }) => current?.topicId === topicId) + 1
 }
 
