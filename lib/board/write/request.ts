@@ -4,7 +4,7 @@ import type { Claim } from '#lib/board/identity'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Hideable, Id } from '#lib/board/model/state'
 import { earlierTopicKey, type Sources } from '#lib/board/rules/carry'
-import { headCountAt } from '#lib/board/rules/thumb-vote'
+import { headCountAtTimeboxTable } from '#lib/board/rules/thumb-vote'
 import type { Identity } from '#lib/board/store/read'
 import { isAdmissionCode } from './admission.ts'
 
@@ -123,7 +123,9 @@ export function hiddenNameField(who: Identity | null): { hidden?: true } {
  * returned unchanged.
  */
 export function withHeadCount(command: DueCommand, board: Board, room: readonly Id[]): SystemCommand {
-  return command.type === 'time-up' ? { ...command, headCount: headCountAt(board, command.timeboxId, room) } : command
+  return command.type === 'time-up'
+    ? { ...command, headCount: headCountAtTimeboxTable(board, command.timeboxId, room) }
+    : command
 }
 
 /** The topics of earlier boards that these requests may carry over, or restore by undo. */
