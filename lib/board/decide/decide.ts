@@ -26,7 +26,7 @@ import { checkCarryOver, checkUndoDuplicatesCarryOver, type Sources } from '#lib
 import { boardSizeOf, checkBoardCapacity } from '#lib/board/rules/limits'
 import { isLessPrivate, isOnlyActingModerator, isPrivate } from '#lib/board/rules/policy'
 import { isRecordedInModeratorLog, refusalOfCommand } from '#lib/board/rules/rules'
-import { checkAgainstVotes } from '#lib/board/rules/votes'
+import { checkConflictWithVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
 import { decideCarryOverTopic, dropOrCarryTopics, dropOwnTopic, removeTakeaway, setTakeaway } from './after-meeting.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
@@ -80,7 +80,7 @@ export function decide(
   const refused = refusalOfCommand(buildSituationForRuleChecks(board, by), command, at)
   if (refused) return refused
   const hidden =
-    checkAgainstVotes(board, command) ??
+    checkConflictWithVotes(board, command) ??
     checkUndoConflict(board, command) ??
     checkWithStoredData(board, command, by, at)
   if (hidden) return refuse(hidden)

@@ -8,7 +8,7 @@ import { checkNotHidden } from './timebox.ts'
  * Refuses a change that conflicts with existing votes. Server only, since the votes may be hidden. The refusal reveals
  * that there are votes, but not whose.
  */
-export function checkAgainstVotes(board: Board, command: BoardCommand): RefusalCode | null {
+export function checkConflictWithVotes(board: Board, command: BoardCommand): RefusalCode | null {
   switch (command.type) {
     case 'change-settings':
       return checkSettingsChange(board, command.settings)
