@@ -1,7 +1,7 @@
 import type { BoardEvent } from '#lib/board/model/events'
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/immutable-maps'
 import { type Act, type Board, type Id, type UndoData, votesSpent } from '#lib/board/model/state'
-import { votesCast, votesConflictWith } from '#lib/board/rules/votes'
+import { votesCast, votesConflictWithSettings } from '#lib/board/rules/votes'
 import { cleanUpAfterUndo, enforceVoteLimits, revertMerges } from './undo-votes.ts'
 
 // A moderator's action is undone by restoring the fields that it changed. This works for every kind of action, and also
@@ -84,7 +84,7 @@ export function mayUndo(board: Board, act: Act): boolean {
   )
     return false
   const back = withActionUndone(board, act.id, true)
-  if (votesConflictWith(board, back.settings)) return false
+  if (votesConflictWithSettings(board, back.settings)) return false
   return ![...back.ballots.keys()].some((id) => votesSpent(back, id) > back.settings.votesEach)
 }
 

@@ -25,7 +25,7 @@ export function checkConflictWithVotes(board: Board, command: BoardCommand): Ref
 
 function checkSettingsChange(board: Board, change: Partial<Settings>): RefusalCode | null {
   const next = { ...board.settings, ...change }
-  if (votesConflictWith(board, next)) return 'votes-cast'
+  if (votesConflictWithSettings(board, next)) return 'votes-cast'
   for (const id of board.ballots.keys()) if (votesSpent(board, id) > next.votesEach) return 'votes-spent'
   return paperVotesFit(next, board.paperVoters, paperVotesOf(board)) ? null : 'votes-spent'
 }
@@ -126,7 +126,7 @@ export function checkUnparkTopic({ topic }: Situation, topicId: Id): RefusalCode
  * Whether existing votes forbid changing to these settings. `stacking`, `selfVotes` and `votesNamed` can't change while
  * a topic on the board has votes, or while separating a merged topic would restore votes.
  */
-export function votesConflictWith(
+export function votesConflictWithSettings(
   board: Pick<Board, 'ballots' | 'merged' | 'topics' | 'settings' | 'paperVoters'>,
   next: Settings,
 ): boolean {
