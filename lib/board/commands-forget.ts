@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { anonymizeCommandLog, mergedGuests, unlinkAnonymousTopics } from '#lib/board/store/forget'
+import { anonymizeCommandLog, readMergedGuests, unlinkAnonymousTopics } from '#lib/board/store/forget'
 import { commandHashOf } from '#lib/board/write/request'
 import { runOnBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
@@ -23,7 +23,7 @@ export async function anonymizePersonOnBoard(
     if (members.length === 0 && copies.length === 0) return
     const mine = members.map(({ id }) => id)
     // Includes the guest participants that the person used before signing in.
-    const participantIds = [...mine, ...(await mergedGuests(tx, boardId, mine))]
+    const participantIds = [...mine, ...(await readMergedGuests(tx, boardId, mine))]
     await unlinkAnonymousTopics(tx, boardId, participantIds)
     const id = newId()
     batch.system(

@@ -11,7 +11,7 @@ export async function boardsOfPerson(tx: Tx, personId: Id): Promise<Id[]> {
 /**
  * Guests who were merged into these participants after signing in. Their rows still have the name that they entered.
  */
-export async function mergedGuests(tx: Tx, boardId: Id, participantIds: readonly Id[]): Promise<Id[]> {
+export async function readMergedGuests(tx: Tx, boardId: Id, participantIds: readonly Id[]): Promise<Id[]> {
   const rows = await tx.$queryRaw<{ id: Id }[]>`
     SELECT DISTINCT e->>'guestId' AS "id" FROM "BoardCommand" c, jsonb_array_elements(c."events") e
      WHERE c."boardId" = ${boardId}::uuid AND c."type" = 'claim-guest' AND e->>'type' = 'guest-merged'
