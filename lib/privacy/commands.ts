@@ -2,7 +2,7 @@ import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { anonymizePersonOnBoard } from '#lib/board/commands-forget'
 import { readTopicCopies } from '#lib/board/store/carry'
-import { boardsOfPerson } from '#lib/board/store/forget'
+import { readBoardIdsOfPerson } from '#lib/board/store/forget'
 import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { releaseRoles } from '#lib/events/roles/commands-release'
@@ -95,7 +95,7 @@ async function deletePerson(
         topics.map(({ topicId }) => topicId),
       )
     })
-  for (const boardId of await boardsOfPerson(db(), personId))
+  for (const boardId of await readBoardIdsOfPerson(db(), personId))
     await transaction(async (tx) => {
       await lockPerson(tx, personId)
       await erasePersonFromBoard(tx, boardId, personId, words)
@@ -109,7 +109,8 @@ async function deletePerson(
     const seats = await deleteUpcomingRsvps(tx, personId)
     await releaseRoles(tx, person, { notOverAt: await clockTimestamp(tx) })
     // Also erase the person from boards that they joined while the deletion was running.
-    for (const boardId of await boardsOfPerson(tx, personId)) await erasePersonFromBoard(tx, boardId, personId, words)
+    for (const boardId of await readBoardIdsOfPerson(tx, personId))
+      await erasePersonFromBoard(tx, boardId, personId, words)
     await store.deletePersonRows(tx, person)
     await notify(tx, 'quorum_person', personId)
     for (const payload of seats) await enqueueMail(tx, { kind: 'seat-returned', to: person.email, payload })

@@ -2,7 +2,7 @@ import type { Id } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 
 /** The ids of the boards that this person has joined, sorted so that locking them in order can't deadlock (rule 1). */
-export async function boardsOfPerson(tx: Tx, personId: Id): Promise<Id[]> {
+export async function readBoardIdsOfPerson(tx: Tx, personId: Id): Promise<Id[]> {
   const where = { personId }
   const rows = await tx.participant.findMany({ where, select: { boardId: true }, orderBy: { boardId: 'asc' } })
   return rows.map(({ boardId }) => boardId)
