@@ -4,7 +4,7 @@ import { viewerAccessOf } from '#lib/board/live/reader'
 import { identifySession } from '#lib/board/live/viewers'
 import { type Id, participantOf, type Stage } from '#lib/board/model/state'
 import { apiViewKindOf } from '#lib/board/rules/policy'
-import { findByJoinCode, readBoard, readConnectedParticipants, type StoredBoard } from '#lib/board/store/read'
+import { findEventByJoinCode, readBoard, readConnectedParticipants, type StoredBoard } from '#lib/board/store/read'
 import { ensureBoard } from '#lib/board/store/write'
 import type { BoardPage } from '#lib/board/view/schemas'
 import { viewBoard } from '#lib/board/view/view'
@@ -61,7 +61,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
  * The slug of the event with this join code. Null if there is none, or if it is a draft and the actor is no organizer.
  */
 export async function getSlugByJoinCode(actor: Actor, typed: string): Promise<string | null> {
-  const event = await findByJoinCode(db(), normalizeBoardCode(typed).slice(0, 12))
+  const event = await findEventByJoinCode(db(), normalizeBoardCode(typed).slice(0, 12))
   return event && (event.status !== 'draft' || isOrganizer(actor)) ? event.slug : null
 }
 

@@ -80,7 +80,10 @@ export async function readEventStatus(tx: Tx, boardId: Id): Promise<EventStatus 
 }
 
 /** The event whose board has this join code. */
-export async function findByJoinCode(tx: Tx, joinCode: string): Promise<{ slug: string; status: EventStatus } | null> {
+export async function findEventByJoinCode(
+  tx: Tx,
+  joinCode: string,
+): Promise<{ slug: string; status: EventStatus } | null> {
   const board = await tx.board.findUnique({
     where: { joinCode },
     select: { event: { select: { slug: true, status: true } } },
