@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { type Identity, readIdentities } from '#lib/board/store/read'
+import { type Identity, readPeopleOfSessions } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
 
 type Identify = (boardId: Id, sessionId: Id | null) => Promise<Identity | null>
@@ -71,7 +71,9 @@ export function batchIdentityLookups(read: Read): Identify {
 
 // Stored on globalThis to get one per process, because each Next.js bundle has its own copy of this module.
 const shared = globalThis as { __quorumIdentify?: Identify }
-shared.__quorumIdentify ??= batchIdentityLookups((boardId, sessionIds) => readIdentities(db(), boardId, sessionIds))
+shared.__quorumIdentify ??= batchIdentityLookups((boardId, sessionIds) =>
+  readPeopleOfSessions(db(), boardId, sessionIds),
+)
 
 /** Looks up a session's member and their role on this board. Resolves to null if the session has ended. */
 export const identifySession: Identify = shared.__quorumIdentify

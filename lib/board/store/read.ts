@@ -172,7 +172,7 @@ export async function readBoard(tx: Tx, boardId: Id): Promise<StoredBoard | null
 }
 
 /** The people behind these sessions, with their roles for this board. Leaves out expired sessions. */
-export async function readIdentities(
+export async function readPeopleOfSessions(
   tx: Tx,
   boardId: Id,
   sessionIds: readonly Id[],

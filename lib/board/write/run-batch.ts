@@ -10,8 +10,8 @@ import {
   readBoard,
   readCommands,
   readEventModerators,
-  readIdentities,
   readModeratorAwayMs,
+  readPeopleOfSessions,
   readQuorumParticipants,
   tryLockBoard,
 } from '#lib/board/store/read'
@@ -46,10 +46,10 @@ export async function runBatch(
   // Senders' roles are normally read after the board is locked. But a missing board must be created before it can be
   // locked, and only an organizer may create a draft's board.
   const isSentByOrganizer = async () =>
-    [...(await readIdentities(tx, boardId, [...new Set(sessions)])).values()].some(({ organizer }) => organizer)
+    [...(await readPeopleOfSessions(tx, boardId, [...new Set(sessions)])).values()].some(({ organizer }) => organizer)
   const found = await lockAndReadBoard(tx, boardId, cached, ids, isSentByOrganizer)
   if (!found) return { answers: requests.map(noSuchBoard), board: null }
-  const people = await readIdentities(tx, boardId, [...new Set(sessions)])
+  const people = await readPeopleOfSessions(tx, boardId, [...new Set(sessions)])
   const timeUp = requests.some((request) => request.type === 'due' && request.command.type === 'time-up')
   const batch = new CommandBatch(boardId, found, found.known, {
     ...(timeUp && { room: await readQuorumParticipants(tx, boardId, locallyConnected(boardId)) }),
