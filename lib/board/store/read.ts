@@ -192,7 +192,7 @@ export async function readPeopleOfSessions(
 }
 
 /** The accepted commands among these ids. */
-export async function readCommands(
+export async function readAcceptedCommands(
   tx: Tx,
   boardId: Id,
   commandIds: readonly Id[],

@@ -7,8 +7,8 @@ import {
   type Answer,
   lockBoard,
   lockEvent,
+  readAcceptedCommands,
   readBoard,
-  readCommands,
   readEventModerators,
   readModeratorAwayMs,
   readPeopleOfSessions,
@@ -95,7 +95,7 @@ async function lockAndReadBoard(
 ): Promise<(LockedBoard & { known: ReadonlyMap<Id, AcceptedCommand> }) | null> {
   const free = cached && (await tryLockBoard(tx, boardId, ids))
   if (free && free.version === cached.version)
-    return { ...free, board: cached, known: await readCommands(tx, boardId, free.repeats ? ids : []) }
+    return { ...free, board: cached, known: await readAcceptedCommands(tx, boardId, free.repeats ? ids : []) }
   if (!free && !(await lockBoard(tx, boardId))) {
     await ensureBoard(tx, boardId, await isSentByOrganizer())
     if (!(await lockBoard(tx, boardId))) return null
@@ -103,7 +103,7 @@ async function lockAndReadBoard(
   // Reads in a second statement: only one that starts after the lock is acquired sees the previous holder's commit, and
   // gets a later timestamp.
   const found = await readBoard(tx, boardId)
-  return found && { ...found, known: await readCommands(tx, boardId, ids) }
+  return found && { ...found, known: await readAcceptedCommands(tx, boardId, ids) }
 }
 
 async function saveBatch(tx: Tx, boardId: Id, { before, board, entries, auditEntries }: CommandBatch): Promise<void> {
