@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { boardsByNameHidden } from '#lib/board/store/read'
+import { findBoardIdsByNameVisibility } from '#lib/board/store/read'
 import { commandHashOf } from '#lib/board/write/request'
 import { runOnBoard } from '#lib/board/write/run-batch'
 import { db, transaction } from '#lib/db/client'
@@ -25,7 +25,7 @@ export async function hideName(actor: Actor, change: { personId: string; hidden:
   })
   if (!exists) return fail('not-found', 'no-such-person', 'We can’t find that person.')
   const type = hidden ? 'hide-name' : 'restore-name'
-  for (const { boardId, participantId } of await boardsByNameHidden(db(), personId, !hidden))
+  for (const { boardId, participantId } of await findBoardIdsByNameVisibility(db(), personId, !hidden))
     await transaction(async (tx) => {
       // Reads `nameHidden` again, since another organizer may have changed it after the first transaction.
       if ((await lockPerson(tx, personId))?.nameHidden !== hidden) return

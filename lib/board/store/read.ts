@@ -208,7 +208,7 @@ export async function readAcceptedCommands(
  * The boards on which this person's participant has the given `hidden` value, sorted by id so that locking them in
  * order can't deadlock (rule 1).
  */
-export async function boardsByNameHidden(
+export async function findBoardIdsByNameVisibility(
   tx: Tx,
   personId: Id,
   hidden: boolean,
