@@ -225,7 +225,10 @@ export async function findBoardIdsByNameVisibility(
  * The boards on which this person still has an earlier name, sorted by id so that locking them in order can't deadlock
  * (rule 1).
  */
-export async function boardsWithOldName(tx: Tx, personId: Id): Promise<{ boardId: Id; participantId: Id }[]> {
+export async function findBoardIdsWithOutdatedName(
+  tx: Tx,
+  personId: Id,
+): Promise<{ boardId: Id; participantId: Id }[]> {
   return tx.$queryRaw<{ boardId: Id; participantId: Id }[]>`
     SELECT p."boardId", p."id" AS "participantId" FROM "Participant" p JOIN "Person" q ON q."id" = p."personId"
     WHERE p."personId" = ${personId}::uuid AND p."name" <> q."name" ORDER BY p."boardId"`

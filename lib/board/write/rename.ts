@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { boardsWithOldName } from '#lib/board/store/read'
+import { findBoardIdsWithOutdatedName } from '#lib/board/store/read'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { lockPerson } from '#lib/people/store'
@@ -11,10 +11,10 @@ import { runOnBoard } from './run-batch.ts'
  * if several processes do it.
  */
 export async function renameOnBoards(personId: Id): Promise<void> {
-  for (const { boardId } of await boardsWithOldName(db(), personId))
+  for (const { boardId } of await findBoardIdsWithOutdatedName(db(), personId))
     await transaction(async (tx) => {
       const person = await lockPerson(tx, personId)
-      const still = (await boardsWithOldName(tx, personId)).find((one) => one.boardId === boardId)
+      const still = (await findBoardIdsWithOutdatedName(tx, personId)).find((one) => one.boardId === boardId)
       if (!person || !still) return
       const command = { type: 'rename', participantId: still.participantId, name: person.name } as const
       await runOnBoard(tx, boardId, [], (batch) =>
