@@ -19,7 +19,7 @@ import {
   roundTable,
   topicColumns,
 } from './columns.ts'
-import { boardFrom, type StoredBoardRow } from './rows.ts'
+import { boardFromRows, type StoredBoardRow } from './rows.ts'
 
 /** A board, its event's status and the database's time, all read in one statement. */
 export type StoredBoard = {
@@ -160,7 +160,7 @@ export async function readBoard(tx: Tx, boardId: Id): Promise<StoredBoard | null
   const { status, now, joinCode, meeting, revision } = found
   const started = Date.parse(meeting.startsAt) <= now
   return {
-    board: boardFrom(found),
+    board: boardFromRows(found),
     status,
     now,
     started,

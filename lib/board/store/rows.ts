@@ -65,7 +65,7 @@ export type StoredBoardRow = {
 }
 
 /** Builds a board from its rows. */
-export function boardFrom({ own, settings, parts, ...rows }: StoredBoardRow): Board {
+export function boardFromRows({ own, settings, parts, ...rows }: StoredBoardRow): Board {
   const { topics, votes, merged, rounds, thumbs, lines, participants, acts } = rows
   const raised = toNestedMap<ThumbValue>(thumbs ?? [])
   const moved = (merged ?? []).map(([topicId, participantId, count, released]): [Id, Id, MergedVotes] => [

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { Board, Id, Round } from '#lib/board/model/state'
-import { boardFrom, flattenedColumnsOf, type StoredBoardRow } from '#lib/board/store/rows'
+import { boardFromRows, flattenedColumnsOf, type StoredBoardRow } from '#lib/board/store/rows'
 import { privateView, viewBoard } from '#lib/board/view/view'
 import { withoutWords } from '#tests/support/replay'
 import { act, by, votingOnTea, withTopics } from '#tests/unit/board/boards'
@@ -60,7 +60,7 @@ function readBack(board: Board): Board {
     participants: [...participants.values()].toSorted((a, b) => a.joinedAt - b.joinedAt),
     acts: byPosition(acts).map((done) => ({ ...done, undo: asJsonb(done.undo) as typeof done.undo })),
   }
-  return boardFrom(JSON.parse(JSON.stringify(found)) as StoredBoardRow)
+  return boardFromRows(JSON.parse(JSON.stringify(found)) as StoredBoardRow)
 }
 
 /** What each viewer sees, in bytes. Private parts are sorted by participant, since their order does not matter. */
