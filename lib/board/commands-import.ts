@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { ensureBoard } from '#lib/board/store/write'
+import { createBoardIfMissing } from '#lib/board/store/write'
 import { noSuchBoard } from '#lib/board/write/access-refusals'
 import { commandHashOf } from '#lib/board/write/request'
 import { runOnBoard } from '#lib/board/write/run-batch'
@@ -13,7 +13,7 @@ export async function importTopics(
   eventId: Id,
   topics: readonly { title: string; details: string; interest: number }[],
 ): Promise<Result<null>> {
-  await ensureBoard(tx, eventId, true)
+  await createBoardIfMissing(tx, eventId, true)
   const done = await runOnBoard(tx, eventId, [], (batch): Result<null> => {
     for (const topic of topics) {
       const command = { type: 'import-topic' as const, id: newId(), ...topic }

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import type { Id, Privacy } from '#lib/board/model/state'
 import { lockEvent } from '#lib/board/store/read'
-import { ensureBoard } from '#lib/board/store/write'
+import { createBoardIfMissing } from '#lib/board/store/write'
 import { commandHashOf } from '#lib/board/write/request'
 import { runOnBoard } from '#lib/board/write/run-batch'
 import { db, type Tx } from '#lib/db/client'
@@ -27,7 +27,7 @@ export async function setPrivacy(tx: Tx, eventId: Id, settings: Partial<Privacy>
   const after = { ...before, ...settings }
   if (after.notesHidden === before.notesHidden && after.chathamHouse === before.chathamHouse) return false
   await lockEvent(tx, eventId)
-  await ensureBoard(tx, eventId, true)
+  await createBoardIfMissing(tx, eventId, true)
   const command = { type: 'set-privacy', id: newId(), settings } as const
   await runOnBoard(tx, eventId, [], (batch) => batch.system(command, commandHashOf(command), null))
   return true

@@ -5,7 +5,7 @@ import { identifySession } from '#lib/board/live/viewers'
 import { type Id, participantOf, type Stage } from '#lib/board/model/state'
 import { apiViewKindOf } from '#lib/board/rules/policy'
 import { findEventByJoinCode, readBoard, readConnectedParticipants, type StoredBoard } from '#lib/board/store/read'
-import { ensureBoard } from '#lib/board/store/write'
+import { createBoardIfMissing } from '#lib/board/store/write'
 import type { BoardPage } from '#lib/board/view/schemas'
 import { viewBoard } from '#lib/board/view/view'
 import { noSuchBoard } from '#lib/board/write/access-refusals'
@@ -104,7 +104,7 @@ export async function getPublicTopicsOfEvent(actor: Actor, eventId: Id): Promise
 }
 
 async function createAndReadBoard(boardId: Id, byOrganizer: boolean): Promise<StoredBoard | null> {
-  await ensureBoard(db(), boardId, byOrganizer)
+  await createBoardIfMissing(db(), boardId, byOrganizer)
   return readBoard(db(), boardId)
 }
 

@@ -4,7 +4,7 @@ import type { Room } from '#lib/board/live/room'
 import { createStreamSink, highWaterMark } from '#lib/board/live/sink'
 import { identifySession } from '#lib/board/live/viewers'
 import type { Board, Id } from '#lib/board/model/state'
-import { ensureBoard } from '#lib/board/store/write'
+import { createBoardIfMissing } from '#lib/board/store/write'
 import type { StreamPosition } from '#lib/board/view/stream-position'
 import { noSuchBoard } from '#lib/board/write/access-refusals'
 import { db } from '#lib/db/client'
@@ -68,7 +68,7 @@ async function tryOpenStream(
 
 /** Creates the event's board if it has none, and loads it into the room. */
 async function createAndLoadBoard(room: Room, byOrganizer: boolean): Promise<Board | null> {
-  await ensureBoard(db(), room.live.boardId, byOrganizer)
+  await createBoardIfMissing(db(), room.live.boardId, byOrganizer)
   return room.live.ready()
 }
 

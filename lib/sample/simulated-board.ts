@@ -2,7 +2,7 @@ import { boardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
 import type { Sources } from '#lib/board/rules/carry'
 import { readBoard } from '#lib/board/store/read'
-import { type CommandLogEntry, ensureBoard, saveBoard } from '#lib/board/store/write'
+import { type CommandLogEntry, createBoardIfMissing, saveBoard } from '#lib/board/store/write'
 import { CommandBatch } from '#lib/board/write/command-batch'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
@@ -34,7 +34,7 @@ export class SimulatedBoard {
 
   /** Creates the board for a sample event whose transaction has not committed yet. */
   static async open(tx: Tx, eventId: string, at: Date): Promise<SimulatedBoard> {
-    await ensureBoard(tx, eventId, true)
+    await createBoardIfMissing(tx, eventId, true)
     const found = await readBoard(tx, eventId)
     if (!found) throw new Error('A sample event got no board.')
     return new SimulatedBoard(eventId, found.board, at.getTime())

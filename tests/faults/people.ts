@@ -2,7 +2,7 @@ import { sessionCookie } from '#lib/auth/session'
 import { guestCookie } from '#lib/board/identity'
 import type { Board, Id } from '#lib/board/model/state'
 import { readBoard } from '#lib/board/store/read'
-import { ensureBoard } from '#lib/board/store/write'
+import { createBoardIfMissing } from '#lib/board/store/write'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { meetingRow } from '#tests/support/meeting'
@@ -26,7 +26,7 @@ export async function aBoard(now: number = Date.now()): Promise<Id> {
   const { id } = await db().event.create({
     data: meetingRow({ ...begun, date: begun.startsAt.toISOString().slice(0, 10) }),
   })
-  await ensureBoard(db(), id, true)
+  await createBoardIfMissing(db(), id, true)
   return id
 }
 
@@ -39,7 +39,7 @@ export async function anEarlierBoard(topics: number): Promise<Earlier> {
   const { id: boardId } = await db().event.create({
     data: meetingRow({ startsAt: at, endsAt: at, date: at.toISOString().slice(0, 10) }),
   })
-  await ensureBoard(db(), boardId, true)
+  await createBoardIfMissing(db(), boardId, true)
   const authorId = newId()
   await db().participant.create({ data: { boardId, id: authorId, name: 'Somebody', joinedAt: at } })
   const rows = Array.from({ length: topics }, (_, number) => ({

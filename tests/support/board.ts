@@ -3,7 +3,7 @@ import type { Claim } from '#lib/board/identity'
 import type { BoardCommandInput } from '#lib/board/model/schema'
 import { boardCommand } from '#lib/board/model/schema'
 import type { Answer } from '#lib/board/store/read'
-import { ensureBoard } from '#lib/board/store/write'
+import { createBoardIfMissing } from '#lib/board/store/write'
 import { openBoardStream } from '#lib/board/stream'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
@@ -17,7 +17,7 @@ export const stranger: Claim = { sessionId: null, guest: null }
 /** Creates an event with its board, and returns the id that both share. */
 export async function aBoard(status: 'draft' | 'published' | 'cancelled' = 'published'): Promise<string> {
   const { id } = await db().event.create({ data: meetingRow({}) })
-  await ensureBoard(db(), id, true)
+  await createBoardIfMissing(db(), id, true)
   if (status !== 'published') await db().event.update({ where: { id }, data: { status } })
   return id
 }

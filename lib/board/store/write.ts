@@ -38,7 +38,7 @@ export type CommandLogEntry = {
  * Creates the event's board with the site's defaults, unless it exists. Does nothing if there is no such event, or if
  * it is a draft and `byOrganizer` is false. The database's column defaults must match `newBoard`.
  */
-export async function ensureBoard(tx: Tx, eventId: Id, byOrganizer: boolean): Promise<void> {
+export async function createBoardIfMissing(tx: Tx, eventId: Id, byOrganizer: boolean): Promise<void> {
   // Tries another join code if this one is taken, which is rare.
   for (let tries = 0; tries < 3; tries++) if (await tryInsertBoard(tx, eventId, byOrganizer)) return
 }

@@ -15,7 +15,7 @@ import {
   readQuorumParticipants,
   tryLockBoard,
 } from '#lib/board/store/read'
-import { ensureBoard, saveBoard } from '#lib/board/store/write'
+import { createBoardIfMissing, saveBoard } from '#lib/board/store/write'
 import type { Tx } from '#lib/db/client'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { Result } from '#lib/result'
@@ -97,7 +97,7 @@ async function lockAndReadBoard(
   if (free && free.version === cached.version)
     return { ...free, board: cached, known: await readAcceptedCommands(tx, boardId, free.repeats ? ids : []) }
   if (!free && !(await lockBoard(tx, boardId))) {
-    await ensureBoard(tx, boardId, await isSentByOrganizer())
+    await createBoardIfMissing(tx, boardId, await isSentByOrganizer())
     if (!(await lockBoard(tx, boardId))) return null
   }
   // Reads in a second statement: only one that starts after the lock is acquired sees the previous holder's commit, and

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { runBoardCommand } from '#lib/board/commands'
 import { getCarryOverTopicsForRsvp } from '#lib/board/queries-carry'
-import { ensureBoard } from '#lib/board/store/write'
+import { createBoardIfMissing } from '#lib/board/store/write'
 import { db } from '#lib/db/client'
 import { getRsvpLink } from '#lib/events/queries'
 import { newId } from '#lib/ids'
@@ -23,7 +23,7 @@ async function anaComes() {
   for (const command of [tea, naps]) accepted(await runBoardCommand(ana.claim, old, command))
   accepted(await run(mo.claim, old, { type: 'set-phase', phase: 'closed' }))
   const event = await anEvent()
-  await ensureBoard(db(), event.id, false)
+  await createBoardIfMissing(db(), event.id, false)
   const email = `${ana.personId}@example.org`
   const { link } = await aRequest(event, email)
   valued(await actByRsvpLink(visitor, link, { action: 'confirm', name: 'Ana' }, 'a test'))
