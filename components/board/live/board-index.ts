@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { displayNameAmong } from '#lib/board/view/duplicate-names'
+import { disambiguateGuestName } from '#lib/board/view/duplicate-names'
 import type { BoardView, LineView, PersonView, TopicView } from '#lib/board/view/view'
 
 /** Maps for looking up a board's topics, people and notes by id. Unchanged objects are reused, to avoid re-renders. */
@@ -23,7 +23,7 @@ export function indexBoard(view: BoardView, last?: { view: BoardView; index: Boa
 }
 
 function withDisplayName(person: PersonView, { people }: BoardView): PersonView {
-  const name = displayNameAmong(person, people)
+  const name = disambiguateGuestName(person, people)
   return name === person.name ? person : { ...person, name }
 }
 

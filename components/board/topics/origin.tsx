@@ -6,7 +6,7 @@ import { bidiIsolate } from '#components/board/live/texts.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { earlierTopicKey } from '#lib/board/rules/carry'
 import type { Origin } from '#lib/board/view/carry'
-import { displayNameAmong } from '#lib/board/view/duplicate-names'
+import { disambiguateGuestName } from '#lib/board/view/duplicate-names'
 import type { TopicView } from '#lib/board/view/view'
 import { formatShortDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
@@ -37,7 +37,7 @@ export function TopicOrigin({
  */
 export function TopicHistoryText({ origin, title }: { origin: Origin; title: string }): ReactNode {
   const { by, guest, anonymous, meetings, title: first = title } = origin
-  const name = useBoard(({ view }) => by && displayNameAmong({ name: by, guest }, view.people))
+  const name = useBoard(({ view }) => by && disambiguateGuestName({ name: by, guest }, view.people))
   const who = anonymous ? ' anonymously' : name ? ` by ${bidiIsolate(name)}` : ''
   const as = first === title ? '' : ` as “${bidiIsolate(first)}”`
   return meetings.map(({ slug, title: meeting, date, votes, notes }, at) => {

@@ -13,7 +13,7 @@ function normalizeName(name: string): string {
 }
 
 /** The name to show for someone. Adds "(guest)" only if a guest has the name of a member among `people`. */
-export function displayNameAmong({ name, guest, hidden }: Named, people: readonly Named[]): string {
+export function disambiguateGuestName({ name, guest, hidden }: Named, people: readonly Named[]): string {
   if (!guest || hidden) return name
   const members =
     memberNamesCache.get(people) ??

@@ -6,7 +6,7 @@ import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { paleColorStyle } from '#components/ui/pale-color.ts'
 import type { Board } from '#lib/board/model/state'
-import { displayNameAmong } from '#lib/board/view/duplicate-names'
+import { disambiguateGuestName } from '#lib/board/view/duplicate-names'
 import { aBoard, act, by, discussingTea, site, withTopics } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from './drawn.ts'
 
@@ -76,6 +76,6 @@ describe('“(guest)”', () => {
     // The mark would reveal the hidden name.
     ['Sam', { name: 'Sam', guest: false, hidden: true }, 'Sam'],
   ] as const)('for %s beside %o gives %s', (name, other, shown) => {
-    expect(displayNameAmong({ name, guest: true }, [other])).toBe(shown)
+    expect(disambiguateGuestName({ name, guest: true }, [other])).toBe(shown)
   })
 })
