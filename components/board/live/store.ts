@@ -6,7 +6,7 @@ import type { Id, Meeting } from '#lib/board/model/state'
 import { participantLimitsOf } from '#lib/board/rules/limits'
 import { sortTopicsForTable, viewForTable } from '#lib/board/view/at-table'
 import { withOwnAuthorship } from '#lib/board/view/chatham-house'
-import { applyPending, type ClientState, checkCommandInBrowser, tableChosen } from '#lib/board/view/optimistic'
+import { applyPendingCommands, type ClientState, checkCommandInBrowser, tableChosen } from '#lib/board/view/optimistic'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import type { BoardView, Me } from '#lib/board/view/view'
@@ -155,7 +155,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       return
     }
     const commands = pending.map(({ command }) => command)
-    const shown = applyPending(
+    const shown = applyPendingCommands(
       withOwnAuthorship(server.view, server.me),
       server.me ?? placeholderMe(server.view, viewer),
       commands,

@@ -35,7 +35,7 @@ export function checkCommandInBrowser(
  * Applies unconfirmed commands to the server's view, in order. Skips those that would be refused and those that the
  * view already contains. Changes of timers and phases are not applied until the server confirms them.
  */
-export function applyPending(
+export function applyPendingCommands(
   view: BoardView,
   me: Me | null,
   pending: readonly BoardCommand[],

@@ -6,7 +6,7 @@ import { type Board, findTopic, type Settings, votesSpent } from '#lib/board/mod
 import { runningTopicsOf, tableNumberOf, tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { viewKind } from '#lib/board/rules/policy'
 import { withOwnAuthorship } from '#lib/board/view/chatham-house'
-import { applyPending, checkCommandInBrowser } from '#lib/board/view/optimistic'
+import { applyPendingCommands, checkCommandInBrowser } from '#lib/board/view/optimistic'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
 import { type BoardView, privateView, viewBoard } from '#lib/board/view/view'
 import { replay, withoutWords } from '#tests/support/replay'
@@ -239,7 +239,7 @@ describe('the browser', () => {
       if (!seen || 'system' in by || !step.events) return
       // If a removed topic has others merged into it, the browser waits for the server to separate them.
       if (step.events.some(({ type }) => type === 'topic-unmerged')) return
-      const shown = applyPending(seen.shown, seen.me, [command as BoardCommand], step.now)
+      const shown = applyPendingCommands(seen.shown, seen.me, [command as BoardCommand], step.now)
       if (shown.view === seen.shown && shown.me === seen.me) {
         expect(AT_ONCE).not.toContain(command.type)
         return
@@ -262,8 +262,12 @@ describe('the browser', () => {
     const step = play({ settings, tries }).steps.at(-1) as Step
     const seen = seenBy(step)
     const [line] = viewBoard(step.after, 'participant').lines
-    const shown = applyPending(seen?.shown as BoardView, seen?.me ?? null, [step.command as BoardCommand], step.now)
-      .view.lines
+    const shown = applyPendingCommands(
+      seen?.shown as BoardView,
+      seen?.me ?? null,
+      [step.command as BoardCommand],
+      step.now,
+    ).view.lines
     expect(shown.map(({ text }) => text)).toEqual([line?.text])
   })
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { BoardCommand } from '#lib/board/model/schema'
-import { applyPending } from '#lib/board/view/optimistic'
+import { applyPendingCommands } from '#lib/board/view/optimistic'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
 import { privateView, viewBoard } from '#lib/board/view/view'
 import {
@@ -36,8 +36,12 @@ describe('a view', () => {
     for (const order of [naps, { type: 'propose', title: 'Late' }] as CommandDraft[])
       for (const status of [running, voted])
         expect(
-          applyPending(viewBoard(status, 'participant', true), privateView(status, 'ana', false), pending(order), noon)
-            .view,
+          applyPendingCommands(
+            viewBoard(status, 'participant', true),
+            privateView(status, 'ana', false),
+            pending(order),
+            noon,
+          ).view,
         ).toEqual(viewBoard(status, 'participant', true))
   })
 
@@ -124,7 +128,7 @@ describe('pending commands', () => {
 
   it('are shown on top, in order', () => {
     const propose: CommandDraft = { type: 'propose', id: 'new', title: 'New', details: '' }
-    const both = applyPending(shown, me, pending(propose, { type: 'vote', topicId: 'new' }), noon)
+    const both = applyPendingCommands(shown, me, pending(propose, { type: 'vote', topicId: 'new' }), noon)
     expect(both.view.topics.at(-1)).toMatchObject({ id: 'new', pending: true, votes: 1 })
     expect(both.me).toMatchObject({ votes: ['naps', 'new'], votesLeft: 1 })
     expect(shown.topics).toHaveLength(2)
@@ -135,8 +139,8 @@ describe('pending commands', () => {
       { type: 'propose', id: 'tea', title: 'Tea', details: '' },
       { type: 'thumb', value: 'up' },
     ]
-    expect(applyPending(shown, me, pending(...orders), noon)).toEqual({ view: shown, me })
-    expect(applyPending(shown, null, pending({ type: 'vote', topicId: 'tea' }), noon)).toEqual({
+    expect(applyPendingCommands(shown, me, pending(...orders), noon)).toEqual({ view: shown, me })
+    expect(applyPendingCommands(shown, null, pending({ type: 'vote', topicId: 'tea' }), noon)).toEqual({
       view: shown,
       me: null,
     })
@@ -145,7 +149,7 @@ describe('pending commands', () => {
     const at = noon + minutes(5)
     const parked = act(votingOnTea(), by('mo'), { type: 'park-topic', topicId: 'tea' }, at)
     const gone: CommandDraft = { type: 'withdraw-topic', topicId: 'tea' }
-    const withdrawn = applyPending(
+    const withdrawn = applyPendingCommands(
       viewBoard(parked, 'participant'),
       privateView(parked, 'ana', false),
       pending(gone),
@@ -157,12 +161,17 @@ describe('pending commands', () => {
   it('move a thumb in the tally that moderators see', () => {
     const up = untilDecided(act(votingOnTea(), mo, { type: 'thumb', value: 'up' }, noon + minutes(5)))
     const down = pending({ type: 'thumb', value: 'down' })
-    const seen = applyPending(viewBoard(up, 'moderator'), privateView(up, 'mo', true), down, noon + minutes(5))
+    const seen = applyPendingCommands(viewBoard(up, 'moderator'), privateView(up, 'mo', true), down, noon + minutes(5))
     expect(seen.view.round).toMatchObject({ thumbs: 1, tally: { up: 0, sideways: 0, down: 1 } })
     expect(seen.me?.thumb).toBe('down')
   })
   it('do not change counts while votes are hidden', () => {
-    const hidden = applyPending(viewBoard(running, 'participant'), me, pending({ type: 'vote', topicId: 'tea' }), noon)
+    const hidden = applyPendingCommands(
+      viewBoard(running, 'participant'),
+      me,
+      pending({ type: 'vote', topicId: 'tea' }),
+      noon,
+    )
     expect(hidden.me?.votes).toContain('tea')
     for (const topic of hidden.view.topics) expect(topic).not.toHaveProperty('votes')
   })

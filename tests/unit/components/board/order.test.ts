@@ -6,7 +6,7 @@ import { MoveHandle } from '#components/board/topics/move-handle.tsx'
 import { type Move, moveCommandOf, openTopicIds } from '#components/board/topics/moves.ts'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
-import { applyPending } from '#lib/board/view/optimistic'
+import { applyPendingCommands } from '#lib/board/view/optimistic'
 import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
@@ -59,7 +59,12 @@ it("announces a moved topic's place, and shows it there before the server answer
           const found = moveCommandOf(ids(board), topicId, { beside: ids(board)[to] ?? '', side })
           if (!found) continue
           const command: BoardCommand = { id: 'c', ...found.command }
-          const shown = applyPending(viewBoard(board, 'moderator'), privateView(board, 'mo', true), [command], noon)
+          const shown = applyPendingCommands(
+            viewBoard(board, 'moderator'),
+            privateView(board, 'mo', true),
+            [command],
+            noon,
+          )
           board = act(board, by('mo'), found.command)
           expect(shown.view.topics).toEqual(viewBoard(board, 'moderator').topics)
           expect(ids(board).indexOf(topicId) + 1).toBe(found.place)
