@@ -4,7 +4,7 @@ import type { Id } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry'
 import { lockEarlierTopics, readTopicsToCarryOver, type TopicRef } from '#lib/board/store/carry'
 import type { Answer, Identity } from '#lib/board/store/read'
-import { noSuchBoard } from '#lib/board/write/access-refusals'
+import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
 import { commandHashOf } from '#lib/board/write/request'
 import { runOnBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
@@ -35,7 +35,7 @@ export async function carryOverTopicForMember(
     batch.setSources(sources)
     return batch.command(command, who, emptyClaim)
   })
-  return done ?? noSuchBoard()
+  return done ?? refuseNoSuchBoard()
 }
 
 /** Drops a person's undiscussed topic on an earlier board, unless someone has carried it over. Idempotent. */

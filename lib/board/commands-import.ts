@@ -1,6 +1,6 @@
 import type { Id } from '#lib/board/model/state'
 import { createBoardIfMissing } from '#lib/board/store/write'
-import { noSuchBoard } from '#lib/board/write/access-refusals'
+import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
 import { commandHashOf } from '#lib/board/write/request'
 import { runOnBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
@@ -22,5 +22,5 @@ export async function importTopics(
     }
     return ok(null)
   })
-  return done ?? noSuchBoard()
+  return done ?? refuseNoSuchBoard()
 }

@@ -2,7 +2,7 @@ import { findGuestToMerge } from '#lib/board/decide/people'
 import { type BoardCommand, boardCommand, type ParticipantBody } from '#lib/board/model/schema'
 import type { Board, Id } from '#lib/board/model/state'
 import { type Answer, type Identity, readEventStatus } from '#lib/board/store/read'
-import { checkEventStatus, noSuchBoard, refuseNotJoined } from '#lib/board/write/access-refusals'
+import { checkEventStatus, refuseNoSuchBoard, refuseNotJoined } from '#lib/board/write/access-refusals'
 import { boardQueues } from '#lib/board/write/queue'
 import { runOnBoard } from '#lib/board/write/run-batch'
 import { db, type Tx } from '#lib/db/client'
@@ -29,7 +29,7 @@ export async function runBoardCommand(
 /** Refuses clients without session or guest cookie before they reach the queue. */
 async function refuseUnidentified(claim: Claim, boardId: Id): Promise<Result<never>> {
   const status = await readEventStatus(db(), boardId)
-  return status === null ? noSuchBoard() : (checkEventStatus(status, null) ?? refuseNotJoined(claim))
+  return status === null ? refuseNoSuchBoard() : (checkEventStatus(status, null) ?? refuseNotJoined(claim))
 }
 
 /**
@@ -72,7 +72,7 @@ export async function proposeTopicForMember(
   const who: Identity = { personId, name, nameHidden, organizer: false, moderator: false, going }
   const emptyClaim: Claim = { sessionId: null, guest: null }
   const done = await runOnBoard(tx, boardId, [commandId], (batch) => batch.command(command.value, who, emptyClaim))
-  return done ?? noSuchBoard()
+  return done ?? refuseNoSuchBoard()
 }
 
 /** Merges a signed-in guest's participant into their member account. Returns whether the board may have changed. */

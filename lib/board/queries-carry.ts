@@ -15,7 +15,7 @@ import { readBoard } from '#lib/board/store/read'
 import { type Earlier, type Origin, topicOriginOf } from '#lib/board/view/carry'
 import { HIDDEN_NAME } from '#lib/board/view/hidden'
 import { viewBoard } from '#lib/board/view/view'
-import { noSuchBoard } from '#lib/board/write/access-refusals'
+import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
 import { db } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
 import type { Claim } from './identity.ts'
@@ -24,7 +24,7 @@ import type { BoardPage } from './queries.ts'
 /** The topics of earlier boards that this viewer may see. */
 export async function getEarlierTopics(claim: Claim, boardId: string): Promise<Result<Earlier>> {
   const [found, who] = await Promise.all([readBoard(db(), boardId), identifySession(boardId, claim.sessionId)])
-  if (!found || (found.status === 'draft' && !who?.organizer)) return noSuchBoard()
+  if (!found || (found.status === 'draft' && !who?.organizer)) return refuseNoSuchBoard()
   const { board, status, over } = found
   const { kind } = viewerAccessOf(board, { sessionId: claim.sessionId, who, guest: claim.guest }, over)
   const seen = viewBoard(board, kind, status === 'cancelled')

@@ -8,7 +8,7 @@ import { findEventByJoinCode, readBoard, readConnectedParticipants, type StoredB
 import { createBoardIfMissing } from '#lib/board/store/write'
 import type { BoardPage } from '#lib/board/view/schemas'
 import { viewBoard } from '#lib/board/view/view'
-import { noSuchBoard } from '#lib/board/write/access-refusals'
+import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
 import { normalizeBoardCode, privateViewWithCode } from '#lib/board/write/admission'
 import { locallyConnected } from '#lib/board/write/presence'
 import { hideEarlyVotesIfDue, runDueTimers } from '#lib/board/write/timers'
@@ -32,7 +32,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
     syncServerClock(),
   ])
   const first = existing ?? (await createAndReadBoard(boardId, who?.organizer ?? false))
-  if (!first || (first.status === 'draft' && !who?.organizer)) return noSuchBoard()
+  if (!first || (first.status === 'draft' && !who?.organizer)) return refuseNoSuchBoard()
   const claimed = await mergeSignedInGuest(claim, who, boardId, first.board)
   const settled =
     (await runDueTimers(boardId, first.board, first.now)) ||

@@ -6,7 +6,7 @@ import { identifySession } from '#lib/board/live/viewers'
 import type { Board, Id } from '#lib/board/model/state'
 import { createBoardIfMissing } from '#lib/board/store/write'
 import type { StreamPosition } from '#lib/board/view/stream-position'
-import { noSuchBoard } from '#lib/board/write/access-refusals'
+import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
 import { db } from '#lib/db/client'
 import type { StreamConnection } from '#lib/http/connection'
 import { trackStream } from '#lib/realtime/streams'
@@ -56,7 +56,7 @@ async function tryOpenStream(
   const organizer = who?.organizer ?? false
   const board = existing ?? (await createAndLoadBoard(room, organizer))
   if (!board) boardHub.forget(boardId)
-  if (!board || !(await room.mayRead(organizer))) return noSuchBoard()
+  if (!board || !(await room.mayRead(organizer))) return refuseNoSuchBoard()
   // An expired timebox is handled only after this client has connected, so that they count for the thumb vote's quorum.
   if (await mergeSignedInGuest(claim, who, boardId, board)) await room.live.ready()
   if (signal.aborted) return ok(new ReadableStream({ start: (controller) => controller.close() }))

@@ -7,11 +7,11 @@ import { fail, type Result } from '#lib/result'
 export function checkEventStatus(status: EventStatus, who: Identity | null): Result<never> | null {
   if (status === 'cancelled')
     return fail('conflict', 'event-cancelled', 'This meeting is cancelled, so its board stays as it is.')
-  return status === 'draft' && !who?.organizer ? noSuchBoard() : null
+  return status === 'draft' && !who?.organizer ? refuseNoSuchBoard() : null
 }
 
 /** The refusal for a missing board, and for one that this viewer must not know of. */
-export function noSuchBoard(): Result<never> {
+export function refuseNoSuchBoard(): Result<never> {
   return fail('not-found', 'no-such-board', 'We can’t find this board.')
 }
 

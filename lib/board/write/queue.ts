@@ -3,7 +3,7 @@ import { type Answer, readEventStatus } from '#lib/board/store/read'
 import { Batcher } from '#lib/db/batcher'
 import { boardDb, db, transaction } from '#lib/db/client'
 import { fail, type Result } from '#lib/result'
-import { noSuchBoard } from './access-refusals.ts'
+import { refuseNoSuchBoard } from './access-refusals.ts'
 import { publishBoardChange } from './changes.ts'
 import { CommandRateLimiter } from './rate-limit.ts'
 import { type BoardRequest, requestIdOf } from './request.ts'
@@ -104,7 +104,7 @@ export class BoardQueues {
     if (!admitted.ok) return admitted
     // Clients can send any board id, so this checks that the event exists before using a queue and a connection for it.
     const exists = this.#queues.has(boardId) || (await readEventStatus(db(), boardId)) !== null
-    return exists ? this.#queue(boardId).push(request) : noSuchBoard()
+    return exists ? this.#queue(boardId).push(request) : refuseNoSuchBoard()
   }
 
   #queue(boardId: Id): BoardQueue {

@@ -19,7 +19,7 @@ import { createBoardIfMissing, saveBoard } from '#lib/board/store/write'
 import type { Tx } from '#lib/db/client'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { Result } from '#lib/result'
-import { noSuchBoard } from './access-refusals.ts'
+import { refuseNoSuchBoard } from './access-refusals.ts'
 import { CommandBatch, type LockedBoard } from './command-batch.ts'
 import { locallyConnected } from './presence.ts'
 import { type BoardRequest, earlierTopicRefsOf, mayChangeEvent, requestIdOf } from './request.ts'
@@ -48,7 +48,7 @@ export async function runBatch(
   const isSentByOrganizer = async () =>
     [...(await readPeopleOfSessions(tx, boardId, [...new Set(sessions)])).values()].some(({ organizer }) => organizer)
   const found = await lockAndReadBoard(tx, boardId, cached, ids, isSentByOrganizer)
-  if (!found) return { answers: requests.map(noSuchBoard), board: null }
+  if (!found) return { answers: requests.map(refuseNoSuchBoard), board: null }
   const people = await readPeopleOfSessions(tx, boardId, [...new Set(sessions)])
   const timeUp = requests.some((request) => request.type === 'due' && request.command.type === 'time-up')
   const batch = new CommandBatch(boardId, found, found.known, {
