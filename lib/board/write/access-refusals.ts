@@ -19,10 +19,10 @@ export function refuseNoSuchBoard(): Result<never> {
 export function refuseNotJoined(claim: Claim): Result<never> {
   return claim.sessionId === null
     ? fail('unauthenticated', 'not-joined', 'Join this board first, then you can take part.')
-    : signedOut()
+    : refuseSignedOut()
 }
 
 /** The refusal for clients whose session has ended. */
-export function signedOut(): Result<never> {
+export function refuseSignedOut(): Result<never> {
   return fail('unauthenticated', 'signed-out', 'You are signed out. Sign in again, or join as a guest.')
 }

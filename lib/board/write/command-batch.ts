@@ -20,7 +20,7 @@ import type { AcceptedCommand, Answer, Identity, StoredBoard } from '#lib/board/
 import type { CommandLogEntry } from '#lib/board/store/write'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
-import { checkEventStatus, refuseNotJoined, signedOut } from './access-refusals.ts'
+import { checkEventStatus, refuseNotJoined, refuseSignedOut } from './access-refusals.ts'
 import {
   addsAnonymousTopic,
   type BoardRequest,
@@ -173,7 +173,7 @@ export class CommandBatch {
     if (earlierAnswer) return earlierAnswer
     const closed = checkEventStatus(this.#status, who)
     if (closed) return closed
-    if (request.member && !who) return signedOut()
+    if (request.member && !who) return refuseSignedOut()
     if (who) this.#claimGuest(who, claim)
     const here = who ? this.#participant(who) : this.#guest(claim.guest)
     const { name, code, watching = false } = request
