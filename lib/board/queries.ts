@@ -10,7 +10,7 @@ import type { BoardPage } from '#lib/board/view/schemas'
 import { viewBoard } from '#lib/board/view/view'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
 import { normalizeBoardCode, privateViewWithCode } from '#lib/board/write/admission'
-import { locallyConnected } from '#lib/board/write/presence'
+import { participantsConnectedLocally } from '#lib/board/write/presence'
 import { hideEarlyVotesIfDue, runDueTimers } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
@@ -28,7 +28,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   const [existing, who, here] = await Promise.all([
     readBoard(db(), boardId),
     identifySession(boardId, claim.sessionId),
-    readConnectedParticipants(db(), boardId, locallyConnected(boardId)),
+    readConnectedParticipants(db(), boardId, participantsConnectedLocally(boardId)),
     syncServerClock(),
   ])
   const first = existing ?? (await createAndReadBoard(boardId, who?.organizer ?? false))

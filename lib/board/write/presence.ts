@@ -80,6 +80,6 @@ export function presence(): Presence {
 }
 
 /** The participants who have an open stream to this board in this process. */
-export function locallyConnected(boardId: Id): Id[] {
+export function participantsConnectedLocally(boardId: Id): Id[] {
   return presence().here(boardId)
 }

@@ -21,7 +21,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import type { Result } from '#lib/result'
 import { refuseNoSuchBoard } from './access-refusals.ts'
 import { CommandBatch, type LockedBoard } from './command-batch.ts'
-import { locallyConnected } from './presence.ts'
+import { participantsConnectedLocally } from './presence.ts'
 import { type BoardRequest, earlierTopicRefsOf, mayChangeEvent, requestIdOf } from './request.ts'
 
 /** The result of a batch: an answer for each request, and the board after the commit. */
@@ -52,7 +52,7 @@ export async function runBatch(
   const people = await readPeopleOfSessions(tx, boardId, [...new Set(sessions)])
   const timeUp = requests.some((request) => request.type === 'due' && request.command.type === 'time-up')
   const batch = new CommandBatch(boardId, found, found.known, {
-    ...(timeUp && { room: await readQuorumParticipants(tx, boardId, locallyConnected(boardId)) }),
+    ...(timeUp && { room: await readQuorumParticipants(tx, boardId, participantsConnectedLocally(boardId)) }),
     ...(hasCommand('take-over') && { awayMs: await readModeratorAwayMs(tx, boardId) }),
     ...(hasCommand('remove-participant') && { office: await readEventModerators(tx, boardId) }),
   })
