@@ -2,7 +2,7 @@ import type { Id } from '#lib/board/model/state'
 import { serverNow, syncServerClock } from '#lib/board/server-time'
 import { onBoardChange } from '#lib/board/write/changes'
 import { type Presence, presence } from '#lib/board/write/presence'
-import { renameOnBoards } from '#lib/board/write/rename'
+import { renamePersonOnBoards } from '#lib/board/write/rename'
 import { log } from '#lib/log'
 import { listen } from '#lib/realtime/port'
 import { encodeFrame, heartbeatMs, meetingHeartbeatMs } from './frames.ts'
@@ -99,7 +99,9 @@ export class Hub {
   /** Handles the notification that a person's sessions, role or name may have changed. */
   #onPersonNotification(personId: Id): void {
     this.#recheckSessions(personId)
-    renameOnBoards(personId).catch((error: unknown) => log().warn({ err: error }, 'could not update a name on boards'))
+    renamePersonOnBoards(personId).catch((error: unknown) =>
+      log().warn({ err: error }, 'could not update a name on boards'),
+    )
   }
 
   #onMissedNotifications(): void {

@@ -10,7 +10,7 @@ import { runOnBoard } from './run-batch.ts'
  * Updates a person's name on all their boards, each in its own transaction, and notifies the readers. Idempotent, even
  * if several processes do it.
  */
-export async function renameOnBoards(personId: Id): Promise<void> {
+export async function renamePersonOnBoards(personId: Id): Promise<void> {
   for (const { boardId } of await findBoardIdsWithOutdatedName(db(), personId))
     await transaction(async (tx) => {
       const person = await lockPerson(tx, personId)
