@@ -26,10 +26,10 @@ import {
   type BoardRequest,
   type ContentModeration,
   commandHashOf,
-  contentModerationOf,
   type DueCommand,
   hiddenNameField,
   joinCommandOf,
+  moderationAuditEntryOf,
   withHeadCount,
 } from './request.ts'
 
@@ -139,7 +139,7 @@ export class CommandBatch {
         : this.#decide(command, { ...actorFacts, id: id ?? '' }, hash, id, countsAsAttendance)
     // Moderators can hide and remove texts without joining the board.
     const done = me || bypassesChecks ? by(me?.id ?? null) : this.#withAutoJoin(who as Identity, by)
-    const moderation = done.ok && who && moderator ? contentModerationOf(command, before, me?.id ?? null) : null
+    const moderation = done.ok && who && moderator ? moderationAuditEntryOf(command, before, me?.id ?? null) : null
     if (moderation && who) this.auditEntries.push({ personId: who.personId, ...moderation })
     return done
   }

@@ -38,7 +38,7 @@ export type ContentModeration = {
 }
 
 /** The audit log entry for a moderator's command, or null. Removing their own topic or line needs none. */
-export function contentModerationOf(
+export function moderationAuditEntryOf(
   command: BoardCommand,
   { topics, lines }: Pick<Board, 'topics' | 'lines'>,
   by: Id | null,
