@@ -144,7 +144,7 @@ export function earlierTopicRefsOf(
 }
 
 /** Whether a request may change the event's own row: its privacy, or its end time. */
-export function mayChangeEvent(request: BoardRequest): boolean {
+export function mayChangePrivacyOrEndTime(request: BoardRequest): boolean {
   if (request.type !== 'command') return false
   const { command } = request
   return command.type === 'set-phase'

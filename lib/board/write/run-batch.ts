@@ -22,7 +22,7 @@ import type { Result } from '#lib/result'
 import { refuseNoSuchBoard } from './access-refusals.ts'
 import { CommandBatch, type LockedBoard } from './command-batch.ts'
 import { participantsConnectedLocally } from './presence.ts'
-import { type BoardRequest, earlierTopicRefsOf, mayChangeEvent, requestIdOf } from './request.ts'
+import { type BoardRequest, earlierTopicRefsOf, mayChangePrivacyOrEndTime, requestIdOf } from './request.ts'
 
 /** The result of a batch: an answer for each request, and the board after the commit. */
 export type BatchResult = { answers: Result<Answer>[]; board: Board | null }
@@ -42,7 +42,7 @@ export async function runBatch(
   const ids = [...new Set(requests.flatMap((request) => requestIdOf(request) ?? []))]
   const hasCommand = (type: string) =>
     requests.some((request) => request.type === 'command' && request.command.type === type)
-  if (requests.some(mayChangeEvent)) await lockEvent(tx, boardId)
+  if (requests.some(mayChangePrivacyOrEndTime)) await lockEvent(tx, boardId)
   // Senders' roles are normally read after the board is locked. But a missing board must be created before it can be
   // locked, and only an organizer may create a draft's board.
   const isSentByOrganizer = async () =>
