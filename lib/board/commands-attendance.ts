@@ -1,7 +1,7 @@
 import type { Id } from '#lib/board/model/state'
 import { lockEvent } from '#lib/board/store/read'
 import { commandHashOf } from '#lib/board/write/request'
-import { runOnBoard } from '#lib/board/write/run-batch'
+import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 
@@ -10,5 +10,5 @@ export async function clearBoardAttendance(tx: Tx, boardId: Id): Promise<void> {
   if (!(await tx.board.findUnique({ where: { id: boardId }, select: { id: true } }))) return
   await lockEvent(tx, boardId)
   const command = { type: 'clear-attendance', id: newId() } as const
-  await runOnBoard(tx, boardId, [], (batch) => batch.system(command, commandHashOf(command), null))
+  await runCommandsOnLockedBoard(tx, boardId, [], (batch) => batch.system(command, commandHashOf(command), null))
 }

@@ -6,7 +6,7 @@ import { lockEarlierTopics, readTopicsToCarryOver, type TopicRef } from '#lib/bo
 import type { Answer, Identity } from '#lib/board/store/read'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
 import { commandHashOf } from '#lib/board/write/request'
-import { runOnBoard } from '#lib/board/write/run-batch'
+import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
 import type { GuestTopics } from '#lib/events/rsvp/held-topics'
 import { newId } from '#lib/ids'
@@ -29,7 +29,7 @@ export async function carryOverTopicForMember(
   const command: BoardCommand = { id, type: 'carry-in', fromBoardId: from.boardId, fromTopicId: from.topicId }
   const { name, nameHidden } = person
   const who: Identity = { personId: person.id, name, nameHidden, organizer: false, moderator: false, going }
-  const done = await runOnBoard(tx, eventId, [id], async (batch) => {
+  const done = await runCommandsOnLockedBoard(tx, eventId, [id], async (batch) => {
     const sources = await lockEarlierTopics(tx, eventId, [from])
     if (sources.get(earlierTopicKey(from))?.personId !== person.id) return refuse('not-yours')
     batch.setSources(sources)
@@ -43,7 +43,7 @@ export async function dropTopicForMember(
   tx: Tx,
   { eventId, personId, from }: { eventId: Id; personId: Id; from: TopicRef },
 ): Promise<Result<null>> {
-  const done = await runOnBoard(tx, from.boardId, [], async (batch): Promise<Result<null>> => {
+  const done = await runCommandsOnLockedBoard(tx, from.boardId, [], async (batch): Promise<Result<null>> => {
     const topic = batch.board.topics.get(from.topicId)
     const author = batch.board.participants.get(topic?.authorId ?? '')
     if (!author || author.personId !== personId) return refuse('not-yours')

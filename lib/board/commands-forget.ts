@@ -1,7 +1,7 @@
 import type { Id } from '#lib/board/model/state'
 import { anonymizeCommandLog, readMergedGuests, unlinkAnonymousTopics } from '#lib/board/store/forget'
 import { commandHashOf } from '#lib/board/write/request'
-import { runOnBoard } from '#lib/board/write/run-batch'
+import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 
@@ -18,7 +18,7 @@ export async function anonymizePersonOnBoard(
   deleteTexts: boolean,
   copies: readonly Id[] = [],
 ): Promise<void> {
-  await runOnBoard(tx, boardId, [], async (batch) => {
+  await runCommandsOnLockedBoard(tx, boardId, [], async (batch) => {
     const members = [...batch.board.participants.values()].filter((one) => one.personId === personId)
     if (members.length === 0 && copies.length === 0) return
     const mine = members.map(({ id }) => id)

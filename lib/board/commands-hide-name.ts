@@ -2,7 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { findBoardIdsByNameVisibility } from '#lib/board/store/read'
 import { commandHashOf } from '#lib/board/write/request'
-import { runOnBoard } from '#lib/board/write/run-batch'
+import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { lockPerson, setNameHidden } from '#lib/people/store'
@@ -29,7 +29,7 @@ export async function hideName(actor: Actor, change: { personId: string; hidden:
     await transaction(async (tx) => {
       // Reads `nameHidden` again, since another organizer may have changed it after the first transaction.
       if ((await lockPerson(tx, personId))?.nameHidden !== hidden) return
-      await runOnBoard(tx, boardId, [], (batch) =>
+      await runCommandsOnLockedBoard(tx, boardId, [], (batch) =>
         batch.system({ type, id: newId(), participantId }, commandHashOf({ type, participantId }), null),
       )
     })

@@ -2,7 +2,7 @@ import type { Id } from '#lib/board/model/state'
 import { createBoardIfMissing } from '#lib/board/store/write'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
 import { commandHashOf } from '#lib/board/write/request'
-import { runOnBoard } from '#lib/board/write/run-batch'
+import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
@@ -14,7 +14,7 @@ export async function importTopics(
   topics: readonly { title: string; details: string; interest: number }[],
 ): Promise<Result<null>> {
   await createBoardIfMissing(tx, eventId, true)
-  const done = await runOnBoard(tx, eventId, [], (batch): Result<null> => {
+  const done = await runCommandsOnLockedBoard(tx, eventId, [], (batch): Result<null> => {
     for (const topic of topics) {
       const command = { type: 'import-topic' as const, id: newId(), ...topic }
       const added = batch.system(command, commandHashOf({ id: command.id }), null)

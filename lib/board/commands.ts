@@ -4,7 +4,7 @@ import type { Board, Id } from '#lib/board/model/state'
 import { type Answer, type Identity, readEventStatus } from '#lib/board/store/read'
 import { checkEventStatus, refuseNoSuchBoard, refuseNotJoined } from '#lib/board/write/access-refusals'
 import { boardQueues } from '#lib/board/write/queue'
-import { runOnBoard } from '#lib/board/write/run-batch'
+import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { db, type Tx } from '#lib/db/client'
 import { parse } from '#lib/http/handler/parse'
 import { countBoardCommand } from '#lib/metrics/meters'
@@ -71,7 +71,9 @@ export async function proposeTopicForMember(
   }
   const who: Identity = { personId, name, nameHidden, organizer: false, moderator: false, going }
   const emptyClaim: Claim = { sessionId: null, guest: null }
-  const done = await runOnBoard(tx, boardId, [commandId], (batch) => batch.command(command.value, who, emptyClaim))
+  const done = await runCommandsOnLockedBoard(tx, boardId, [commandId], (batch) =>
+    batch.command(command.value, who, emptyClaim),
+  )
   return done ?? refuseNoSuchBoard()
 }
 

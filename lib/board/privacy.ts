@@ -3,7 +3,7 @@ import type { Id, Privacy } from '#lib/board/model/state'
 import { lockEvent } from '#lib/board/store/read'
 import { createBoardIfMissing } from '#lib/board/store/write'
 import { commandHashOf } from '#lib/board/write/request'
-import { runOnBoard } from '#lib/board/write/run-batch'
+import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { db, type Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 
@@ -29,6 +29,6 @@ export async function setPrivacy(tx: Tx, eventId: Id, settings: Partial<Privacy>
   await lockEvent(tx, eventId)
   await createBoardIfMissing(tx, eventId, true)
   const command = { type: 'set-privacy', id: newId(), settings } as const
-  await runOnBoard(tx, eventId, [], (batch) => batch.system(command, commandHashOf(command), null))
+  await runCommandsOnLockedBoard(tx, eventId, [], (batch) => batch.system(command, commandHashOf(command), null))
   return true
 }

@@ -1,5 +1,5 @@
 import type { CommandBatch } from '#lib/board/write/command-batch'
-import { runOnBoard } from '#lib/board/write/run-batch'
+import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { dayOf } from '#lib/dates'
 import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
 import type { Event, Series } from '#lib/db/generated/client'
@@ -59,7 +59,7 @@ export async function ensureNextMeeting(now: Date = new Date()): Promise<void> {
     const going = guestsOfMonth(guests, meetings.length)
     await addGuests(tx, next, going)
     for (const [at, event] of added.entries()) await addGuests(tx, event, guests.slice(at, 6 - 2 * at))
-    await runOnBoard(tx, next.id, [], (batch) => addSampleTopicsAndVotes(batch, going))
+    await runCommandsOnLockedBoard(tx, next.id, [], (batch) => addSampleTopicsAndVotes(batch, going))
   })
 }
 

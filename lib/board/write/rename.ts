@@ -4,7 +4,7 @@ import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { lockPerson } from '#lib/people/store'
 import { commandHashOf } from './request.ts'
-import { runOnBoard } from './run-batch.ts'
+import { runCommandsOnLockedBoard } from './run-batch.ts'
 
 /**
  * Updates a person's name on all their boards, each in its own transaction, and notifies the readers. Idempotent, even
@@ -17,7 +17,7 @@ export async function renamePersonOnBoards(personId: Id): Promise<void> {
       const still = (await findBoardIdsWithOutdatedName(tx, personId)).find((one) => one.boardId === boardId)
       if (!person || !still) return
       const command = { type: 'rename', participantId: still.participantId, name: person.name } as const
-      await runOnBoard(tx, boardId, [], (batch) =>
+      await runCommandsOnLockedBoard(tx, boardId, [], (batch) =>
         batch.system({ ...command, id: newId() }, commandHashOf(command), null),
       )
     })

@@ -71,7 +71,7 @@ export async function runBatch(
  * and saves the result. Null if there is no board. The caller must lock the Person and Event rows first (rule 1).
  * @param ids - ids of the commands that `work` may send, so that a repeated one gets its first answer
  */
-export async function runOnBoard<T>(
+export async function runCommandsOnLockedBoard<T>(
   tx: Tx,
   boardId: Id,
   ids: readonly Id[],

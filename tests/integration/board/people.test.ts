@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { joinBoard, proposeTopicForMember, runBoardCommand } from '#lib/board/commands'
 import type { Claim } from '#lib/board/identity'
 import { getBoard, getPublicTopicsOfEvent } from '#lib/board/queries'
-import { runOnBoard } from '#lib/board/write/run-batch'
+import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, run, stranger } from '#tests/support/board'
@@ -158,7 +158,7 @@ it('lets other writers in between the batches of the queue', async () => {
   const inside = Array.from({ length: 20 }, (_, at) => run(member, boardId, { type: 'propose', title: `Inside ${at}` }))
   const outside = Array.from({ length: 5 }, (_, at) =>
     transaction((tx) =>
-      runOnBoard(tx, boardId, [], (ledger) =>
+      runCommandsOnLockedBoard(tx, boardId, [], (ledger) =>
         ledger.command(aCommand({ type: 'propose', title: `Outside ${at}` }), who, stranger),
       ),
     ),
