@@ -16,7 +16,7 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP']
  * registry uses other URLs, runs `npm ci` again without the copy.
  * @type {(node: string, root: string, flags: string[]) => ReturnType<typeof npm>}
  */
-export async function ciWithResolvedUrls(node, root, flags) {
+export async function runNpmCiWithResolvedUrls(node, root, flags) {
   const run = await withLockfileCopy(root, await registryOf(node, root), () => npm(node, root, ['ci', ...flags]))
   return /code (?:E4\d\d|EINTEGRITY)/.test(run.output) ? npm(node, root, ['ci', ...flags]) : run
 }

@@ -6,7 +6,7 @@ import process from 'node:process'
 import { hasGlibc } from '../../programs/installer.mjs'
 import { withInstallLock } from '../../programs/lock.mjs'
 import { exitWithError, printProgress } from '../../programs/output.mjs'
-import { ciWithResolvedUrls } from './addresses.mjs'
+import { runNpmCiWithResolvedUrls } from './addresses.mjs'
 import { npm } from './npm.mjs'
 
 /**
@@ -23,7 +23,7 @@ export async function ensureDependencies(root, node) {
     // No install scripts: some reject an old Node, others download files. We need none of them.
     const flags = ['--ignore-scripts', '--include=dev', '--include=optional']
     const putBack = preserveLegacyPostgres(root)
-    let run = await ciWithResolvedUrls(node, root, flags)
+    let run = await runNpmCiWithResolvedUrls(node, root, flags)
     if (run.code !== 0 && /EUSAGE|in sync/.test(run.output)) {
       printProgress('npm ci finds fault with the lockfile, trying npm install')
       run = await npm(node, root, ['install', '--no-save', ...flags])
