@@ -23,7 +23,7 @@ const SAME_SIGNAL_MS = 700
 const CLOSE_MS = 1_500
 
 /** Closes all resources and exits on Ctrl-C, SIGTERM and SIGHUP. A second Ctrl-C exits at once. */
-export function createLifecycle(): Lifecycle {
+export function createShutdownHandler(): Lifecycle {
   const closers: (() => Promise<unknown>)[] = []
   let opening: Promise<unknown> = Promise.resolve()
   let stoppedAt = 0

@@ -1,7 +1,7 @@
 import { isDiskFull, measureDisk } from '#lib/db/disk'
 import { modeOf } from '#lib/env'
 import { dataFolder, home, root } from './data-folder.ts'
-import { createLifecycle, type Lifecycle } from './lifecycle.ts'
+import { createShutdownHandler, type Lifecycle } from './lifecycle.ts'
 import { Refusal } from './refusal.ts'
 
 /** The command's start time. The bootstrap sets it, so that all printed steps count from the same moment. */
@@ -24,7 +24,7 @@ export function printStep(text: string): void {
  */
 export async function runCommand(work: (lifecycle: Lifecycle) => Promise<void>): Promise<void> {
   process.chdir(root)
-  const lifecycle = createLifecycle()
+  const lifecycle = createShutdownHandler()
   try {
     await work(lifecycle)
     await lifecycle.closeAll()
