@@ -22,7 +22,7 @@ export type RunOptions = { show?: boolean; env?: Record<string, string>; timeout
  * Runs a program in the repository's folder, with this process's Node first in PATH, because the machine's may be
  * older. The exit code is 127 if the program cannot be started.
  */
-export function run(command: string, args: string[], options: RunOptions = {}): Promise<RunResult> {
+export function runChildProgram(command: string, args: string[], options: RunOptions = {}): Promise<RunResult> {
   const PATH = dirname(process.execPath) + delimiter + (process.env.PATH ?? '')
   return new Promise((resolve) => {
     const child = spawn(command, args, {
@@ -60,7 +60,7 @@ export type Tool = keyof typeof packages
 export function runTool(tool: Tool, args: string[], options?: RunOptions): Promise<RunResult> {
   const folder = join(root, 'node_modules', packages[tool])
   const { bin } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { bin: Record<Tool, string> }
-  return run(process.execPath, [join(folder, bin[tool]), ...args], options)
+  return runChildProgram(process.execPath, [join(folder, bin[tool]), ...args], options)
 }
 
 /** Stops all running child programs. */

@@ -1,5 +1,5 @@
 import { root } from '#lib/cli/data-folder'
-import { run } from '#lib/cli/run'
+import { runChildProgram } from '#lib/cli/run'
 import type { Count } from '#tests/commands/testing/suites'
 
 /** The counts in the output of `npm audit --json`; null if the registry could not provide them. */
@@ -17,7 +17,7 @@ export function readAudit(output: string): { high: number; critical: number } | 
  */
 export async function advisories(): Promise<Count> {
   const args = ['audit', '--json', '--audit-level=high', '--prefix', root]
-  const { output } = await run('npm', args, { timeoutMs: 30_000 })
+  const { output } = await runChildProgram('npm', args, { timeoutMs: 30_000 })
   const found = readAudit(output)
   if (!found) {
     const tests = [{ name: 'npm audit', ms: 0, skipped: 'needs a registry that reports security advisories' }]

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { Refusal } from '#lib/cli/refusal'
-import { run, runTool } from '#lib/cli/run'
+import { runChildProgram, runTool } from '#lib/cli/run'
 import { printStep } from '#lib/cli/steps'
 import { aptInstallCommands } from '#tests/commands/testing/debian'
 import { findChromium } from '#tests/support/chromium'
@@ -48,7 +48,8 @@ async function installWithApt(): Promise<void> {
   const env = { DEBIAN_FRONTEND: 'noninteractive' }
   for (const name of ['chromium-headless-shell', 'chromium']) {
     printStep(`trying apt-get install ${name}`)
-    for (const [program, args] of aptInstallCommands(name)) await run(program, args, { env, timeoutMs: TIMEOUT_MS })
+    for (const [program, args] of aptInstallCommands(name))
+      await runChildProgram(program, args, { env, timeoutMs: TIMEOUT_MS })
     if (findChromium()) return
   }
 }
@@ -62,7 +63,7 @@ async function ensureFallbackFonts(): Promise<void> {
   if (existsSync('/usr/share/fonts/truetype/liberation')) return
   printStep('trying apt-get install fonts-liberation')
   const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: TIMEOUT_MS }
-  for (const [program, args] of aptInstallCommands('fonts-liberation')) await run(program, args, options)
+  for (const [program, args] of aptInstallCommands('fonts-liberation')) await runChildProgram(program, args, options)
 }
 
 /**
@@ -70,5 +71,5 @@ async function ensureFallbackFonts(): Promise<void> {
  * type it.
  */
 export async function mayInstall(): Promise<boolean> {
-  return process.getuid?.() === 0 || (await run('sudo', ['-n', 'true'])).code === 0
+  return process.getuid?.() === 0 || (await runChildProgram('sudo', ['-n', 'true'])).code === 0
 }

@@ -1,6 +1,6 @@
 import { existsSync, globSync } from 'node:fs'
 import { Refusal } from '#lib/cli/refusal'
-import { run } from '#lib/cli/run'
+import { runChildProgram } from '#lib/cli/run'
 import { printStep } from '#lib/cli/steps'
 import { mayInstall } from '#tests/commands/testing/browser'
 import { aptInstallCommands } from '#tests/commands/testing/debian'
@@ -16,7 +16,9 @@ export async function findLibfaketime(): Promise<string | null> {
     printStep('trying apt-get install faketime')
     const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: TIMEOUT_MS }
     for (const [program, args] of aptInstallCommands('faketime'))
-      await (process.getuid?.() === 0 ? run(program, args, options) : run('sudo', ['-n', program, ...args], options))
+      await (process.getuid?.() === 0
+        ? runChildProgram(program, args, options)
+        : runChildProgram('sudo', ['-n', program, ...args], options))
   }
   return found()
 }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { Refusal } from '#lib/cli/refusal'
-import { run } from '#lib/cli/run'
+import { runChildProgram } from '#lib/cli/run'
 import { printStep } from '#lib/cli/steps'
 import { missingPackages } from '#tests/browsers/programs'
 import { aptInstallCommands } from '#tests/commands/testing/debian'
@@ -19,7 +19,7 @@ export async function ensureOtherBrowsers(): Promise<void> {
     printStep(`trying apt-get install ${wanted.join(' ')}`)
     const env = { DEBIAN_FRONTEND: 'noninteractive' }
     for (const [program, args] of aptInstallCommands(...wanted))
-      await run(program, args, { env, timeoutMs: TIMEOUT_MS })
+      await runChildProgram(program, args, { env, timeoutMs: TIMEOUT_MS })
   }
   const missing = missingPackages()
   if (missing.length > 0)

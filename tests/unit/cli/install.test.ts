@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { run } from '#lib/cli/run'
+import { runChildProgram } from '#lib/cli/run'
 import { serveLocally } from '#tests/support/serve-locally'
 
 const bootstrap = new URL('../../../lib/cli/bootstrap', import.meta.url).href
@@ -14,7 +14,7 @@ it('asks for a package at its usual address first, and for its versions only if 
   const manifest = { name: '@example/abacus', version: '1.2.0' }
   mkdirSync(join(folder, 'package'))
   writeFileSync(join(folder, 'package', 'package.json'), JSON.stringify(manifest))
-  await run('tar', ['-czf', join(folder, 'abacus.tgz'), '-C', folder, 'package'])
+  await runChildProgram('tar', ['-czf', join(folder, 'abacus.tgz'), '-C', folder, 'package'])
   const packed = readFileSync(join(folder, 'abacus.tgz'))
   const integrity = `sha512-${createHash('sha512').update(packed).digest('base64')}`
 
@@ -43,7 +43,7 @@ it('asks for a package at its usual address first, and for its versions only if 
     await ensureDependencies('${root}', process.execPath)
     console.log((await npm(process.execPath, '${root}', ['--version'])).output)`
   const env = { npm_config_registry: url, npm_config_cache: join(folder, 'cache'), npm_config_loglevel: 'silent' }
-  const { code, output } = await run(process.execPath, ['--input-type=module', '-e', script], { env })
+  const { code, output } = await runChildProgram(process.execPath, ['--input-type=module', '-e', script], { env })
   expect(code, output).toBe(0)
   expect(readFileSync(join(root, 'node_modules/@example/abacus/package.json'), 'utf8')).toBe(JSON.stringify(manifest))
   // npm 12 does not read the copy of the lockfile that has the addresses.
