@@ -7,6 +7,6 @@ import { createHash, hkdfSync } from 'node:crypto'
 export const actionSalt: string = createHash('sha256').update('quorum server actions').digest('base64')
 
 /** The key that encrypts the closures of server actions. It is derived from the site's secret, so all servers agree. */
-export function actionKey(secret: string): string {
+export function deriveServerActionKey(secret: string): string {
   return Buffer.from(hkdfSync('sha256', secret, '', 'quorum server actions', 32)).toString('base64')
 }

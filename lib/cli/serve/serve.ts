@@ -10,7 +10,7 @@ import type { Env } from '#lib/env'
 import { log } from '#lib/log'
 import { measureProcess } from '#lib/metrics/meters'
 import { measureRequests } from '#lib/metrics/requests'
-import { actionKey } from './action-keys.ts'
+import { deriveServerActionKey } from './action-keys.ts'
 import { containerBanner, startupBanner } from './banner.ts'
 import { deleteOldBuilds, markBuildInUse } from './builds.ts'
 import { keepHeapSmall } from './heap.ts'
@@ -31,7 +31,7 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
   Object.assign(process.env, {
     NEXT_MANUAL_SIG_HANDLE: 'true',
     ...toolEnvironment,
-    NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: actionKey(env.secret),
+    NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: deriveServerActionKey(env.secret),
     NEXTAUTH_URL: env.siteUrl,
     NODE_ENV: dev ? 'development' : 'production',
     ...(!dev && { QUORUM_BUILD: serving.build, __NEXT_PRIVATE_STANDALONE_CONFIG: nextConfigOf(serving) }),
