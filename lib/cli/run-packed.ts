@@ -2,7 +2,7 @@ import { mkdirSync, rmSync, symlinkSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { type PackageMetadata, readPackageMetadata, unpackSite } from '#lib/cli/package/packed'
-import { isBuilt, markBuildInUse, stampBuild } from '#lib/cli/serve/builds'
+import { isBuilt, markBuildComplete, markBuildInUse } from '#lib/cli/serve/builds'
 import { withLock } from '#lib/db/embedded/lock'
 import { home, root } from './data-folder.ts'
 
@@ -29,7 +29,7 @@ async function ensureUnpackedSite(metadata: PackageMetadata): Promise<string> {
     unpackSite(root, metadata, copy)
     // After an upgrade, pages that are still open load this version's assets, which the server looks for in `static`.
     symlinkSync(join('package', build, 'static'), join(version, 'static'), 'junction')
-    stampBuild(version, build)
+    markBuildComplete(version, build)
   })
   // Marks this version as in use, because the site deletes unused ones, and a worker may still run an older version.
   markBuildInUse(version)

@@ -7,7 +7,7 @@ import { runTool, type Tool } from '#lib/cli/run'
 import { printStep } from '#lib/cli/steps'
 import { withLock } from '#lib/db/embedded/lock'
 import { actionSalt } from './action-keys.ts'
-import { isBuilt, stampBuild } from './builds.ts'
+import { isBuilt, markBuildComplete } from './builds.ts'
 import { trimFonts } from './fonts.ts'
 import { hashOfFiles } from './stamp.ts'
 
@@ -67,7 +67,7 @@ export async function ensureBuild(): Promise<string> {
       if (currentSourcesHash() !== hash)
         throw new Refusal('The sources changed during the build. Run the command again.')
       rmSync(join(root, build, 'cache'), { recursive: true, force: true })
-      stampBuild(join(root, build), hash)
+      markBuildComplete(join(root, build), hash)
     } catch (error) {
       rmSync(join(root, build), { recursive: true, force: true })
       throw error

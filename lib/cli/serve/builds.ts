@@ -18,7 +18,7 @@ export function isBuilt(folder: string, hash: string): boolean {
 }
 
 /** Marks a build as complete. */
-export function stampBuild(folder: string, hash: string): void {
+export function markBuildComplete(folder: string, hash: string): void {
   writeFileSync(join(folder, STAMP), hash)
 }
 

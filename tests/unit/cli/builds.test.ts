@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, utimesSync } from 'node:fs
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { deleteOldBuilds, stampBuild } from '#lib/cli/serve/builds'
+import { deleteOldBuilds, markBuildComplete } from '#lib/cli/serve/builds'
 
 it('keeps the build that ran before, whose files open pages still request, not one that never ran', async () => {
   const builds = mkdtempSync(join(tmpdir(), 'quorum-builds-'))
@@ -10,7 +10,7 @@ it('keeps the build that ran before, whose files open pages still request, not o
   const make = (name: string, minute: number, ran: boolean) => {
     const folder = join(builds, name)
     mkdirSync(ran ? join(folder, 'quorum-users') : folder, { recursive: true })
-    stampBuild(folder, name)
+    markBuildComplete(folder, name)
     utimesSync(join(folder, 'quorum-stamp'), minute * 60, minute * 60)
     return folder
   }
