@@ -1,7 +1,7 @@
 import { ensureBuild, ensurePrismaClient } from '#lib/cli/serve/build'
 import { enableBuildCompileCache } from '#lib/cli/serve/builds'
 import { ensureInitialData } from '#lib/cli/serve/initial-data'
-import { adoptSharedInstanceId } from '#lib/cli/serve/instance'
+import { adoptInstallationId } from '#lib/cli/serve/instance'
 import { findRunningSite, pidOf } from '#lib/cli/serve/running'
 import { serve, versionFolder } from '#lib/cli/serve/serve'
 import { checkEnvironment, checkPort, openDatabase } from '#lib/cli/serve/site'
@@ -37,7 +37,7 @@ await runCommand(async (lifecycle) => {
   enableBuildCompileCache(versionFolder(build))
   const isNew = isNewDataFolder(dataFolder(given.mode))
   const opened = await openDatabase(lifecycle)
-  const env = await lifecycle.open(() => adoptSharedInstanceId(opened, isNew))
+  const env = await lifecycle.open(() => adoptInstallationId(opened, isNew))
   await lifecycle.open(() => ensureInitialData(env))
   await serve(lifecycle, env, { build, after })
 })

@@ -10,7 +10,7 @@ const INSTANCE_WAIT_MS = 15_000
  * Switches a public site to the instance id in its database. Cookie names contain that id, so all servers then
  * recognize the same sessions. Local mode keeps the id from its data folder.
  */
-export async function adoptSharedInstanceId(env: Env, isNewFolder: boolean): Promise<Env> {
+export async function adoptInstallationId(env: Env, isNewFolder: boolean): Promise<Env> {
   if (env.mode === 'local') return env
   // Imported here, because on a fresh clone the Prisma client was generated only a moment ago.
   const { ensureSharedInstanceId } = await import('#lib/db/installation')
