@@ -3,7 +3,7 @@ import { enableBuildCompileCache } from '#lib/cli/serve/builds'
 import { ensureInitialData } from '#lib/cli/serve/initial-data'
 import { adoptInstallationId } from '#lib/cli/serve/instance'
 import { findRunningSite, pidOf } from '#lib/cli/serve/running'
-import { serve, versionFolder } from '#lib/cli/serve/serve'
+import { currentVersionFolder, serve } from '#lib/cli/serve/serve'
 import { checkEnvironment, checkPort, openDatabase } from '#lib/cli/serve/site'
 import { upgradeRunningSite } from '#lib/cli/serve/upgrade'
 import { binariesFor } from '#lib/db/embedded/launch'
@@ -34,7 +34,7 @@ await runCommand(async (lifecycle) => {
   await lifecycle.open(ensurePrismaClient)
   const build = await lifecycle.open(ensureBuild)
   if (upgrades) return upgradeRunningSite(lifecycle, given, site, build)
-  enableBuildCompileCache(versionFolder(build))
+  enableBuildCompileCache(currentVersionFolder(build))
   const isNew = isNewDataFolder(dataFolder(given.mode))
   const opened = await openDatabase(lifecycle)
   const env = await lifecycle.open(() => adoptInstallationId(opened, isNew))

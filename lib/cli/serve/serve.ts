@@ -47,7 +47,7 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
         dev,
         port: env.port,
         host: env.host,
-        ...(!dev && { builds: dirname(versionFolder(serving.build)) }),
+        ...(!dev && { builds: dirname(currentVersionFolder(serving.build)) }),
         ...(after && { takesOver: () => stopOldVersion(after) }),
       })
       // Retries the waiting emails a second time: until now, the old version's worker could try them with its old
@@ -87,7 +87,7 @@ function nextConfigOf({ build, after }: BuildToServe): string {
  * Called once the site responds. Marks the build as used, deletes old ones, and registers the site for the next `npm start`.
  */
 function finishStartup(env: Env, build: string): () => void {
-  const folder = versionFolder(build)
+  const folder = currentVersionFolder(build)
   markBuildInUse(folder)
   // Node writes the compile cache only at exit, so a killed process would lose it.
   flushCompileCache()
@@ -100,7 +100,7 @@ function finishStartup(env: Env, build: string): () => void {
 /**
  * The folder that belongs to this version only: its build, or the copy that run-packed.ts made of an installed package.
  */
-export function versionFolder(build: string): string {
+export function currentVersionFolder(build: string): string {
   return readPackageMetadata() && !inContainer ? dirname(root) : join(root, build)
 }
 
