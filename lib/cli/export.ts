@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { ensurePrismaClient } from '#lib/cli/serve/build'
-import { checkEnvironment, openDatabase, requireExistingSite } from '#lib/cli/serve/site'
+import { checkEnvironment, connectAndMigrateDatabase, requireExistingSite } from '#lib/cli/serve/site'
 import { commandLine, home, root } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
@@ -16,7 +16,7 @@ await runCommand(async (lifecycle) => {
   const folder = resolve((home === root && process.env.INIT_CWD) || home, name)
   requireExistingSite(await checkEnvironment())
   await lifecycle.open(ensurePrismaClient)
-  await openDatabase(lifecycle)
+  await connectAndMigrateDatabase(lifecycle)
   const { exportToFolder } = await import('#lib/export/community/commands')
   const stopped = new AbortController()
   // On SIGINT or SIGTERM, abort the export and wait until it has removed its partial files.

@@ -115,7 +115,11 @@ async function runOnSite(
   options: ImportOptions,
   event?: string,
 ): Promise<Result<Report>> {
-  const { checkEnvironment, requireExistingSite, openDatabase } = await import('#lib/cli/serve/site')
+  const {
+    checkEnvironment,
+    requireExistingSite,
+    connectAndMigrateDatabase: openDatabase,
+  } = await import('#lib/cli/serve/site')
   requireExistingSite(await checkEnvironment())
   await lifecycle.open((await import('#lib/cli/serve/build')).ensurePrismaClient)
   await openDatabase(lifecycle)

@@ -1,5 +1,5 @@
 import { ensurePrismaClient } from '#lib/cli/serve/build'
-import { checkEnvironment, openDatabase, requireExistingSite } from '#lib/cli/serve/site'
+import { checkEnvironment, connectAndMigrateDatabase, requireExistingSite } from '#lib/cli/serve/site'
 import { emailAddress } from '#lib/text'
 import { commandLine } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
@@ -13,7 +13,7 @@ await runCommand(async (lifecycle) => {
   if (!address.success) throw new Refusal(`Name the address: ${commandLine('organizer', 'you@example.org')}`)
   requireExistingSite(await checkEnvironment())
   await lifecycle.open(ensurePrismaClient)
-  await openDatabase(lifecycle)
+  await connectAndMigrateDatabase(lifecycle)
   const { makeOrganizer } = await import('#lib/people/commands-make-organizer')
   const made = await lifecycle.open(() => makeOrganizer(address.data))
   if (!made.ok) throw new Refusal(made.failure.message)

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util'
 import { ensurePrismaClient } from '#lib/cli/serve/build'
-import { checkEnvironment, openDatabase } from '#lib/cli/serve/site'
+import { checkEnvironment, connectAndMigrateDatabase } from '#lib/cli/serve/site'
 import { commandLine } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
@@ -16,7 +16,7 @@ await runCommand(async (lifecycle) => {
     )
   }
   await lifecycle.open(ensurePrismaClient)
-  await openDatabase(lifecycle)
+  await connectAndMigrateDatabase(lifecycle)
   const { seedEmptySite, seedSample } = await import('#lib/sample/seed')
   await lifecycle.open(() => (name === undefined ? seedSample() : seedEmptySite(name)))
   printStep(name === undefined ? 'sample community is loaded' : `${name} is ready, without events or people`)

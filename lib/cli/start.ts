@@ -4,7 +4,7 @@ import { ensureInitialData } from '#lib/cli/serve/initial-data'
 import { adoptInstallationId } from '#lib/cli/serve/instance'
 import { findRunningSite, pidOf } from '#lib/cli/serve/running'
 import { currentVersionFolder, serve } from '#lib/cli/serve/serve'
-import { checkEnvironment, checkPort, openDatabase } from '#lib/cli/serve/site'
+import { checkEnvironment, checkPort, connectAndMigrateDatabase } from '#lib/cli/serve/site'
 import { upgradeRunningSite } from '#lib/cli/serve/upgrade'
 import { binariesFor } from '#lib/db/embedded/launch'
 import { isSignatureAlive } from '#lib/db/embedded/processes'
@@ -36,7 +36,7 @@ await runCommand(async (lifecycle) => {
   if (upgrades) return upgradeRunningSite(lifecycle, given, site, build)
   enableBuildCompileCache(currentVersionFolder(build))
   const isNew = isNewDataFolder(dataFolder(given.mode))
-  const opened = await openDatabase(lifecycle)
+  const opened = await connectAndMigrateDatabase(lifecycle)
   const env = await lifecycle.open(() => adoptInstallationId(opened, isNew))
   await lifecycle.open(() => ensureInitialData(env))
   await serve(lifecycle, env, { build, after })

@@ -1,6 +1,6 @@
 import { ensurePrismaClient } from '#lib/cli/serve/build'
 import { startHealthChecks, startJobWorker } from '#lib/cli/serve/serve'
-import { checkEnvironment, openDatabase } from '#lib/cli/serve/site'
+import { checkEnvironment, connectAndMigrateDatabase } from '#lib/cli/serve/site'
 import { printStep, runCommand } from './steps.ts'
 
 // npm run worker: runs the job queue's worker as a separate process. The server then needs WORKER=apart.
@@ -8,7 +8,7 @@ import { printStep, runCommand } from './steps.ts'
 await runCommand(async (lifecycle) => {
   await checkEnvironment()
   await lifecycle.open(ensurePrismaClient)
-  await openDatabase(lifecycle)
+  await connectAndMigrateDatabase(lifecycle)
   await startHealthChecks(lifecycle, { hasWorker: true })
   await lifecycle.open(startJobWorker, (worker) => worker.stop(), 7_000)
   printStep('worker runs')

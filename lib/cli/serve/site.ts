@@ -71,7 +71,7 @@ export async function connectDatabase(lifecycle: Lifecycle): Promise<Env> {
 }
 
 /** Connects and migrates the database, with a backup before any change. */
-export async function openDatabase(lifecycle: Lifecycle): Promise<Env> {
+export async function connectAndMigrateDatabase(lifecycle: Lifecycle): Promise<Env> {
   const env = await connectDatabase(lifecycle)
   const applied = await lifecycle.open(() => migrate(env.directUrl, ([next = '']) => backUpBeforeMigration(env, next)))
   if (applied.length > 0) printStep(`applied ${formatCount(applied.length, 'migration')}`)

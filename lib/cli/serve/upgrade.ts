@@ -9,7 +9,7 @@ import { isSignatureAlive } from '#lib/db/embedded/processes'
 import type { Env } from '#lib/env'
 import { siteLinks } from './banner.ts'
 import { findRunningSite, pidOf, type RunningSite } from './running.ts'
-import { openDatabase } from './site.ts'
+import { connectAndMigrateDatabase } from './site.ts'
 
 const POLL_MS = 50
 /** How long the new version may take to start. */
@@ -30,7 +30,7 @@ export async function upgradeRunningSite(
     console.log(siteLinks(env))
     return
   }
-  await openDatabase(lifecycle)
+  await connectAndMigrateDatabase(lifecycle)
   printStep('the running site is handing over')
   const supervisorPid = pidOf(site.keeper ?? '')
   const { successors } = readSupervisorStatus(supervisorPid)
