@@ -65,7 +65,7 @@ export function isFarAhead(at: Date, now: Date): boolean {
 }
 
 /** The day of an upcoming event, with its year if it is far ahead. */
-export function formatDayAhead(at: Date, timeZone: string, now: Date): string {
+export function formatDayWithYearIfFar(at: Date, timeZone: string, now: Date): string {
   return (isFarAhead(at, now) ? formatDay : formatUpcomingDay)(at, timeZone)
 }
 

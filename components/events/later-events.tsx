@@ -3,7 +3,7 @@ import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
-import { formatDayAhead, formatTime, shortZoneName } from '#lib/date-format'
+import { formatDayWithYearIfFar, formatTime, shortZoneName } from '#lib/date-format'
 import { placeName } from '#lib/events/schema-venue'
 import { seatsLeftOrEmpty } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
@@ -31,7 +31,7 @@ export function LaterEvents({ events }: { events: readonly EventView[] }): React
             />
             <div className="grid gap-1">
               <p className="fact font-semibold">
-                <time dateTime={startsAt}>{formatDayAhead(at, timeZone, now)}</time>{' '}
+                <time dateTime={startsAt}>{formatDayWithYearIfFar(at, timeZone, now)}</time>{' '}
                 <DraftOrCanceledBadge status={status} />
               </p>
               <h3 dir="auto" className="line-clamp-3 text-lead leading-tight wrap-anywhere">

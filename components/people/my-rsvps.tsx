@@ -4,7 +4,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
-import { formatDayAhead, formatTime, shortZoneName } from '#lib/date-format'
+import { formatDayWithYearIfFar, formatTime, shortZoneName } from '#lib/date-format'
 import type { RsvpState } from '#lib/events/guests/rules'
 import { guestStateLabels } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
@@ -36,7 +36,7 @@ export function MyRsvps({ rsvps, own }: { rsvps: readonly Rsvp[]; own: boolean }
               <bdi>{rsvp.title}</bdi>
             </TextLink>
             <span className="fact block text-muted">
-              {formatDayAhead(rsvp.startsAt, rsvp.timeZone, new Date())},{' '}
+              {formatDayWithYearIfFar(rsvp.startsAt, rsvp.timeZone, new Date())},{' '}
               <TimeText write={(hourCycle) => formatTime(rsvp.startsAt, rsvp.timeZone, hourCycle)} />{' '}
               {shortZoneName(rsvp.timeZone)}
             </span>

@@ -1,4 +1,4 @@
-import { formatDayAhead, formatTime, shortZoneName } from '#lib/date-format'
+import { formatDayWithYearIfFar, formatTime, shortZoneName } from '#lib/date-format'
 import { coverSpecOf, generatedCoverUrl } from '#lib/events/pictures/view'
 import { escapeHtml } from '#lib/html'
 import { paths } from '#lib/paths'
@@ -45,7 +45,7 @@ function itemOf(event: EventView, { hourCycle }: Site, siteUrl: string, now: Dat
   const picture = cover ? `${cover.url}?size=small` : generatedCoverUrl(coverSpecOf(event))
   return `<li><a href="${escapeHtml(siteUrl + paths.event(event.slug))}" target="_blank">
 <img src="${escapeHtml(picture)}" alt=""${cover ? ' class="whole"' : ''}><div><strong dir="auto">${escapeHtml(event.title)}</strong>
-<small><time datetime="${event.startsAt}">${escapeHtml(formatDayAhead(start, timeZone, now))}</time></small>
+<small><time datetime="${event.startsAt}">${escapeHtml(formatDayWithYearIfFar(start, timeZone, now))}</time></small>
 <small>${escapeHtml(time)}<bdi>${escapeHtml(placeInWords(event))}</bdi></small></div></a></li>`
 }
 
