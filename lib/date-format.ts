@@ -115,7 +115,7 @@ export function formatTimestamp(at: Date, timeZone: string, hourCycle: HourCycle
 }
 
 /** "Thursday, December 10, 6:00 – 7:00 PM" in the zone; the second day only if it differs. */
-export function formatRange(
+export function formatDateTimeRange(
   startsAt: Date,
   endsAt: Date,
   timeZone: string,
@@ -140,7 +140,7 @@ export function formatEventTime(
   const { startsAt, endsAt, timeZone, hasTime } = event
   const formatDate = withYear ? formatDay : formatUpcomingDay
   if (!hasTime) return formatDate(startsAt, timeZone)
-  return `${formatRange(startsAt, endsAt, timeZone, hourCycle, formatDate)} ${shortZoneName(timeZone)}`
+  return `${formatDateTimeRange(startsAt, endsAt, timeZone, hourCycle, formatDate)} ${shortZoneName(timeZone)}`
 }
 
 /** Whether clocks in two time zones show the same day and time. */
@@ -161,7 +161,7 @@ export function formatViewerTime(
 ): string | null {
   const startsAt = new Date(start)
   if (showsSameTime(startsAt, eventZone, readerZone)) return null
-  return `Your time: ${formatRange(startsAt, new Date(end), readerZone, hourCycle)} (${cityOf(readerZone)})`
+  return `Your time: ${formatDateTimeRange(startsAt, new Date(end), readerZone, hourCycle)} (${cityOf(readerZone)})`
 }
 
 // A fixed date, since a zone's generic name depends on whether it had summer time in that year.

@@ -4,8 +4,8 @@ import { sameTimeText } from '#components/ui/local-time-text.ts'
 import { DateTile } from '#components/ui/tile.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import {
+  formatDateTimeRange,
   formatEventTime,
-  formatRange,
   formatViewerTime,
   type HourCycle,
   isFarAhead,
@@ -91,7 +91,7 @@ function ReaderTime({ event, zone }: { event: EventTimes; zone: string | null })
   return (
     <LocalTime start={startsAt} end={endsAt} zone={timeZone}>
       {showsSameTime(start, timeZone, 'UTC') ? null : (
-        <TimeText write={(hourCycle) => `${formatRange(start, end, 'UTC', hourCycle)} UTC`} />
+        <TimeText write={(hourCycle) => `${formatDateTimeRange(start, end, 'UTC', hourCycle)} UTC`} />
       )}
     </LocalTime>
   )

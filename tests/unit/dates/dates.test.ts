@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
+  formatDateTimeRange,
   formatDay,
   formatEventTime,
-  formatRange,
   formatTime,
   formatTimeInput,
   formatTimestamp,
@@ -129,7 +129,7 @@ describe('the time of an event', () => {
     expect(formatEventTime(night, 'h12')).toBe(
       'Thursday, December 10, 6:00\u00a0PM – Friday, December 11, 1:00\u00a0AM PT',
     )
-    expect(formatRange(startsAt, night.endsAt, 'UTC', 'h23')).toBe('Friday, December 11, 02:00 – 09:00')
+    expect(formatDateTimeRange(startsAt, night.endsAt, 'UTC', 'h23')).toBe('Friday, December 11, 02:00 – 09:00')
   })
 })
 
