@@ -181,7 +181,7 @@ export function shortZoneName(timeZone: string): string {
 }
 
 /** "PDT" in summer and "PST" in winter; "GMT+2" for zones without an abbreviation. */
-export function zoneNameAt(at: Date, timeZone: string): string {
+export function zoneAbbreviationAt(at: Date, timeZone: string): string {
   const parts = cachedDateFormatter(timeZone, { timeZoneName: 'short' }).formatToParts(at)
   return parts.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone
 }

@@ -1,7 +1,7 @@
 import { rawTimeZones, timeZonesNames } from '@vvo/tzdb'
 import { Temporal } from 'temporal-polyfill'
 import { z } from 'zod'
-import { currentZoneName, formatDay, formatTime, zoneNameAt } from './date-format.ts'
+import { currentZoneName, formatDay, formatTime, zoneAbbreviationAt } from './date-format.ts'
 import { joinWithOr } from './wording.ts'
 import { zonePlaces } from './zone-places.ts'
 
@@ -56,7 +56,7 @@ export function clockChangeError({ date, time, timeZone }: WallTime): string | n
   const day = formatDay(new Date(`${date}T12:00:00Z`), 'UTC')
   const [before, after] = [earlier, later].map((zoned) => new Date(zoned.epochMilliseconds)) as [Date, Date]
   if (earlier.toPlainDateTime().equals(local))
-    return `${asked} comes twice on ${day}: as ${asked} ${zoneNameAt(before, timeZone)}, then as ${asked} ${zoneNameAt(after, timeZone)}. Choose another time.`
+    return `${asked} comes twice on ${day}: as ${asked} ${zoneAbbreviationAt(before, timeZone)}, then as ${asked} ${zoneAbbreviationAt(after, timeZone)}. Choose another time.`
   const atMidnight = earlier.toPlainDate().equals(local.toPlainDate()) ? '' : ' the day before'
   const choices = `${formatTime(before, timeZone, 'h12')}${atMidnight} or ${formatTime(after, timeZone, 'h12')}`
   return `Clocks skip ${asked} on ${day}. Choose ${choices}.`
