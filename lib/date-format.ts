@@ -161,7 +161,7 @@ export function formatViewerTime(
 ): string | null {
   const startsAt = new Date(start)
   if (showsSameTime(startsAt, eventZone, readerZone)) return null
-  return `Your time: ${formatDateTimeRange(startsAt, new Date(end), readerZone, hourCycle)} (${cityOf(readerZone)})`
+  return `Your time: ${formatDateTimeRange(startsAt, new Date(end), readerZone, hourCycle)} (${cityOfTimeZone(readerZone)})`
 }
 
 // A fixed date, since a zone's generic name depends on whether it had summer time in that year.
@@ -177,7 +177,7 @@ export function zoneName(timeZone: string): string {
 export function shortZoneName(timeZone: string): string {
   const generic = formatZoneName(timeZone, 'shortGeneric')
   if (generic === 'GMT+0') return 'UTC'
-  return /^[A-Z]+$/.test(generic) || timeZone.startsWith('Etc/') ? generic : `(${cityOf(timeZone)})`
+  return /^[A-Z]+$/.test(generic) || timeZone.startsWith('Etc/') ? generic : `(${cityOfTimeZone(timeZone)})`
 }
 
 /** "PDT" in summer and "PST" in winter; "GMT+2" for zones without an abbreviation. */
@@ -187,7 +187,7 @@ export function zoneAbbreviationAt(at: Date, timeZone: string): string {
 }
 
 /** "Berlin" for "Europe/Berlin", "Kyiv" for "Europe/Kiev", "UTC" as it is. */
-export function cityOf(timeZone: string): string {
+export function cityOfTimeZone(timeZone: string): string {
   return currentZoneName(timeZone).split('/').at(-1)?.replaceAll('_', ' ') ?? timeZone
 }
 

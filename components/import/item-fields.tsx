@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Checkbox, Select } from '#components/ui/field.tsx'
-import { cityOf, formatDay } from '#lib/date-format'
+import { cityOfTimeZone, formatDay } from '#lib/date-format'
 import { type TextKind, textKinds } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatOrigin, type Report, textKindLabels } from '#lib/import/view'
@@ -17,7 +17,9 @@ export function ImportQuestionFields({
   zones,
 }: Props & { asked: Report['questions']; zones: string[] }): ReactNode {
   const [dates, zone] = ['dates', 'timeZone'].map((name) => asked.find((question) => question.name === name))
-  const cities = zones.map((value) => ({ value, city: cityOf(value) })).sort((a, b) => a.city.localeCompare(b.city))
+  const cities = zones
+    .map((value) => ({ value, city: cityOfTimeZone(value) }))
+    .sort((a, b) => a.city.localeCompare(b.city))
   return (
     <>
       {dates ? (

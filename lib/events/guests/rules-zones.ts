@@ -1,4 +1,4 @@
-import { cityOf, currentZoneName, formatTime, formatTimeInput, type HourCycle } from '#lib/date-format'
+import { cityOfTimeZone, currentZoneName, formatTime, formatTimeInput, type HourCycle } from '#lib/date-format'
 import { dayOf } from '#lib/dates'
 import { formatCount } from '#lib/wording'
 
@@ -43,7 +43,7 @@ export function describeLocalStart(
     const day = dayOf(startsAt, timeZone)
     const other = day === eventDay ? '' : day > eventDay ? 'the next day ' : 'the day before '
     const who = index === 0 ? formatCount(guests, 'guest') : guests.toLocaleString('en-US')
-    return `${other}${formatTime(startsAt, timeZone, hourCycle)} in ${cityOf(timeZone)} for ${who}`
+    return `${other}${formatTime(startsAt, timeZone, hourCycle)} in ${cityOfTimeZone(timeZone)} for ${who}`
   })
   const rest = countGuests(known.slice(maxZones))
   const more = rest === 0 ? [] : [`and other time zones for ${rest.toLocaleString('en-US')}`]

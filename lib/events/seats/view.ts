@@ -1,4 +1,11 @@
-import { cityOf, formatTime, formatUpcomingDay, type HourCycle, shortZoneName, showsSameTime } from '#lib/date-format'
+import {
+  cityOfTimeZone,
+  formatTime,
+  formatUpcomingDay,
+  type HourCycle,
+  shortZoneName,
+  showsSameTime,
+} from '#lib/date-format'
 import { isActiveRsvp, type RsvpState } from '#lib/events/guests/rules'
 import type { SeatMode } from '#lib/events/schema'
 import type { Pools } from '#lib/events/view'
@@ -83,5 +90,5 @@ export function formatDeadline(until: Date, timeZone: string, hourCycle: HourCyc
   const timeIn = (zone: string) => `${formatUpcomingDay(until, zone)}, ${formatTime(until, zone, hourCycle)}`
   const here = `${timeIn(timeZone)} ${shortZoneName(timeZone)}`
   if (readerZone === null || showsSameTime(until, timeZone, readerZone)) return here
-  return `${here} (${timeIn(readerZone)} in ${cityOf(readerZone)})`
+  return `${here} (${timeIn(readerZone)} in ${cityOfTimeZone(readerZone)})`
 }

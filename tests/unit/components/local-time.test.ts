@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { cityOf, formatViewerTime } from '#lib/date-format'
+import { cityOfTimeZone, formatViewerTime } from '#lib/date-format'
 
 const start = '2026-12-11T02:00:00Z'
 const end = '2026-12-11T03:00:00Z'
@@ -24,8 +24,8 @@ it('is not null if the same clock time is on another day', () => {
 })
 
 it('names a zone by the current name of its city', () => {
-  expect(cityOf('Europe/Kiev')).toBe('Kyiv')
-  expect(cityOf('Asia/Calcutta')).toBe('Kolkata')
-  expect(cityOf('America/Argentina/Buenos_Aires')).toBe('Buenos Aires')
-  expect(cityOf('UTC')).toBe('UTC')
+  expect(cityOfTimeZone('Europe/Kiev')).toBe('Kyiv')
+  expect(cityOfTimeZone('Asia/Calcutta')).toBe('Kolkata')
+  expect(cityOfTimeZone('America/Argentina/Buenos_Aires')).toBe('Buenos Aires')
+  expect(cityOfTimeZone('UTC')).toBe('UTC')
 })
