@@ -76,7 +76,7 @@ export function dateTileOf(at: Date, timeZone: string): { month: string; day: st
 }
 
 /** "December 10" in the zone. */
-export function formatShortDay(at: Date, timeZone: string): string {
+export function formatMonthAndDay(at: Date, timeZone: string): string {
   return cachedDateFormatter(timeZone, { month: 'long', day: 'numeric' }).format(at)
 }
 

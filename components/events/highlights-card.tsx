@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { formatMonth, formatShortDay, isFarAhead } from '#lib/date-format'
+import { formatMonth, formatMonthAndDay, isFarAhead } from '#lib/date-format'
 import { cutAtWord } from '#lib/markdown/excerpt'
 import type { Highlights } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
@@ -9,7 +9,7 @@ import { paths } from '#lib/paths'
 /** A card with a few takeaways of an event, and a link to its notes. */
 export function HighlightsCard({ heading, of }: { heading: string; of: Highlights }): ReactNode {
   const { slug, title, startsAt, timeZone, takeaways } = of
-  const day = (isFarAhead(new Date(), startsAt) ? formatMonth : formatShortDay)(startsAt, timeZone)
+  const day = (isFarAhead(new Date(), startsAt) ? formatMonth : formatMonthAndDay)(startsAt, timeZone)
   return (
     <Card as="section" tone="remember" className="grid gap-3">
       <h2 className="eyebrow">{heading}</h2>

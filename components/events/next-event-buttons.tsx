@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { formatShortDay } from '#lib/date-format'
+import { formatMonthAndDay } from '#lib/date-format'
 import { isActiveRsvp, type RsvpState } from '#lib/events/guests/rules'
 import { isFull } from '#lib/events/seats/view'
 import type { EventPageView, EventView } from '#lib/events/view'
@@ -9,7 +9,7 @@ import { paths } from '#lib/paths'
 export const homeRsvpFormId = 'save-a-seat'
 
 /** "January 14", for buttons and headings. */
-export const shortEventDay = ({ startsAt, timeZone }: EventView) => formatShortDay(new Date(startsAt), timeZone)
+export const shortEventDay = ({ startsAt, timeZone }: EventView) => formatMonthAndDay(new Date(startsAt), timeZone)
 const rsvpFormUrl = ({ slug }: EventView) => `${paths.event(slug)}#rsvp`
 
 /** The RSVP buttons on the next event's card. They depend on the viewer’s RSVP and on free seats. */

@@ -6,7 +6,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { formatShortDay } from '#lib/date-format'
+import { formatMonthAndDay } from '#lib/date-format'
 import type { OpenAction } from '#lib/notes/rules-actions'
 import { paths } from '#lib/paths'
 
@@ -71,7 +71,7 @@ function ActionText({ action: { text, event }, done }: { action: OpenAction; don
     <div className="min-w-0 wrap-anywhere">
       <p dir="auto">{done ? <s className="text-muted">{text}</s> : text}</p>
       <TextLink href={paths.notes(event.slug)} className="inline-block py-0.5 text-fine">
-        <bdi>{event.title}</bdi>, {formatShortDay(new Date(event.date), 'UTC')}
+        <bdi>{event.title}</bdi>, {formatMonthAndDay(new Date(event.date), 'UTC')}
       </TextLink>
     </div>
   )

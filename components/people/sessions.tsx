@@ -3,7 +3,7 @@ import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
-import { formatShortDay, formatTime } from '#lib/date-format'
+import { formatMonthAndDay, formatTime } from '#lib/date-format'
 import type { SessionView } from '#lib/people/view'
 
 type Action = (form: FormData) => Promise<void>
@@ -23,7 +23,7 @@ export function SignedInDevices({
   endAll: () => Promise<void>
 }): ReactNode {
   const at = (date: Date) => (
-    <TimeText write={(hourCycle) => `${formatShortDay(date, zone)}, ${formatTime(date, zone, hourCycle)}`} />
+    <TimeText write={(hourCycle) => `${formatMonthAndDay(date, zone)}, ${formatTime(date, zone, hourCycle)}`} />
   )
   return (
     <>

@@ -1,4 +1,4 @@
-import { formatShortDay } from '#lib/date-format'
+import { formatMonthAndDay } from '#lib/date-format'
 import { escapeAllMarkdown, escapeMarkdown } from '#lib/markdown/escape'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { isWebUrl } from '#lib/markdown/urls'
@@ -126,7 +126,7 @@ function lineText({ kind, text }: DraftLine, escapeText: Escaper): string {
 
 /** Formats an action's owner and due date, such as " (Ana, by December 1)". */
 function ownerAndDueSuffix({ owner, due }: DraftLine, escapeText: Escaper): string {
-  const parts = [owner && escapeText(owner), due && `by ${formatShortDay(new Date(due), 'UTC')}`].filter(Boolean)
+  const parts = [owner && escapeText(owner), due && `by ${formatMonthAndDay(new Date(due), 'UTC')}`].filter(Boolean)
   return parts.length > 0 ? ` (${parts.join(', ')})` : ''
 }
 

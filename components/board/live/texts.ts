@@ -1,6 +1,6 @@
 import type { LineKind, Phase, ThumbValue } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
-import { formatShortDay } from '#lib/date-format'
+import { formatMonthAndDay } from '#lib/date-format'
 import { asWebUrl } from '#lib/markdown/urls'
 import { formatCount } from '#lib/wording'
 
@@ -54,7 +54,9 @@ export const noteKindLabels: Record<LineKind, string> = {
 
 /** The owner and due date of an action, such as "Ana, due December 1". Empty if it has neither. */
 export function ownerAndDueText(owner: string | undefined, due: string | undefined): string {
-  return [owner && bidiIsolate(owner), due && `due ${formatShortDay(new Date(due), 'UTC')}`].filter(Boolean).join(', ')
+  return [owner && bidiIsolate(owner), due && `due ${formatMonthAndDay(new Date(due), 'UTC')}`]
+    .filter(Boolean)
+    .join(', ')
 }
 
 /** The kind and trimmed text to send for a typed note. A note that is just a URL gets the kind "link". */

@@ -8,7 +8,7 @@ import { earlierTopicKey } from '#lib/board/rules/carry'
 import type { Origin } from '#lib/board/view/carry'
 import { disambiguateGuestName } from '#lib/board/view/duplicate-names'
 import type { TopicView } from '#lib/board/view/view'
-import { formatShortDay } from '#lib/date-format'
+import { formatMonthAndDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import { formatCount } from '#lib/wording'
 import { useEarlierTopics } from './earlier-topics-context.tsx'
@@ -41,7 +41,7 @@ export function TopicHistoryText({ origin, title }: { origin: Origin; title: str
   const who = anonymous ? ' anonymously' : name ? ` by ${bidiIsolate(name)}` : ''
   const as = first === title ? '' : ` as “${bidiIsolate(first)}”`
   return meetings.map(({ slug, title: meeting, date, votes, notes }, at) => {
-    const day = formatShortDay(new Date(date), 'UTC')
+    const day = formatMonthAndDay(new Date(date), 'UTC')
     return (
       <Fragment key={slug}>
         {at === 0 ? `Proposed${who}${as} on ` : ' · carried over from '}

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { type FieldProps, TextInput } from '#components/ui/field.tsx'
 import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
-import { formatShortDay } from '#lib/date-format'
+import { formatMonthAndDay } from '#lib/date-format'
 
 /** Fields for date, times and time zone. Changing the zone keeps the local times. A past event needs no time. */
 export function EventTimeFields({
@@ -86,5 +86,5 @@ export function endTimeHintOf({
   if (!startTime || !endTime || endTime >= startTime) return 'If it’s before the start, it’s the next day.'
   const start = new Date(`${date}T12:00:00Z`)
   if (Number.isNaN(start.getTime())) return 'The next day.'
-  return `The next day, ${formatShortDay(new Date(start.getTime() + 86_400_000), 'UTC')}.`
+  return `The next day, ${formatMonthAndDay(new Date(start.getTime() + 86_400_000), 'UTC')}.`
 }

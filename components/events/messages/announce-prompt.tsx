@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { formatShortDay } from '#lib/date-format'
+import { formatMonthAndDay } from '#lib/date-format'
 import type { AnnouncementState } from '#lib/events/announcements/queries'
 import { paths } from '#lib/paths'
 import { subscriberCountText } from './announce-words.ts'
@@ -24,7 +24,7 @@ export function AnnouncePrompt({
       <div className="grid justify-items-start gap-3">
         <p>
           {announcement.sendsAt
-            ? `We’ll invite subscribers on ${formatShortDay(announcement.sendsAt, timeZone)}. You can also do it now.`
+            ? `We’ll invite subscribers on ${formatMonthAndDay(announcement.sendsAt, timeZone)}. You can also do it now.`
             : 'Your subscribers haven’t heard of this event yet.'}
         </p>
         <ButtonLink href={paths.organizeAnnounce(eventId)} variant={announcement.sendsAt ? 'secondary' : 'primary'}>

@@ -7,7 +7,7 @@ import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { formatDay, formatShortDay } from '#lib/date-format'
+import { formatDay, formatMonthAndDay } from '#lib/date-format'
 import { settingsPhrase } from '#lib/events/series/rules-settings'
 import type { SeriesDate } from '#lib/events/series/view'
 import { paths } from '#lib/paths'
@@ -81,7 +81,7 @@ function EventTitleCell({ date: { event, skippedEvent, timeZone } }: { date: Ser
       </TextLink>
       {event.unannounced ? (
         <span className="block text-fine text-muted">
-          Not announced{event.invitesAt ? `. Invitation due ${formatShortDay(event.invitesAt, timeZone)}.` : null}
+          Not announced{event.invitesAt ? `. Invitation due ${formatMonthAndDay(event.invitesAt, timeZone)}.` : null}
         </span>
       ) : null}
       {event.ownSettings.length > 0 ? (

@@ -1,4 +1,4 @@
-import { formatDay, formatShortDay } from '#lib/date-format'
+import { formatDay, formatMonthAndDay } from '#lib/date-format'
 
 export const offerKinds = ['volunteer', 'speaker', 'host'] as const
 export type OfferKind = (typeof offerKinds)[number]
@@ -175,7 +175,7 @@ function formatDateAnswer(value: string, write = formatDay): string {
 }
 
 /** Formats a YYYY-MM-DD date as "March 31". */
-const shortDay = (value: string): string => formatDateAnswer(value, formatShortDay)
+const shortDay = (value: string): string => formatDateAnswer(value, formatMonthAndDay)
 
 /** A one-line summary of an offer, for the list. For a room, it has the place, capacity and availability. */
 export function offerSummaryOf(kind: OfferKind, answers: Record<string, string>): string {

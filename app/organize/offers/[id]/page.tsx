@@ -17,7 +17,7 @@ import { PublishTalkTopicForm } from '#components/people/offers/topic-form.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { Actor } from '#lib/auth/actor'
-import { formatShortDay } from '#lib/date-format'
+import { formatMonthAndDay } from '#lib/date-format'
 import { env } from '#lib/env'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { paths } from '#lib/paths'
@@ -138,6 +138,6 @@ async function eventChoices(actor: Actor, chosen: OfferView['event']): Promise<{
     .map((event) => ({ ...event, startsAt: new Date(event.startsAt), canceled: false }))
   return [...(chosen ? [chosen] : []), ...others].map(({ id, title, startsAt, timeZone, canceled }) => ({
     id,
-    label: `${title}, ${canceled ? 'canceled' : formatShortDay(startsAt, timeZone)}`,
+    label: `${title}, ${canceled ? 'canceled' : formatMonthAndDay(startsAt, timeZone)}`,
   }))
 }
