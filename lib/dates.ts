@@ -34,7 +34,7 @@ export function isDate(date: string): boolean {
  * Converts local time to an instant. Returns `gap` for a time skipped by a clock change, so that the user can be told; a
  * time that occurs twice means the first. If midnight is skipped, returns the first instant of that day.
  */
-export function instantOf(wall: WallTime): Date | 'gap' {
+export function localTimeToInstant(wall: WallTime): Date | 'gap' {
   const local = Temporal.PlainDateTime.from(`${wall.date}T${wall.time ?? '00:00'}`)
   const zoned = local.toZonedDateTime(wall.timeZone, { disambiguation: 'compatible' })
   const happens = zoned.toPlainDateTime().equals(local)

@@ -1,4 +1,4 @@
-import { clockChangeError, dayAfter, dayOf, instantOf } from '#lib/dates'
+import { clockChangeError, dayAfter, dayOf, localTimeToInstant } from '#lib/dates'
 import type { Event } from '#lib/db/generated/client'
 import { renderMarkdown } from '#lib/markdown/render'
 import { type Failure, fail, ok, type Result } from '#lib/result'
@@ -40,8 +40,8 @@ export function checkClockChange(event: LocalTimes): { ok: false; failure: Failu
 /** Converts an event's local start and end to instants (rule 7). Null if daylight saving time skips one of them. */
 export function timesOf(event: LocalTimes): { startsAt: Date; endsAt: Date } | null {
   const { date, startTime = null, endTime = null, timeZone } = event
-  const startsAt = instantOf({ date, time: startTime, timeZone })
-  const endsAt = instantOf({ date: endDay(event), time: endTime, timeZone })
+  const startsAt = localTimeToInstant({ date, time: startTime, timeZone })
+  const endsAt = localTimeToInstant({ date: endDay(event), time: endTime, timeZone })
   return startsAt === 'gap' || endsAt === 'gap' ? null : { startsAt, endsAt }
 }
 

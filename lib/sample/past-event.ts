@@ -1,4 +1,4 @@
-import { instantOf } from '#lib/dates'
+import { localTimeToInstant } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
 import { mergeSettings } from '#lib/events/rules-row'
 import { type CompleteEvent, createEvents } from '#lib/events/store'
@@ -51,7 +51,7 @@ export async function seedNotes(tx: Tx, events: readonly (Times & { notes: strin
 }
 
 function instantOrThrow(date: string, time: string | null, timeZone: string): Date {
-  const at = instantOf({ date, time, timeZone })
+  const at = localTimeToInstant({ date, time, timeZone })
   if (at === 'gap') throw new Error(`${time} on ${date} does not exist in ${timeZone}: clocks skip it.`)
   return at
 }

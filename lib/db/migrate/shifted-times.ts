@@ -1,5 +1,5 @@
 import type { Client } from 'pg'
-import { dayAfter, instantOf } from '#lib/dates'
+import { dayAfter, localTimeToInstant } from '#lib/dates'
 import { DatabaseError } from '#lib/db/errors'
 import { shiftedJobTimes } from '#lib/db/queue-tables'
 import { log } from '#lib/log'
@@ -76,11 +76,11 @@ async function readEvents(client: Client): Promise<EventSample[]> {
     'SELECT "id", "date", "startTime", "endTime", "timeZone", "startsAt", "endsAt" FROM "Event"',
   )
   return rows.flatMap(({ id, date, startTime, endTime, timeZone, startsAt, endsAt }) => {
-    const right = instantOf({ date, time: startTime, timeZone })
+    const right = localTimeToInstant({ date, time: startTime, timeZone })
     if (right === 'gap') return []
     const rightEnd =
       startTime && endTime
-        ? instantOf({ date: endTime < startTime ? dayAfter(date) : date, time: endTime, timeZone })
+        ? localTimeToInstant({ date: endTime < startTime ? dayAfter(date) : date, time: endTime, timeZone })
         : new Date(right.getTime() + endsAt.getTime() - startsAt.getTime())
     return rightEnd === 'gap' ? [] : [{ id, timeZone, stored: startsAt, right, rightEnd }]
   })

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { formatDay } from '#lib/date-format'
-import { dayOf, instantOf } from '#lib/dates'
+import { dayOf, localTimeToInstant } from '#lib/dates'
 import { db } from '#lib/db/client'
 import type { Event, Series } from '#lib/db/generated/client'
 import { listUnannounced } from '#lib/events/announcements/store'
@@ -82,7 +82,7 @@ export async function getManagedSeries(actor: Actor, id: string): Promise<Result
 
 function skippedDays({ skipped, startTime, timeZone }: Series, now: Date): SeriesDate[] {
   return skipped.flatMap((date) => {
-    const startsAt = instantOf({ date, time: startTime, timeZone })
+    const startsAt = localTimeToInstant({ date, time: startTime, timeZone })
     return startsAt === 'gap' || date < dayOf(now, timeZone)
       ? []
       : [{ date, startsAt, timeZone, event: null, skippedEvent: null }]

@@ -10,10 +10,10 @@ import {
   shortZoneName,
   zoneName,
 } from '#lib/date-format'
-import { clockChangeError, instantOf, isDate, isTimeZone } from '#lib/dates'
+import { clockChangeError, isDate, isTimeZone, localTimeToInstant } from '#lib/dates'
 
 const instant = (date: string, time: string | null, timeZone: string) => {
-  const at = instantOf({ date, time, timeZone })
+  const at = localTimeToInstant({ date, time, timeZone })
   return at === 'gap' ? at : at.toISOString()
 }
 const pacific = 'America/Los_Angeles'
@@ -41,7 +41,7 @@ describe('the instant of a local time', () => {
       ['2026-03-29', 'Asia/Beirut', 'Sunday, March 29, 2026'],
       ['2018-11-04', 'America/Sao_Paulo', 'Sunday, November 4, 2018'],
     ] as const) {
-      const at = instantOf({ date, time: null, timeZone: zone })
+      const at = localTimeToInstant({ date, time: null, timeZone: zone })
       expect(at === 'gap' ? at : formatDay(at, zone)).toBe(day)
       expect(instant(date, '00:30', zone)).toBe('gap')
     }
@@ -55,7 +55,7 @@ describe('the instant of a local time', () => {
       fc.property(days, hours, zones, (day, [hour, minute], timeZone) => {
         const date = day.toISOString().slice(0, 10)
         const time = `${String(hour).padStart(2, '0')}:${String(minute).padStart(2, '0')}`
-        const at = instantOf({ date, time, timeZone })
+        const at = localTimeToInstant({ date, time, timeZone })
         if (at !== 'gap') expect(formatTimeInput(at, timeZone)).toBe(time)
       }),
     )
