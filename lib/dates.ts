@@ -127,7 +127,7 @@ function searchTermsOf(zone: string): string {
 }
 
 /** Finds the zone for a typed text: its current name, or cities to choose from if the text is ambiguous. */
-export function readZone(typed: string): { zone: string } | { cities: string[] } {
+export function parseTimeZoneInput(typed: string): { zone: string } | { cities: string[] } {
   if (typed.includes('/') && timeZonesNames.includes(typed)) return { zone: typed }
   const wanted = normalizeName(typed)
   if (['utc', 'etc/utc', 'uct', 'zulu', 'universal'].includes(wanted)) return { zone: 'UTC' }
@@ -174,7 +174,7 @@ export const timeZone: z.ZodType<string, string> = z
   .trim()
   .min(1, { error: 'The time zone is missing.', abort: true })
   .transform((typed, context) => {
-    const read = readZone(typed)
+    const read = parseTimeZoneInput(typed)
     if ('zone' in read) return read.zone
     const message =
       read.cities.length > 0

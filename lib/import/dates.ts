@@ -1,6 +1,6 @@
 import * as chrono from 'chrono-node'
 import { Temporal } from 'temporal-polyfill'
-import { isDate, isTimeZone, readZone } from '#lib/dates'
+import { isDate, isTimeZone, parseTimeZoneInput } from '#lib/dates'
 import type { PlannedEvent, ReaderContext } from './model.ts'
 
 /**
@@ -231,7 +231,7 @@ export function zonesIn(text: string): string[] {
       return `${before}${text.slice(index, index + 50).split('\n')[0]}`
     })
   return ([...lines].join('\n').match(/\b(?:[A-Z][a-z]+\/[A-Z][\w/]+|[A-Z]{1,3}T)\b/g) ?? []).flatMap((name) => {
-    const read = name.includes('/') && isTimeZone(name) ? readZone(name) : null
+    const read = name.includes('/') && isTimeZone(name) ? parseTimeZoneInput(name) : null
     return read && 'zone' in read ? read.zone : (abbreviations.find(([short]) => short.test(name))?.[1] ?? [])
   })
 }

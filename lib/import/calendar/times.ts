@@ -1,6 +1,6 @@
 import ical from 'ical.js'
 import { Temporal } from 'temporal-polyfill'
-import { isDate, isTimeZone, readZone } from '#lib/dates'
+import { isDate, isTimeZone, parseTimeZoneInput } from '#lib/dates'
 import type { ReaderContext } from '#lib/import/model'
 
 /** A time as a calendar writes it. `time` is null for a whole day, and `zone` is empty if it has none. */
@@ -44,7 +44,7 @@ export class CalendarZones {
       // Thunderbird prefixes the zone's name with a path.
       const name =
         /(?:^|\/)((?:Africa|America|Asia|Atlantic|Australia|Europe|Indian|Pacific|US|Canada)\/.+)/.exec(zone)?.[1] ?? ''
-      const read = isTimeZone(name) ? readZone(name) : null
+      const read = isTimeZone(name) ? parseTimeZoneInput(name) : null
       this.#names.set(zone, read && 'zone' in read ? read.zone : null)
     }
     return this.#names.get(zone) ?? null

@@ -2,7 +2,7 @@ import { timeZonesNames } from '@vvo/tzdb'
 import { expect, it } from 'vitest'
 import { matchesSuggestion } from '#components/ui/suggest-input.tsx'
 import { currentZoneName, zoneName } from '#lib/date-format'
-import { readZone, timeZone, zoneOptions } from '#lib/dates'
+import { parseTimeZoneInput, timeZone, zoneOptions } from '#lib/dates'
 
 it.each([
   ['Europe/Kiev', 'Europe/Kyiv'],
@@ -19,7 +19,7 @@ it.each([
   ['Japan', 'Asia/Tokyo'],
   ['utc', 'UTC'],
   ['Etc/GMT+5', 'Etc/GMT+5'],
-])('reads the zone %j as %s', (typed, zone) => expect(readZone(typed)).toEqual({ zone }))
+])('reads the zone %j as %s', (typed, zone) => expect(parseTimeZoneInput(typed)).toEqual({ zone }))
 
 it.each([
   ['EST', 'New York City'],
@@ -28,7 +28,7 @@ it.each([
   ['CET', 'Berlin'],
   ['Central European Time', 'Berlin'],
 ])('offers cities for %j, which is an hour off for half of the year', (typed, city) => {
-  expect(readZone(typed)).toEqual({ cities: expect.arrayContaining([city]) })
+  expect(parseTimeZoneInput(typed)).toEqual({ cities: expect.arrayContaining([city]) })
   expect(timeZone.safeParse(typed).error?.issues[0]?.message).toContain(city)
 })
 
@@ -53,7 +53,7 @@ it('offers each zone once, with its cities, old names and abbreviation', () => {
   expect(found('saigon')).toEqual(['Asia/Ho_Chi_Minh'])
   expect(found('san francisco')).toEqual(['America/Los_Angeles'])
   expect(found('EST')).toContain('America/New_York')
-  for (const { value } of options) expect(readZone(value)).toEqual({ zone: value })
+  for (const { value } of options) expect(parseTimeZoneInput(value)).toEqual({ zone: value })
 })
 
 it.each([
@@ -66,5 +66,5 @@ it.each([
 ])('suggests the zone of %j first, and reads it as typed', (typed, zone) => {
   for (const text of [typed, typed.slice(0, 7)])
     expect(zoneOptions().find((option) => matchesSuggestion(option, text))?.value).toBe(zone)
-  expect(readZone(typed)).toEqual({ zone })
+  expect(parseTimeZoneInput(typed)).toEqual({ zone })
 })
