@@ -52,7 +52,7 @@ async function* dumpDatabase(client: Client, sum: { tables: number; rows: number
     migrations: await appliedMigrations(client),
   }
   yield jsonLine(head)
-  for (const table of await readTables(client)) {
+  for (const table of await listTablesToBackUp(client)) {
     yield jsonLine(table)
     const rows = client.query(copyTo(`COPY ${table.table} (${table.columns.join(', ')}) TO STDOUT`))
     for await (const part of rows) yield part as Buffer
@@ -69,7 +69,7 @@ async function* dumpDatabase(client: Client, sum: { tables: number; rows: number
 }
 
 /** Our tables and those of the job queue, without migration records and generated columns. */
-export async function readTables(client: Client): Promise<TableHeader[]> {
+export async function listTablesToBackUp(client: Client): Promise<TableHeader[]> {
   const { rows } = await client.query<TableHeader>(
     `SELECT format('%I.%I', n.nspname, c.relname) AS "table",
             array_agg(quote_ident(a.attname) ORDER BY a.attnum) AS "columns"

@@ -6,7 +6,7 @@ import { appliedMigrations, applyMigrations, migrate, migrateQueue, withMigratio
 import { migrationNames } from '#lib/db/migrate/migrations'
 import { assertPrivileges } from '#lib/db/migrate/preconditions'
 import { unlockAllJobs } from '#lib/db/queue-tables'
-import { type BackupFooter, type BackupHeader, readTables, type TableHeader } from './backup.ts'
+import { type BackupFooter, type BackupHeader, listTablesToBackUp, type TableHeader } from './backup.ts'
 import { BackupLines } from './lines.ts'
 
 /**
@@ -35,7 +35,7 @@ export async function restoreBackup(databaseUrl: string, file: string): Promise<
     await applyMigrations(databaseUrl, head.migrations)
     await migrateQueue(databaseUrl)
     await client.query('BEGIN')
-    await loadTables(client, file, await readTables(client))
+    await loadTables(client, file, await listTablesToBackUp(client))
     await client.query('COMMIT')
   })
   const migrated = await migrate(databaseUrl)
