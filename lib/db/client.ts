@@ -21,7 +21,7 @@ const shared = globalThis as {
 }
 
 /** This process's connection pools, by their application_name. */
-export function openPools(): Map<string, pg.Pool> {
+export function connectionPoolsByName(): Map<string, pg.Pool> {
   shared.__quorumPools ??= new Map()
   return shared.__quorumPools
 }
@@ -33,7 +33,7 @@ function createPrismaClient(max: number, name: string): PrismaClient {
   const { databaseUrl, directUrl } = env()
   const [Pool, Client] = databaseUrl === directUrl ? [PreparingPool, PreparingClient] : [RetryingPool, SequentialClient]
   const pool = new Pool({ ...connectionOptions(databaseUrl, name), ...settings, Client })
-  openPools().set(name, pool)
+  connectionPoolsByName().set(name, pool)
   // Every query reports database outages, because any query of a page can be the first to fail.
   return new PrismaClient({
     adapter: new PrismaPg(pool, { disposeExternalPool: true }),

@@ -1,5 +1,5 @@
 import { isEqualInConstantTime, sign } from '#lib/auth/key'
-import { db, openPools } from '#lib/db/client'
+import { connectionPoolsByName, db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { type Meters, meters } from '#lib/metrics/meters'
 import { countOpenStreams } from '#lib/realtime/streams'
@@ -24,7 +24,7 @@ export async function renderMetrics(): Promise<{ text: string; contentType: stri
 }
 
 function measurePools({ pool: connections, poolWaiting }: Meters): void {
-  for (const [pool, { totalCount, idleCount, waitingCount }] of openPools()) {
+  for (const [pool, { totalCount, idleCount, waitingCount }] of connectionPoolsByName()) {
     connections.set({ pool, state: 'busy' }, totalCount - idleCount)
     connections.set({ pool, state: 'idle' }, idleCount)
     poolWaiting.set({ pool }, waitingCount)
