@@ -110,7 +110,7 @@ class Rollback extends Error {
 }
 
 /** Like `transaction`, but also rolls back if the work returns a failure. */
-export async function allOrNothing<T>(
+export async function runTransactionOrRollBack<T>(
   work: (tx: Tx) => Promise<Result<T>>,
   options: { timeout?: number } = {},
 ): Promise<Result<T>> {

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { allOrNothing, transaction } from '#lib/db/client'
+import { runTransactionOrRollBack, transaction } from '#lib/db/client'
 import { applyChanges, longTransaction } from '#lib/events/changes/commands'
 import type { ChangeRequest } from '#lib/events/changes/commands-requests'
 import { changesForRequest } from '#lib/events/changes/commands-requests'
@@ -37,7 +37,7 @@ export async function createEvent(
   if (!row.ok) return row
   const refusal = checkClockChange(input) ?? checkHasTimeAndPlace(row.value, new Date())
   if (refusal) return refusal
-  return allOrNothing(async (tx) => {
+  return runTransactionOrRollBack(async (tx) => {
     const id = newId()
     const slug = await unusedSlug(tx, id, input)
     const cover = copyOf ? await findCover(tx, { of: 'event', id: copyOf }) : {}
@@ -104,7 +104,7 @@ async function changeEvent(
   extras?: CoverAndVenue,
 ): Promise<Result<Outcome>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
-  return allOrNothing(async (tx) => {
+  return runTransactionOrRollBack(async (tx) => {
     const changes = await changesForRequest(tx, id, request)
     if (!changes.ok) return changes
     const done = (await applyChanges(tx, actor, changes.value, choices)).find(({ after }) => after.id === id)

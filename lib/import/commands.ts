@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { allOrNothing, clockTimestamp, db, type Tx } from '#lib/db/client'
+import { clockTimestamp, db, runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { importCommunity } from '#lib/import/community/commands'
 import { importItems } from '#lib/import/content/commands'
 import { openUpload } from '#lib/import/files/open'
@@ -66,7 +66,7 @@ export async function importSource(
     if (!options.dryRun && report.counts.new > 0) await recordImport(tx, actor, plan, options, report.counts.new)
     return ok(report)
   }
-  return catchUnreadable(() => allOrNothing(work, { timeout }))
+  return catchUnreadable(() => runTransactionOrRollBack(work, { timeout }))
 }
 
 function checkQuestionsAnswered({ questions }: Plan): Result<null> {

@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { allOrNothing, transaction } from '#lib/db/client'
+import { runTransactionOrRollBack, transaction } from '#lib/db/client'
 import { enqueueJob, enqueueJobs, retryJobsNow } from '#lib/jobs/queue'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { enqueueMail } from './outbox.ts'
@@ -56,7 +56,7 @@ const noSuchMail = () =>
 /** Sends a test email to the organizer who asks, at most three an hour. Returns its id, to show its status. */
 export async function sendTestMail(actor: Actor): Promise<Result<{ mailId: string }>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
-  return allOrNothing(async (tx) => {
+  return runTransactionOrRollBack(async (tx) => {
     const payload = { personId: actor.id }
     const { id, dropped } = await enqueueMail(tx, { kind: 'test', to: actor.email, payload, limit: 'test' })
     if (dropped)

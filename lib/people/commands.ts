@@ -2,7 +2,7 @@ import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { isSignInCodeFor } from '#lib/auth/sign-in-code'
 import { checkToken, makeToken, readToken } from '#lib/auth/token'
-import { allOrNothing, clockTimestamp, type Tx, transaction } from '#lib/db/client'
+import { clockTimestamp, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { enqueueMail, wasMailDropped } from '#lib/mail/outbox'
@@ -90,7 +90,7 @@ export async function addOrganizer(
   if (!isOrganizer(actor)) return organizersOnly('change roles')
   const refuse = (field: string, message: string) =>
     fail('invalid', 'invalid', message, { fields: { [field]: [message] } })
-  return allOrNothing(async (tx) => {
+  return runTransactionOrRollBack(async (tx) => {
     if (!(await store.lockOrganizers(tx)).includes(actor.id)) return organizersOnly('change roles')
     const { person } = await store.lockPersonByEmail(tx, email, '')
     if (person.removedAt) return refuse('email', 'This person is blocked. Unblock them first.')

@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { allOrNothing, type Tx, transaction } from '#lib/db/client'
+import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { guestState } from '#lib/events/guests/rules'
 import { releaseHeldTopics } from '#lib/events/rsvp/held-topics'
@@ -80,7 +80,7 @@ export async function addWalkIn(
   const event = await checkMayCheckIn(actor, eventId)
   if (!event.ok) return event
   // Any failure rolls back the transaction, so that no newly created Person row remains.
-  return allOrNothing(async (tx) => {
+  return runTransactionOrRollBack(async (tx) => {
     const owner = email ? (await lockPersonByEmail(tx, email, name)).person : null
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()

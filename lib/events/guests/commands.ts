@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { allOrNothing, type Tx, transaction } from '#lib/db/client'
+import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { Person, Rsvp } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
@@ -61,7 +61,7 @@ export async function addGuest(
 ): Promise<Result<ChangedGuest>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   // Any failure rolls back the transaction, so that no newly created Person row remains.
-  return allOrNothing(async (tx) => {
+  return runTransactionOrRollBack(async (tx) => {
     const { person } = await lockPersonByEmail(tx, guest.email, guest.name)
     if (person.removedAt) return removedPerson()
     const seats = await store.lockSeats(tx, eventId)

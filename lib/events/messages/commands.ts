@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { allOrNothing, clockTimestamp, type Tx, transaction } from '#lib/db/client'
+import { clockTimestamp, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { GuestMessage } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
@@ -50,7 +50,7 @@ export async function saveOrSendMessage(actor: Actor, input: MessageInput): Prom
   const text = renderMarkdown(input.markdown)
   if (!text.ok) return wrongField('markdown', text.failure.message)
   const site = await getSite(actor)
-  return allOrNothing(async (tx) => {
+  return runTransactionOrRollBack(async (tx) => {
     const seats = eventId ? await lockSeats(tx, eventId) : { event: null }
     if (!seats) return noSuchEvent()
     const { event } = seats

@@ -1,6 +1,6 @@
 import type { Actor, Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { allOrNothing, type Tx, transaction } from '#lib/db/client'
+import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import { limitConcurrency } from '#lib/db/concurrency'
 import { setAgreedToBeNamed } from '#lib/events/guests/store-names'
 import { assignModerator } from '#lib/events/moderators'
@@ -27,7 +27,7 @@ export async function claimRole(actor: Actor, eventId: string, role: EventRole):
   if (role === 'moderator' && mayEditEvents(actor)) return assignModerator(actor, eventId, actor.email)
   // Any failure rolls back the transaction, so that a member who gets no seat isn't left on the waitlist.
   return limitConcurrency(() =>
-    allOrNothing<null>(async (tx) => {
+    runTransactionOrRollBack<null>(async (tx) => {
       if ((await lockPerson(tx, actor.id))?.removedAt !== null) return removedPerson()
       const seats = await lockSeats(tx, eventId)
       if (!seats) return noSuchEvent()

@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { allOrNothing, clockTimestamp, db, type Tx } from '#lib/db/client'
+import { clockTimestamp, db, runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import type { Offer, Person } from '#lib/db/generated/client'
 import { releaseHeldTopics } from '#lib/events/rsvp/held-topics'
 import { setRsvpStatus } from '#lib/events/rsvp/store'
@@ -56,7 +56,7 @@ export async function planOffer(
  */
 async function updateOfferPlan(actor: Actor, seen: SeenOffer, planOf: (offer: Offer) => Plan): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('answer offers')
-  return allOrNothing<null>(async (tx) => {
+  return runTransactionOrRollBack<null>(async (tx) => {
     // Read without a lock first: to avoid deadlocks, the person and the events must be locked before the offer (rule
     // 1).
     const read = await tx.offer.findUnique({ where: { id: seen.id } })

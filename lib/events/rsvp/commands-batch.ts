@@ -1,5 +1,5 @@
 import { Batcher } from '#lib/db/batcher'
-import { allOrNothing, type Tx } from '#lib/db/client'
+import { runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { limitConcurrency } from '#lib/db/concurrency'
 import { ok, type Result } from '#lib/result'
 
@@ -20,7 +20,7 @@ export function batchByEvent<Item extends { email: string }, Done>(
       size: batchSize,
       keyOf: ({ email }) => email,
       work: async (items) => {
-        const done = await limitConcurrency(() => allOrNothing((tx) => work(tx, eventId, items)))
+        const done = await limitConcurrency(() => runTransactionOrRollBack((tx) => work(tx, eventId, items)))
         if (done.ok) return done.value.map(ok)
         return items.length === 1 ? [done] : null
       },

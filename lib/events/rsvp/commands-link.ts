@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { allOrNothing, type Tx } from '#lib/db/client'
+import { runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { limitConcurrency } from '#lib/db/concurrency'
 import { mayLinkActForGuest } from '#lib/events/rules'
 import type { RsvpAction } from '#lib/events/schema'
@@ -58,11 +58,11 @@ function changeSeat(
   token: string,
   input: Extract<RsvpAction, { action: 'keep' | 'cancel' | 'undo' | 'answer' | 'accept' | 'party' | 'switch' }>,
 ): Promise<Result<null>> {
-  if (input.action === 'keep') return allOrNothing((tx) => keepSeatByLink(tx, token))
-  if (input.action === 'switch') return allOrNothing((tx) => switchModeByLink(tx, token, input))
-  if (input.action === 'answer') return allOrNothing((tx) => answerQuestions(tx, token, input))
-  if (input.action === 'accept') return allOrNothing((tx) => acceptSeatOffer(tx, token))
-  if (input.action === 'party') return allOrNothing((tx) => changePlusOnes(tx, token, input.plusOnes))
+  if (input.action === 'keep') return runTransactionOrRollBack((tx) => keepSeatByLink(tx, token))
+  if (input.action === 'switch') return runTransactionOrRollBack((tx) => switchModeByLink(tx, token, input))
+  if (input.action === 'answer') return runTransactionOrRollBack((tx) => answerQuestions(tx, token, input))
+  if (input.action === 'accept') return runTransactionOrRollBack((tx) => acceptSeatOffer(tx, token))
+  if (input.action === 'party') return runTransactionOrRollBack((tx) => changePlusOnes(tx, token, input.plusOnes))
   return input.action === 'cancel' ? cancelByLink(token) : undoCancelByLink(token)
 }
 
@@ -77,7 +77,7 @@ async function changeRsvp(
   { topics }: LinkContext,
   also: (tx: Tx) => Promise<Result<null>> = async () => ok(null),
 ): Promise<Result<RsvpActionResult>> {
-  return allOrNothing<RsvpActionResult>(async (tx) => {
+  return runTransactionOrRollBack<RsvpActionResult>(async (tx) => {
     const link = await resolveRsvpLink(tx, token)
     if (!link.ok) return link
     const { rsvp, eventId } = link.value
@@ -100,7 +100,7 @@ async function carryOverOrDropTopic(
   input: Extract<RsvpAction, { action: 'bring' | 'let-go' }>,
   { topics }: LinkContext,
 ): Promise<Result<RsvpActionResult>> {
-  return allOrNothing<RsvpActionResult>(async (tx) => {
+  return runTransactionOrRollBack<RsvpActionResult>(async (tx) => {
     const link = await resolveRsvpLink(tx, token)
     if (!link.ok) return link
     const { rsvp, eventId } = link.value

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { dayOf } from '#lib/dates'
-import { allOrNothing, type Tx, transaction } from '#lib/db/client'
+import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import { applyChanges, longTransaction, planChange } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
 import { mayEditEvents } from '#lib/events/policy'
@@ -37,7 +37,7 @@ export async function planSeriesEnd(tx: Tx, id: string, { after, reason }: Serie
 /** Ends a series now, or after a day. Each guest of its later events gets one email with the reason. Idempotent. */
 export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
-  return allOrNothing(async (tx) => {
+  return runTransactionOrRollBack(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
     const { series, now } = locked

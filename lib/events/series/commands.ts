@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { allOrNothing, clockTimestamp, transaction } from '#lib/db/client'
+import { clockTimestamp, runTransactionOrRollBack, transaction } from '#lib/db/client'
 import { startDueAnnouncements } from '#lib/events/announcements/commands'
 import { applyChanges, longTransaction } from '#lib/events/changes/commands'
 import type { Choices } from '#lib/events/changes/schema'
@@ -32,7 +32,7 @@ export async function createSeries(
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const row = toSeriesRow(input)
   if (!row.ok) return row
-  return allOrNothing(async (tx) => {
+  return runTransactionOrRollBack(async (tx) => {
     const cover = copyOf ? await findCover(tx, { of: 'event', id: copyOf }) : {}
     const series = await store.createSeries(tx, { ...row.value, ...cover, id: newId() })
     const made = await createMissingSeriesEvents(tx, series, await clockTimestamp(tx), copyOf)
@@ -57,7 +57,7 @@ export async function editSeries(
   extras?: CoverAndVenue,
 ): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
-  return allOrNothing<null>(async (tx) => {
+  return runTransactionOrRollBack<null>(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
     const { series, now } = locked

@@ -1,7 +1,7 @@
 import { boardCommand } from '#lib/board/model/schema'
 import type { BoardPage } from '#lib/board/queries'
 import { runBatch } from '#lib/board/write/run-batch'
-import { allOrNothing } from '#lib/db/client'
+import { runTransactionOrRollBack } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { fail, type Result } from '#lib/result'
 import type { Order } from '#tests/season/boards'
@@ -87,7 +87,7 @@ async function tryOut(user: User, event: StoredEvent, orders: Order[]): Promise<
     (order) => ({ type: 'command', claim, command: boardCommand.parse({ id: newId(), ...order }) }) as const,
   )
   let answers: Result<unknown>[] = []
-  await allOrNothing(async (tx) => {
+  await runTransactionOrRollBack(async (tx) => {
     answers = (await runBatch(tx, event.id, [join, ...commands], null)).answers
     return fail('conflict', 'rolled-back', 'This was only a try.')
   })
