@@ -1,4 +1,4 @@
-import { clockTimestamp, db } from '#lib/db/client'
+import { db, readDatabaseTime } from '#lib/db/client'
 
 /** The difference between the database's clock and ours, in ms, and when it was measured. */
 type Clock = { leadMs: number; measuredAt: number; measuring: Promise<void> | null }
@@ -33,7 +33,7 @@ async function measureClockOffset(): Promise<void> {
   let best = Number.POSITIVE_INFINITY
   for (let sample = 0; sample < samples; sample++) {
     const asked = performance.now()
-    const theirs = (await clockTimestamp(db())).getTime()
+    const theirs = (await readDatabaseTime(db())).getTime()
     const ours = Date.now()
     const trip = performance.now() - asked
     if (trip >= best) continue

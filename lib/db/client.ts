@@ -128,7 +128,7 @@ export async function runTransactionOrRollBack<T>(
 }
 
 /** The database's current time (`now()` would be the transaction's start). Callers read it after locking their rows. */
-export async function clockTimestamp(tx: Tx): Promise<Date> {
+export async function readDatabaseTime(tx: Tx): Promise<Date> {
   const rows = await tx.$queryRaw<{ now: Date }[]>`SELECT clock_timestamp() AS now`
   const now = rows[0]?.now
   if (!now) throw new Error('clock_timestamp() returned no row.')

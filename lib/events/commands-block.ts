@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
+import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { releaseRoles } from '#lib/events/roles/commands-release'
 import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
 import { listActiveRsvpEventIds } from '#lib/events/seats/store-rsvps'
@@ -29,11 +29,11 @@ export async function blockPerson(actor: Actor, personId: string): Promise<Resul
     if (person.removedAt) return ok(null)
     const verdict = checkRoleChange(organizers, { personId, role: 'member' })
     if (!verdict.ok) return verdict
-    await setPersonBlocked(tx, personId, await clockTimestamp(tx))
+    await setPersonBlocked(tx, personId, await readDatabaseTime(tx))
     await deleteSessions(tx, personId)
     await deleteSubscriptionsOf(tx, [person.email])
     await freeSeatsOf(tx, personId, person.email)
-    await releaseRoles(tx, person, { notOverAt: await clockTimestamp(tx) })
+    await releaseRoles(tx, person, { notOverAt: await readDatabaseTime(tx) })
     await removeRegularEverywhere(tx, personId)
     const moderated = await store.removeModeratorEverywhere(tx, personId)
     for (const eventId of new Set([...moderated, ...(await takeInvitations(tx, person.email))]))

@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { checkToken, makeToken, readToken } from '#lib/auth/token'
-import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import { setCheckIn } from '#lib/events/check-in/store'
 import { paths } from '#lib/paths'
@@ -28,7 +28,7 @@ export async function joinByLink(text: string): Promise<Result<{ to: string }>> 
   return transaction(async (tx) => {
     const rsvp = await resolveJoinLink(tx, text)
     if (!rsvp) return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     const access = joinTargetOf(rsvp, rsvp.event, now)
     if ('barrier' in access) return fail('conflict', refusalCodes[access.barrier], joinBarrierMessages[access.barrier])
     if (now < rsvp.event.overAt) await setCheckIn(tx, rsvp.eventId, rsvp.personId, now, true)

@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared'
 import { prepareUpload } from '#lib/events/pictures/commands'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
@@ -40,7 +40,7 @@ export async function saveVenue(
   const photo = await preparePhotoChange(place, input, upload)
   if (!photo.ok) return photo
   return transaction(async (tx) => {
-    if (!(await saveVenueRow(tx, place, { directions, doorCode }, await clockTimestamp(tx), input.revision)))
+    if (!(await saveVenueRow(tx, place, { directions, doorCode }, await readDatabaseTime(tx), input.revision)))
       return editConflict('saved this place')
     if (photo.value) await changePhoto(tx, place, photo.value)
     await recordAuditEntry(tx, actor, {

@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { clockTimestamp, db, runTransactionOrRollBack, type Tx } from '#lib/db/client'
+import { db, readDatabaseTime, runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { importCommunity } from '#lib/import/community/commands'
 import { importItems } from '#lib/import/content/commands'
 import { openUpload } from '#lib/import/files/open'
@@ -52,7 +52,7 @@ export async function importSource(
   onProgress: OnProgress = () => {},
 ): Promise<Result<Report>> {
   if (actor && !isOrganizer(actor)) return notAnOrganizer()
-  const site = { now: await clockTimestamp(db()), timeZone: (await readSite(db()))?.timeZone ?? 'UTC' }
+  const site = { now: await readDatabaseTime(db()), timeZone: (await readSite(db()))?.timeZone ?? 'UTC' }
   const read = await readPlan(source, options, site, onProgress)
   if (!read.ok) return read
   const plan = read.value

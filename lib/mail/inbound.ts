@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { clockTimestamp, db, type Tx } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx } from '#lib/db/client'
 import type { InboundHook } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { hasRepeatedBounces, isDeadAddress, isProbablyDeadAddress, redactSmtpResponse } from './rules-bounce.ts'
@@ -8,7 +8,7 @@ import { findBouncedMailId, listFailuresSinceLastDelivery, markBounced, suppress
 
 /** Records when the mail provider last posted to the inbound hook, which Organize shows. */
 export async function recordInboundPost(tx: Tx, posted: InboundPost): Promise<void> {
-  const now = await clockTimestamp(tx)
+  const now = await readDatabaseTime(tx)
   if (posted.kind === 'refused') await saveInboundHook(tx, { refusedAt: now, refusal: posted.refusal })
   else await saveInboundHook(tx, posted.kind === 'email' ? { emailAt: now } : { reportAt: now })
 }

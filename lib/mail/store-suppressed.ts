@@ -1,4 +1,4 @@
-import { clockTimestamp, db, type Tx } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx } from '#lib/db/client'
 import { isId } from '#lib/ids'
 import type { FailedDelivery } from './rules-bounce.ts'
 import type { MailFailure } from './rules-delivery.ts'
@@ -32,7 +32,7 @@ export async function suppressRecipient(tx: Tx, mailId: string, reason: string):
   const email = (await tx.outgoingMail.findUnique({ where: { id: mailId } }))?.recipient
   if (!email) return
   await tx.suppressedAddress.upsert({ where: { email }, create: { email, reason }, update: { reason } })
-  const data = { endedAt: await clockTimestamp(tx), undeliverable: true }
+  const data = { endedAt: await readDatabaseTime(tx), undeliverable: true }
   await tx.subscription.updateMany({ where: { email, endedAt: null }, data })
 }
 
@@ -76,7 +76,7 @@ export async function findBouncedMailId(tx: Tx, ids: readonly string[]): Promise
 export async function markBounced(tx: Tx, id: string, failure: MailFailure): Promise<void> {
   await tx.outgoingMail.updateMany({
     where: { id },
-    data: { ...noFailure, ...failure, sentAt: null, failedAt: await clockTimestamp(tx) },
+    data: { ...noFailure, ...failure, sentAt: null, failedAt: await readDatabaseTime(tx) },
   })
 }
 

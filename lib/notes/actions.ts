@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { lruCache } from '#lib/lru'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { renderMarkdown } from '#lib/markdown/render'
@@ -28,7 +28,7 @@ export async function setActionDone(actor: Actor, { eventId, text, done }: Actio
     if (changed === markdown) return ok(null)
     const rendered = renderMarkdown(changed)
     if (!rendered.ok) return rendered
-    const change = { text: rendered.value, now: await clockTimestamp(tx) }
+    const change = { text: rendered.value, now: await readDatabaseTime(tx) }
     await reviseNotes(tx, eventId, meeting.notes, change, actor.kind === 'member' ? actor.id : null)
     await recordAuditEntry(tx, actor, {
       act: done ? 'action-done' : 'action-reopened',

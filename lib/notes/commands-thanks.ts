@@ -1,4 +1,4 @@
-import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { claimUnthankedGuests, notesAreQueued } from '#lib/events/store-feedback'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
@@ -11,7 +11,7 @@ import { sendRequestedNotes } from './requests.ts'
 export async function thankGuests(eventId: string): Promise<void> {
   const event = await db().event.findUnique({ where: { id: eventId }, select: { overAt: true } })
   // The board may have been reopened since this job was scheduled.
-  if (event && event.overAt > (await clockTimestamp(db()))) await scheduleThanks(db(), eventId, event.overAt)
+  if (event && event.overAt > (await readDatabaseTime(db()))) await scheduleThanks(db(), eventId, event.overAt)
   while ((await enqueueThanksBatch(eventId)) === mailBatchSize);
   await sendRequestedNotes(eventId)
 }

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { noSuchEvent } from '#lib/events/rules'
 import { moderatorAddresses } from '#lib/events/store'
 import { isId } from '#lib/ids'
@@ -128,7 +128,7 @@ async function regenerateDraft(tx: Tx, eventId: string, startedByEditor: boolean
   const draft = renderDraft(board?.topics ?? [], board?.closing)
   if (!before)
     return (await store.createNotes(tx, eventId, draft)) ? done('first') : regenerateDraft(tx, eventId, startedByEditor)
-  if (!(await store.replaceUntouchedDraft(tx, eventId, draft, await clockTimestamp(tx)))) return done(null)
+  if (!(await store.replaceUntouchedDraft(tx, eventId, draft, await readDatabaseTime(tx)))) return done(null)
   // Keep the previous draft as a version: someone may be editing it, and merging their changes needs it as the base.
   await saveVersion(tx, versionOwnerOf(eventId), before, null)
   return done(before.markdown ? 'later' : 'first')
@@ -163,7 +163,7 @@ export async function startNotes(actor: Actor, eventId: string): Promise<Result<
     if (!meeting.ok) return meeting
     const { event, board } = meeting.value
     const state = { startsAt: new Date(event.startsAt), status: event.status, board }
-    const start = checkMayStartNotes(state, await clockTimestamp(tx))
+    const start = checkMayStartNotes(state, await readDatabaseTime(tx))
     if (!start.ok) return start
     if ((await regenerateDraft(tx, eventId, true)).written)
       await recordAuditEntry(tx, actor, { act: 'notes-begun', subject: 'notes', subjectId: eventId })
@@ -197,7 +197,7 @@ export async function unpublishNotes(actor: Actor, eventId: string, input: Notes
     if (!meeting.ok) return meeting
     const allowed = checkMayWriteNotes(actor, meeting.value.notes.status, 'draft')
     if (!allowed.ok) return allowed
-    if (!(await withdrawNotes(tx, eventId, await clockTimestamp(tx)))) return notPublished()
+    if (!(await withdrawNotes(tx, eventId, await readDatabaseTime(tx)))) return notPublished()
     await recordAuditEntry(tx, actor, { act: 'notes-withdrawn', subject: 'notes', subjectId: eventId })
     return ok(null)
   })
@@ -235,7 +235,7 @@ async function writeNotes(
     if (!publishCheck.ok) return invalidText(publishCheck.failure.code, publishCheck.failure.message)
     const extras = await extrasOf(tx, input)
     if (!extras.ok) return extras
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     const change = {
       text: text.value,
       extras: extras.value,
@@ -283,7 +283,7 @@ export async function upsertManyNotes(tx: Tx, wanted: readonly store.NewNotes[])
     const own = events.filter(({ id }) => id === notes.eventId)
     return checkMayPublishNotes(notes.text.markdown, own).ok ? notes : { ...notes, publishedAt: null }
   })
-  const saved = { revision: 1, updatedAt: await clockTimestamp(tx) }
+  const saved = { revision: 1, updatedAt: await readDatabaseTime(tx) }
   const made = await store.createManyNotes(tx, all, saved)
   const { fresh = [], existing = [] } = Object.groupBy(all, ({ eventId }) => (made.has(eventId) ? 'fresh' : 'existing'))
   const versions = fresh.map(({ eventId, text: { markdown } }) => ({ ...versionOwnerOf(eventId), markdown, ...saved }))
@@ -292,7 +292,7 @@ export async function upsertManyNotes(tx: Tx, wanted: readonly store.NewNotes[])
     await store.lockNotes(tx, eventId)
     const before = (await store.readEventWithNotes(tx, { id: eventId }))?.notes
     const status = notes.publishedAt ? 'published' : 'draft'
-    if (before) await reviseNotes(tx, eventId, before, { ...notes, status, now: await clockTimestamp(tx) }, null)
+    if (before) await reviseNotes(tx, eventId, before, { ...notes, status, now: await readDatabaseTime(tx) }, null)
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { renderArticle } from '#lib/markdown/article'
 import { renderMarkdown } from '#lib/markdown/render'
@@ -55,7 +55,7 @@ async function storeAutosave(
         markdown,
         revision,
         setAside,
-        savedAt: await clockTimestamp(tx),
+        savedAt: await readDatabaseTime(tx),
       })
     return ok(null)
   })

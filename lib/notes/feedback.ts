@@ -3,7 +3,7 @@ import { checkToken, readToken } from '#lib/auth/token'
 import { guestIdFromCookie } from '#lib/board/identity'
 import { type Ratings, ratingsFromCounts } from '#lib/board/view/ratings'
 import { formatEventTime } from '#lib/date-format'
-import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { prepared, preparedIds } from '#lib/db/prepared'
 import { linkParticipant } from '#lib/events/check-in/store-attendance'
 import { type Feedback, feedbackScope } from '#lib/events/schema-feedback'
@@ -76,7 +76,7 @@ export async function submitFeedback(
   cookies: string | null = null,
 ): Promise<Result<null>> {
   return transaction(async (tx) => {
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     const rsvp = await findRsvpByFeedbackToken(tx, text, now)
     if (!rsvp) return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
     if ((await lockPerson(tx, rsvp.personId))?.removedAt !== null) return removedPerson()

@@ -1,7 +1,7 @@
 import { type Actor, visitor } from '#lib/auth/actor'
 import { checkToken, makeToken, readToken } from '#lib/auth/token'
 import { formatEventTime } from '#lib/date-format'
-import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Event, NotesRequest } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { noSuchEvent } from '#lib/events/rules'
@@ -43,7 +43,7 @@ export async function requestNotes(
 /** Confirms a request by its link. Signs no one in and creates no account. Idempotent. */
 export async function confirmNotesRequest(token: string): Promise<Result<null>> {
   return transaction(async (tx) => {
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     const request = await findNotesRequestByToken(tx, token, now)
     if (!request) return badSubscriptionLink()
     const { id, eventId, email, subscribe, createdAt: askedAt } = request

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
-import { clockTimestamp, isUniqueViolation, type Tx, transaction } from '#lib/db/client'
+import { isUniqueViolation, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { AddressChange } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
@@ -34,7 +34,7 @@ export async function requestAddressChange(actor: Actor, input: { email: string 
       const message = 'That’s already your email address.'
       return fail('invalid', 'same-address', message, { fields: { email: [message] } })
     }
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     await endAddressChanges(tx, person.id, now)
     const expiresAt = new Date(now.getTime() + addressChangeHours * 3_600_000)
     const { sessionId } = actor
@@ -52,7 +52,7 @@ export async function cancelAddressChange(actor: Actor): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
     await lockPerson(tx, actor.id)
-    await endAddressChanges(tx, actor.id, await clockTimestamp(tx))
+    await endAddressChanges(tx, actor.id, await readDatabaseTime(tx))
     return ok(null)
   })
 }
@@ -93,7 +93,7 @@ async function confirmOrRefuse(
   const person = link && (await lockPerson(tx, link.change.personId))
   const change = link && (await findAddressChange(tx, link.change.id))
   if (!person || !change) return addressChangeEnded()
-  const now = await clockTimestamp(tx)
+  const now = await readDatabaseTime(tx)
   if (action === 'confirm' && isConfirmedByBoth(change)) return ok(null)
   if (!isOpenChange(change, now) || person.removedAt || person.email !== change.oldEmail) return addressChangeEnded()
   if (action === 'refuse') {

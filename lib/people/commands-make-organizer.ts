@@ -1,6 +1,6 @@
 import { recordAuditEntry } from '#lib/auth/audit'
 import { makeToken } from '#lib/auth/token'
-import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
+import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import { parse } from '#lib/http/handler/parse'
 import { paths } from '#lib/paths'
@@ -45,7 +45,7 @@ async function promoteToOrganizer(tx: Tx, email: string): Promise<void> {
 }
 
 async function createSignInLink(tx: Tx, email: string): Promise<string> {
-  const now = await clockTimestamp(tx)
+  const now = await readDatabaseTime(tx)
   const expiresAt = new Date(now.getTime() + signInMinutes * 60_000)
   const id = await store.createSignInRequest(tx, {
     email,

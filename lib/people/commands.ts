@@ -2,7 +2,7 @@ import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { isSignInCodeFor } from '#lib/auth/sign-in-code'
 import { checkToken, makeToken, readToken } from '#lib/auth/token'
-import { clockTimestamp, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
+import { readDatabaseTime, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { enqueueMail, wasMailDropped } from '#lib/mail/outbox'
@@ -123,7 +123,7 @@ export async function requestSignIn(
   known = false,
 ): Promise<Result<{ requestId: string }>> {
   return transaction(async (tx) => {
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     const expiresAt = new Date(now.getTime() + signInMinutes * 60_000)
     const { email } = input
     const id = await store.createSignInRequest(tx, { email, browser, returnTo: input.to ?? null, expiresAt })
@@ -152,7 +152,7 @@ export async function signInByCode(
 ): Promise<Result<SignedIn>> {
   return transaction(async (tx) => {
     const request = await store.lockSignInRequest(tx, attempt.request)
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     if (!request || request.browser !== browser || !isSignInRequestOpen(request, now)) return signInEnded()
     // Reject even the right code if the rate limit dropped its email. Otherwise an attacker could get more guesses by
     // making more requests.
@@ -174,7 +174,7 @@ export async function signInByLink(
   if (!token) return signInEnded()
   return transaction(async (tx) => {
     const request = await store.lockSignInRequest(tx, token.id)
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     if (!request || !isSignInRequestOpen(request, now)) return signInEnded()
     if (checkToken(token, signInScope(request), now) !== 'good') return signInEnded()
     return finishSignIn(tx, request, attempt.name, userAgent, now)
@@ -192,7 +192,7 @@ export async function signInByProvider(
 ): Promise<Result<SignedIn | { link: string }>> {
   return transaction(async (tx) => {
     const person = await store.lockExistingPerson(tx, email)
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     const returnTo = to ?? null
     if (person) return beginSession(tx, person, returnTo, userAgent, now)
     const expiresAt = new Date(now.getTime() + signInMinutes * 60_000)
@@ -207,7 +207,7 @@ export async function signInLocally(role: 'organizer' | 'member', userAgent: str
   const person = await store.findFirstPersonByRole(role)
   if (!person) return fail('not-found', 'nobody-there', 'No one has that role yet.')
   return transaction(async (tx) => {
-    const sessionId = await store.createSession(tx, person.id, userAgent, await clockTimestamp(tx))
+    const sessionId = await store.createSession(tx, person.id, userAgent, await readDatabaseTime(tx))
     return ok({ sessionId, email: person.email, to: role === 'organizer' ? paths.organize() : paths.home() })
   })
 }

@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Report } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { newId } from '#lib/ids'
@@ -42,7 +42,7 @@ export async function answerReport(actor: Actor, answer: ReportAnswer): Promise<
     if (report.revision !== answer.revision)
       return editConflict('saved this report', 'Saving again replaces their note with yours.')
     const { note, state } = answer
-    const closedAt = state === 'closed' ? (report.closedAt ?? (await clockTimestamp(tx))) : null
+    const closedAt = state === 'closed' ? (report.closedAt ?? (await readDatabaseTime(tx))) : null
     await tx.report.update({ where: { id: report.id }, data: { note, closedAt, revision: { increment: 1 } } })
     await recordAuditEntry(tx, actor, {
       act: 'report-saved',

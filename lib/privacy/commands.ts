@@ -3,7 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit'
 import { anonymizePersonOnBoard } from '#lib/board/commands-forget'
 import { readTopicCopies } from '#lib/board/store/carry'
 import { readBoardIdsOfPerson } from '#lib/board/store/forget'
-import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { releaseRoles } from '#lib/events/roles/commands-release'
 import { nextSequence } from '#lib/events/rules'
@@ -35,7 +35,7 @@ export async function forgetMe(actor: Actor, input: { email: string; words: bool
     const person = await store.lockForDeletion(tx, actor.id)
     const began = await store.readSessionStart(tx, actor.sessionId)
     if (!person || !began) return signInFirst()
-    if (!isRecentSignIn(began, await clockTimestamp(tx))) return signInAgain()
+    if (!isRecentSignIn(began, await readDatabaseTime(tx))) return signInAgain()
     if (person.email !== input.email) return wrongAddress('That’s not your email address. Type the one shown above.')
     return checkNotLastOrganizer(person, organizers)
   }
@@ -107,7 +107,7 @@ async function deletePerson(
     // Lock the Site row, whose contact may be this person, before any event: saving the settings locks in that order.
     await lockSite(tx)
     const seats = await deleteUpcomingRsvps(tx, personId)
-    await releaseRoles(tx, person, { notOverAt: await clockTimestamp(tx) })
+    await releaseRoles(tx, person, { notOverAt: await readDatabaseTime(tx) })
     // Also erase the person from boards that they joined while the deletion was running.
     for (const boardId of await readBoardIdsOfPerson(tx, personId))
       await erasePersonFromBoard(tx, boardId, personId, words)
@@ -136,7 +136,7 @@ async function erasePersonFromBoard(
 /** Deletes a person's RSVPs to future events. Returns the calendar invitations that must be canceled by email. */
 async function deleteUpcomingRsvps(tx: Tx, personId: string): Promise<{ eventId: string; sequence: number }[]> {
   const invited: { eventId: string; sequence: number }[] = []
-  for (const eventId of await store.listUpcomingRsvpEvents(tx, personId, await clockTimestamp(tx))) {
+  for (const eventId of await store.listUpcomingRsvpEvents(tx, personId, await readDatabaseTime(tx))) {
     const seats = await lockSeats(tx, eventId)
     const rsvp = seats && (await findRsvp(tx, eventId, personId))
     if (!rsvp) continue

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { closingRoundTitle } from '#lib/board/model/state'
-import { clockTimestamp, db, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, transaction } from '#lib/db/client'
 import { guestState } from '#lib/events/guests/rules'
 import { findUnsubscribedAt } from '#lib/people/subscriptions/store'
 import { ok, type Result, signInFirst } from '#lib/result'
@@ -60,7 +60,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
     const titleOf = visibleTopicTitleFor(actor.id)
     const carried = boards.flatMap(({ topics }) => topics.flatMap(({ carriedBoardId }) => carriedBoardId ?? []))
     const meetings = await store.readEventsById(tx, carried)
-    const at = (await clockTimestamp(tx)).toISOString()
+    const at = (await readDatabaseTime(tx)).toISOString()
     return ok({
       about: `Everything ${community} keeps about you, as of ${at}.`,
       profile,

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
+import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { renderArticle } from '#lib/markdown/article'
 import type { Rendered } from '#lib/markdown/render'
@@ -47,7 +47,7 @@ export async function createEntry(
   if (!text.ok) return text
   return transaction(async (tx) => {
     const id = newId()
-    const publishedAt = intent === 'publish' ? await clockTimestamp(tx) : null
+    const publishedAt = intent === 'publish' ? await readDatabaseTime(tx) : null
     const slug = await insertEntry(tx, { ...toEntryText(input, text.value), id, publishedAt }, authorOf(actor))
     await recordAuditEntry(tx, actor, { act: 'entry-created', subject: 'library', subjectId: id })
     if (publishedAt) await recordAuditEntry(tx, actor, { act: 'entry-published', subject: 'library', subjectId: id })
@@ -70,7 +70,7 @@ export async function upsertEntry(tx: Tx, entry: EntryToStore): Promise<{ slug: 
   const slug = await reviseEntry(
     tx,
     before,
-    { content: text, status, ...(publishedAt && { publishedAt }), now: await clockTimestamp(tx) },
+    { content: text, status, ...(publishedAt && { publishedAt }), now: await readDatabaseTime(tx) },
     null,
   )
   return { slug: slug ?? before.slug }
@@ -85,7 +85,7 @@ async function insertEntry(tx: Tx, entry: EntryToStore, authorId: string | null)
   let slug = wanted
   for (let attempt = 2; !(await store.createEntry(tx, { ...entry, slug })); attempt++)
     slug = numberedSlug(wanted, attempt)
-  const first = { markdown: entry.text.markdown, revision: 0, updatedAt: await clockTimestamp(tx) }
+  const first = { markdown: entry.text.markdown, revision: 0, updatedAt: await readDatabaseTime(tx) }
   await saveVersion(tx, versionOwnerOf(entry.id), first, authorId)
   return slug
 }
@@ -149,7 +149,7 @@ export async function saveEntry(
       return editConflict('published this page', 'If you save now, everyone can read your changes.')
     if (entry.revision !== which.revision) return editConflict('saved this page')
     if (entry.status === 'published' && intent === 'save' && isEmpty(text.value)) return emptyEntryError()
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     const status = statusAfter[intent]
     const isFirst = status === 'published' && entry.status === 'draft'
     const change = {
@@ -170,7 +170,7 @@ async function unpublishEntry(actor: Actor, id: string): Promise<Result<{ slug: 
   return transaction(async (tx) => {
     const entry = await store.readEntry(tx, { id })
     if (!entry) return noSuchEntry()
-    if (!(await store.withdrawEntry(tx, id, await clockTimestamp(tx)))) return notPublished()
+    if (!(await store.withdrawEntry(tx, id, await readDatabaseTime(tx)))) return notPublished()
     await recordAuditEntry(tx, actor, { act: auditActionByIntent.withdraw, subject: 'library', subjectId: id })
     return ok({ slug: entry.slug })
   })

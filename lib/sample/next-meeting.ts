@@ -1,7 +1,7 @@
 import type { CommandBatch } from '#lib/board/write/command-batch'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { dayOf } from '#lib/dates'
-import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
+import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Event, Series } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { mergeSettings } from '#lib/events/rules-row'
@@ -71,7 +71,7 @@ async function addGuests(tx: Tx, event: Event, guests: readonly Member[]): Promi
     _sum: { plusOnes: true },
   })
   const free = (event.capacity ?? Infinity) - _count - (_sum.plusOnes ?? 0)
-  const now = await clockTimestamp(tx)
+  const now = await readDatabaseTime(tx)
   const data = guests.slice(0, Math.max(0, free)).map((guest, at) => rsvpRowOf(event.id, guest, at, now))
   await tx.rsvp.createMany({ data, skipDuplicates: true })
 }

@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { backupService } from '#lib/db/backup/port'
-import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { log } from '#lib/log'
 import {
@@ -77,7 +77,7 @@ export async function startCommunity(
     await savePerson(tx, id, { name: ownName, timeZone })
     await markSignedIn(tx, id)
 
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     await createEmptySite(tx, name)
     await tx.site.updateMany({
       data: {

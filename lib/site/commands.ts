@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { clockTimestamp, transaction } from '#lib/db/client'
+import { readDatabaseTime, transaction } from '#lib/db/client'
 import { renderMarkdown } from '#lib/markdown/render'
 import { editConflict, type Failure, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { checkPicture } from '#lib/site/pictures/rules'
@@ -39,7 +39,7 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promi
   return transaction(async (tx) => {
     if ((await store.lockSite(tx)) !== revision)
       return editConflict('saved the settings', 'Check the marked fields: saving again replaces theirs with yours.')
-    await store.saveSite(tx, { ...row, contactEmail, accent }, await clockTimestamp(tx))
+    await store.saveSite(tx, { ...row, contactEmail, accent }, await readDatabaseTime(tx))
     for (const key of siteTextKeys) await store.saveSiteText(tx, key, texts.value[key])
     await recordAuditEntry(tx, actor, { act: 'settings-saved', subject: 'site' })
     return ok(null)
@@ -53,7 +53,7 @@ export async function saveLogo(actor: Actor, bytes: Uint8Array<ArrayBuffer>, see
   if (!type.ok) return type
   return transaction(async (tx) => {
     if (seen !== undefined && seen !== (await store.lockLogo(tx))) return logoChanged()
-    const saved = await store.saveLogo(tx, { bytes, type: type.value }, await clockTimestamp(tx))
+    const saved = await store.saveLogo(tx, { bytes, type: type.value }, await readDatabaseTime(tx))
     if (!saved) return noSite()
     await recordAuditEntry(tx, actor, { act: 'logo-saved', subject: 'site' })
     return ok(null)
@@ -67,7 +67,7 @@ export async function removeLogo(actor: Actor, seen?: number): Promise<Result<nu
     const version = await store.lockLogo(tx)
     if (version === 0) return ok(null)
     if (seen !== undefined && seen !== version) return logoChanged()
-    await store.saveLogo(tx, null, await clockTimestamp(tx))
+    await store.saveLogo(tx, null, await readDatabaseTime(tx))
     await recordAuditEntry(tx, actor, { act: 'logo-removed', subject: 'site' })
     return ok(null)
   })

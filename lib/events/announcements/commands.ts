@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { clockTimestamp, db, type Tx, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { lockSeats } from '#lib/events/store'
@@ -93,7 +93,7 @@ async function queueMailBatch(eventId: string): Promise<boolean> {
     await enqueueMails(tx, mails, { bulk: true })
     const last = next.length < mailBatchSize
     const reached = last ? null : (next.at(-1)?.id ?? null)
-    await store.advanceAnnouncement(tx, eventId, { reached, mailed: next.length, now: await clockTimestamp(tx) })
+    await store.advanceAnnouncement(tx, eventId, { reached, mailed: next.length, now: await readDatabaseTime(tx) })
     return !last
   })
 }

@@ -1,6 +1,6 @@
 import { type Actor, isOwnEmail } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { clockTimestamp, type Tx } from '#lib/db/client'
+import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { lockAnnouncement } from '#lib/events/announcements/store'
 import { clearCheckIns } from '#lib/events/check-in/store'
 import { unusedSlug } from '#lib/events/commands-slugs'
@@ -50,7 +50,7 @@ export async function applyChanges(
   changes: readonly Change[],
   choices: Choices = {},
 ): Promise<Consequences[]> {
-  const now = await clockTimestamp(tx)
+  const now = await readDatabaseTime(tx)
   const mails: (readonly UnlimitedMail[])[] = []
   const done: Consequences[] = []
   for (const change of changes.toSorted((one, other) => +one.event.startsAt - +other.event.startsAt)) {

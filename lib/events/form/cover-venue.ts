@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { clockTimestamp, type Tx } from '#lib/db/client'
+import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { writeCover } from '#lib/events/pictures/commands'
 import { getCoverForForm, getCovers, getVenuePhoto } from '#lib/events/pictures/queries'
 import type { CoverOwner } from '#lib/events/pictures/schema'
@@ -88,7 +88,7 @@ async function changeVenue(tx: Tx, place: string, extras: CoverAndVenue): Promis
   }
   if (Object.keys(changed).length === 0) return ok(null)
   const revision = place === extras.placeSeen ? extras.placeRevision : undefined
-  return (await saveVenueRow(tx, place, changed, await clockTimestamp(tx), revision))
+  return (await saveVenueRow(tx, place, changed, await readDatabaseTime(tx), revision))
     ? ok(null)
     : editConflict('changed this place')
 }

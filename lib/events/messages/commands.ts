@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { clockTimestamp, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
+import { readDatabaseTime, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { GuestMessage } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
@@ -56,7 +56,7 @@ export async function saveOrSendMessage(actor: Actor, input: MessageInput): Prom
     const { event } = seats
     const { timeZone } = event ?? site
     const known = await store.lockMessage(tx, id)
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     if (known && known.eventId !== eventId) return noSuchEvent()
     if (known && messageStateOf(known, now) !== 'draft') {
       const isRepeat = known.markdown === text.value.markdown && isSameSend(known, input, timeZone)
@@ -110,7 +110,7 @@ export async function stopMessage(actor: Actor, id: string, eventId: string | nu
   return transaction(async (tx) => {
     const message = await store.lockMessage(tx, id)
     if (!message || message.eventId !== eventId) return noSuchMessage()
-    const state = messageStateOf(message, await clockTimestamp(tx))
+    const state = messageStateOf(message, await readDatabaseTime(tx))
     if (state === 'draft') return ok(null)
     if (state !== 'scheduled') return alreadySending()
     await store.unscheduleMessage(tx, id)
@@ -142,7 +142,7 @@ export async function queueMessageMails(messageId: string): Promise<void> {
 function queueMessageMailBatch(messageId: string): Promise<boolean> {
   return transaction(async (tx) => {
     const message = await store.lockMessage(tx, messageId)
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     if (!message || messageStateOf(message, now) !== 'sending') return false
     const next = await store.listMessageRecipients(tx, message, mailBatchSize)
     const published = message.event?.status === 'published' ? { published: true as const } : {}

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
+import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent, noSuchSeries } from '#lib/events/rules'
 import { lockOccurrences, lockSeries, markSettingsOverridden } from '#lib/events/series/store'
@@ -92,7 +92,7 @@ async function changeCover(
 
 /** Saves the cover of an event or a series. The caller must hold the lock on its row. */
 export async function writeCover(tx: Tx, { of, id }: CoverOwner, cover: store.CoverColumns): Promise<void> {
-  const now = await clockTimestamp(tx)
+  const now = await readDatabaseTime(tx)
   if (of === 'series') return store.setSeriesCover(tx, id, cover, now)
   const { seriesId } = await store.setEventCover(tx, id, cover, now)
   if (seriesId) await markSettingsOverridden(tx, id, ['cover'])

@@ -1,4 +1,4 @@
-import { clockTimestamp, db, type Tx } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { paths } from '#lib/paths'
 import type { PictureView } from '#lib/site/pictures/rules'
@@ -36,7 +36,7 @@ export async function readCovers(id: string): Promise<(EventWithCover & { isDraf
 /** Changes the seed of an event’s generated cover. The caller must hold the lock on the Event row. */
 export async function updateCoverSeed(tx: Tx, id: string, change: (seed: number) => number): Promise<void> {
   const { coverSeed } = await tx.event.findUniqueOrThrow({ where: { id }, select: { coverSeed: true } })
-  const data = { coverSeed: change(coverSeed), updatedAt: await clockTimestamp(tx) }
+  const data = { coverSeed: change(coverSeed), updatedAt: await readDatabaseTime(tx) }
   await tx.event.update({ where: { id }, data, select: { id: true } })
 }
 

@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { clockTimestamp, db, runTransactionOrRollBack, type Tx } from '#lib/db/client'
+import { db, readDatabaseTime, runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import type { Offer, Person } from '#lib/db/generated/client'
 import { releaseHeldTopics } from '#lib/events/rsvp/held-topics'
 import { setRsvpStatus } from '#lib/events/rsvp/store'
@@ -104,7 +104,7 @@ async function saveOfferStateAndEvent(
   if (seenState && seenState !== was) return offerChangedFailure(`moved this offer to ${offerStateNames[was]}`)
   if (seenEvent !== undefined && seenEvent !== (offer.eventId ?? ''))
     return offerChangedFailure('changed this offer’s event')
-  await setOfferState(tx, id, state, await clockTimestamp(tx))
+  await setOfferState(tx, id, state, await readDatabaseTime(tx))
   await setOfferEvent(tx, id, eventId)
   // A talk is published for one event only, so moving it unpublishes it.
   if (eventIdOfTalk(offer) !== eventIdOfTalk({ ...offer, ...storedStates[state], eventId }))

@@ -1,5 +1,5 @@
 import { type CalendarReply, parseCalendarReply } from '#lib/calendar/reply'
-import { clockTimestamp, db, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, transaction } from '#lib/db/client'
 import { limitConcurrency } from '#lib/db/concurrency'
 import type { Prisma } from '#lib/db/generated/client'
 import { rsvpToken } from '#lib/events/queries-calendar'
@@ -77,7 +77,7 @@ async function applyCalendarReply({ answer }: CalendarReply, status: string, lin
  */
 async function askToConfirmDecline(event: { id: string; overAt: Date }, to: string): Promise<void> {
   await transaction(async (tx) => {
-    if ((await clockTimestamp(tx)) >= event.overAt) return
+    if ((await readDatabaseTime(tx)) >= event.overAt) return
     await enqueueMail(tx, { kind: 'rsvp-link', to, payload: { eventId: event.id, declined: true }, limit: 'request' })
   })
 }

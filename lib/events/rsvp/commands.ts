@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
-import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
+import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { limitConcurrency } from '#lib/db/concurrency'
 import type { Rsvp } from '#lib/db/generated/client'
 import { releaseRoles, restoreRoles } from '#lib/events/roles/commands-release'
@@ -54,7 +54,7 @@ export async function requestRsvp(
   const event = await store.findEventBySlug(slug)
   if (!event) return noSuchEvent()
   return transaction(async (tx) => {
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     const open = checkTakesRsvps(event, now)
     if (!open.ok) return open
     const inTime = checkRsvpDeadline(event, now)
@@ -146,7 +146,7 @@ export async function resolveRsvpLink(tx: Tx, text: string): Promise<Result<Rsvp
   const token = readToken(text)
   const link = token && (await findRsvpLink(tx, token.id))
   if (!token || !link) return badLink()
-  const now = await clockTimestamp(tx)
+  const now = await readDatabaseTime(tx)
   const verdict = checkToken(token, rsvpScope(link), now)
   if (verdict === 'bad') return badLink()
   if (!isLinkValid(token, link, now))

@@ -1,5 +1,5 @@
 import { visitor } from '#lib/auth/actor'
-import { clockTimestamp, db, transaction } from '#lib/db/client'
+import { db, readDatabaseTime, transaction } from '#lib/db/client'
 import { eventCard, guestTimeZoneOf, rsvpFooterReason, rsvpForMail, subjectOf } from '#lib/events/mail-parts'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { checkTakesRsvps, noSuchEvent } from '#lib/events/rules'
@@ -18,7 +18,7 @@ export async function resendRsvpLink(slug: string, email: string): Promise<Resul
   const event = await findEventBySlug(slug)
   if (!event) return noSuchEvent()
   return transaction(async (tx) => {
-    const open = checkTakesRsvps(event, await clockTimestamp(tx))
+    const open = checkTakesRsvps(event, await readDatabaseTime(tx))
     if (!open.ok) return open
     await enqueueMail(tx, { kind: 'rsvp-link', to: email, payload: { eventId: event.id }, limit: 'request' })
     return ok(null)

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
+import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { reminderTimes } from '#lib/events/reminders/rules'
 import { admitGuest } from '#lib/events/rsvp/commands-admit'
 import { nextSequence, noSuchSeries } from '#lib/events/rules'
@@ -28,7 +28,7 @@ export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'o
     }
     if (!(await store.isSeriesPublic(tx, seriesId))) return noSuchSeries()
     if (!(await store.addRegular(tx, seriesId, actor.id))) return ok(null)
-    for (const eventId of await store.listUpcomingEventIds(tx, seriesId, await clockTimestamp(tx)))
+    for (const eventId of await store.listUpcomingEventIds(tx, seriesId, await readDatabaseTime(tx)))
       await enqueueSeatRegulars(tx, eventId)
     return ok(null)
   })

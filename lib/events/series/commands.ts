@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { clockTimestamp, runTransactionOrRollBack, transaction } from '#lib/db/client'
+import { readDatabaseTime, runTransactionOrRollBack, transaction } from '#lib/db/client'
 import { startDueAnnouncements } from '#lib/events/announcements/commands'
 import { applyChanges, longTransaction } from '#lib/events/changes/commands'
 import type { Choices } from '#lib/events/changes/schema'
@@ -35,7 +35,7 @@ export async function createSeries(
   return runTransactionOrRollBack(async (tx) => {
     const cover = copyOf ? await findCover(tx, { of: 'event', id: copyOf }) : {}
     const series = await store.createSeries(tx, { ...row.value, ...cover, id: newId() })
-    const made = await createMissingSeriesEvents(tx, series, await clockTimestamp(tx), copyOf)
+    const made = await createMissingSeriesEvents(tx, series, await readDatabaseTime(tx), copyOf)
     if (made.length === 0) return allDatesPassed()
     await startDueAnnouncements(tx, { seriesId: series.id })
     await recordAuditEntry(tx, actor, { act: 'series-created', subject: 'series', subjectId: series.id })

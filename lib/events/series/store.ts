@@ -1,4 +1,4 @@
-import { clockTimestamp, db, type Tx } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx } from '#lib/db/client'
 import type { Event, Series } from '#lib/db/generated/client'
 import type { CoverColumns } from '#lib/events/pictures/store'
 import { isUpcoming } from '#lib/events/store-read'
@@ -29,7 +29,7 @@ export async function createSeries(
 export async function lockSeries(tx: Tx, id: string): Promise<{ series: Series; now: Date } | null> {
   await tx.$queryRaw`SELECT "id" FROM "Series" WHERE "id" = ${id}::uuid FOR NO KEY UPDATE`
   const series = await tx.series.findUnique({ where: { id } })
-  return series && { series, now: await clockTimestamp(tx) }
+  return series && { series, now: await readDatabaseTime(tx) }
 }
 
 /** Saves an edit of a series, and increments its revision. The caller must hold the lock on the Series row. */

@@ -1,5 +1,5 @@
 import { deletedTopicTitle } from '#lib/board/decide/forget'
-import { clockTimestamp, type Tx } from '#lib/db/client'
+import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { listUnannounced } from '#lib/events/announcements/store'
 import { isReminderDue, reminders } from '#lib/events/reminders/rules'
 import type { Lists, RecordOf } from '#lib/export/community/schema'
@@ -47,7 +47,7 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
     await insertRows(tx, 'NotesTopic', topics)
     for (const row of rows) await syncNotesTopics(tx, row.eventId, row)
   }
-  const now = await clockTimestamp(tx)
+  const now = await readDatabaseTime(tx)
   await writeGuests(tx, lists, now)
   await markAnnounced(tx, lists, now)
   await writeBoards(tx, lists, now)

@@ -1,6 +1,6 @@
 import { importTopics } from '#lib/board/commands-import'
 import { dayOf } from '#lib/dates'
-import { clockTimestamp, type Tx } from '#lib/db/client'
+import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { noSuchEvent } from '#lib/events/rules'
 import { createMissingSeriesEvents } from '#lib/events/series/commands-occurrences'
 import { patternOf } from '#lib/events/series/rules'
@@ -71,7 +71,7 @@ export async function importItems(
   if (unplaced && !verdicts.some(({ outcome }) => outcome === 'new')) return fail('invalid', 'answer-needed', noBoard)
   if (unplaced) problems.push({ file: unplaced.item.file, line: null, message: noBoard })
 
-  const writing = { tx, now: await clockTimestamp(tx), draft: options.draft ?? false }
+  const writing = { tx, now: await readDatabaseTime(tx), draft: options.draft ?? false }
   const savePictures = pictureSaver(tx, plan.source, problems)
   const total = verdicts.filter(({ outcome }) => outcome === 'new').length
   let done = 0

@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
+import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Offer } from '#lib/db/generated/client'
 import { enqueueMail } from '#lib/mail/outbox'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
@@ -51,7 +51,7 @@ export async function answerOffer(
 
 /** Saves and enqueues an email to the person who made an offer. Moves a `new` offer to `talking`. */
 async function emailOffer(tx: Tx, offer: Offer, text: string, by: string): Promise<void> {
-  const now = await clockTimestamp(tx)
+  const now = await readDatabaseTime(tx)
   const offerId = offer.id
   if (offer.answer === null) {
     await store.saveFirstOfferEmail(tx, offerId, text, by, now)
@@ -95,7 +95,7 @@ export async function addOfferNote(actor: Actor, { id, text }: { id: string; tex
   return withLockedOffer(actor, id, async (tx, _offer, { id: authorId }) => {
     const last = await store.findLatestOfferNote(tx, id)
     if (last?.text === text && last.authorId === authorId) return ok(null)
-    await store.addOfferMessage(tx, { offerId: id, kind: 'note', text, authorId }, await clockTimestamp(tx))
+    await store.addOfferMessage(tx, { offerId: id, kind: 'note', text, authorId }, await readDatabaseTime(tx))
     await recordAuditEntry(tx, actor, { act: 'offer-noted', subject: 'offer', subjectId: id })
     return ok(null)
   })
@@ -125,7 +125,7 @@ export async function matchOffers(
     const [learn, explain] = [locked.get(learnId) ?? null, locked.get(explainId) ?? null]
     const verdict = checkTalkMatch(learn, explain)
     if (!verdict.ok || !learn || !explain) return verdict
-    if (!(await addMatch(tx, { learnId, explainId }, await clockTimestamp(tx)))) return ok(null)
+    if (!(await addMatch(tx, { learnId, explainId }, await readDatabaseTime(tx)))) return ok(null)
     const texts = matchEmailTexts(topicOf(learn), topicOf(explain), Boolean((await readSite(tx))?.contactEmail))
     await emailOffer(tx, learn, texts.learn, actor.id)
     await emailOffer(tx, explain, texts.explain, actor.id)

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
-import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
+import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { enqueueMail } from '#lib/mail/outbox'
 import { removedPerson } from '#lib/people/rules'
 import { findPersonByEmail, lockPerson } from '#lib/people/store'
@@ -33,7 +33,7 @@ export async function sendOffer(actor: Actor, input: OfferInput): Promise<Result
       return ok({ confirmed: false })
     }
     if ((await lockPerson(tx, own.id))?.removedAt !== null) return removedPerson()
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     if ((await store.countOffersInLastHour(tx, email, now)) >= maxOffersPerHour)
       return fail('limited', 'too-many', 'You’ve sent three offers this hour. Try again later.', {
         retryAfter: 3600,
@@ -49,7 +49,7 @@ export async function confirmOffer(text: string): Promise<Result<{ kind: OfferKi
   if (!token) return badOfferLink()
   return transaction(async (tx) => {
     const offer = await store.lockOffer(tx, token.id)
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     if (!offer || checkToken(token, offerScope(offer), now) !== 'good') return badOfferLink()
     const kind = offer.kind as OfferKind
     if (offer.confirmedAt) return ok({ kind })

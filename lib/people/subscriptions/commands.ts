@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { checkToken, readToken } from '#lib/auth/token'
-import { clockTimestamp, type Tx, transaction } from '#lib/db/client'
+import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { currentContext } from '#lib/http/context'
 import { enqueueMail } from '#lib/mail/outbox'
 import { removedPerson } from '#lib/people/rules'
@@ -37,7 +37,7 @@ export async function subscribeConfirmed(
   agreement: Omit<store.ConsentProof, 'confirmedAt' | 'confirmedFrom'>,
   confirmedFrom: string | null = currentContext()?.address ?? null,
 ): Promise<void> {
-  await store.upsertSubscription(tx, { ...agreement, confirmedAt: await clockTimestamp(tx), confirmedFrom })
+  await store.upsertSubscription(tx, { ...agreement, confirmedAt: await readDatabaseTime(tx), confirmedFrom })
 }
 
 /** Confirms, ends or restores a subscription with the token from an email's link. Idempotent. */
@@ -52,7 +52,7 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
   if (!token) return badSubscriptionLink()
   return transaction(async (tx) => {
     const request = await store.findSubscriptionRequest(tx, token.id)
-    if (!request || checkToken(token, subscribeRequestScope(request), await clockTimestamp(tx)) !== 'good')
+    if (!request || checkToken(token, subscribeRequestScope(request), await readDatabaseTime(tx)) !== 'good')
       return badSubscriptionLink()
     if ((await lockExistingPerson(tx, request.email))?.removedAt) return removedPerson()
     // Check again under the lock, because this address's data may have been deleted in the meantime.
@@ -77,7 +77,7 @@ export async function unsubscribe(text: string): Promise<Result<null>> {
   const id = subscriptionIdOf(text)
   if (id === null) return badSubscriptionLink()
   return transaction(async (tx) => {
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     const recipient = (await lockPerson(tx, id)) ?? (await store.lockSubscription(tx, id))
     if (recipient) await store.optOutOfEmails(tx, recipient.email, now)
     return ok(null)
@@ -90,7 +90,7 @@ async function undoUnsubscribe(text: string): Promise<Result<null>> {
   return transaction(async (tx) => {
     const subscription = await store.lockSubscription(tx, id)
     if (subscription?.endedAt === null) return ok(null)
-    if (!subscription || !canUndoUnsubscribe(subscription, await clockTimestamp(tx)))
+    if (!subscription || !canUndoUnsubscribe(subscription, await readDatabaseTime(tx)))
       return fail('conflict', 'undo-expired', 'It’s too late to undo this. Sign up again instead.')
     await store.restoreSubscription(tx, subscription.id)
     return ok(null)
@@ -107,7 +107,7 @@ export async function switchSubscription(
   return transaction(async (tx) => {
     const person = await lockPerson(tx, actor.id)
     if (person?.removedAt !== null) return removedPerson()
-    const now = await clockTimestamp(tx)
+    const now = await readDatabaseTime(tx)
     if (to === 'on') await subscribeConfirmed(tx, { email: person.email, source, askedAt: now })
     else await store.optOutOfEmails(tx, person.email, now)
     return ok(null)

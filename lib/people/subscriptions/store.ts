@@ -1,4 +1,4 @@
-import { clockTimestamp, db, type Tx } from '#lib/db/client'
+import { db, readDatabaseTime, type Tx } from '#lib/db/client'
 import { type OptOut, Prisma, type Subscription, type SubscriptionRequest } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import type {
@@ -121,7 +121,7 @@ export async function deleteSubscription(tx: Tx, id: string): Promise<boolean> {
 /** Deletes the subscriptions and requests of these email addresses. Subscribers count as unsubscribed afterward. Idempotent. */
 export async function deleteSubscriptionsOf(tx: Tx, emails: readonly string[]): Promise<void> {
   const where = { email: { in: [...emails] } }
-  for (const email of emails) await endSubscriptionOf(tx, email, await clockTimestamp(tx))
+  for (const email of emails) await endSubscriptionOf(tx, email, await readDatabaseTime(tx))
   await tx.subscriptionRequest.deleteMany({ where })
   await tx.subscription.deleteMany({ where })
 }
