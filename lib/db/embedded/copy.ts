@@ -10,7 +10,7 @@ import { type Binaries, binariesIn } from './binaries.ts'
 const unusedFolders = new Set(['conda-meta', 'doc', 'gtk-doc', 'include', 'man', 'pgxs', 'pkgconfig', 'terminfo'])
 
 /** Copies conda-forge's PostgreSQL to the folder `to`, readable by every account, unless it is already there. */
-export async function copyPrograms(binaries: Binaries, to: string): Promise<Binaries> {
+export async function copyPostgresBinaries(binaries: Binaries, to: string): Promise<Binaries> {
   const copied = binariesIn(join(to, 'bin'))
   if (existsSync(to)) return copied
   const from = dirname(dirname(await realpath(binaries.postgres)))

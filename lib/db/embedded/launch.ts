@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { findProgram } from '../../programs/install.mjs'
 import { canEnterFolder, type Owner, serviceUser } from './account.ts'
 import { type Binaries, findBinaries, postgresVersionOf } from './binaries.ts'
-import { copyPrograms } from './copy.ts'
+import { copyPostgresBinaries } from './copy.ts'
 import { EmbeddedError } from './error.ts'
 
 /** How to launch PostgreSQL: which programs, and as which account. PostgreSQL refuses to run as root. */
@@ -68,7 +68,7 @@ async function copyForAllAccounts(binaries: Binaries, copies: string): Promise<B
   const problem = `PostgreSQL does not run as root, and no other account can reach ${binaries.postgres}.`
   const advice = 'Start as a normal user, or set DATABASE_URL.'
   if (binaries.postgres !== findProgram('postgresql')) throw new EmbeddedError(`${problem} ${advice}`)
-  return copyPrograms(binaries, join(copies, `quorum-postgresql-${postgresVersionOf(binaries)}`)).catch(
+  return copyPostgresBinaries(binaries, join(copies, `quorum-postgresql-${postgresVersionOf(binaries)}`)).catch(
     (error: Error) => {
       throw new EmbeddedError(`${problem} Copying it failed: ${error.message}. ${advice}`)
     },

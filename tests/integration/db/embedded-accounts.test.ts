@@ -5,7 +5,7 @@ import { basename, delimiter, join } from 'node:path'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { canEnterFolder } from '#lib/db/embedded/account'
 import { findBinaries } from '#lib/db/embedded/binaries'
-import { copyPrograms } from '#lib/db/embedded/copy'
+import { copyPostgresBinaries } from '#lib/db/embedded/copy'
 import { chooseLaunchConfig } from '#lib/db/embedded/launch'
 import { isAlive } from '#lib/db/embedded/processes'
 import { startEmbedded } from '#lib/db/embedded/start'
@@ -67,7 +67,7 @@ describe('as root', needs('root', isRoot), () => {
     async () => {
       const folder = await makeFolder(0o700)
       const programs = join(folder, basename(join(binaries.postgres, '..', '..')))
-      await copyPrograms(binaries, programs)
+      await copyPostgresBinaries(binaries, programs)
       await writeFile(join(programs, 'installed'), programs)
       // The paths inside the programs must lead into the closed folder, as after an installation there.
       expect((await readFile(join(programs, 'bin', 'postgres'))).includes(`${programs}/share/zoneinfo\0`)).toBe(true)
