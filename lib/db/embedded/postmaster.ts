@@ -8,7 +8,7 @@ import { clusterFolderOf } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
 import { type LaunchConfig, spawnPostgresProgram } from './launch.ts'
 import { choosePort } from './port.ts'
-import { folderSetting, isAlive, postmastersStartedOn, processesIn } from './processes.ts'
+import { folderSetting, isProcessAlive, postmastersStartedOn, processesIn } from './processes.ts'
 
 export type Postmaster = { pid: number; port: number }
 
@@ -27,7 +27,7 @@ export async function findPostmaster(launchConfig: LaunchConfig): Promise<Postma
   const cluster = await realpath(clusterFolderOf(launchConfig))
   const file = join(cluster, 'postmaster.pid')
   const [pid, , , port] = readLines(file).map(Number)
-  if (!pid || !isAlive(pid)) return undefined
+  if (!pid || !isProcessAlive(pid)) return undefined
   const processIds = processesIn(cluster)
   // Also checks the command line: in a container, even root may not see another account's working directory.
   const isOurs =
@@ -64,18 +64,18 @@ export async function startPostmaster(
 /** Fast shutdown: ends sessions and writes everything to disk. Resolves when the process has exited. */
 export async function stopPostmaster(pid: number, launchConfig?: LaunchConfig): Promise<void> {
   for (const signal of ['INT', 'QUIT']) {
-    if (!isAlive(pid)) return
+    if (!isProcessAlive(pid)) return
     if (launchConfig?.byPgCtl) {
       const kill = spawnPostgresProgram(launchConfig, () => [launchConfig.binaries.pgCtl, 'kill', signal, String(pid)])
       await once(kill, 'exit')
     } else process.kill(pid, `SIG${signal}`)
-    if (await waitUntil(() => !isAlive(pid), STOP_MS)) return
+    if (await waitUntil(() => !isProcessAlive(pid), STOP_MS)) return
   }
 }
 
 /** Whether a running database answers within `BUSY_MS`. It may be busy, or recovering. */
 export async function acceptsConnectionsSoon({ pid, port }: Postmaster, password: string): Promise<boolean> {
-  for (const end = Date.now() + BUSY_MS; isAlive(pid) && Date.now() < end; await wait(100))
+  for (const end = Date.now() + BUSY_MS; isProcessAlive(pid) && Date.now() < end; await wait(100))
     if (await acceptsConnections(port, password)) return true
   return false
 }

@@ -3,7 +3,7 @@ import { basename, dirname, join } from 'node:path'
 import { platform } from 'node:process'
 
 /** Whether a process with this id exists and is not a zombie. */
-export function isAlive(pid: number): boolean {
+export function isProcessAlive(pid: number): boolean {
   try {
     process.kill(pid, 0)
   } catch (error) {
@@ -20,7 +20,7 @@ export function processSignature(pid: number): string {
 /** Whether the process with this signature is alive. */
 export function isSignatureAlive(written: string): boolean {
   const pid = Number.parseInt(written, 10)
-  return pid > 0 && isAlive(pid) && processSignature(pid) === written
+  return pid > 0 && isProcessAlive(pid) && processSignature(pid) === written
 }
 
 /**
@@ -51,7 +51,7 @@ export function postmastersStartedOn(folder: string): number[] {
   const names = [folder, folderSetting(folder)]
   const started = (pid: number) => {
     const words = commandLineOfProcess(pid)
-    return words[0]?.endsWith('postgres') && words.some((word) => names.includes(word)) && isAlive(pid)
+    return words[0]?.endsWith('postgres') && words.some((word) => names.includes(word)) && isProcessAlive(pid)
   }
   return allProcessIds()?.filter(started) ?? []
 }

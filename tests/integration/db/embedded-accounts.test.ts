@@ -7,7 +7,7 @@ import { canEnterFolder } from '#lib/db/embedded/account'
 import { findBinaries } from '#lib/db/embedded/binaries'
 import { copyPostgresBinaries } from '#lib/db/embedded/copy'
 import { chooseLaunchConfig } from '#lib/db/embedded/launch'
-import { isAlive } from '#lib/db/embedded/processes'
+import { isProcessAlive } from '#lib/db/embedded/processes'
 import { startEmbedded } from '#lib/db/embedded/start'
 import { fakePrograms } from '#tests/support/fake-programs'
 import { needs } from '#tests/support/needs'
@@ -33,10 +33,10 @@ async function makeFolder(mode: number, owner?: typeof nobody): Promise<string> 
 async function startAndStop(folder: string): Promise<void> {
   const database = await startEmbedded(folder)
   await database.stop()
-  expect(isAlive(database.pid)).toBe(false)
+  expect(isProcessAlive(database.pid)).toBe(false)
 }
 
-const stopped = (pid: number | undefined) => pid !== undefined && !isAlive(pid)
+const stopped = (pid: number | undefined) => pid !== undefined && !isProcessAlive(pid)
 
 afterEach(() => vi.unstubAllEnvs())
 

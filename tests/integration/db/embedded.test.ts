@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { ensureCluster, ensureDatabasePassword } from '#lib/db/embedded/cluster'
 import { chooseLaunchConfig } from '#lib/db/embedded/launch'
 import { acceptsConnections, startPostmaster, stopPostmaster } from '#lib/db/embedded/postmaster'
-import { isAlive } from '#lib/db/embedded/processes'
+import { isProcessAlive } from '#lib/db/embedded/processes'
 import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
 import { fakePrograms, offlineMicromamba } from '#tests/support/fake-programs'
 import { needs } from '#tests/support/needs'
@@ -47,7 +47,7 @@ it('is shared by two concurrent starts, and stops with the last user', async () 
   await one.stop()
   expect(await ask(two, 'SELECT 1 AS one')).toEqual([{ one: 1 }])
   await two.stop()
-  expect(isAlive(two.pid)).toBe(false)
+  expect(isProcessAlive(two.pid)).toBe(false)
 })
 
 it('is durable by default, and keeps committed data when the postmaster is killed', async () => {
@@ -72,13 +72,13 @@ it('takes over a database left by a killed process', async () => {
   const database = await start()
   expect(database).toMatchObject({ pid: left.pid, reused: true })
   await database.stop()
-  expect(isAlive(database.pid)).toBe(false)
+  expect(isProcessAlive(database.pid)).toBe(false)
 })
 
 it('joins a database that is slow to answer, and leaves it running', async () => {
   const first = await start()
   process.kill(first.pid, 'SIGSTOP')
-  onTestFinished(() => void (isAlive(first.pid) && process.kill(first.pid, 'SIGCONT')))
+  onTestFinished(() => void (isProcessAlive(first.pid) && process.kill(first.pid, 'SIGCONT')))
   // The first attempt to connect has timed out when its client is ended.
   const { end } = Client.prototype
   const timedOut = vi.spyOn(Client.prototype, 'end').mockImplementationOnce(function (this: Client) {
@@ -163,6 +163,6 @@ it('refuses a new cluster while the old one runs with moved files', async () => 
   await rename(join(folder, 'postgres'), away)
   await expect(startEmbedded(folder)).rejects.toThrow(`kill -QUIT ${first.pid}`)
   process.kill(first.pid, 'SIGQUIT')
-  await vi.waitFor(() => expect(isAlive(first.pid)).toBe(false), 20_000)
+  await vi.waitFor(() => expect(isProcessAlive(first.pid)).toBe(false), 20_000)
   expect(await ask(await start(), 'SELECT 1 AS one')).toEqual([{ one: 1 }])
 })
