@@ -8,7 +8,7 @@ import { clusterFolderOf } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
 import { type LaunchConfig, spawnPostgresProgram } from './launch.ts'
 import { choosePort } from './port.ts'
-import { folderSetting, isProcessAlive, postmastersStartedOn, processesIn } from './processes.ts'
+import { folderSetting, isProcessAlive, postmastersStartedOn, processesWorkingInFolder } from './processes.ts'
 
 export type Postmaster = { pid: number; port: number }
 
@@ -28,12 +28,12 @@ export async function findPostmaster(launchConfig: LaunchConfig): Promise<Postma
   const file = join(cluster, 'postmaster.pid')
   const [pid, , , port] = readLines(file).map(Number)
   if (!pid || !isProcessAlive(pid)) return undefined
-  const processIds = processesIn(cluster)
+  const processIds = processesWorkingInFolder(cluster)
   // Also checks the command line: in a container, even root may not see another account's working directory.
   const isOurs =
     !processIds || processIds.includes(pid) || postmastersStartedOn(clusterFolderOf(launchConfig)).includes(pid)
   if (isOurs) return port ? { pid, port } : undefined
-  await waitUntil(() => processesIn(cluster)?.length === 0, LEFTOVER_MS)
+  await waitUntil(() => processesWorkingInFolder(cluster)?.length === 0, LEFTOVER_MS)
   rmSync(file, { force: true })
   return undefined
 }

@@ -26,7 +26,7 @@ export function isSignatureAlive(written: string): boolean {
 /**
  * Processes whose working directory is `folder`, as it is for a postmaster and its children. Undefined without /proc.
  */
-export function processesIn(folder: string): number[] | undefined {
+export function processesWorkingInFolder(folder: string): number[] | undefined {
   return allProcessIds()?.filter((pid) => workingFolder(pid) === folder)
 }
 
