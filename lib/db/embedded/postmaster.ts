@@ -8,7 +8,7 @@ import { clusterFolderOf } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
 import { type LaunchConfig, spawnPostgresProgram } from './launch.ts'
 import { choosePort } from './port.ts'
-import { folderSetting, isProcessAlive, postmastersStartedOn, processesWorkingInFolder } from './processes.ts'
+import { dataFolderMarkerSetting, isProcessAlive, postmastersStartedOn, processesWorkingInFolder } from './processes.ts'
 
 export type Postmaster = { pid: number; port: number }
 
@@ -120,7 +120,7 @@ async function tryStartPostmaster(
   const cluster = clusterFolderOf(launchConfig)
   const command = launchConfig.byPgCtl
     ? [launchConfig.binaries.pgCtl, 'start', '--silent', '-o', args.join(' ')]
-    : [launchConfig.binaries.postgres, ...args, '-c', folderSetting(cluster)]
+    : [launchConfig.binaries.postgres, ...args, '-c', dataFolderMarkerSetting(cluster)]
   const child = spawnPostgresProgram(launchConfig, (reach) => [...command, '-D', reach(cluster)], {
     output: [log, log],
     detached: true,

@@ -42,13 +42,13 @@ function allProcessIds(): number[] | undefined {
  * A dummy PostgreSQL setting that shows the data folder's real path on the server's command line, where `-D` may be
  * only a file descriptor.
  */
-export function folderSetting(folder: string): string {
+export function dataFolderMarkerSetting(folder: string): string {
   return `quorum.folder=${join(realpathSync(dirname(folder)), basename(folder))}`
 }
 
 /** The ids of PostgreSQL servers started with this data folder, even if it has moved since. Empty without /proc. */
 export function postmastersStartedOn(folder: string): number[] {
-  const names = [folder, folderSetting(folder)]
+  const names = [folder, dataFolderMarkerSetting(folder)]
   const started = (pid: number) => {
     const words = commandLineOfProcess(pid)
     return words[0]?.endsWith('postgres') && words.some((word) => names.includes(word)) && isProcessAlive(pid)
