@@ -8,7 +8,12 @@ import { clusterFolderOf } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
 import { type LaunchConfig, spawnPostgresProgram } from './launch.ts'
 import { choosePort } from './port.ts'
-import { dataFolderMarkerSetting, isProcessAlive, postmastersStartedOn, processesWorkingInFolder } from './processes.ts'
+import {
+  dataFolderMarkerSetting,
+  findPostmastersByDataFolder,
+  isProcessAlive,
+  processesWorkingInFolder,
+} from './processes.ts'
 
 export type Postmaster = { pid: number; port: number }
 
@@ -31,7 +36,7 @@ export async function findPostmaster(launchConfig: LaunchConfig): Promise<Postma
   const processIds = processesWorkingInFolder(cluster)
   // Also checks the command line: in a container, even root may not see another account's working directory.
   const isOurs =
-    !processIds || processIds.includes(pid) || postmastersStartedOn(clusterFolderOf(launchConfig)).includes(pid)
+    !processIds || processIds.includes(pid) || findPostmastersByDataFolder(clusterFolderOf(launchConfig)).includes(pid)
   if (isOurs) return port ? { pid, port } : undefined
   await waitUntil(() => processesWorkingInFolder(cluster)?.length === 0, LEFTOVER_MS)
   rmSync(file, { force: true })

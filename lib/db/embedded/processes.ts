@@ -47,7 +47,7 @@ export function dataFolderMarkerSetting(folder: string): string {
 }
 
 /** The ids of PostgreSQL servers started with this data folder, even if it has moved since. Empty without /proc. */
-export function postmastersStartedOn(folder: string): number[] {
+export function findPostmastersByDataFolder(folder: string): number[] {
   const names = [folder, dataFolderMarkerSetting(folder)]
   const started = (pid: number) => {
     const words = commandLineOfProcess(pid)

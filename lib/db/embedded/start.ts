@@ -14,7 +14,7 @@ import {
   startPostmaster,
   stopPostmaster,
 } from './postmaster.ts'
-import { postmastersStartedOn } from './processes.ts'
+import { findPostmastersByDataFolder } from './processes.ts'
 import { registerProcess, unregisterProcess } from './users.ts'
 
 export type EmbeddedDatabase = {
@@ -81,7 +81,7 @@ export async function startEmbedded(dataDir: string, options: EmbeddedOptions = 
  */
 function assertNoOrphanedServer(launchConfig: LaunchConfig): void {
   const cluster = clusterFolderOf(launchConfig)
-  const [stray] = existsSync(cluster) ? [] : postmastersStartedOn(cluster)
+  const [stray] = existsSync(cluster) ? [] : findPostmastersByDataFolder(cluster)
   if (stray)
     throw new EmbeddedError(
       `A PostgreSQL whose files were moved away from ${cluster} still runs. End it first: kill -QUIT ${stray}`,
