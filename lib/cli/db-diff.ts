@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { ensurePrismaClient } from '#lib/cli/serve/build'
-import { startEmbedded } from '#lib/db/embedded/start'
+import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { diffSchema, writeMigration } from '#lib/db/migrate/diff'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
@@ -19,7 +19,7 @@ await runCommand(async (lifecycle) => {
     (made) => rm(made, { recursive: true, force: true }),
   )
   const scratch = await lifecycle.open(
-    () => startEmbedded(folder, { durable: false }),
+    () => startEmbeddedPostgres(folder, { durable: false }),
     (database) => database.stop(),
   )
   const sql = await lifecycle.open(() => diffSchema(scratch.url))

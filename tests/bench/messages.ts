@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Client } from 'pg'
 import { root } from '#lib/cli/data-folder'
-import { startEmbedded } from '#lib/db/embedded/start'
+import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
 import type { Bench, Findings } from '#tests/bench/bench'
 import { forkScript } from '#tests/bench/child'
@@ -70,7 +70,7 @@ export async function measureMessages(bench: Bench): Promise<Findings> {
 async function openPost(bench: Bench): Promise<Post> {
   const folder = await bench.stops.open(() => makeSiteFolder('bench-'), removeSiteFolder, 5_000)
   const database = await bench.stops.open(
-    () => startEmbedded(folder),
+    () => startEmbeddedPostgres(folder),
     (opened) => opened.stop(),
     15_000,
   )

@@ -1,4 +1,4 @@
-import { startEmbedded } from '#lib/db/embedded/start'
+import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
 import type { Bench, Findings } from '#tests/bench/bench'
 import { forkScript } from '#tests/bench/child'
@@ -15,7 +15,7 @@ export async function measureSearch(bench: Bench): Promise<Findings> {
   const { searchedEvents, rounds } = bench.size
   const folder = await bench.stops.open(() => makeSiteFolder('bench-'), removeSiteFolder, 5_000)
   const server = await bench.stops.open(
-    () => startEmbedded(folder),
+    () => startEmbeddedPostgres(folder),
     (opened) => opened.stop(),
     15_000,
   )

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { dataFolderIdentityOf, root } from '#lib/cli/data-folder'
 import { pidOf } from '#lib/cli/serve/running'
-import { startEmbedded } from '#lib/db/embedded/start'
+import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import type { Bench } from '#tests/bench/bench'
 import { shellEnv } from '#tests/bench/clone'
 import { cpuSeconds, peakMb } from '#tests/bench/cpu'
@@ -40,7 +40,7 @@ export async function openSite(
   const { stops } = bench
   const folder = await stops.open(() => makeSiteFolder('bench-'), removeSiteFolder, 5_000)
   const database = await stops.open(
-    () => startEmbedded(folder),
+    () => startEmbeddedPostgres(folder),
     (opened) => opened.stop(),
     15_000,
   )

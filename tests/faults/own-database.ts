@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { stopPostmaster } from '#lib/db/embedded/postmaster'
-import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
+import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
 
 /** A separate PostgreSQL that can be restarted while in use. Committed data must survive. */
 export class OwnDatabase {
@@ -13,7 +13,7 @@ export class OwnDatabase {
   }
 
   static async start(folder: string): Promise<OwnDatabase> {
-    return new OwnDatabase(folder, await startEmbedded(folder))
+    return new OwnDatabase(folder, await startEmbeddedPostgres(folder))
   }
 
   /** Does not change on restart. */
@@ -30,7 +30,7 @@ export class OwnDatabase {
     if (how === 'immediate') process.kill(before.pid, 'SIGQUIT')
     await stopPostmaster(before.pid)
     await wait(awayMs)
-    this.#running = await startEmbedded(this.#folder)
+    this.#running = await startEmbeddedPostgres(this.#folder)
     // Released only after the restart, so that its release does not stop the new server.
     await before.stop()
     if (this.#running.url !== before.url) throw new Error('The database restarted with a different URL.')

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { request } from '@playwright/test'
 import { expect, onTestFinished, test } from 'vitest'
-import { startEmbedded } from '#lib/db/embedded/start'
+import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { paths } from '#lib/paths'
 import { untilAnswers } from '#tests/support/answers'
 import { saveSeat } from '#tests/support/guest'
@@ -28,7 +28,7 @@ test('the first start prints a few lines, and the site takes an RSVP and a topic
     site.kill()
     await exited
     // Windows kills the site at once, which leaves its database running.
-    await (await startEmbedded(folder)).stop()
+    await (await startEmbeddedPostgres(folder)).stop()
   })
   let output = ''
   site.stdout.on('data', (part) => (output += part))
@@ -45,7 +45,7 @@ test('the first start prints a few lines, and the site takes an RSVP and a topic
   expect(await (await guest.get(paths.board(slug))).text()).toContain(topic.title)
 
   // Search depends on the database's locale, which differs by system.
-  const database = await startEmbedded(folder)
+  const database = await startEmbeddedPostgres(folder)
   onTestFinished(() => database.stop())
   expect(await rowsOf(database.url, "SELECT similarity('чай', 'ЧАЙ')")).toEqual([{ similarity: 1 }])
 

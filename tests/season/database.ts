@@ -1,6 +1,6 @@
 import type { Lifecycle } from '#lib/cli/lifecycle'
 import { disconnect } from '#lib/db/client'
-import { startEmbedded } from '#lib/db/embedded/start'
+import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
 import { readEnv, setEnv } from '#lib/env'
 import { closeRateLimiters } from '#lib/http/limits'
@@ -14,7 +14,7 @@ export async function openSeasonDatabase(stops: Lifecycle, keep: boolean): Promi
     async (made) => (keep ? console.log(`The data of the last season is in ${made}`) : removeSiteFolder(made)),
   )
   const { url } = await stops.open(
-    () => startEmbedded(folder, { durable: false }),
+    () => startEmbeddedPostgres(folder, { durable: false }),
     (server) => server.stop(),
   )
   const read = readEnv({}, { secret: 'a-site-key-for-tests-that-is-long', instance: 'test0000', databaseUrl: url })

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { resolve } from 'node:path'
 import { Client } from 'pg'
 import type { TestProject } from 'vitest/node'
-import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
+import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
 import { readMigrations } from '#lib/db/migrate/migrations'
 
@@ -15,7 +15,7 @@ declare module 'vitest' {
 
 /** Starts one PostgreSQL for the run, without fsync, with a migrated template for the workers to copy. */
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
-  const server = await startEmbedded(resolve('.data/test'), { durable: false })
+  const server = await startEmbeddedPostgres(resolve('.data/test'), { durable: false })
   const prefix = `quorum_test_${process.pid}_`
   project.provide('database', { serverUrl: server.url, template: await makeTemplate(server), prefix })
   return async () => {

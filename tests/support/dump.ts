@@ -1,13 +1,13 @@
 import { join } from 'node:path'
 import { Client } from 'pg'
-import { startEmbedded } from '#lib/db/embedded/start'
+import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { meetingRow } from '#tests/support/meeting'
 import { insertion, rowsOf } from '#tests/support/rows'
 
 /** The URL of the database of the running test site. */
 export async function siteDatabase(): Promise<string> {
   const folder = join('.data', 'e2e', process.env.QUORUM_E2E_PORT ?? '')
-  const joined = await startEmbedded(folder)
+  const joined = await startEmbeddedPostgres(folder)
   if (!joined.reused) throw new Error('The test site is not running.')
   return joined.url
 }

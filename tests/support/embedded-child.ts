@@ -1,12 +1,12 @@
 import { writeSync } from 'node:fs'
-import { startEmbedded } from '#lib/db/embedded/start'
+import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 
 // node tests/support/embedded-child.ts <folder> <stop|leave>: starts a database in a separate process and prints its
 // details. Then stops it, or kills itself and leaves it running.
 
 const [folder = '', end] = process.argv.slice(2)
 try {
-  const database = await startEmbedded(folder)
+  const database = await startEmbeddedPostgres(folder)
   writeSync(1, JSON.stringify({ pid: database.pid, reused: database.reused }))
   if (end === 'leave') process.kill(process.pid, 'SIGKILL')
   await database.stop()

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { startEmbedded } from '#lib/db/embedded/start'
+import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { untilAnswers } from '#tests/support/answers'
 import { meetingRow } from '#tests/support/meeting'
 import { freePort } from '#tests/support/ports'
@@ -72,7 +72,7 @@ export class OwnSite {
 
   /** The URL of its database, which keeps running after the site is killed. `stop` releases it. */
   async database(): Promise<{ url: string; stop: () => Promise<void> }> {
-    return startEmbedded(this.folder)
+    return startEmbeddedPostgres(this.folder)
   }
 
   /** Runs a query on its database. */

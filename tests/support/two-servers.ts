@@ -1,7 +1,7 @@
 import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { type APIRequestContext, request as programs } from '@playwright/test'
-import { startEmbedded } from '#lib/db/embedded/start'
+import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { startNginx } from '#tests/support/nginx'
 import { OwnSite } from '#tests/support/own-site'
 import { startPgBouncer } from '#tests/support/pgbouncer'
@@ -30,7 +30,7 @@ export async function aroundTwoServers(
 ): Promise<TwoServers> {
   const stop = (running: { stop(): Promise<unknown> }) => running.stop() as Promise<void>
   const folder = stack.adopt(await makeSiteFolder('servers-'), removeSiteFolder)
-  const database = stack.adopt(await startEmbedded(folder, { durable: false }), stop)
+  const database = stack.adopt(await startEmbeddedPostgres(folder, { durable: false }), stop)
   const pooler = stack.adopt(await startPgBouncer(found.pgBouncer, database.url), stop)
   const smtp = stack.adopt(await startSmtp(), (server) => server.close())
   const [http, https] = [await freePort(), await freePort()]

@@ -1,4 +1,4 @@
-import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
+import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { log } from '#lib/log'
 
 const CHECK_INTERVAL_MS = 1_000
@@ -11,12 +11,12 @@ export type SupervisedDatabase = Pick<EmbeddedDatabase, 'url' | 'port' | 'versio
  * would. The port stays the same, so that connection pools recover by themselves.
  */
 export async function superviseDatabase(folder: string): Promise<SupervisedDatabase> {
-  let current = await startEmbedded(folder)
+  let current = await startEmbeddedPostgres(folder)
   let restarting: Promise<void> | null = null
   const restart = async () => {
     try {
       const dead = current
-      current = await startEmbedded(folder)
+      current = await startEmbeddedPostgres(folder)
       // Calls `stop()` on the old handle only after the restart, because it could otherwise stop the new PostgreSQL
       // process. Without the call, this process would stay registered as using the database until it exits.
       await dead.stop()

@@ -39,7 +39,7 @@ export type EmbeddedOptions = { durable?: boolean; copies?: string }
  * listens only on 127.0.0.1, keeps running if this process is killed, and does not lose committed data. Throws an
  * EmbeddedError with a message for the site's operator.
  */
-export async function startEmbedded(dataDir: string, options: EmbeddedOptions = {}): Promise<EmbeddedDatabase> {
+export async function startEmbeddedPostgres(dataDir: string, options: EmbeddedOptions = {}): Promise<EmbeddedDatabase> {
   const folder = resolve(dataDir)
   await mkdir(folder, { recursive: true }).catch((error) => {
     throw new EmbeddedError(`The data folder ${folder} cannot be made: ${(error as Error).message}`)

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { Client } from 'pg'
 import { expect, it, vi } from 'vitest'
 import { superviseDatabase } from '#lib/cli/serve/database'
-import { startEmbedded } from '#lib/db/embedded/start'
+import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { allowOutageLog } from '#tests/support/strict-log'
 
 allowOutageLog()
@@ -28,7 +28,7 @@ it('restarts a crashed database at the same URL while the site runs', async () =
   const kept = await superviseDatabase(folder)
   try {
     // Joining returns the process id. Releasing it does not stop a database that others use.
-    const joined = await startEmbedded(folder)
+    const joined = await startEmbeddedPostgres(folder)
     await joined.stop()
     process.kill(joined.pid, 'SIGKILL')
     await vi.waitFor(async () => expect(await answers(kept.url)).toBe(false), { timeout: 5_000, interval: 10 })

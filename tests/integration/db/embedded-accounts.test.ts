@@ -8,7 +8,7 @@ import { findBinaries } from '#lib/db/embedded/binaries'
 import { copyPostgresBinaries } from '#lib/db/embedded/copy'
 import { chooseLaunchConfig } from '#lib/db/embedded/launch'
 import { isProcessAlive } from '#lib/db/embedded/processes'
-import { startEmbedded } from '#lib/db/embedded/start'
+import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { fakePrograms } from '#tests/support/fake-programs'
 import { needs } from '#tests/support/needs'
 import { rowsOf } from '#tests/support/rows'
@@ -31,7 +31,7 @@ async function makeFolder(mode: number, owner?: typeof nobody): Promise<string> 
 }
 
 async function startAndStop(folder: string): Promise<void> {
-  const database = await startEmbedded(folder)
+  const database = await startEmbeddedPostgres(folder)
   await database.stop()
   expect(isProcessAlive(database.pid)).toBe(false)
 }
@@ -75,11 +75,11 @@ describe('as root', needs('root', isRoot), () => {
       refuseNamespaces()
 
       const copies = await makeFolder(0o755)
-      const first = await startEmbedded(folder, { copies })
+      const first = await startEmbeddedPostgres(folder, { copies })
       onTestFinished(() => first.stop())
       await rowsOf(first.url, 'CREATE EXTENSION pg_trgm')
       await first.stop()
-      const second = await startEmbedded(folder, { copies })
+      const second = await startEmbeddedPostgres(folder, { copies })
       onTestFinished(() => second.stop())
       const needsFiles = `SELECT similarity('чай', 'ЧАЙ'), to_tsvector('english', 'the topics') AS words,
       (timestamptz '2030-01-01 00:00Z' AT TIME ZONE 'Asia/Tokyo')::time AS tokyo`
@@ -97,7 +97,7 @@ describe('as root', needs('root', isRoot), () => {
     async () => {
       refuseNamespaces()
       const folder = await makeFolder(0o700)
-      const database = await startEmbedded(folder)
+      const database = await startEmbeddedPostgres(folder)
       onTestFinished(() => database.stop())
       const second = [process.execPath, 'tests/support/embedded-child.ts', folder, 'stop']
       const { stdout } = spawnSync('setpriv', [...withoutPtrace, ...second], { encoding: 'utf8' })

@@ -9,7 +9,7 @@ import { ensureCluster, ensureDatabasePassword } from '#lib/db/embedded/cluster'
 import { chooseLaunchConfig } from '#lib/db/embedded/launch'
 import { acceptsConnections, startPostmaster, stopPostmaster } from '#lib/db/embedded/postmaster'
 import { isProcessAlive } from '#lib/db/embedded/processes'
-import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
+import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { fakePrograms, offlineMicromamba } from '#tests/support/fake-programs'
 import { needs } from '#tests/support/needs'
 import { runEmbedded } from '#tests/support/run-embedded'
@@ -24,7 +24,7 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true, force: true }))
 
 async function start(): Promise<EmbeddedDatabase> {
-  const database = await startEmbedded(folder)
+  const database = await startEmbeddedPostgres(folder)
   onTestFinished(() => database.stop())
   return database
 }
@@ -132,9 +132,9 @@ it('opens a database that an earlier release moved, and does not replace a missi
   const data = fakePrograms({})
   await writeFile(join(data, 'postgres-password'), await ensureDatabasePassword(folder))
   await writeFile(join(data, 'postgres-elsewhere'), `${folder}-gone\n`)
-  await expect(startEmbedded(data)).rejects.toThrow(`${folder}-gone is missing`)
+  await expect(startEmbeddedPostgres(data)).rejects.toThrow(`${folder}-gone is missing`)
   await writeFile(join(data, 'postgres-elsewhere'), `${folder}\n`)
-  const moved = await startEmbedded(data)
+  const moved = await startEmbeddedPostgres(data)
   onTestFinished(() => moved.stop())
   expect(await ask(moved, 'SELECT number FROM moved')).toEqual([{ number: 7 }])
 })
@@ -146,11 +146,11 @@ it(
     const data = fakePrograms({ micromamba: offlineMicromamba })
     vi.stubEnv('PATH', data + delimiter + process.env.PATH)
     vi.stubEnv('QUORUM_PROGRAMS', join(data, 'programs'))
-    const offline = await startEmbedded(data).finally(() => vi.unstubAllEnvs())
+    const offline = await startEmbeddedPostgres(data).finally(() => vi.unstubAllEnvs())
     onTestFinished(() => offline.stop())
     await ask(offline, 'CREATE TABLE kept AS SELECT 7 AS number')
     await offline.stop()
-    const online = await startEmbedded(data)
+    const online = await startEmbeddedPostgres(data)
     onTestFinished(() => online.stop())
     expect(await ask(online, 'SELECT number FROM kept')).toEqual([{ number: 7 }])
   },
@@ -161,7 +161,7 @@ it('refuses a new cluster while the old one runs with moved files', async () => 
   const away = `${folder}-away`
   onTestFinished(() => rm(away, { recursive: true, force: true }))
   await rename(join(folder, 'postgres'), away)
-  await expect(startEmbedded(folder)).rejects.toThrow(`kill -QUIT ${first.pid}`)
+  await expect(startEmbeddedPostgres(folder)).rejects.toThrow(`kill -QUIT ${first.pid}`)
   process.kill(first.pid, 'SIGQUIT')
   await vi.waitFor(() => expect(isProcessAlive(first.pid)).toBe(false), 20_000)
   expect(await ask(await start(), 'SELECT 1 AS one')).toEqual([{ one: 1 }])

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { writeBackup } from '#lib/db/backup/backup'
 import { boardDb, db, disconnect } from '#lib/db/client'
 import { newClient } from '#lib/db/connection'
-import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
+import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable } from '#lib/db/migrate/preconditions'
 import { env, setEnv } from '#lib/env'
@@ -29,7 +29,7 @@ describe('with a private certificate', () => {
 
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'quorum-tls-'))
-    server = await startEmbedded(folder, { durable: false })
+    server = await startEmbeddedPostgres(folder, { durable: false })
     await encrypt(server.url, folder)
     await vi.waitFor(() => start('sslmode=require'), { timeout: 10_000, interval: 20 })
   })

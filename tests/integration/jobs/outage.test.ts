@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import { db, disconnect, transaction } from '#lib/db/client'
-import { type EmbeddedDatabase, startEmbedded } from '#lib/db/embedded/start'
+import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
 import { env, setEnv } from '#lib/env'
 import { readHealth } from '#lib/health/queries'
@@ -45,7 +45,7 @@ const transport = {
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'quorum-outage-'))
-  server = await startEmbedded(folder, { durable: false })
+  server = await startEmbeddedPostgres(folder, { durable: false })
   await migrate(server.url)
   if (program) pooler = await startPgBouncer(program, server.url)
 })
@@ -92,7 +92,7 @@ it.each([
     await asked
     await server.stop()
     // The delivery ends while the database is still down.
-    restarted = startEmbedded(folder, { durable: false }).then((again) => {
+    restarted = startEmbeddedPostgres(folder, { durable: false }).then((again) => {
       server = again
     })
   }
@@ -122,7 +122,7 @@ it('resumes after the database was down when a job finished, and runs that job a
   const [one, two] = [newId(), newId()]
   await add(one)
   await stopped
-  server = await startEmbedded(folder, { durable: false })
+  server = await startEmbeddedPostgres(folder, { durable: false })
   await add(two)
   await soon(async () => expect(await jobs()).toEqual([]))
   expect(runs.toSorted()).toEqual([one, one, two].toSorted())
@@ -149,7 +149,7 @@ it('runs jobs again that failed while the database was down', async () => {
   })
   await stopped
   await wait(500)
-  server = await startEmbedded(folder, { durable: false })
+  server = await startEmbeddedPostgres(folder, { durable: false })
   await soon(async () => expect(await jobs()).toEqual([]))
   expect(new Set(runs.slice(boards.length))).toEqual(new Set(boards))
 })
