@@ -9,7 +9,7 @@ const POLL_MS = 100
  * @param yieldMs - how long to wait for another server to store its id first, if people are signed in. Pass it for a
  * new data folder, whose id can't be in their cookies.
  */
-export async function ensureSharedInstanceId(offered: string, yieldMs = 0): Promise<string> {
+export async function getOrCreateInstallationId(offered: string, yieldMs = 0): Promise<string> {
   const end = performance.now() + yieldMs
   while (performance.now() < end && (await hasSessionsButNoInstance())) await wait(POLL_MS)
   await db().installation.createMany({ data: [{ instance: offered }], skipDuplicates: true })
