@@ -6,7 +6,7 @@ import { encode } from 'next-auth/jwt'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { dataFolderIdentityOf } from '#lib/cli/data-folder'
 import { newClient } from '#lib/db/connection'
-import { applyMigrations, migrateQueue } from '#lib/db/migrate/migrate'
+import { applyMigrations, migrateJobQueueTables } from '#lib/db/migrate/migrate'
 import { migrationNames } from '#lib/db/migrate/migrations'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
@@ -44,7 +44,7 @@ afterAll(() => stack.disposeAsync())
 async function signInUnderEarlierRelease(): Promise<string> {
   const earlier = (await migrationNames()).filter((name) => name < '20261225195500_installation')
   await applyMigrations(site.databaseUrl, earlier)
-  await migrateQueue(site.databaseUrl)
+  await migrateJobQueueTables(site.databaseUrl)
   const [personId, sid] = [newId(), newId()]
   await rows(...insertion('Person', { id: personId, email: 'olga@example.org', name: 'Olga', role: 'organizer' }))
   await rows(...insertion('Session', { id: sid, personId, userAgent: '', expiresAt: new Date(Date.now() + 3_600_000) }))

@@ -2,7 +2,13 @@ import { pipeline } from 'node:stream/promises'
 import type { Client } from 'pg'
 import { from as copyFrom } from 'pg-copy-streams'
 import { BackupError } from '#lib/db/errors'
-import { appliedMigrations, applyMigrations, migrate, migrateQueue, withMigrationLock } from '#lib/db/migrate/migrate'
+import {
+  appliedMigrations,
+  applyMigrations,
+  migrate,
+  migrateJobQueueTables,
+  withMigrationLock,
+} from '#lib/db/migrate/migrate'
 import { migrationNames } from '#lib/db/migrate/migrations'
 import { assertPrivileges } from '#lib/db/migrate/preconditions'
 import { unlockAllJobs } from '#lib/db/queue-tables'
@@ -33,7 +39,7 @@ export async function restoreBackup(databaseUrl: string, file: string): Promise<
     await assertPrivileges(client)
     await assertEmptyDatabase(client, head)
     await applyMigrations(databaseUrl, head.migrations)
-    await migrateQueue(databaseUrl)
+    await migrateJobQueueTables(databaseUrl)
     await client.query('BEGIN')
     await loadTables(client, file, await listTablesToBackUp(client))
     await client.query('COMMIT')

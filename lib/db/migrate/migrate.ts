@@ -32,7 +32,7 @@ export async function migrate(
       await correctShiftedTimes(client, await defaultTimeZone(databaseUrl))
     }
     const applied = pending.length > 0 ? await applyMigrations(databaseUrl) : []
-    await explainPermissionErrors(client, () => migrateQueue(databaseUrl))
+    await explainPermissionErrors(client, () => migrateJobQueueTables(databaseUrl))
     await warnOfPublicTables(client)
     return applied
   })
@@ -147,7 +147,7 @@ async function applyMigration(client: Client, name: string, script: string): Pro
 }
 
 /** Creates or updates the tables of the job queue. */
-export async function migrateQueue(databaseUrl: string): Promise<void> {
+export async function migrateJobQueueTables(databaseUrl: string): Promise<void> {
   const pool = newPool(databaseUrl, 'quorum-migrate', 1)
   try {
     await runMigrations({ pgPool: pool, concurrency: 1, logger: silentLogger })

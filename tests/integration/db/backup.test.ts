@@ -10,7 +10,7 @@ import { writeBackup } from '#lib/db/backup/backup'
 import { backupsToKeep, saveAtomically, saveBackup } from '#lib/db/backup/file'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db, transaction } from '#lib/db/client'
-import { applyMigrations, migrate, migrateQueue } from '#lib/db/migrate/migrate'
+import { applyMigrations, migrate, migrateJobQueueTables } from '#lib/db/migrate/migrate'
 import { readMigrations } from '#lib/db/migrate/migrations'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
@@ -122,7 +122,7 @@ it('restores a backup of an earlier version and migrates it', async () => {
   const all = (await readMigrations()).migrationDirectories.map(({ path }) => path)
   const earlier = await emptyDatabase()
   await applyMigrations(earlier, all.slice(0, 1))
-  await migrateQueue(earlier)
+  await migrateJobQueueTables(earlier)
   await server(`INSERT INTO "Person" (id, email, name) VALUES ('${newId()}', 'ada@example.org', 'Ada')`, earlier)
   const book = `'${newId()}', 'raft', 'Raft', 'book', ''`
   await server(`INSERT INTO "Resource" (id, slug, title, kind, line) VALUES (${book})`, earlier)

@@ -2,7 +2,7 @@ import { zipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import type { Member } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { applyMigrations, migrateQueue } from '#lib/db/migrate/migrate'
+import { applyMigrations, migrateJobQueueTables } from '#lib/db/migrate/migrate'
 import { migrationNames } from '#lib/db/migrate/migrations'
 import { importFile } from '#lib/import/commands'
 import type { ImportOptions } from '#lib/import/schema'
@@ -107,7 +107,7 @@ it('keeps them out after a move to another site, except those who had come back'
 it('retires the former addresses that an earlier release still knows', async () => {
   const [url, names] = [await emptyDatabase(), await migrationNames()]
   await applyMigrations(url, names.slice(0, names.indexOf('20261226085512_links_with_periods') + 1))
-  await migrateQueue(url)
+  await migrateJobQueueTables(url)
   await rowsOf(
     url,
     `WITH ana AS (INSERT INTO "Person" ("id", "email", "name") VALUES (gen_random_uuid(), 'ana@example.org', 'Ana') RETURNING "id")

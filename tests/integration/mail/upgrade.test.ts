@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { applyMigrations, migrateQueue } from '#lib/db/migrate/migrate'
+import { applyMigrations, migrateJobQueueTables } from '#lib/db/migrate/migrate'
 import { migrationNames } from '#lib/db/migrate/migrations'
 import { newId } from '#lib/ids'
 import { adviceByCause } from '#lib/mail/rules-delivery'
@@ -11,7 +11,7 @@ it('tells the subscriptions that a bounce ended in 0.2.0 from those that people 
   const url = await emptyDatabase()
   const names = await migrationNames()
   await applyMigrations(url, names.slice(0, names.indexOf('20261224022700_search_newest') + 1))
-  await migrateQueue(url)
+  await migrateJobQueueTables(url)
   await rowsOf(
     url,
     `WITH ended ("email", "at") AS (VALUES ('bounced@example.org', now()), ('left@example.org', now() - interval '1 minute')),
