@@ -6,7 +6,7 @@ import { env } from '#lib/env'
 import type { Failure, Result } from '#lib/result'
 import { connectionOptions } from './connection.ts'
 import { sqlState } from './errors.ts'
-import { publishOutage } from './outage.ts'
+import { withOutageReporting } from './outage.ts'
 import { mayBeStalePreparedStatement, PreparingClient, PreparingPool } from './prepared.ts'
 import { RetryingPool } from './retrying-pool.ts'
 import { SequentialClient } from './sequential-client.ts'
@@ -41,7 +41,7 @@ function createPrismaClient(max: number, name: string): PrismaClient {
     errorFormat: 'minimal',
     transactionOptions: { maxWait: 10_000, timeout: 10_000 },
   }).$extends({
-    query: { $allOperations: ({ args, query }) => publishOutage(query(args)) },
+    query: { $allOperations: ({ args, query }) => withOutageReporting(query(args)) },
   }) as unknown as PrismaClient
 }
 
@@ -92,7 +92,7 @@ export async function transaction<T>(
 ): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     try {
-      return await publishOutage(client.$transaction(work, options))
+      return await withOutageReporting(client.$transaction(work, options))
     } catch (error) {
       if (attempt === maxAttempts || !isRetryableError(error)) throw error
       await wait(attempt * 20 * (1 + Math.random()))

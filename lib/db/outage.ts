@@ -65,7 +65,7 @@ export function outageMessage(error: unknown): string {
 export const outageChannel = channel('quorum:database-outage')
 
 /** Awaits the work. If it fails because of an outage, publishes the error on `outageChannel` and rethrows it. */
-export async function publishOutage<T>(work: Promise<T>): Promise<T> {
+export async function withOutageReporting<T>(work: Promise<T>): Promise<T> {
   try {
     return await work
   } catch (error) {
