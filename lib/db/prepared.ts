@@ -19,7 +19,7 @@ export const prepared = Prisma.raw(preparedMarker)
  * A short list of ids for `= ANY(…)` in a prepared statement. The subquery hides the values from the planner, which would
  * otherwise expect a better plan from them, and plan the statement again each time.
  */
-export function preparedIds(ids: readonly string[]): Prisma.Sql {
+export function idArrayParameterSql(ids: readonly string[]): Prisma.Sql {
   return Prisma.sql`(SELECT ${ids}::uuid[])::uuid[]`
 }
 

@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import { db, type Tx } from '#lib/db/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
-import { prepared, preparedIds } from '#lib/db/prepared'
+import { idArrayParameterSql, prepared } from '#lib/db/prepared'
 import { attendanceCount } from '#lib/events/check-in/store-attendance'
 import { walkIns } from '#lib/events/check-in/store-walk-ins'
 import type { RsvpState } from '#lib/events/guests/rules'
@@ -176,7 +176,7 @@ export async function listEvents(filter: EventFilter & { limit: number; offset?:
 /** The events with these ids, latest first. */
 export async function listEventsById(ids: readonly string[]): Promise<EventView[]> {
   const found = await db().$queryRaw<ViewRow[]>`
-    ${prepared} SELECT ${columns} FROM "Event" e WHERE e."id" = ANY(${preparedIds(ids)}) ORDER BY e."startsAt" DESC, e."id"`
+    ${prepared} SELECT ${columns} FROM "Event" e WHERE e."id" = ANY(${idArrayParameterSql(ids)}) ORDER BY e."startsAt" DESC, e."id"`
   return found.map(toView)
 }
 

@@ -4,7 +4,7 @@ import { guestIdFromCookie } from '#lib/board/identity'
 import { type Ratings, ratingsFromCounts } from '#lib/board/view/ratings'
 import { formatEventTime } from '#lib/date-format'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
-import { prepared, preparedIds } from '#lib/db/prepared'
+import { idArrayParameterSql, prepared } from '#lib/db/prepared'
 import { linkParticipant } from '#lib/events/check-in/store-attendance'
 import { type Feedback, feedbackScope } from '#lib/events/schema-feedback'
 import { findGuest, findNextPublishedEvent, listComments, saveComment, saveRating } from '#lib/events/store-feedback'
@@ -96,9 +96,9 @@ export async function submitFeedback(
 export async function readRatings(eventIds: readonly string[]): Promise<Map<string, Ratings>> {
   const rows = await db().$queryRaw<{ id: string; given: number[] }[]>`
     ${prepared} SELECT "id", array_agg("rating") AS given FROM (
-      SELECT r."eventId" AS "id", r."rating" FROM "Rsvp" r WHERE r."eventId" = ANY(${preparedIds(eventIds)}) AND r."rating" IS NOT NULL
+      SELECT r."eventId" AS "id", r."rating" FROM "Rsvp" r WHERE r."eventId" = ANY(${idArrayParameterSql(eventIds)}) AND r."rating" IS NOT NULL
       UNION ALL
-      SELECT p."boardId", p."rating" FROM "Participant" p WHERE p."boardId" = ANY(${preparedIds(eventIds)}) AND p."rating" IS NOT NULL
+      SELECT p."boardId", p."rating" FROM "Participant" p WHERE p."boardId" = ANY(${idArrayParameterSql(eventIds)}) AND p."rating" IS NOT NULL
         AND NOT EXISTS (SELECT 1 FROM "Rsvp" r
               WHERE r."eventId" = p."boardId" AND r."rating" IS NOT NULL
                 AND (r."personId" = p."personId" OR r."participantId" = p."id" AND p."personId" IS NULL))

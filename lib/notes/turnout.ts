@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { averageRatingOf } from '#lib/board/view/ratings'
 import { db } from '#lib/db/client'
-import { prepared, preparedIds } from '#lib/db/prepared'
+import { idArrayParameterSql, prepared } from '#lib/db/prepared'
 import {
   countsTowardAttendance,
   hasCheckIns,
@@ -79,7 +79,7 @@ async function readTurnoutCounts(ids: readonly string[]): Promise<Map<string, Co
       SELECT e."id", e."startsAt", ${isAttendanceKnown} AS "counted", ${hasCheckIns} AS "checkedIn" FROM "Event" e
        WHERE e."status" = 'published' AND e."startsAt" <= now()),
     guests AS (SELECT DISTINCT v."eventId", v."personId" FROM ${knownVisits} v JOIN "Event" e ON e."id" = v."eventId"
-       WHERE e."id" = ANY(${preparedIds(ids)}) AND ${countsTowardAttendance}),
+       WHERE e."id" = ANY(${idArrayParameterSql(ids)}) AND ${countsTowardAttendance}),
     visits AS (
       SELECT v."personId", v."eventId", true AS "sure" FROM ${knownVisits} v WHERE v."personId" IN (SELECT "personId" FROM guests)
       UNION ALL SELECT r."personId", r."eventId", false FROM "Rsvp" r
@@ -95,6 +95,6 @@ async function readTurnoutCounts(ids: readonly string[]): Promise<Map<string, Co
              nullif((SELECT count(*) FROM "Topic" t WHERE t."boardId" = e."id" AND t."status" = 'discussed' AND NOT t."hidden"), 0),
              nullif((SELECT count(*) FROM "NotesTopic" t WHERE t."eventId" = e."id"), 0))::int AS "topics"
       FROM held e LEFT JOIN guests g ON g."eventId" = e."id" LEFT JOIN since s ON s."personId" = g."personId"
-     WHERE e."id" = ANY(${preparedIds(ids)}) GROUP BY e."id", e."startsAt", e."counted"`
+     WHERE e."id" = ANY(${idArrayParameterSql(ids)}) GROUP BY e."id", e."startsAt", e."counted"`
   return new Map(rows.map((row) => [row.id, row]))
 }
