@@ -57,7 +57,7 @@ export async function addRetryJitter({ job, query }: JobHelpers): Promise<void> 
 }
 
 /** Unlocks the jobs of these workers, and returns how many. The interrupted attempts don't count. */
-export async function unlockJobsOf(pool: Pool, workerIds: readonly string[]): Promise<number> {
+export async function unlockJobsOfWorkers(pool: Pool, workerIds: readonly string[]): Promise<number> {
   const { rowCount } = await pool.query(
     `UPDATE graphile_worker._private_jobs SET locked_at = NULL, locked_by = NULL, attempts = greatest(0, attempts - 1)
       WHERE locked_by = ANY($1)`,

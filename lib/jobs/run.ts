@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events'
 import { setTimeout as wait } from 'node:timers/promises'
 import { Logger, parseCronItems, run, type TaskList, type WorkerEvents } from 'graphile-worker'
 import type pg from 'pg'
-import { unlockJobsOf } from '#lib/db/queue-tables'
+import { unlockJobsOfWorkers } from '#lib/db/queue-tables'
 import { log } from '#lib/log'
 import type { LivenessLocks } from './liveness.ts'
 
@@ -84,7 +84,7 @@ export async function startWorkerRun(pool: pg.Pool, locks: LivenessLocks, taskLi
     },
     unlockJobs: async () => {
       await fetchesDone()
-      const unlocked = await unlockJobsOf(pool, ids)
+      const unlocked = await unlockJobsOfWorkers(pool, ids)
       await locks.drop(ids)
       return unlocked
     },
