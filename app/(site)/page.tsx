@@ -21,7 +21,7 @@ import { currentActor, currentCookies } from '#lib/auth/current-request'
 import { getCarryOverTopicTitles } from '#lib/board/queries-carry'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { zoneName } from '#lib/date-format'
-import { getRememberedSeat } from '#lib/events/announcements/invitation'
+import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
 import { isActiveRsvp } from '#lib/events/guests/rules'
 import { getNextEvent } from '#lib/events/queries'
 import { getLaterEvents, getRecentEvents } from '#lib/events/queries-lists'
@@ -48,7 +48,7 @@ export default async function HomePage(): Promise<ReactNode> {
     next && getTopicsAndGuests(actor, next.id),
     next ? getLaterEvents(actor, next, 3) : [],
     next ? getCarryOverTopicTitles(actor, next.id) : [],
-    next && getRememberedSeat(actor, await currentCookies(), next.id),
+    next && getRsvpFromInvitationCookie(actor, await currentCookies(), next.id),
   ])
   const board = gathering?.board ?? null
   const state = next?.mine?.state ?? remembered?.state

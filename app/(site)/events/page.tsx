@@ -17,7 +17,7 @@ import { currentActor, currentCookies } from '#lib/auth/current-request'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { calendarSubscribeLinks } from '#lib/calendar/subscribe'
 import { env } from '#lib/env'
-import { getRememberedSeat } from '#lib/events/announcements/invitation'
+import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
 import { getNextEvent } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { getTeasers } from '#lib/notes/queries-highlights'
@@ -45,7 +45,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
   const [teasers, gathering, remembered] = await Promise.all([
     getTeasers(actor, past.events),
     next && getTopicsAndGuests(actor, next.id),
-    next && getRememberedSeat(actor, await currentCookies(), next.id),
+    next && getRsvpFromInvitationCookie(actor, await currentCookies(), next.id),
   ])
   const later = pastPage > 1 ? [] : ahead.events.filter(({ id }) => id !== next?.id)
   const board = gathering?.board ?? null

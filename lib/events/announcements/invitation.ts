@@ -92,7 +92,7 @@ export async function invitationCookiesFor(actor: Actor, tokenText: string): Pro
 }
 
 /** The visitor's RSVP to this event, found by the invitation cookie. Null if there is none or it has ended. */
-export async function getRememberedSeat(
+export async function getRsvpFromInvitationCookie(
   actor: Actor,
   cookies: string | null,
   eventId: string,

@@ -30,7 +30,7 @@ import { isOrganizer, timeZoneOfActor } from '#lib/auth/actor'
 import { currentActor, currentCookies, currentFormDraft } from '#lib/auth/current-request'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { env } from '#lib/env'
-import { getRememberedSeat } from '#lib/events/announcements/invitation'
+import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
 import { getMyJoinPath } from '#lib/events/join'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEvent, getManagedEvent, getMyRsvpLink } from '#lib/events/queries'
@@ -130,7 +130,9 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const { board, privacy, showsAvatars } = gathering
   // After an RSVP was submitted, the page shows its result instead of the seat that a cookie remembers.
   const remembered =
-    over || formDraft || sent === '1' ? null : await getRememberedSeat(actor, await currentCookies(), event.id)
+    over || formDraft || sent === '1'
+      ? null
+      : await getRsvpFromInvitationCookie(actor, await currentCookies(), event.id)
   const access = eventAccess && { ...eventAccess, joinUrl: joinPath ?? eventAccess.joinUrl }
   const live = !over && board?.stage === 'running'
   const card: RsvpCardProps = {

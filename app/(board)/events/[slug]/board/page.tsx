@@ -12,7 +12,7 @@ import { readSessionAndGuestCookies } from '#lib/board/identity'
 import { getBoard } from '#lib/board/queries'
 import { getEarlierTopicsForLoadedBoard } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
-import { getRememberedSeat } from '#lib/events/announcements/invitation'
+import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
 import { getMyJoinPath } from '#lib/events/join'
 import { getEvent, getMeetingUrl } from '#lib/events/queries'
 import { keepQuery } from '#lib/http/keep-query'
@@ -55,7 +55,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const organizer = isOrganizer(actor)
   const moderates = organizer || event.moderates
   const writesNotes = moderates || (await isNoteTaker(actor, event.id))
-  const seat = await getRememberedSeat(actor, await currentCookies(), event.id)
+  const seat = await getRsvpFromInvitationCookie(actor, await currentCookies(), event.id)
   const viewer = {
     member,
     invitedName: seat?.name,
