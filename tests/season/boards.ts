@@ -2,7 +2,7 @@ import { joinBoard, runBoardCommand } from '#lib/board/commands'
 import { readSessionAndGuestCookies as claimInCookies, guestCookie } from '#lib/board/identity'
 import { type BoardCommandInput, boardCommand } from '#lib/board/model/schema'
 import { type BoardPage, getBoard } from '#lib/board/queries'
-import { linkRememberedSeat } from '#lib/events/announcements/invitation'
+import { linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'
 import { seatCookie } from '#lib/http/seat-cookie'
 import { newId } from '#lib/ids'
 import { fail, type Result } from '#lib/result'
@@ -39,7 +39,7 @@ export async function join({ world, user, event }: UserScene, watching = false):
     user.guestIds.set(event.id, (await claimInCookies(cookie, event.id)).guest ?? '')
     // Their browser remembers the seat that they saved with someone else's invitation.
     const [seat = ''] = user.forwarded ? seatCookie(event, user.forwarded.token).split(';') : []
-    await linkRememberedSeat(seat, event.id, participantId)
+    await linkCookieRsvpToParticipant(seat, event.id, participantId)
   }
   const meeting = meetingOf(world, event)
   meeting.opened.add(user.name)

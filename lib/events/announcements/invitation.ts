@@ -105,7 +105,7 @@ export async function getRsvpFromInvitationCookie(
 }
 
 /** Links the RSVP in the invitation cookie to a participant of the event's board, so that the guest is counted once. */
-export async function linkRememberedSeat(
+export async function linkCookieRsvpToParticipant(
   cookies: string | null,
   eventId: string,
   participantId: string,

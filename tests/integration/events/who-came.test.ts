@@ -6,7 +6,7 @@ import { guestCookie } from '#lib/board/identity'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
-import { invitationToken, linkRememberedSeat } from '#lib/events/announcements/invitation'
+import { invitationToken, linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'
 import { getGuests } from '#lib/events/guests/queries'
 import { countMessageRecipients } from '#lib/events/messages/store'
 import { getEvent } from '#lib/events/queries'
@@ -93,7 +93,7 @@ describe('the count', () => {
     const subscriber = { id: newId(), email, source: 'footer', askedAt: new Date(), confirmedAt: new Date() }
     await db().subscription.create({ data: subscriber })
     const cookies = header(seatCookie(event, invitationToken(event, subscriber)))
-    await linkRememberedSeat(cookies, event.id, (await aGuest(event.id, 'Sam')).guest ?? '')
+    await linkCookieRsvpToParticipant(cookies, event.id, (await aGuest(event.id, 'Sam')).guest ?? '')
     await close()
     expect(await came()).toBe(3)
     const wish = { search: 'Sam', show: 'all', sort: 'name', page: 1 } as const

@@ -2,7 +2,7 @@ import { actorOfCookieHeader } from '#lib/auth/session'
 import * as api from '#lib/board/api'
 import { joinBoard } from '#lib/board/commands'
 import { guestCookie, readSessionAndGuestCookies } from '#lib/board/identity'
-import { linkRememberedSeat } from '#lib/events/announcements/invitation'
+import { linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'
 import { browserHashOf } from '#lib/http/browser'
 import { handle } from '#lib/http/handler/handle'
 import { countWrongJoinCode, limitBoardJoins, limitGuestsPerNetwork, limitJoinCodeAttempts } from '#lib/http/limits'
@@ -34,7 +34,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
     const headers = new Headers({ 'cache-control': 'no-store' })
     if (guest && answer.participantId) {
       headers.append('set-cookie', guestCookie(boardId, answer.participantId))
-      await linkRememberedSeat(cookies, boardId, answer.participantId)
+      await linkCookieRsvpToParticipant(cookies, boardId, answer.participantId)
     }
     return Response.json(answer, { headers })
   } finally {
