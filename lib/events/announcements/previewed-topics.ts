@@ -10,7 +10,7 @@ const hashOf = (title: string) => createHash('sha256').update(title).digest('hex
 /**
  * The email's list of topics for a preview, and their hashes. Saving those as `Event.inviteTopics` approves the topics.
  */
-export async function previewTeaser(
+export async function previewAnnouncementTopics(
   event: { id: string },
   teaser: TopicTeaser,
 ): Promise<{ blocks: MailBlock[]; topics: string }> {
