@@ -12,7 +12,7 @@ import { paths } from '#lib/paths'
 import { getSubscriberFooter, unsubscribeToken } from '#lib/people/subscriptions/queries'
 import { getSite } from '#lib/site/queries'
 import { invitationToken } from './invitation.ts'
-import { approvedTeaser } from './previewed-topics.ts'
+import { readApprovedTopicBlocks } from './previewed-topics.ts'
 import { checkAnnouncement } from './rules.ts'
 import { isRecipient, type Recipient } from './store.ts'
 
@@ -94,10 +94,10 @@ export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'eve
   'event-announced': async ({ eventId, subscriptionId }, to) => {
     const event = await store.findEvent(eventId)
     if (!event || !checkAnnouncement(event, new Date()).ok) return null
-    if (!subscriptionId) return testMail(event, await approvedTeaser(event, teaser))
+    if (!subscriptionId) return testMail(event, await readApprovedTopicBlocks(event, teaser))
     const recipient = { id: subscriptionId, email: to }
     return (await isRecipient(eventId, recipient))
-      ? announcementMail(event, recipient, await approvedTeaser(event, teaser))
+      ? announcementMail(event, recipient, await readApprovedTopicBlocks(event, teaser))
       : null
   },
 })

@@ -20,6 +20,9 @@ export async function previewAnnouncementTopics(
 }
 
 /** The list of topics in a sent email: only those that an organizer has previewed. */
-export function approvedTeaser(event: { id: string; inviteTopics: string }, teaser: TopicTeaser): Promise<MailBlock[]> {
+export function readApprovedTopicBlocks(
+  event: { id: string; inviteTopics: string },
+  teaser: TopicTeaser,
+): Promise<MailBlock[]> {
   return teaser(event, (title) => event.inviteTopics.includes(hashOf(title)))
 }

@@ -9,7 +9,7 @@ import { isId } from '#lib/ids'
 import type { RenderedMail } from '#lib/mail/kinds'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { announcementMail } from './mail.ts'
-import { approvedTeaser, previewAnnouncementTopics } from './previewed-topics.ts'
+import { previewAnnouncementTopics, readApprovedTopicBlocks } from './previewed-topics.ts'
 import { checkAnnouncement } from './rules.ts'
 import { countRecipients, findAnnouncement, listUnannounced } from './store.ts'
 
@@ -52,7 +52,7 @@ export async function getAnnouncement(
   if (!event || !announcement) return noSuchEvent()
   const isDone = announcement.state === 'sent' && announcement.late === 0
   const { blocks, topics } = isDone
-    ? { blocks: await approvedTeaser(event, teaser), topics: event.inviteTopics }
+    ? { blocks: await readApprovedTopicBlocks(event, teaser), topics: event.inviteTopics }
     : await previewAnnouncementTopics(event, teaser)
   return ok({ event, announcement, mail: await announcementMail(event, null, blocks), topics })
 }
