@@ -8,7 +8,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { renderMarkdown } from '#lib/markdown/render'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import { checkAnnouncement, checkInviteDays } from './rules.ts'
+import { checkInviteDays, checkMayAnnounceEvent } from './rules.ts'
 import type { AnnouncementAction } from './schema.ts'
 import * as store from './store.ts'
 
@@ -29,7 +29,7 @@ export async function announceEvent(
     const invitation = { inviteNote, inviteTopics: input.topics ?? event.inviteTopics }
     const sent = await store.lockAnnouncement(tx, id)
     if (sent && action === 'send') return ok(null)
-    const possible = checkAnnouncement(event, now)
+    const possible = checkMayAnnounceEvent(event, now)
     if (!possible.ok) return possible
     if (action === 'save' || action === 'try') {
       const timed = inviteDays && inviteDays !== event.inviteDays ? checkInviteDays(event, inviteDays, now) : ok(null)

@@ -13,7 +13,7 @@ import { getSubscriberFooter, unsubscribeToken } from '#lib/people/subscriptions
 import { getSite } from '#lib/site/queries'
 import { invitationToken } from './invitation.ts'
 import { readApprovedTopicBlocks } from './previewed-topics.ts'
-import { checkAnnouncement } from './rules.ts'
+import { checkMayAnnounceEvent } from './rules.ts'
 import { isRecipient, type Recipient } from './store.ts'
 
 const rsvpButtonLabel = (event: Event) => (event.approves ? 'Ask for a seat' : 'Save my seat')
@@ -93,7 +93,7 @@ function testMail(event: Event, teaser: MailBlock[]): Promise<RenderedMail> {
 export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-announced'> => ({
   'event-announced': async ({ eventId, subscriptionId }, to) => {
     const event = await store.findEvent(eventId)
-    if (!event || !checkAnnouncement(event, new Date()).ok) return null
+    if (!event || !checkMayAnnounceEvent(event, new Date()).ok) return null
     if (!subscriptionId) return testMail(event, await readApprovedTopicBlocks(event, teaser))
     const recipient = { id: subscriptionId, email: to }
     return (await isRecipient(eventId, recipient))

@@ -11,7 +11,7 @@ import { isId } from '#lib/ids'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
-import { checkAnnouncement } from './rules.ts'
+import { checkMayAnnounceEvent } from './rules.ts'
 
 /**
  * The invitation to an event as plain text, for sites such as LinkedIn. Null for drafts, for canceled and past events, and for
@@ -19,7 +19,7 @@ import { checkAnnouncement } from './rules.ts'
  */
 export async function getSocialMediaPost(actor: Actor, id: string): Promise<string | null> {
   const event = mayEditEvents(actor) && isId(id) ? await findEvent(id) : null
-  if (!event || !checkAnnouncement(event, new Date()).ok) return null
+  if (!event || !checkMayAnnounceEvent(event, new Date()).ok) return null
   const { hourCycle } = await getSite(visitor)
   const when = formatEventTime({ ...event, hasTime: event.startTime !== null }, hourCycle)
   const where = placeInWords({ ...event, mode: event.mode as EventMode })

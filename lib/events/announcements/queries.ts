@@ -10,7 +10,7 @@ import type { RenderedMail } from '#lib/mail/kinds'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { announcementMail } from './mail.ts'
 import { previewAnnouncementTopics, readApprovedTopicBlocks } from './previewed-topics.ts'
-import { checkAnnouncement } from './rules.ts'
+import { checkMayAnnounceEvent } from './rules.ts'
 import { countRecipients, findAnnouncement, listUnannounced } from './store.ts'
 
 /** Whether an event was announced to subscribers, or can be. */
@@ -29,7 +29,7 @@ export async function getAnnouncementState(
 ): Promise<AnnouncementState | null> {
   if (!mayEditEvents(actor)) return null
   const sent = await findAnnouncement(event.id)
-  const possible = checkAnnouncement(event, new Date())
+  const possible = checkMayAnnounceEvent(event, new Date())
   const recipients = possible.ok ? await countRecipients(db(), event.id) : 0
   if (sent) {
     const finished = sent.finishedAt !== null

@@ -5,7 +5,7 @@ import { fail, ok, type Result } from '#lib/result'
 type EventState = { status: 'draft' | 'published' | 'cancelled'; overAt: Date }
 
 /** An event can be announced while it is published and not over. */
-export function checkAnnouncement(event: EventState, now: Date): Result<null> {
+export function checkMayAnnounceEvent(event: EventState, now: Date): Result<null> {
   if (event.status === 'draft')
     return fail('conflict', 'not-published', 'Publish the event first, then email subscribers.')
   if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event was canceled.')
