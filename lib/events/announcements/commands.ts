@@ -8,7 +8,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { renderMarkdown } from '#lib/markdown/render'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import { checkInviteDays, checkMayAnnounceEvent } from './rules.ts'
+import { checkInvitationLeadTime, checkMayAnnounceEvent } from './rules.ts'
 import type { AnnouncementAction } from './schema.ts'
 import * as store from './store.ts'
 
@@ -32,7 +32,8 @@ export async function announceEvent(
     const possible = checkMayAnnounceEvent(event, now)
     if (!possible.ok) return possible
     if (action === 'save' || action === 'try') {
-      const timed = inviteDays && inviteDays !== event.inviteDays ? checkInviteDays(event, inviteDays, now) : ok(null)
+      const timed =
+        inviteDays && inviteDays !== event.inviteDays ? checkInvitationLeadTime(event, inviteDays, now) : ok(null)
       if (!timed.ok) return timed
       await store.saveInvitation(tx, id, { ...invitation, inviteDays })
       if (action === 'try')

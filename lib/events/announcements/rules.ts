@@ -14,7 +14,7 @@ export function checkMayAnnounceEvent(event: EventState, now: Date): Result<null
 }
 
 /** Checks that an invitation sent this many days before the start lies in the future, and before RSVPs close. */
-export function checkInviteDays(
+export function checkInvitationLeadTime(
   event: { startsAt: Date; rsvpHours: number | null },
   days: number,
   now: Date,
