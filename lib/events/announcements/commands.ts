@@ -85,7 +85,7 @@ async function queueMailBatch(eventId: string): Promise<boolean> {
   return transaction(async (tx) => {
     const announcement = await store.lockAnnouncement(tx, eventId)
     if (!announcement || announcement.finishedAt) return false
-    const next = await store.claimRecipients(tx, eventId, announcement.reached, mailBatchSize)
+    const next = await store.markNextRecipientsInvited(tx, eventId, announcement.reached, mailBatchSize)
     const mails = next.map(({ id: subscriptionId, email: to }) => ({
       kind: 'event-announced' as const,
       to,

@@ -23,7 +23,7 @@ export async function countRecipients(tx: Tx, eventId: string): Promise<number> 
 }
 
 /** Marks the recipients after a given subscription as invited, and returns them in id order. */
-export async function claimRecipients(
+export async function markNextRecipientsInvited(
   tx: Tx,
   eventId: string,
   after: string | null,
