@@ -61,12 +61,12 @@ async function startAnnouncement(tx: Tx, eventId: string): Promise<boolean> {
 
 /** Starts the announcements that are due. One without recipients stays due. The caller must hold the Event locks. */
 export async function startDueAnnouncements(tx: Tx, which: { seriesId: string } | { eventId: string }): Promise<void> {
-  for (const { id, due } of await store.listUnannounced(tx, which)) if (due) await startAnnouncement(tx, id)
+  for (const { id, due } of await store.listUnannouncedEvents(tx, which)) if (due) await startAnnouncement(tx, id)
 }
 
 /** Starts the due announcements of all events. Idempotent, even if two workers run it at once. */
 export async function startAllDueAnnouncements(): Promise<void> {
-  for (const { id: eventId } of (await store.listUnannounced(db())).filter(({ due }) => due))
+  for (const { id: eventId } of (await store.listUnannouncedEvents(db())).filter(({ due }) => due))
     await transaction(async (tx) => {
       if (await lockSeats(tx, eventId)) await startDueAnnouncements(tx, { eventId })
     })

@@ -11,7 +11,7 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 import { announcementMail } from './mail.ts'
 import { previewAnnouncementTopics, readApprovedTopicBlocks } from './previewed-topics.ts'
 import { checkMayAnnounceEvent } from './rules.ts'
-import { countRecipients, findAnnouncement, listUnannounced } from './store.ts'
+import { countRecipients, findAnnouncement, listUnannouncedEvents } from './store.ts'
 
 /** Whether an event was announced to subscribers, or can be. */
 export type AnnouncementState =
@@ -36,7 +36,7 @@ export async function getAnnouncementState(
     return { state: 'sent', at: sent.createdAt, mailed: sent.mailed, finished, late: finished ? recipients : 0 }
   }
   if (!possible.ok) return { state: 'closed', reason: possible.failure.message }
-  const [waiting] = await listUnannounced(db(), { eventId: event.id })
+  const [waiting] = await listUnannouncedEvents(db(), { eventId: event.id })
   return { state: 'open', recipients, sendsAt: waiting?.sendsAt ?? undefined }
 }
 

@@ -43,7 +43,7 @@ const sendsAt = Prisma.sql`(
    WHERE greatest(due, clock_timestamp()) < e."startsAt" - make_interval(hours => coalesce(e."rsvpHours", 0)))`
 
 /** Upcoming published events that were not announced, soonest first: all, those of a series, or just one. */
-export async function listUnannounced(
+export async function listUnannouncedEvents(
   tx: Tx,
   { seriesId, eventId }: { seriesId?: string; eventId?: string } = {},
 ): Promise<{ id: string; sendsAt: Date | null; due: boolean | null }[]> {

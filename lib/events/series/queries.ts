@@ -3,7 +3,7 @@ import { formatDay } from '#lib/date-format'
 import { dayOf, localTimeToInstant } from '#lib/dates'
 import { db } from '#lib/db/client'
 import type { Event, Series } from '#lib/db/generated/client'
-import { listUnannounced } from '#lib/events/announcements/store'
+import { listUnannouncedEvents } from '#lib/events/announcements/store'
 import { previewChanges } from '#lib/events/changes/queries'
 import { isRemovalBlocked } from '#lib/events/changes/rules-removal'
 import { readDependencies } from '#lib/events/changes/store-dependencies'
@@ -51,7 +51,9 @@ export async function getManagedSeries(actor: Actor, id: string): Promise<Result
   const events = (await store.listOccurrences(db(), id)).filter(({ overAt }) => overAt > now)
   const ids = events.map((event) => event.id)
   const [ties, going] = await Promise.all([readDependencies(db(), ids), store.countGoing(ids)])
-  const unannounced = new Map((await listUnannounced(db(), { seriesId: id })).map((each) => [each.id, each.sendsAt]))
+  const unannounced = new Map(
+    (await listUnannouncedEvents(db(), { seriesId: id })).map((each) => [each.id, each.sendsAt]),
+  )
   const withEvent = events.map((event) => ({
     date: event.seriesDate,
     startsAt: event.startsAt,

@@ -1,6 +1,6 @@
 import { deletedTopicTitle } from '#lib/board/decide/forget'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
-import { listUnannounced } from '#lib/events/announcements/store'
+import { listUnannouncedEvents } from '#lib/events/announcements/store'
 import { isReminderDue, reminders } from '#lib/events/reminders/rules'
 import type { Lists, RecordOf } from '#lib/export/community/schema'
 import { newId, newShortCode } from '#lib/ids'
@@ -105,7 +105,7 @@ async function markAnnounced(tx: Tx, { events, subscribers }: Lists, now: Date):
     subscribers.flatMap(({ invitedTo }) => invitedTo),
     (eventId) => eventId,
   )
-  const due = new Set((await listUnannounced(tx)).filter((event) => event.due).map(({ id }) => id))
+  const due = new Set((await listUnannouncedEvents(tx)).filter((event) => event.due).map(({ id }) => id))
   const announced = events.filter(({ id }) => invited.has(id) || due.has(id))
   await insertRows(
     tx,
