@@ -94,7 +94,7 @@ async function queueMailBatch(eventId: string): Promise<boolean> {
     await enqueueMails(tx, mails, { bulk: true })
     const last = next.length < mailBatchSize
     const reached = last ? null : (next.at(-1)?.id ?? null)
-    await store.advanceAnnouncement(tx, eventId, { reached, mailed: next.length, now: await readDatabaseTime(tx) })
+    await store.saveAnnouncementProgress(tx, eventId, { reached, mailed: next.length, now: await readDatabaseTime(tx) })
     return !last
   })
 }

@@ -92,7 +92,7 @@ export async function lockAnnouncement(tx: Tx, eventId: string): Promise<Announc
  * Saves the progress of an announcement after a batch of emails.
  * @param batch - `reached` is the id of the batch's last subscription, or null if no recipients are left
  */
-export async function advanceAnnouncement(
+export async function saveAnnouncementProgress(
   tx: Tx,
   eventId: string,
   batch: { reached: string | null; mailed: number; now: Date },
