@@ -14,7 +14,7 @@ import { getSite } from '#lib/site/queries'
 import { invitationToken } from './invitation.ts'
 import { readApprovedTopicBlocks } from './previewed-topics.ts'
 import { checkMayAnnounceEvent } from './rules.ts'
-import { isRecipient, type Recipient } from './store.ts'
+import { type Recipient, shouldReceiveAnnouncement } from './store.ts'
 
 const rsvpButtonLabel = (event: Event) => (event.approves ? 'Ask for a seat' : 'Save my seat')
 
@@ -96,7 +96,7 @@ export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'eve
     if (!event || !checkMayAnnounceEvent(event, new Date()).ok) return null
     if (!subscriptionId) return testMail(event, await readApprovedTopicBlocks(event, teaser))
     const recipient = { id: subscriptionId, email: to }
-    return (await isRecipient(eventId, recipient))
+    return (await shouldReceiveAnnouncement(eventId, recipient))
       ? announcementMail(event, recipient, await readApprovedTopicBlocks(event, teaser))
       : null
   },

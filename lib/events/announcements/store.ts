@@ -66,7 +66,7 @@ export async function saveInvitation(
 }
 
 /** Whether this subscriber should still get the announcement. */
-export async function isRecipient(eventId: string, { id, email }: Recipient): Promise<boolean> {
+export async function shouldReceiveAnnouncement(eventId: string, { id, email }: Recipient): Promise<boolean> {
   const rows = await db().$queryRaw<unknown[]>`
     SELECT 1 FROM ${recipientsOf(eventId)} AND s."id" = ${id}::uuid AND s."email" = ${email}`
   return rows.length > 0

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import type { Event, GuestMessage } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { rsvpButton } from '#lib/events/announcements/mail'
-import { isRecipient, type Recipient } from '#lib/events/announcements/store'
+import { type Recipient, shouldReceiveAnnouncement } from '#lib/events/announcements/store'
 import { joinUrlOf } from '#lib/events/join'
 import {
   eventCard,
@@ -74,7 +74,8 @@ async function recipientPartsOf(
 /** The email's button: the RSVP button for a subscriber who can still RSVP, otherwise a link to the event. */
 async function messageButtonFor(event: Event, { subscriber }: RecipientParts): Promise<MailBlock> {
   const isOpen = checkTakesRsvps(event, new Date()).ok && checkRsvpDeadline(event, new Date()).ok
-  if (isOpen && subscriber && (await isRecipient(event.id, subscriber))) return rsvpButton(event, subscriber)
+  if (isOpen && subscriber && (await shouldReceiveAnnouncement(event.id, subscriber)))
+    return rsvpButton(event, subscriber)
   return { link: { label: 'Event details', url: env().siteUrl + paths.event(event.slug) } }
 }
 
