@@ -3,7 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit'
 import { runTransactionOrRollBack, transaction } from '#lib/db/client'
 import { applyChanges, longTransaction } from '#lib/events/changes/commands'
 import type { ChangeRequest } from '#lib/events/changes/commands-requests'
-import { changesForRequest } from '#lib/events/changes/commands-requests'
+import { lockAndComputeEventChanges } from '#lib/events/changes/commands-requests'
 import type { Choices } from '#lib/events/changes/schema'
 import { saveCoverAndVenue } from '#lib/events/form/cover-venue'
 import type { CoverAndVenue } from '#lib/events/form/schema'
@@ -105,7 +105,7 @@ async function changeEvent(
 ): Promise<Result<Outcome>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return runTransactionOrRollBack(async (tx) => {
-    const changes = await changesForRequest(tx, id, request)
+    const changes = await lockAndComputeEventChanges(tx, id, request)
     if (!changes.ok) return changes
     const done = (await applyChanges(tx, actor, changes.value, choices)).find(({ after }) => after.id === id)
     if (done?.refusal) return { ok: false, failure: done.refusal }

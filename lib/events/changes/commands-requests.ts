@@ -26,7 +26,11 @@ export type ChangeRequest =
  * Locks an event and its series, and returns the changes that a request causes: first to the event, then the
  * renumbering of other events in its series. Empty if the event already has the requested status. Writes nothing.
  */
-export async function changesForRequest(tx: Tx, id: string, request: ChangeRequest): Promise<Result<Change[]>> {
+export async function lockAndComputeEventChanges(
+  tx: Tx,
+  id: string,
+  request: ChangeRequest,
+): Promise<Result<Change[]>> {
   const series = await lockSeriesOf(tx, id)
   const seats = await lockSeats(tx, id)
   if (!seats) return noSuchEvent()

@@ -6,7 +6,7 @@ import { mayEditEvents } from '#lib/events/policy'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { planChange } from './commands.ts'
-import { type ChangeRequest, changesForRequest } from './commands-requests.ts'
+import { type ChangeRequest, lockAndComputeEventChanges } from './commands-requests.ts'
 import { asKnownToGuests, type Change, type Consequences } from './rules.ts'
 import { countOutdatedMails } from './store.ts'
 import { type Confirmation, confirmationOf } from './view.ts'
@@ -31,7 +31,7 @@ export async function previewChanges(actor: Actor, changes: readonly Change[]) {
 /** What an edit or a new status would do, or why it would be refused. Saves nothing. */
 export async function previewRequest(actor: Actor, id: string, request: ChangeRequest): Promise<Result<Confirmation>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
-  const changes = await transaction((tx) => changesForRequest(tx, id, request))
+  const changes = await transaction((tx) => lockAndComputeEventChanges(tx, id, request))
   if (!changes.ok) return changes
   const { confirmation, newStarts } = await previewChanges(actor, changes.value)
   const renumbered =
