@@ -27,7 +27,7 @@ import * as store from './store.ts'
 export const longTransaction = { timeout: 60_000 }
 
 /** Computes the consequences of a change without writing anything. `actor` is null for a job. */
-export async function planChange(
+export async function computeChangeConsequences(
   tx: Tx,
   actor: Actor | null,
   change: Change,
@@ -57,7 +57,7 @@ export async function applyChanges(
     // Locks out the announcement job, which could otherwise invite more people to the old date after the invitees are
     // read.
     if (choices.emailInvited) await lockAnnouncement(tx, change.event.id)
-    const plan = await planChange(tx, actor, change, now, choices)
+    const plan = await computeChangeConsequences(tx, actor, change, now, choices)
     done.push(plan)
     if (plan.refusal) continue
     if (plan.deletion) {

@@ -5,7 +5,7 @@ import { listLocalStartTimes } from '#lib/events/guests/queries-zones'
 import { mayEditEvents } from '#lib/events/policy'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
-import { planChange } from './commands.ts'
+import { computeChangeConsequences } from './commands.ts'
 import { type ChangeRequest, lockAndComputeEventChanges } from './commands-requests.ts'
 import { asKnownToGuests, type Change, type Consequences } from './rules.ts'
 import { countOutdatedMails } from './store.ts'
@@ -14,7 +14,7 @@ import { type Confirmation, confirmationOf } from './view.ts'
 /** Previews changes to events for an organizer: their effects, and the new start times in the guests' time zones. */
 export async function previewChanges(actor: Actor, changes: readonly Change[]) {
   const plans: Consequences[] = []
-  for (const change of changes) plans.push(await planChange(db(), actor, change, new Date()))
+  for (const change of changes) plans.push(await computeChangeConsequences(db(), actor, change, new Date()))
   const moved = plans.filter(
     ({ before, after, notices }) => notices.length > 0 && +asKnownToGuests(before).startsAt !== +after.startsAt,
   )
@@ -46,7 +46,7 @@ export async function previewRequest(actor: Actor, id: string, request: ChangeRe
 export async function previewRemoval(actor: Actor, event: Event): Promise<Result<Confirmation>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const removal = event.status === 'draft' ? 'delete-draft' : 'unpublish'
-  const plan = await planChange(db(), actor, { event, removal }, new Date())
+  const plan = await computeChangeConsequences(db(), actor, { event, removal }, new Date())
   if (plan.refusal) return { ok: false, failure: plan.refusal }
   return ok(confirmationOf([plan], (await getSite(actor)).hourCycle))
 }

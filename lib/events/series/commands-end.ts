@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { dayOf } from '#lib/dates'
 import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
-import { applyChanges, longTransaction, planChange } from '#lib/events/changes/commands'
+import { applyChanges, computeChangeConsequences, longTransaction } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchSeries } from '#lib/events/rules'
@@ -25,7 +25,7 @@ export async function planSeriesEnd(tx: Tx, id: string, { after, reason }: Serie
   const [deleted, kept]: [store.Occurrence[], store.Occurrence[]] = [[], []]
   for (const event of rest.filter(({ status }) => status === 'draft')) {
     const deletion = { event, removal: 'end-series' } as const
-    if ((await planChange(tx, null, deletion, now)).refusal) kept.push(event)
+    if ((await computeChangeConsequences(tx, null, deletion, now)).refusal) kept.push(event)
     else {
       deleted.push(event)
       changes.push(deletion)

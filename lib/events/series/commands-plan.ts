@@ -2,7 +2,7 @@ import { recurrenceDays } from '#lib/calendar/recurrence'
 import { dayOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
-import { planChange } from '#lib/events/changes/commands'
+import { computeChangeConsequences } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
 import { checkClockChange, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
 import { ok, type Result } from '#lib/result'
@@ -102,7 +102,7 @@ export async function planSeriesChanges(
     const { id } = event
     if (moves && !moves.has(event.seriesDate)) {
       const deletion = { event, removal: 'edit-series' } as const
-      if (!(await planChange(tx, null, deletion, now)).refusal) {
+      if (!(await computeChangeConsequences(tx, null, deletion, now)).refusal) {
         plan.removed.push(deletion)
         continue
       }
