@@ -25,7 +25,7 @@ type InviteeParts = { button: { link: MailLink }; last: MailBlock[]; why: string
 /**
  * The button and footer of an email to an invitee. Null if the address wasn't invited to the event, or has answered.
  */
-export async function readInviteeParts(event: Event, to: string): Promise<InviteeParts | null> {
+export async function readInviteeButtonAndFooter(event: Event, to: string): Promise<InviteeParts | null> {
   const [invitee] = await listInvited(db(), event.id, to)
   if (!invitee) return null
   if (invitee.askedFrom !== null)
@@ -41,7 +41,7 @@ export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
   'invitation-changed': async ({ eventId, news, before }, to) => {
     const event = await findEvent(eventId)
     if (event?.status !== (news === 'cancelled' ? 'cancelled' : 'published') || isOver(event)) return null
-    const invitee = await readInviteeParts(event, to)
+    const invitee = await readInviteeButtonAndFooter(event, to)
     if (!invitee) return null
     const site = await getSite(visitor)
     const changes = before && summarizeChanges(before, event, false, site.hourCycle)

@@ -24,7 +24,7 @@ import type { EventBefore, MailPart, MailPayloads, MailTemplates, RenderedMail }
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
 import { readUnsentMails } from '#lib/mail/store-unsent'
 import { getSite } from '#lib/site/queries'
-import { readInviteeParts } from './mail-invited.ts'
+import { readInviteeButtonAndFooter } from './mail-invited.ts'
 import { summarizeChanges } from './rules-notices.ts'
 
 const roleFooterReason = 'You got this email because of your role at this event.'
@@ -174,7 +174,7 @@ async function readMergedMailEntry({ kind, payload }: MailPart, to: string) {
   const rsvp = 'rsvpId' in payload && payload.rsvpId ? await rsvpForMail(payload.rsvpId, to) : null
   const event = rsvp?.event ?? ('eventId' in payload ? await findEvent(payload.eventId) : null)
   if (!event) return null
-  const invitee = kind === 'invitation-changed' ? await readInviteeParts(event, to) : null
+  const invitee = kind === 'invitation-changed' ? await readInviteeButtonAndFooter(event, to) : null
   const standing = rsvp
     ? {
         text: rsvpStateTexts[guestState(rsvp, rsvp.person)] ?? 'Your RSVP has ended.',
