@@ -29,7 +29,11 @@ export async function previewChanges(actor: Actor, changes: readonly Change[]) {
 }
 
 /** What an edit or a new status would do, or why it would be refused. Saves nothing. */
-export async function previewRequest(actor: Actor, id: string, request: ChangeRequest): Promise<Result<Confirmation>> {
+export async function previewEditOrStatusChange(
+  actor: Actor,
+  id: string,
+  request: ChangeRequest,
+): Promise<Result<Confirmation>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const changes = await transaction((tx) => lockAndComputeEventChanges(tx, id, request))
   if (!changes.ok) return changes

@@ -8,7 +8,7 @@ import { readTopicsToCarryOver } from '#lib/board/store/carry'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
 import { countRecipients } from '#lib/events/announcements/store'
-import { previewRequest } from '#lib/events/changes/queries'
+import { previewEditOrStatusChange } from '#lib/events/changes/queries'
 import { getAllGuests } from '#lib/events/guests/queries'
 import { getEvent } from '#lib/events/queries'
 import { editSeries, restoreSeriesDate } from '#lib/events/series/commands'
@@ -231,9 +231,9 @@ it.each([
   valued(await restoreSeriesDate(organizer, seriesId, '2099-02-12'))
   expect(await db().event.findMany({ where: { seriesDate: '2099-02-12' } })).toMatchObject([{ status: 'published' }])
   const cancel = { action: 'cancel', reason: 'Rain.' } as const
-  expect(valued(await previewRequest(organizer, (await eventCalled('Summer picnic')).id, cancel)).invited?.count).toBe(
-    1,
-  )
+  expect(
+    valued(await previewEditOrStatusChange(organizer, (await eventCalled('Summer picnic')).id, cancel)).invited?.count,
+  ).toBe(1)
 })
 
 it.each([

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
-import { getOutdatedMails, previewRequest } from '#lib/events/changes/queries'
+import { getOutdatedMails, previewEditOrStatusChange } from '#lib/events/changes/queries'
 import type { Choices } from '#lib/events/changes/schema'
 import { needsConfirmation } from '#lib/events/changes/view'
 import {
@@ -44,7 +44,7 @@ async function published(fields: object = {}) {
     read,
     preview: async (change: object) =>
       valued(
-        await previewRequest(olga, id, {
+        await previewEditOrStatusChange(olga, id, {
           action: 'edit',
           revision: (await read()).revision,
           input: eventBody.parse({ ...typed, ...change }),

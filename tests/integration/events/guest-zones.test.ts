@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
-import { previewRequest } from '#lib/events/changes/queries'
+import { previewEditOrStatusChange } from '#lib/events/changes/queries'
 import { editEvent } from '#lib/events/commands'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
@@ -21,8 +21,13 @@ it('tells organizers what a new start means for guests, by the zones of their se
   valued(await cancelAsMember(cy, event.id))
   const input = eventBody.parse({ ...noon, title: 'Tea', mode: 'online' })
   const effects = async (revision: number) =>
-    valued(await previewRequest(olga, event.id, { action: 'edit', revision, input: { ...input, title: 'Coffee' } }))
-      .effects
+    valued(
+      await previewEditOrStatusChange(olga, event.id, {
+        action: 'edit',
+        revision,
+        input: { ...input, title: 'Coffee' },
+      }),
+    ).effects
   expect((await effects(0)).join(' ').replaceAll('\u00a0', ' ')).toBe(
     'The next day 5:00 AM in Tokyo for 1 guest, 9:00 PM in Berlin for 1. That’s at night for 1 guest.',
   )

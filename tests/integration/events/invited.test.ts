@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { announceEvent } from '#lib/events/announcements/commands'
 import { acceptInvitation } from '#lib/events/announcements/invitation'
-import { previewRequest } from '#lib/events/changes/queries'
+import { previewEditOrStatusChange } from '#lib/events/changes/queries'
 import { needsConfirmation } from '#lib/events/changes/view'
 import { cancelEvent, editEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
 import { blockPerson } from '#lib/events/commands-block'
@@ -31,7 +31,7 @@ async function announced(...names: string[]) {
   valued(await announceEvent(series.olga, series.first))
   await runDueJobs()
   const preview = async (change: object) =>
-    valued(await previewRequest(series.olga, series.first, await series.requestFor(series.first, change)))
+    valued(await previewEditOrStatusChange(series.olga, series.first, await series.requestFor(series.first, change)))
   return { ...series, sue, members, preview }
 }
 

@@ -6,7 +6,7 @@ import { CancelOrDeleteEvent, EventStatusNotice } from '#components/events/overv
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { OffersPlannedForEvent } from '#components/people/offers/planned-offers.tsx'
-import { previewRemoval, previewRequest } from '#lib/events/changes/queries'
+import { previewEditOrStatusChange, previewRemoval } from '#lib/events/changes/queries'
 import { getLatestGuests } from '#lib/events/guests/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { getManagedEvent } from '#lib/events/queries'
@@ -29,7 +29,8 @@ export default async function OrganizeEventPage({
   const edits = mayEditEvents(actor)
   const now = new Date()
   const past = event.overAt <= now
-  const restoring = event.status === 'cancelled' ? await previewRequest(actor, id, { action: 'restore' }) : null
+  const restoring =
+    event.status === 'cancelled' ? await previewEditOrStatusChange(actor, id, { action: 'restore' }) : null
   return (
     <OrganizeEventLayout event={event} activePage="overview" edits={edits} now={now} done={(await searchParams).done}>
       <EventOverviewCard event={event}>

@@ -7,7 +7,7 @@ import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { previewRequest } from '#lib/events/changes/queries'
+import { previewEditOrStatusChange } from '#lib/events/changes/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { getManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
@@ -23,7 +23,7 @@ export default async function CancelPage({ params }: PageProps<'/organize/events
   if (!found.ok) return refusedPage(found.failure)
   const event = found.value
   const now = new Date()
-  const possible = await previewRequest(actor, id, { action: 'cancel', reason: '' })
+  const possible = await previewEditOrStatusChange(actor, id, { action: 'cancel', reason: '' })
   const refusal =
     event.status === 'cancelled' ? 'This event is already canceled.' : possible.ok ? null : possible.failure.message
   return (

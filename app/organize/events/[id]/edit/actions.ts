@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { eventToFormValues, stateAfterEditConflict } from '#components/events/edit/event-values.ts'
 import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
-import { previewRequest } from '#lib/events/changes/queries'
+import { previewEditOrStatusChange } from '#lib/events/changes/queries'
 import { choicesBody } from '#lib/events/changes/schema'
 import { needsConfirmation } from '#lib/events/changes/view'
 import { editEvent } from '#lib/events/commands'
@@ -37,7 +37,7 @@ export async function saveEvent(_before: FormState, form: FormData): Promise<For
   if (!event.ok) return { failure: event.failure, values }
   const { id: eventId, revision } = which.value
   const preview = await runAction(() =>
-    previewRequest(actor, eventId, { action: 'edit', revision, input: event.value }),
+    previewEditOrStatusChange(actor, eventId, { action: 'edit', revision, input: event.value }),
   )
   const confirmation = preview.ok && needsConfirmation(preview.value) ? preview.value : null
   if (confirmation && values.seen !== JSON.stringify(confirmation)) return { failure: null, values, confirmation }
