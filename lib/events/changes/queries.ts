@@ -47,7 +47,7 @@ export async function previewEditOrStatusChange(
 }
 
 /** Previews deleting a draft, or unpublishing an event that isn't a draft. Returns the effects or the refusal. */
-export async function previewRemoval(actor: Actor, event: Event): Promise<Result<Confirmation>> {
+export async function previewDeleteOrUnpublish(actor: Actor, event: Event): Promise<Result<Confirmation>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const removal = event.status === 'draft' ? 'delete-draft' : 'unpublish'
   const plan = await computeChangeConsequences(db(), actor, { event, removal }, new Date())

@@ -4,7 +4,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { announceEvent } from '#lib/events/announcements/commands'
 import { getInvitation } from '#lib/events/announcements/invitation'
-import { previewRemoval } from '#lib/events/changes/queries'
+import { previewDeleteOrUnpublish } from '#lib/events/changes/queries'
 import { cancelEvent, deleteDraft, publishEvent, unpublishEvent } from '#lib/events/commands'
 import { getEvent } from '#lib/events/queries'
 import { getEventsJson, getEventsPage } from '#lib/events/queries-lists'
@@ -126,10 +126,10 @@ describe('an event’s own text', () => {
   it('is named before its draft is deleted', async () => {
     const { olga, second, editOne } = await threeEvents({ publishes: 'false' })
     await editOne(second, own)
-    expect(valued(await previewRemoval(olga, await read(second))).effects).toEqual([
+    expect(valued(await previewDeleteOrUnpublish(olga, await read(second))).effects).toEqual([
       'This also deletes what you added to it: title and summary.',
     ])
-    expect(codeOf(await previewRemoval(visitor, await read(second)))).toBe('organizers-only')
+    expect(codeOf(await previewDeleteOrUnpublish(visitor, await read(second)))).toBe('organizers-only')
     valued(await deleteDraft(olga, second))
   })
 })
@@ -172,7 +172,7 @@ describe('invitations that are out', () => {
 
   it('keep their event on the site', async () => {
     const { olga, id, second, editAll, token } = await announced()
-    expect(await previewRemoval(olga, await read(second))).toMatchObject({
+    expect(await previewDeleteOrUnpublish(olga, await read(second))).toMatchObject({
       failure: { message: expect.stringContaining('People were invited') },
     })
     expect(codeOf(await unpublishEvent(olga, second))).toBe('people-come')

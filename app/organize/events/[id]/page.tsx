@@ -6,7 +6,7 @@ import { CancelOrDeleteEvent, EventStatusNotice } from '#components/events/overv
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { OffersPlannedForEvent } from '#components/people/offers/planned-offers.tsx'
-import { previewEditOrStatusChange, previewRemoval } from '#lib/events/changes/queries'
+import { previewDeleteOrUnpublish, previewEditOrStatusChange } from '#lib/events/changes/queries'
 import { getLatestGuests } from '#lib/events/guests/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { getManagedEvent } from '#lib/events/queries'
@@ -58,7 +58,7 @@ export default async function OrganizeEventPage({
         <CancelOrDeleteEvent
           event={event}
           past={past}
-          removing={await previewRemoval(actor, event)}
+          removing={await previewDeleteOrUnpublish(actor, event)}
           withdraw={withdraw}
           remove={remove}
         />
