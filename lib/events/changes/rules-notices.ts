@@ -26,7 +26,7 @@ export type NotifiedFields = {
 export type EventChange = 'title' | 'time' | 'place' | 'mode' | 'link' | 'details'
 
 /** Lists the changes between two versions of an event that guests are emailed about. */
-export function changesOf(before: NotifiedFields, after: NotifiedFields): EventChange[] {
+export function notifiableChangesOf(before: NotifiedFields, after: NotifiedFields): EventChange[] {
   const changed: Record<EventChange, boolean> = {
     title: before.title !== after.title,
     time: before.startsAt.getTime() !== after.startsAt.getTime() || before.endsAt.getTime() !== after.endsAt.getTime(),
@@ -59,7 +59,7 @@ export function changeNoticeFor(
     link: hasSeat && !rsvp.hasJoinLink,
     details: hasSeat,
   }
-  const changes = changesOf(was, is).filter((what) => matters[what])
+  const changes = notifiableChangesOf(was, is).filter((what) => matters[what])
   const choice = after.separateSeats && before.mode !== 'hybrid'
   return changes.length > 0 || choice ? { ...valuesBeforeEdit(was, is), link: changes.includes('link'), choice } : null
 }
@@ -67,7 +67,7 @@ export function changeNoticeFor(
 /** The event's values before an edit, which the email about the edit compares with the current ones. */
 export function valuesBeforeEdit(event: NotifiedFields, after: NotifiedFields): EventBefore {
   const { title, mode, startsAt, endsAt, timeZone, place } = event
-  const changes = changesOf(event, after)
+  const changes = notifiableChangesOf(event, after)
   const online = {
     link: changes.includes('link'),
     hadLink: joinLink(event) !== null,

@@ -8,7 +8,13 @@ import type { UnlimitedMail } from '#lib/mail/outbox'
 import type { Failure } from '#lib/result'
 import type { WebhookKind } from '#lib/site/webhooks/view'
 import type { ChangeContext, EventVersion, Guest, Invitee, RoleHolder } from './rules-context.ts'
-import { changeNoticeFor, changesOf, type EventChange, type NotifiedFields, valuesBeforeEdit } from './rules-notices.ts'
+import {
+  changeNoticeFor,
+  type EventChange,
+  type NotifiedFields,
+  notifiableChangesOf,
+  valuesBeforeEdit,
+} from './rules-notices.ts'
 import { isDeletion, ownTextLabelsOf, type Removal, removalRefusalOf } from './rules-removal.ts'
 import { type SeatChanges, seatChangesOf, seatModeAfterChange } from './rules-seats.ts'
 import type { Choices } from './schema.ts'
@@ -77,7 +83,9 @@ function eventAfterChange(
   const isCancelled = (skippedFrom ?? status) === 'cancelled'
   const isFirst = event.status === 'draft' && status === 'published'
   const needsNewSequence =
-    status !== event.status || changesOf(event, after).length > 0 || event.separateSeats !== after.separateSeats
+    status !== event.status ||
+    notifiableChangesOf(event, after).length > 0 ||
+    event.separateSeats !== after.separateSeats
   return {
     ...after,
     sequence: event.sequence + (needsNewSequence && !isFirst ? 1 : 0),
@@ -113,7 +121,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   const situation = removal === 'skip' ? { ...found, guests: [] } : found
   const { now, guests, messages, knownPlaces } = situation
   const headline = changeKindOf(before, after, now)
-  const changes = changesOf(asKnownToGuests(before), after)
+  const changes = notifiableChangesOf(asKnownToGuests(before), after)
   // Published notes mean that the event did take place, so its attendance stays.
   const clearsAttendance = isPostponed(before, after, now) && situation.hasAttendance && !situation.hasNotes
   const seats = seatChangesOf(before, after, clearsAttendance ? { ...situation, walkIns: 0 } : situation)
@@ -174,7 +182,9 @@ function notificationsOf(input: NoticeInput, situation: ChangeContext): Pick<Con
   const { headline: news, before, after } = input
   const notices = noticesOf(input, situation)
   const known = asKnownToGuests(before)
-  const isMoved = changesOf(known, after).some((what) => what === 'time' || what === 'place' || what === 'mode')
+  const isMoved = notifiableChangesOf(known, after).some(
+    (what) => what === 'time' || what === 'place' || what === 'mode',
+  )
   if (news === 'published' || (news === 'changed' && !isMoved)) return { notices, invited: [] }
   const covered = new Set(notices.map(({ mail }) => mail.to))
   const invited = situation.invited.filter(({ email }) => !covered.has(email))
@@ -201,7 +211,9 @@ function noticesOf(input: NoticeInput, { guests, roleHolders }: ChangeContext): 
   const known = asKnownToGuests(input.before)
   const toRoleHolders = [...Map.groupBy(roleHolders, ({ email }) => email)].flatMap(([to, roles]): Notice[] => {
     const moderates = roles.some(({ role }) => role === 'moderator')
-    const matters = changesOf(known, after).some((what) => moderates || (what !== 'link' && what !== 'details'))
+    const matters = notifiableChangesOf(known, after).some(
+      (what) => moderates || (what !== 'link' && what !== 'details'),
+    )
     if (covered.has(to) || (headline === 'changed' && !matters)) return []
     const payload = { eventId: after.id, news: headline, ...changeDetails(valuesBeforeEdit(known, after), input) }
     return [{ group: 'role', mail: { kind: 'role-news', to, payload } }]
