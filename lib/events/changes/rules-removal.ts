@@ -49,7 +49,7 @@ export const isRemovalBlocked = (removal: Removal, ties: readonly Dependency[]):
 const textSettings: readonly OwnSetting[] = ['title', 'summary', 'questions', 'cover']
 
 /** Labels for the texts that were written for this event alone, not for its series. */
-export function ownTextLabelsOf(event: EventVersion): string[] {
+export function eventSpecificTextLabelsOf(event: EventVersion): string[] {
   return [
     ...ownSettingsOf(event).flatMap((name) => (textSettings.includes(name) ? settingsPhrase([name]) : [])),
     ...(Array.isArray(event.links) && event.links.length > 0 ? ['links'] : []),
@@ -68,7 +68,7 @@ export function removalRefusalOf(
     writing: ties.includes('writing'),
     people: ties.includes('people'),
     guests: guests.length + walkIns > 0,
-    text: ownTextLabelsOf(event).length > 0,
+    text: eventSpecificTextLabelsOf(event).length > 0,
     settings: event.ownFields.length > 0,
   }
   const blocker = blockersByRemoval[removal].find((one) => isPresent[one])

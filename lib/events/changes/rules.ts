@@ -15,7 +15,7 @@ import {
   notifiableChangesOf,
   valuesBeforeEdit,
 } from './rules-notices.ts'
-import { isDeletion, ownTextLabelsOf, type Removal, removalRefusalOf } from './rules-removal.ts'
+import { eventSpecificTextLabelsOf, isDeletion, type Removal, removalRefusalOf } from './rules-removal.ts'
 import { type SeatChanges, seatChangesOf, seatModeAfterChange } from './rules-seats.ts'
 import type { Choices } from './schema.ts'
 
@@ -147,7 +147,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
     before,
     after,
     refusal: removal ? removalRefusalOf(removal, before, found) : null,
-    deletion: isDeletion(removal) ? { ownText: ownTextLabelsOf(before) } : null,
+    deletion: isDeletion(removal) ? { ownText: eventSpecificTextLabelsOf(before) } : null,
     rsvpsToDelete: removal === 'skip' ? found.guests.map(({ id }) => id) : [],
     changes,
     ...notified,
