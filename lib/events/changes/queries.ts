@@ -7,7 +7,7 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { computeChangeConsequences } from './commands.ts'
 import { type ChangeRequest, lockAndComputeEventChanges } from './commands-requests.ts'
-import { asKnownToGuests, type Change, type Consequences } from './rules.ts'
+import { type Change, type Consequences, eventAsGuestsLastSawIt } from './rules.ts'
 import { countOutdatedMails } from './store.ts'
 import { type Confirmation, confirmationOf } from './view.ts'
 
@@ -16,7 +16,7 @@ export async function previewChanges(actor: Actor, changes: readonly Change[]) {
   const plans: Consequences[] = []
   for (const change of changes) plans.push(await computeChangeConsequences(db(), actor, change, new Date()))
   const moved = plans.filter(
-    ({ before, after, notices }) => notices.length > 0 && +asKnownToGuests(before).startsAt !== +after.startsAt,
+    ({ before, after, notices }) => notices.length > 0 && +eventAsGuestsLastSawIt(before).startsAt !== +after.startsAt,
   )
   return {
     confirmation: confirmationOf(plans, (await getSite(actor)).hourCycle),

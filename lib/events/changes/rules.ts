@@ -99,7 +99,7 @@ function snapshotOf({ title, mode, separateSeats, place, timeZone, startsAt, end
 }
 
 /** The event as its guests last saw it. Edits to a canceled event are not emailed, so they are left out. */
-export function asKnownToGuests(event: EventVersion): NotifiedFields {
+export function eventAsGuestsLastSawIt(event: EventVersion): NotifiedFields {
   const known = event.status === 'cancelled' ? (event.cancelledAs as ReturnType<typeof snapshotOf> | null) : null
   return known ? { ...event, ...known, startsAt: new Date(known.startsAt), endsAt: new Date(known.endsAt) } : event
 }
@@ -121,7 +121,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   const situation = removal === 'skip' ? { ...found, guests: [] } : found
   const { now, guests, messages, knownPlaces } = situation
   const headline = changeKindOf(before, after, now)
-  const changes = notifiableChangesOf(asKnownToGuests(before), after)
+  const changes = notifiableChangesOf(eventAsGuestsLastSawIt(before), after)
   // Published notes mean that the event did take place, so its attendance stays.
   const clearsAttendance = isPostponed(before, after, now) && situation.hasAttendance && !situation.hasNotes
   const seats = seatChangesOf(before, after, clearsAttendance ? { ...situation, walkIns: 0 } : situation)
@@ -181,7 +181,7 @@ function deletionNotices(
 function notificationsOf(input: NoticeInput, situation: ChangeContext): Pick<Consequences, 'notices' | 'invited'> {
   const { headline: news, before, after } = input
   const notices = noticesOf(input, situation)
-  const known = asKnownToGuests(before)
+  const known = eventAsGuestsLastSawIt(before)
   const isMoved = notifiableChangesOf(known, after).some(
     (what) => what === 'time' || what === 'place' || what === 'mode',
   )
@@ -208,7 +208,7 @@ function noticesOf(input: NoticeInput, { guests, roleHolders }: ChangeContext): 
   if (input.emailGuests === false) return toGuests
   const seated = guests.filter(({ status }) => status === 'going').map(({ person }) => person.email)
   const covered = new Set([...seated, ...toGuests.map(({ mail }) => mail.to)])
-  const known = asKnownToGuests(input.before)
+  const known = eventAsGuestsLastSawIt(input.before)
   const toRoleHolders = [...Map.groupBy(roleHolders, ({ email }) => email)].flatMap(([to, roles]): Notice[] => {
     const moderates = roles.some(({ role }) => role === 'moderator')
     const matters = notifiableChangesOf(known, after).some(
@@ -240,7 +240,7 @@ function guestNotice(input: NoticeInput, guest: Guest): Notice | null {
   const lost = seats.unseated.includes(rsvpId) ? ('seat' as const) : losesOffer ? ('offer' as const) : null
   const news = changeNoticeFor(
     { ...guest, mode: seatModeAfterChange(before, after, guest.mode) },
-    asKnownToGuests(before),
+    eventAsGuestsLastSawIt(before),
     after,
   )
   if (!lost && (input.emailGuests === false || (headline === 'changed' && !news))) return null

@@ -2,7 +2,7 @@ import type { HourCycle } from '#lib/date-format'
 import { peopleText } from '#lib/events/seats/view'
 import { isolateBidi } from '#lib/mail/layout'
 import { formatCount, joinWithAnd } from '#lib/wording'
-import { asKnownToGuests, type Consequences, type Notice } from './rules.ts'
+import { type Consequences, eventAsGuestsLastSawIt, type Notice } from './rules.ts'
 import { summarizeChanges, valuesBeforeEdit } from './rules-notices.ts'
 
 /** What an organizer confirms before a change is saved. */
@@ -84,7 +84,7 @@ export function confirmationOf(plans: readonly Consequences[], hourCycle: HourCy
   const first = plans.find(({ changes }) => changes.length > 0)
   const words =
     first &&
-    summarizeChanges(valuesBeforeEdit(asKnownToGuests(first.before), first.after), first.after, true, hourCycle)
+    summarizeChanges(valuesBeforeEdit(eventAsGuestsLastSawIt(first.before), first.after), first.after, true, hourCycle)
   const effects = plans.flatMap(({ deletion, clearsAttendance, reminders, stoppedMessages, thanksAt, webhook }) => [
     ...(deletion?.ownText.length ? [`This also deletes what you added to it: ${joinWithAnd(deletion.ownText)}.`] : []),
     ...(clearsAttendance ? ['Check-ins, ratings and the count of who came start again for the new date.'] : []),
