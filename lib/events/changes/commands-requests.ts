@@ -12,7 +12,7 @@ import { lockSeriesOf } from '#lib/events/series/store'
 import { lockSeats } from '#lib/events/store'
 import { editConflict, fail, ok, type Result } from '#lib/result'
 import type { Change } from './rules.ts'
-import { readDependencies } from './store-dependencies.ts'
+import { readDependentRecordKinds } from './store-dependencies.ts'
 
 type Edit = { action: 'edit'; revision: number; input: EventInput | AnyEventInput }
 
@@ -46,7 +46,7 @@ export async function lockAndComputeEventChanges(
 }
 
 async function hasSentInvitations(tx: Tx, id: string): Promise<boolean> {
-  return (await readDependencies(tx, [id])).get(id)?.includes('invitations') ?? false
+  return (await readDependentRecordKinds(tx, [id])).get(id)?.includes('invitations') ?? false
 }
 
 function changeForEdit({ event, now }: LockedSeats, { revision, input }: Edit, hasAudience: boolean): Result<Change> {

@@ -18,7 +18,7 @@ const invitedImportedGuests = (eventId: Prisma.Sql) => Prisma.sql`
  * The kinds of records that depend on each event, by event id. Joining the board doesn't count, nor does the automatic
  * RSVP of a series regular who wasn't emailed yet.
  */
-export async function readDependencies(
+export async function readDependentRecordKinds(
   tx: Tx,
   eventIds: readonly string[],
 ): Promise<ReadonlyMap<string, Dependency[]>> {

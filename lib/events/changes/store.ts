@@ -9,7 +9,7 @@ import { moderatorAddresses } from '#lib/events/store'
 import { notify } from '#lib/realtime/port'
 import type { Change } from './rules.ts'
 import type { ChangeContext, EventVersion, RoleHolder } from './rules-context.ts'
-import { listInvited, readDependencies } from './store-dependencies.ts'
+import { listInvited, readDependentRecordKinds } from './store-dependencies.ts'
 
 /** Everyone with a role at an event, also moderators who have not signed in yet. */
 async function listAllRoleHolders(tx: Tx, eventId: string): Promise<RoleHolder[]> {
@@ -45,7 +45,7 @@ export async function readChangeContext(tx: Tx, { event, row, removal }: Change,
     guests: await listActiveRsvps(tx, eventId),
     roleHolders: await listAllRoleHolders(tx, eventId),
     invited: removal ? [] : await listInvited(tx, eventId),
-    dependencies: (removal && (await readDependencies(tx, [eventId])).get(eventId)) ?? [],
+    dependencies: (removal && (await readDependentRecordKinds(tx, [eventId])).get(eventId)) ?? [],
   }
 }
 

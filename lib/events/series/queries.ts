@@ -6,7 +6,7 @@ import type { Event, Series } from '#lib/db/generated/client'
 import { listUnannouncedEvents } from '#lib/events/announcements/store'
 import { previewChanges } from '#lib/events/changes/queries'
 import { isRemovalBlocked } from '#lib/events/changes/rules-removal'
-import { readDependencies } from '#lib/events/changes/store-dependencies'
+import { readDependentRecordKinds } from '#lib/events/changes/store-dependencies'
 import type { Confirmation } from '#lib/events/changes/view'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchSeries } from '#lib/events/rules'
@@ -50,7 +50,7 @@ export async function getManagedSeries(actor: Actor, id: string): Promise<Result
   const now = new Date()
   const events = (await store.listOccurrences(db(), id)).filter(({ overAt }) => overAt > now)
   const ids = events.map((event) => event.id)
-  const [ties, going] = await Promise.all([readDependencies(db(), ids), store.countGoing(ids)])
+  const [ties, going] = await Promise.all([readDependentRecordKinds(db(), ids), store.countGoing(ids)])
   const unannounced = new Map(
     (await listUnannouncedEvents(db(), { seriesId: id })).map((each) => [each.id, each.sendsAt]),
   )
