@@ -11,7 +11,7 @@ import { getSubscriberFooter, unsubscribeToken } from '#lib/people/subscriptions
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { getSite } from '#lib/site/queries'
 import { summarizeChanges } from './rules-notices.ts'
-import { listInvited } from './store-dependencies.ts'
+import { listUnansweredInvitees } from './store-dependencies.ts'
 
 const openings = {
   changed: ['Changed', 'We invited you to this event.'],
@@ -26,7 +26,7 @@ type InviteeParts = { button: { link: MailLink }; last: MailBlock[]; why: string
  * The button and footer of an email to an invitee. Null if the address wasn't invited to the event, or has answered.
  */
 export async function readInviteeButtonAndFooter(event: Event, to: string): Promise<InviteeParts | null> {
-  const [invitee] = await listInvited(db(), event.id, to)
+  const [invitee] = await listUnansweredInvitees(db(), event.id, to)
   if (!invitee) return null
   if (invitee.askedFrom !== null)
     return { button: confirmRequestButton(event, invitee), last: [], why: importedListFooter(invitee.askedFrom) }

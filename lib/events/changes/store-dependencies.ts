@@ -49,7 +49,7 @@ export async function readDependentRecordKinds(
  * invited both as a subscriber and as an imported guest is listed as a subscriber.
  * @param only - limits the result to this email address
  */
-export async function listInvited(tx: Tx, eventId: string, only?: string): Promise<Invitee[]> {
+export async function listUnansweredInvitees(tx: Tx, eventId: string, only?: string): Promise<Invitee[]> {
   const event = Prisma.sql`${eventId}::uuid`
   return tx.$queryRaw`
     SELECT i."id", i."email", coalesce(nullif(p."name", ''), nullif(i."name", '')) AS "name", i."askedFrom"

@@ -9,7 +9,7 @@ import { moderatorAddresses } from '#lib/events/store'
 import { notify } from '#lib/realtime/port'
 import type { Change } from './rules.ts'
 import type { ChangeContext, EventVersion, RoleHolder } from './rules-context.ts'
-import { listInvited, readDependentRecordKinds } from './store-dependencies.ts'
+import { listUnansweredInvitees, readDependentRecordKinds } from './store-dependencies.ts'
 
 /** Everyone with a role at an event, also moderators who have not signed in yet. */
 async function listAllRoleHolders(tx: Tx, eventId: string): Promise<RoleHolder[]> {
@@ -44,7 +44,7 @@ export async function readChangeContext(tx: Tx, { event, row, removal }: Change,
     messages,
     guests: await listActiveRsvps(tx, eventId),
     roleHolders: await listAllRoleHolders(tx, eventId),
-    invited: removal ? [] : await listInvited(tx, eventId),
+    invited: removal ? [] : await listUnansweredInvitees(tx, eventId),
     dependencies: (removal && (await readDependentRecordKinds(tx, [eventId])).get(eventId)) ?? [],
   }
 }
