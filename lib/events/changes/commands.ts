@@ -156,7 +156,7 @@ async function mergeByRecipient(tx: Tx, mails: readonly UnlimitedMail[], now: Da
   const later = byRecipient.flatMap(([, parts]) =>
     parts.flatMap(({ payload }) => ('sequence' in payload && 'rsvpId' in payload ? [payload.rsvpId] : [])).slice(1),
   )
-  await store.markInvitationsDue(tx, later, new Date(+now + reminderTimes.week.from))
+  await store.scheduleCalendarInvitations(tx, later, new Date(+now + reminderTimes.week.from))
   return byRecipient.flatMap(([to, parts]): UnlimitedMail[] =>
     parts.length === 1
       ? parts

@@ -92,7 +92,7 @@ export async function moveToWaitlistEnd(tx: Tx, ids: readonly string[], now: Dat
 }
 
 /** Marks these seated guests to get another calendar invitation shortly before the event, if it starts after `startsAfter`. */
-export async function markInvitationsDue(tx: Tx, ids: readonly string[], startsAfter: Date): Promise<void> {
+export async function scheduleCalendarInvitations(tx: Tx, ids: readonly string[], startsAfter: Date): Promise<void> {
   const where = { id: { in: [...ids] }, status: 'going' as const, event: { startsAt: { gt: startsAfter } } }
   await tx.rsvp.updateMany({ where, data: { invitationDue: true } })
 }
