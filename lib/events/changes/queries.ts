@@ -9,7 +9,7 @@ import { computeChangeConsequences } from './commands.ts'
 import { type ChangeRequest, lockAndComputeEventChanges } from './commands-requests.ts'
 import { type Change, type Consequences, eventAsGuestsLastSawIt } from './rules.ts'
 import { countOutdatedMails } from './store.ts'
-import { type Confirmation, confirmationOf } from './view.ts'
+import { type Confirmation, describeChangesToConfirm } from './view.ts'
 
 /** Previews changes to events for an organizer: their effects, and the new start times in the guests' time zones. */
 export async function previewChanges(actor: Actor, changes: readonly Change[]) {
@@ -19,7 +19,7 @@ export async function previewChanges(actor: Actor, changes: readonly Change[]) {
     ({ before, after, notices }) => notices.length > 0 && +eventAsGuestsLastSawIt(before).startsAt !== +after.startsAt,
   )
   return {
-    confirmation: confirmationOf(plans, (await getSite(actor)).hourCycle),
+    confirmation: describeChangesToConfirm(plans, (await getSite(actor)).hourCycle),
     newStarts: await listLocalStartTimes(
       actor,
       moved.map(({ after }) => after),
@@ -52,7 +52,7 @@ export async function previewDeleteOrUnpublish(actor: Actor, event: Event): Prom
   const removal = event.status === 'draft' ? 'delete-draft' : 'unpublish'
   const plan = await computeChangeConsequences(db(), actor, { event, removal }, new Date())
   if (plan.refusal) return { ok: false, failure: plan.refusal }
-  return ok(confirmationOf([plan], (await getSite(actor)).hourCycle))
+  return ok(describeChangesToConfirm([plan], (await getSite(actor)).hourCycle))
 }
 
 /** The emails about an event that were dropped because they were out of date, by kind. For organizers. */

@@ -80,7 +80,7 @@ function seatEffects(plans: readonly Consequences[]): string[] {
 }
 
 /** Describes the consequences of changes to one or more events, for the organizer to confirm. */
-export function confirmationOf(plans: readonly Consequences[], hourCycle: HourCycle): Confirmation {
+export function describeChangesToConfirm(plans: readonly Consequences[], hourCycle: HourCycle): Confirmation {
   const first = plans.find(({ changes }) => changes.length > 0)
   const words =
     first &&
