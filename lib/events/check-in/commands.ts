@@ -10,7 +10,7 @@ import { findRsvp, lockSeats } from '#lib/events/store'
 import { lockPerson, lockPersonByEmail, savePerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { checkMayCheckIn } from './queries.ts'
-import { checkInRefused, checkWalkInsOpen, mayCheckIn, sharesName } from './rules.ts'
+import { checkInRefusedError, checkWalkInsOpen, mayCheckIn, sharesName } from './rules.ts'
 import { setCheckIn } from './store.ts'
 import * as walkIns from './store-walk-ins.ts'
 
@@ -51,7 +51,7 @@ async function markCheckedIn(
   const state = guestState(rsvp, person)
   // A guest must not bypass approval by canceling their RSVP.
   const effectiveState = state === 'cancelled' && rsvp.awaitsApproval ? 'to-approve' : state
-  if (!mayCheckIn(effectiveState, isOrganizer(actor))) return checkInRefused(isOrganizer(actor))
+  if (!mayCheckIn(effectiveState, isOrganizer(actor))) return checkInRefusedError(isOrganizer(actor))
   if (checkWalkInsOpen(event, now).ok) {
     await walkIns.seatAtCheckIn(tx, rsvp)
     await releaseHeldTopics(tx, [rsvp])
@@ -86,7 +86,7 @@ export async function addWalkIn(
     if (!seats) return noSuchEvent()
     const open = checkWalkInsOpen(seats.event, seats.now)
     if (!open.ok) return open
-    if (owner?.removedAt) return checkInRefused(isOrganizer(actor))
+    if (owner?.removedAt) return checkInRefusedError(isOrganizer(actor))
     const rsvp = owner && (await findRsvp(tx, eventId, owner.id))
     // If the address belongs to a guest with another name, ignore it: a host must not learn whose address it is.
     const listedAs = rsvp && (rsvp.doorName ?? owner.name)

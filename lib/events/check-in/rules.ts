@@ -29,7 +29,7 @@ export function mayCheckIn(state: RsvpState, isOrganizer: boolean): boolean {
  * The error for a guest who may not be checked in. Only organizers get the reason, since a host could type any email
  * address to learn about its owner.
  */
-export function checkInRefused(isOrganizer: boolean): ReturnType<typeof fail> {
+export function checkInRefusedError(isOrganizer: boolean): ReturnType<typeof fail> {
   const message = isOrganizer
     ? 'That person is blocked. Unblock them first.'
     : 'Ask an organizer to check this person in.'
