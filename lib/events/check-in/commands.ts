@@ -10,7 +10,7 @@ import { findRsvp, lockSeats } from '#lib/events/store'
 import { lockPerson, lockPersonByEmail, savePerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { checkMayCheckIn } from './queries.ts'
-import { checkInRefusedError, checkWalkInsOpen, mayCheckIn, sharesName } from './rules.ts'
+import { checkInRefusedError, checkWalkInsOpen, haveCommonNamePart, mayCheckIn } from './rules.ts'
 import { setCheckIn } from './store.ts'
 import * as walkIns from './store-walk-ins.ts'
 
@@ -90,7 +90,7 @@ export async function addWalkIn(
     const rsvp = owner && (await findRsvp(tx, eventId, owner.id))
     // If the address belongs to a guest with another name, ignore it: a host must not learn whose address it is.
     const listedAs = rsvp && (rsvp.doorName ?? owner.name)
-    const person = listedAs && !isOrganizer(actor) && !sharesName(listedAs, name) ? null : owner
+    const person = listedAs && !isOrganizer(actor) && !haveCommonNamePart(listedAs, name) ? null : owner
     if (person && !person.name) await savePerson(tx, person.id, { name })
     const mode = seats.event.separateSeats ? 'in-person' : null
     if (person && !rsvp)

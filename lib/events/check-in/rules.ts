@@ -47,7 +47,7 @@ export function matchesSearch(text: string, typed: string): boolean {
 }
 
 /** Whether two names have a word in common, as "Ana" and "Ana Ruiz" do. */
-export function sharesName(one: string, other: string): boolean {
+export function haveCommonNamePart(one: string, other: string): boolean {
   const words = foldText(one).split(' ')
   return foldText(other)
     .split(' ')
