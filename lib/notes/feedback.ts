@@ -5,7 +5,7 @@ import { type Ratings, ratingsFromCounts } from '#lib/board/view/ratings'
 import { formatEventTime } from '#lib/date-format'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { idArrayParameterSql, prepared } from '#lib/db/prepared'
-import { linkParticipant } from '#lib/events/check-in/store-attendance'
+import { linkRsvpToParticipant } from '#lib/events/check-in/store-attendance'
 import { type Feedback, feedbackScope } from '#lib/events/schema-feedback'
 import { findGuest, findNextPublishedEvent, listComments, saveComment, saveRating } from '#lib/events/store-feedback'
 import { removedPerson } from '#lib/people/rules'
@@ -81,7 +81,7 @@ export async function submitFeedback(
     if (!rsvp) return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
     if ((await lockPerson(tx, rsvp.personId))?.removedAt !== null) return removedPerson()
     const guestId = guestIdFromCookie(cookies, rsvp.eventId)
-    if (guestId) await linkParticipant(tx, rsvp.id, guestId)
+    if (guestId) await linkRsvpToParticipant(tx, rsvp.id, guestId)
     if (act.action === 'rate') await saveRating(tx, rsvp.id, act.value)
     else if (act.action === 'comment') await saveComment(tx, rsvp.id, act.comment)
     else await subscribeConfirmed(tx, { email: rsvp.person.email, source: 'rsvp', askedAt: now })

@@ -1,7 +1,7 @@
 import { type Actor, isOwnEmail, type Member } from '#lib/auth/actor'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
 import { db, type Tx } from '#lib/db/client'
-import { linkParticipant } from '#lib/events/check-in/store-attendance'
+import { linkRsvpToParticipant } from '#lib/events/check-in/store-attendance'
 import { guestState, isOnWaitlist, type RsvpState } from '#lib/events/guests/rules'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { admitGuests, type Guest } from '#lib/events/rsvp/commands-admit'
@@ -114,7 +114,7 @@ export async function linkCookieRsvpToParticipant(
   const invited = tokenText && (await resolveInvitation(tokenText))
   const person = invited && invited.eventId === eventId && (await findPersonByEmail(db(), invited.email))
   const rsvp = person && (await findRsvp(db(), eventId, person.id))
-  if (rsvp) await linkParticipant(db(), rsvp.id, participantId)
+  if (rsvp) await linkRsvpToParticipant(db(), rsvp.id, participantId)
 }
 
 /** The Set-Cookie header that clears the invitation cookie, for the “Not you?” button. The RSVP stays. */

@@ -91,6 +91,6 @@ export async function hasAttended(tx: Tx, rsvpId: string): Promise<boolean> {
 }
 
 /** Links an RSVP to the board participant who uses the same browser. An existing link is not replaced. */
-export async function linkParticipant(tx: Tx, rsvpId: string, participantId: string): Promise<void> {
+export async function linkRsvpToParticipant(tx: Tx, rsvpId: string, participantId: string): Promise<void> {
   await tx.rsvp.updateMany({ where: { id: rsvpId, participantId: null }, data: { participantId } })
 }
