@@ -102,7 +102,7 @@ function newsItemOf(event: PublicEvent, hourCycle: HourCycle, now: Date): EventN
 }
 
 /** The slug and modification time of every public event. */
-export async function getEventPages(_actor: Actor): Promise<{ slug: string; updatedAt: Date }[]> {
+export async function getEventSitemapEntries(_actor: Actor): Promise<{ slug: string; updatedAt: Date }[]> {
   return listEventPages()
 }
 

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { env } from '#lib/env'
-import { getEventNews, getEventPages } from '#lib/events/feeds'
+import { getEventNews, getEventSitemapEntries } from '#lib/events/feeds'
 import { paths } from '#lib/paths'
 import { getResourceSlugs, listEntries } from '#lib/resources/queries'
 import { externalSiteName, getSite } from '#lib/site/queries'
@@ -38,7 +38,7 @@ export async function getFeed(actor: Actor): Promise<FeedView> {
 /** All public pages for the sitemap, the most important first. */
 export async function getSitemap(actor: Actor): Promise<SitemapPage[]> {
   const [events, notes, entries, resources, topics] = await Promise.all([
-    getEventPages(actor),
+    getEventSitemapEntries(actor),
     listNotesPages(),
     listEntries(actor),
     getResourceSlugs(actor),
