@@ -83,7 +83,7 @@ function personalFeedEntryOf(event: OwnEvent, community: string): FeedEvent {
 export type EventNews = { id: string; url: string; title: string; text: string; updatedAt: Date }
 
 /** Public events for news feeds, most recently changed first. */
-export async function getEventNews(actor: Actor, limit: number): Promise<EventNews[]> {
+export async function getEventNewsFeedItems(actor: Actor, limit: number): Promise<EventNews[]> {
   const [{ hourCycle }, events] = await Promise.all([getSite(actor), listLatestEvents(limit)])
   return events.map((event) => newsItemOf(event, hourCycle, new Date()))
 }

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { env } from '#lib/env'
-import { getEventNews, getEventSitemapEntries } from '#lib/events/feeds'
+import { getEventNewsFeedItems, getEventSitemapEntries } from '#lib/events/feeds'
 import { paths } from '#lib/paths'
 import { getResourceSlugs, listEntries } from '#lib/resources/queries'
 import { externalSiteName, getSite } from '#lib/site/queries'
@@ -15,7 +15,7 @@ export async function getFeed(actor: Actor): Promise<FeedView> {
   const { siteUrl } = env()
   const [site, events, notes] = await Promise.all([
     getSite(actor),
-    getEventNews(actor, maxFeedItems),
+    getEventNewsFeedItems(actor, maxFeedItems),
     listLatestNotes(maxFeedItems),
   ])
   const items: FeedItem[] = [
