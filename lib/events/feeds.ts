@@ -26,7 +26,7 @@ export async function getPublicCalendar(actor: Actor): Promise<string> {
  * A person's private iCalendar feed: their RSVPs and the events that they moderate, with the links to join. Null if the
  * token is no longer valid.
  */
-export async function getOwnCalendar(actor: Actor, token: string): Promise<string | null> {
+export async function getPersonalCalendarFeed(actor: Actor, token: string): Promise<string | null> {
   const owner = await findCalendarOwner(db(), token)
   if (!owner) return null
   const [{ name }, events] = await Promise.all([getSite(actor), listOwnEvents(owner, calendarSpan(new Date()))])

@@ -4,7 +4,7 @@ import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { cancelEvent } from '#lib/events/commands'
-import { getOwnCalendar, getPublicCalendar } from '#lib/events/feeds'
+import { getPersonalCalendarFeed, getPublicCalendar } from '#lib/events/feeds'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { feedResponse } from '#lib/http/feed'
 import { getCalendarToken, resetCalendarUrl } from '#lib/people/calendar'
@@ -27,7 +27,7 @@ function entriesOf(text: string | null) {
 
 const publicEntries = async () => entriesOf(await getPublicCalendar(visitor))
 const tokenOf = async (member: Member) => (await getCalendarToken(member)) ?? ''
-const ownEntries = async (member: Member) => entriesOf(await getOwnCalendar(visitor, await tokenOf(member)))
+const ownEntries = async (member: Member) => entriesOf(await getPersonalCalendarFeed(visitor, await tokenOf(member)))
 
 const past = (days: number) => ({ startsAt: fromNow(-days * day - hour), endsAt: fromNow(-days * day) })
 
@@ -63,12 +63,13 @@ it('has the link to join only in the calendars of people with a seat and moderat
   await db().eventModerator.create({ data: { eventId: event.id, personId: mo.id } })
   expect(await getPublicCalendar(visitor)).not.toContain(room)
   expect((await ownEntries(ana)).Next).toMatchObject({ status: 'CONFIRMED', about: expect.stringContaining('/j/') })
-  expect(await getOwnCalendar(visitor, await tokenOf(ana))).not.toContain(room)
+  expect(await getPersonalCalendarFeed(visitor, await tokenOf(ana))).not.toContain(room)
   expect((await ownEntries(mo)).Next?.about).toContain(room)
   const waiting = await ownEntries(bo)
   expect(Object.keys(waiting)).toEqual(['Waitlist: Next'])
   expect(waiting['Waitlist: Next']?.status).toBe('TENTATIVE')
-  for (const secret of [room, '/j/']) expect(await getOwnCalendar(visitor, await tokenOf(bo))).not.toContain(secret)
+  for (const secret of [room, '/j/'])
+    expect(await getPersonalCalendarFeed(visitor, await tokenOf(bo))).not.toContain(secret)
   expect(await ownEntries(cy)).toEqual({})
   valued(await cancelAsMember(ana, event.id))
   expect(await ownEntries(ana)).toEqual({})
@@ -77,15 +78,15 @@ it('has the link to join only in the calendars of people with a seat and moderat
 it('stops serving an address that was replaced, cut short, or belongs to someone who was blocked', async () => {
   const [ana, bo] = [await aMember('Ana'), await aMember('Bo')]
   const old = await tokenOf(ana)
-  expect(await getOwnCalendar(visitor, old)).toContain('BEGIN:VCALENDAR')
+  expect(await getPersonalCalendarFeed(visitor, old)).toContain('BEGIN:VCALENDAR')
   valued(await resetCalendarUrl(ana))
-  expect(await getOwnCalendar(visitor, old)).toBeNull()
+  expect(await getPersonalCalendarFeed(visitor, old)).toBeNull()
   expect(await ownEntries(ana)).toEqual({})
   const current = await tokenOf(bo)
   for (const bad of ['', 'nonsense', current.slice(0, -5), current.replace(bo.id, ana.id)])
-    expect(await getOwnCalendar(visitor, bad)).toBeNull()
+    expect(await getPersonalCalendarFeed(visitor, bad)).toBeNull()
   await db().person.update({ where: { id: bo.id }, data: { removedAt: new Date() } })
-  expect(await getOwnCalendar(visitor, current)).toBeNull()
+  expect(await getPersonalCalendarFeed(visitor, current)).toBeNull()
   expect(codeOf(await resetCalendarUrl(visitor))).toBe('sign-in-first')
 })
 

@@ -7,7 +7,7 @@ import type { Event } from '#lib/db/generated/client'
 import { addWalkIn, checkIn } from '#lib/events/check-in/commands'
 import { getCheckInList } from '#lib/events/check-in/queries'
 import { blockPerson } from '#lib/events/commands-block'
-import { getOwnCalendar } from '#lib/events/feeds'
+import { getPersonalCalendarFeed } from '#lib/events/feeds'
 import { addGuest, approveGuest, approveGuests, declineGuest, removeGuest } from '#lib/events/guests/commands'
 import { getGuests } from '#lib/events/guests/queries'
 import { guestState, isOnWaitlist, type RsvpState, rsvpStates } from '#lib/events/guests/rules'
@@ -121,7 +121,7 @@ it('shows the same state in lists, counts, the export, calendars and emails', as
     'canceled/declined',
     'canceled/blocked',
   ])
-  const calendar = async (guest: Member) => getOwnCalendar(visitor, (await getCalendarToken(guest)) ?? '')
+  const calendar = async (guest: Member) => getPersonalCalendarFeed(visitor, (await getCalendarToken(guest)) ?? '')
   expect(await calendar(guests['to-approve'])).toContain('SUMMARY:Waiting for approval: ')
   expect(await calendar(guests.offered)).toContain('SUMMARY:Seat offered: ')
   await deliver()

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { editEvent } from '#lib/events/commands'
-import { getOwnCalendar } from '#lib/events/feeds'
+import { getPersonalCalendarFeed } from '#lib/events/feeds'
 import { getEvent, getEventCalendar, getManagedEvent, getMeetingUrl, getRsvpLink } from '#lib/events/queries'
 import { cancelByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
@@ -102,7 +102,7 @@ it('tells the place to guests in person, and a personal link to those online', a
   expect(JSON.stringify(toMax)).not.toContain(joinUrl)
   expect(JSON.stringify(toMax)).not.toContain('Back room')
   expect([await getMeetingUrl(mia, event.id), await getMeetingUrl(max, event.id)]).toEqual([null, joinUrl])
-  const own = async (member: typeof mia) => getOwnCalendar(visitor, (await getCalendarToken(member)) ?? '')
+  const own = async (member: typeof mia) => getPersonalCalendarFeed(visitor, (await getCalendarToken(member)) ?? '')
   expect(await own(mia)).toContain('Back room')
   for (const calendar of [await own(mia), (await getEventCalendar(mia, event.slug))?.text])
     for (const link of [joinUrl, '/j/']) expect(calendar).not.toContain(link)

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { formatTimeInput } from '#lib/date-format'
 import { db } from '#lib/db/client'
-import { getOwnCalendar, getPublicCalendar } from '#lib/events/feeds'
+import { getPersonalCalendarFeed, getPublicCalendar } from '#lib/events/feeds'
 import { getEventCalendar } from '#lib/events/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { createSeries, editSeries } from '#lib/events/series/commands'
@@ -55,7 +55,7 @@ it.each([
       'public files': await files(visitor),
       'own files': await files(ana),
       'public feed': entriesOf(await getPublicCalendar(visitor)),
-      'own feed': entriesOf(await getOwnCalendar(visitor, (await getCalendarToken(ana)) ?? '')),
+      'own feed': entriesOf(await getPersonalCalendarFeed(visitor, (await getCalendarToken(ana)) ?? '')),
       emails: mailed.slice(0, made.length).flatMap(({ content }) => entriesOf(content)),
     }
   }
