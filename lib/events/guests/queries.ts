@@ -82,5 +82,5 @@ export async function getLatestGuests(
   eventId: string,
 ): Promise<{ names: string[]; unconfirmed: number }> {
   if (!(await checkMaySeeGuests(actor, eventId)).ok) return { names: [], unconfirmed: 0 }
-  return { names: await listLatestGuestNames(actor, eventId), unconfirmed: await store.countUnconfirmed(eventId) }
+  return { names: await listLatestGuestNames(actor, eventId), unconfirmed: await store.countUnconfirmedRsvps(eventId) }
 }

@@ -62,7 +62,7 @@ export async function listGuestsPage(
     SELECT ${columns} FROM "Rsvp" r ${person} JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid AND ${filterSql(eventId, show)} AND ${where}
      ORDER BY ${orders[sort]} LIMIT ${pageSize} OFFSET ${before}`
-  const unconfirmed = await countUnconfirmed(eventId)
+  const unconfirmed = await countUnconfirmedRsvps(eventId)
   return { guests, page: at, pages, found, similar: isSimilar && found > 0, counts, unconfirmed, before }
 }
 
@@ -88,7 +88,7 @@ async function countGuests(eventId: string): Promise<GuestsPage['counts']> {
 }
 
 /** How many people asked for a seat and have not pressed Confirm. */
-export async function countUnconfirmed(eventId: string): Promise<number> {
+export async function countUnconfirmedRsvps(eventId: string): Promise<number> {
   const [{ count }] = await db().$queryRaw<[{ count: number }]>`
     SELECT count(DISTINCT q."email")::int AS "count" FROM "RsvpRequest" q
      WHERE q."eventId" = ${eventId}::uuid AND q."confirmedAt" IS NULL AND NOT EXISTS (
