@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import type { PastSeat } from '#lib/events/guests/store'
-import { listPastSeats } from '#lib/events/guests/store'
+import { listPastEventsOfGuest } from '#lib/events/guests/store'
 import { getPersonDetails } from '#lib/people/queries'
 import { countReportReaders } from '#lib/people/reports'
 import type { ManagedPerson } from '#lib/people/view-organizers'
@@ -15,5 +15,10 @@ export async function getPersonForOrganizer(
   const person = await getPersonDetails(actor, id)
   if (!person.ok) return person
   const onlyOrganizer = person.value.role === 'organizer' && (await countReportReaders(actor)) === 1
-  return ok({ person: person.value, onlyOrganizer, rsvps: await listMyRsvps(id), past: await listPastSeats(id) })
+  return ok({
+    person: person.value,
+    onlyOrganizer,
+    rsvps: await listMyRsvps(id),
+    past: await listPastEventsOfGuest(id),
+  })
 }

@@ -125,7 +125,7 @@ export async function readGuest(eventId: string, personId: string, viewer: Actor
 export type PastSeat = { id: string; title: string; startsAt: Date; timeZone: string; came: boolean }
 
 /** The last 20 past events at which a person had a seat, latest first. */
-export async function listPastSeats(personId: string): Promise<PastSeat[]> {
+export async function listPastEventsOfGuest(personId: string): Promise<PastSeat[]> {
   return db().$queryRaw<PastSeat[]>`
     SELECT e."id", e."title", e."startsAt", e."timeZone", ${guestAttended} AS "came" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."personId" = ${personId}::uuid AND r."status" = 'going' AND e."status" = 'published' AND e."overAt" <= now()
