@@ -24,7 +24,7 @@ const refusalCodes: Readonly<Record<JoinBarrier, string>> = {
  * Checks in the guest of a personal link, and returns the meeting's URL. A repeat keeps the first check-in time. Once
  * the event is over, no one is checked in, since the meeting may be empty by then.
  */
-export async function joinByLink(text: string): Promise<Result<{ to: string }>> {
+export async function checkInByMeetingLink(text: string): Promise<Result<{ to: string }>> {
   return transaction(async (tx) => {
     const rsvp = await resolveJoinLink(tx, text)
     if (!rsvp) return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')

@@ -8,7 +8,7 @@ import { checkInSummary } from '#lib/events/check-in/view'
 import { cancelEvent, editEvent } from '#lib/events/commands'
 import { getGuests } from '#lib/events/guests/queries'
 import { guestListQuery } from '#lib/events/guests/schema'
-import { getJoinLink, getMyJoinPath, joinByLink } from '#lib/events/join'
+import { checkInByMeetingLink, getJoinLink, getMyJoinPath } from '#lib/events/join'
 import { countMessageRecipients } from '#lib/events/messages/store'
 import { getEvent, getManagedEvent } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
@@ -43,14 +43,14 @@ it('leads to the meeting from 15 minutes before the start, and counts the guest 
     barrier: 'early',
     opensAt: new Date(event.startsAt.getTime() - 15 * minute).toISOString(),
   })
-  expect(codeOf(await joinByLink(link))).toBe('too-early')
+  expect(codeOf(await checkInByMeetingLink(link))).toBe('too-early')
   await change(event, startsIn(14 * minute))
   expect(await barrierOf(link)).toBeNull()
   expect(await db().rsvp.count({ where: { cameAt: { not: null } } })).toBe(0)
 
-  expect(valued(await joinByLink(link))).toEqual({ to: event.joinUrl })
+  expect(valued(await checkInByMeetingLink(link))).toEqual({ to: event.joinUrl })
   const first = await db().rsvp.findFirstOrThrow({ where: { personId: ana.id } })
-  expect(valued(await joinByLink(link))).toEqual({ to: event.joinUrl })
+  expect(valued(await checkInByMeetingLink(link))).toEqual({ to: event.joinUrl })
   expect(await db().rsvp.findFirstOrThrow({ where: { personId: ana.id } })).toEqual(first)
   const { guests } = valued(await getCheckInList(olga, event.id))
   expect(guests).toMatchObject([
@@ -60,7 +60,7 @@ it('leads to the meeting from 15 minutes before the start, and counts the guest 
   expect(checkInSummary(guests)).toBe('1 of 2 here')
   valued(await checkIn(olga, event.id, { personId: ana.id, came: false }))
   expect(valued(await getCheckInList(olga, event.id)).guests.filter(({ came, online }) => came || online)).toEqual([])
-  valued(await joinByLink(his))
+  valued(await checkInByMeetingLink(his))
   expect(valued(await getGuests(olga, event.id, guestListQuery.parse({ show: 'came' }))).guests).toMatchObject([
     { name: 'Bo', cameOnline: true },
   ])
@@ -70,24 +70,27 @@ it('says why a guest cannot join', async () => {
   const [olga, ana, event] = [await aMember('Olga', 'organizer'), await aMember('Ana'), await anEvent()]
   const link = await linkOf(ana, event)
   await change(event, { ...startsIn(0), joinUrl: null })
-  expect([await barrierOf(link), codeOf(await joinByLink(link))]).toEqual(['no-address', 'no-meeting-yet'])
+  expect([await barrierOf(link), codeOf(await checkInByMeetingLink(link))]).toEqual(['no-address', 'no-meeting-yet'])
   await change(event, { joinUrl: 'https://example.org/later' })
-  expect(valued(await joinByLink(link))).toEqual({ to: 'https://example.org/later' })
+  expect(valued(await checkInByMeetingLink(link))).toEqual({ to: 'https://example.org/later' })
   for (const [data, barrier, code] of [
     [{ status: 'waitlisted' }, 'waitlisted', 'no-seat'],
     [{ status: 'waitlisted', awaitsApproval: true }, 'unapproved', 'no-seat'],
     [{ status: 'cancelled' }, 'canceled', 'no-seat'],
   ] as const) {
     await db().rsvp.updateMany({ data })
-    expect([await barrierOf(link), codeOf(await joinByLink(link))]).toEqual([barrier, code])
+    expect([await barrierOf(link), codeOf(await checkInByMeetingLink(link))]).toEqual([barrier, code])
   }
   await db().rsvp.updateMany({ data: { status: 'going', awaitsApproval: false } })
   await change(event, { mode: 'in-person', place: 'Back room' })
-  expect([await barrierOf(link), codeOf(await joinByLink(link))]).toEqual(['in-person', 'seat-in-person'])
+  expect([await barrierOf(link), codeOf(await checkInByMeetingLink(link))]).toEqual(['in-person', 'seat-in-person'])
   valued(await cancelEvent(olga, event.id, 'The room is gone.'))
-  expect([await barrierOf(link), codeOf(await joinByLink(link))]).toEqual(['event-canceled', 'event-cancelled'])
+  expect([await barrierOf(link), codeOf(await checkInByMeetingLink(link))]).toEqual([
+    'event-canceled',
+    'event-cancelled',
+  ])
   await change(event, { status: 'published', mode: 'online', ...startsIn(-2 * hour) })
-  expect([await barrierOf(link), codeOf(await joinByLink(link))]).toEqual(['over', 'event-over'])
+  expect([await barrierOf(link), codeOf(await checkInByMeetingLink(link))]).toEqual(['over', 'event-over'])
 })
 
 it('says what else a guest needs, once the meeting is open', async () => {
@@ -111,10 +114,10 @@ it('lets guests reconnect while a meeting runs over, but counts no one who comes
   const link = await linkOf(ana, event)
   await change(event, startsIn(-hour - 59 * minute))
   expect(await barrierOf(link)).toBeNull()
-  expect(valued(await joinByLink(link))).toEqual({ to: event.joinUrl })
+  expect(valued(await checkInByMeetingLink(link))).toEqual({ to: event.joinUrl })
   expect(await db().rsvp.count({ where: { cameAt: { not: null } } })).toBe(0)
   await change(event, startsIn(-hour - 61 * minute))
-  expect([await barrierOf(link), codeOf(await joinByLink(link))]).toEqual(['over', 'event-over'])
+  expect([await barrierOf(link), codeOf(await checkInByMeetingLink(link))]).toEqual(['over', 'event-over'])
 })
 
 it('survives a new email address and a later date, and refuses changed or foreign tokens', async () => {
@@ -126,7 +129,7 @@ it('survives a new email address and a later date, and refuses changed or foreig
   const rsvp = tokenIn((await mailbox('ana@example.org'))[0], 'rsvp')
   for (const bad of ['', 'nonsense', link.slice(0, -9), link.replace(/^[^.]*/, event.id), rsvp]) {
     expect(await getJoinLink(visitor, bad)).toBeNull()
-    expect(codeOf(await joinByLink(bad))).toBe('bad-link')
+    expect(codeOf(await checkInByMeetingLink(bad))).toBe('bad-link')
   }
   await db().person.update({ where: { id: ana.id }, data: { removedAt: new Date() } })
   expect(await getJoinLink(visitor, link)).toBeNull()

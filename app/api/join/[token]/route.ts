@@ -1,4 +1,4 @@
-import { joinByLink } from '#lib/events/join'
+import { checkInByMeetingLink } from '#lib/events/join'
 import { joinMeeting } from '#lib/events/rules-join'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
@@ -9,7 +9,7 @@ export const POST = handleForm(
   joinMeeting,
   { name: 'join-link', back: ({ token }) => paths.join(token) },
   async ({ params }) => {
-    const done = await joinByLink(params.token)
+    const done = await checkInByMeetingLink(params.token)
     return done.ok ? ok({ to: done.value.to, json: done.value }) : done
   },
 )
