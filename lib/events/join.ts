@@ -95,7 +95,7 @@ export async function getJoinLink(_actor: Actor, text: string): Promise<JoinView
 }
 
 /** The personal link of someone with a seat online; null for everyone else. */
-export async function findJoinPath(eventId: string, personId: string): Promise<string | null> {
+export async function findPersonalMeetingPath(eventId: string, personId: string): Promise<string | null> {
   const seat = await findSeatOf(eventId, personId)
   return seat && joinPath({ ...seat, event: asAttendedBy(seat.event, seat.mode) })
 }
@@ -109,7 +109,7 @@ export async function getMyJoinPath(
   event: Pick<EventPageView, 'id' | 'mine' | 'moderates'>,
 ): Promise<string | null> {
   if (actor.kind !== 'member' || isOrganizer(actor) || event.moderates || event.mine?.state !== 'going') return null
-  return findJoinPath(event.id, actor.id)
+  return findPersonalMeetingPath(event.id, actor.id)
 }
 
 /** The fields that a personal link to the meeting is built from. `event.mode` is how this guest attends. */

@@ -10,7 +10,7 @@ import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result
 import type { Bytes } from '#lib/site/pictures/queries'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { createPicture, type NewPicture } from '#lib/site/pictures/store'
-import { findJoinPath } from './join.ts'
+import { findPersonalMeetingPath } from './join.ts'
 import { mayEditEvents } from './policy.ts'
 import type { RsvpLinkView } from './queries.ts'
 import { noSuchEvent } from './rules.ts'
@@ -126,7 +126,7 @@ export async function getEventAccess(actor: Actor, eventId: string): Promise<Eve
 export async function getLinkAccess(_actor: Actor, link: RsvpLinkView): Promise<EventAccess | null> {
   if (link.state !== 'going' || link.personId === null) return null
   const access = await readEventAccess(link.event.id, link.personId)
-  return access && { ...access, joinUrl: await findJoinPath(link.event.id, link.personId) }
+  return access && { ...access, joinUrl: await findPersonalMeetingPath(link.event.id, link.personId) }
 }
 
 /**

@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
-import { findJoinPath } from '#lib/events/join'
+import { findPersonalMeetingPath } from '#lib/events/join'
 import { eventCard, isOver, subjectOf } from '#lib/events/mail-parts'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates } from '#lib/mail/kinds'
@@ -67,7 +67,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       const found = await store.findHeldRole(eventId, role, to)
       if (found?.event.status !== 'published' || isOver(found.event)) return null
       const { event, personId, hasSeat } = found
-      const joinPath = await findJoinPath(event.id, personId)
+      const joinPath = await findPersonalMeetingPath(event.id, personId)
       const site = await getSite(visitor)
       const seat: MailBlock[] = hasSeat
         ? []
