@@ -91,7 +91,7 @@ export async function readEventCard(tx: Tx, id: string, site: Pick<SiteView, 'ho
 export const isOver = (event: { overAt: Date }): boolean => event.overAt <= new Date()
 
 /** A subject line such as "Canceled: Coffee Chat". */
-export function subjectOf(news: string, event: { title: string }): string {
+export function eventMailSubjectOf(news: string, event: { title: string }): string {
   return `${news}: ${isolateBidi(event.title)}`
 }
 
@@ -156,7 +156,7 @@ export async function invitationMail(
   const joinUrl = joinUrlOf(rsvp)
   const add = addToCalendarLinksOf(rsvp, site.name)
   const mail = renderMail(
-    subjectOf(subject, event),
+    eventMailSubjectOf(subject, event),
     site,
     [
       ...news(event, site).map((text) => (typeof text === 'string' ? { text } : text)),

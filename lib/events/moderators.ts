@@ -13,7 +13,7 @@ import { lockExistingPerson, lockPerson } from '#lib/people/store'
 import { notify } from '#lib/realtime/port'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
-import { eventCard, isOver, subjectOf } from './mail-parts.ts'
+import { eventCard, eventMailSubjectOf, isOver } from './mail-parts.ts'
 import { mayEditEvents } from './policy.ts'
 import { joinLink, noSuchEvent } from './rules.ts'
 import { wrongField } from './rules-row.ts'
@@ -145,7 +145,7 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
     if (!event || event.status === 'cancelled') return null
     const site = await getSite(visitor)
     return renderMail(
-      subjectOf(published ? 'Published' : 'You’re moderating', event),
+      eventMailSubjectOf(published ? 'Published' : 'You’re moderating', event),
       site,
       [
         { text: published ? 'This event is published now.' : 'An organizer made you a moderator of this event.' },
@@ -161,7 +161,7 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
     if (!event || (await findModeratedEvent(eventId, to))) return null
     const site = await getSite(visitor)
     return renderMail(
-      subjectOf('You’re no longer moderating', event),
+      eventMailSubjectOf('You’re no longer moderating', event),
       site,
       [
         { text: 'You’re no longer a moderator of this event. If you have a seat, you keep it.' },

@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import { visitor } from '#lib/auth/actor'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
-import { eventCard, subjectOf, subscriberFooter, type TopicTeaser } from '#lib/events/mail-parts'
+import { eventCard, eventMailSubjectOf, subscriberFooter, type TopicTeaser } from '#lib/events/mail-parts'
 import * as store from '#lib/events/store'
 import type { MailTemplates, RenderedMail } from '#lib/mail/kinds'
 import { type MailBlock, type MailLink, organizerFooter, renderMail } from '#lib/mail/layout'
@@ -43,7 +43,7 @@ async function renderInvitation(
   const site = await getSite(visitor)
   const { siteUrl } = env()
   return renderMail(
-    subjectOf(subject, event),
+    eventMailSubjectOf(subject, event),
     site,
     [
       ...(event.inviteNote ? [noteBlock(event.inviteNote)] : []),

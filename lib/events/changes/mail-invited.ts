@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { rsvpButton } from '#lib/events/announcements/mail'
 import { confirmRequestButton } from '#lib/events/guests/mail'
-import { eventCard, isOver, subjectOf, subscriberFooter, upcomingEventsButton } from '#lib/events/mail-parts'
+import { eventCard, eventMailSubjectOf, isOver, subscriberFooter, upcomingEventsButton } from '#lib/events/mail-parts'
 import { findEvent } from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { type MailBlock, type MailLink, renderMail } from '#lib/mail/layout'
@@ -49,7 +49,7 @@ export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
     const [subject, opening] = openings[news]
     const first = changes ? `${opening} ${changes.headline}` : opening
     const mail = renderMail(
-      subjectOf(subject, event),
+      eventMailSubjectOf(subject, event),
       site,
       [
         { news: [first, ...(changes?.details ?? [])] },

@@ -3,13 +3,13 @@ import { db } from '#lib/db/client'
 import { guestState } from '#lib/events/guests/rules'
 import {
   eventCard,
+  eventMailSubjectOf,
   guestTimeZoneOf,
   invitationMail,
   isOver,
   type RsvpForMail,
   rsvpFooterReason,
   rsvpForMail,
-  subjectOf,
   upcomingEventsButton,
   withCalendarCancellation,
 } from '#lib/events/mail-parts'
@@ -96,7 +96,7 @@ export const changeMails: Pick<
     const { event } = rsvp
     const site = await getSite(visitor)
     const mail = renderMail(
-      subjectOf('Canceled', event),
+      eventMailSubjectOf('Canceled', event),
       site,
       [
         { news: ['This event is canceled.'] },
@@ -111,7 +111,7 @@ export const changeMails: Pick<
   },
   'event-deleted': async ({ title }) =>
     renderMail(
-      subjectOf('Canceled', { title }),
+      eventMailSubjectOf('Canceled', { title }),
       await getSite(visitor),
       [{ news: [deletedEventText(title)] }, upcomingEventsButton()],
       roleFooterReason,
@@ -131,7 +131,7 @@ export const changeMails: Pick<
         upcomingEventsButton(),
       ]
       return renderMail(
-        subjectOf(subject, event),
+        eventMailSubjectOf(subject, event),
         site,
         [...blocks, { small: 'If it’s back on, we’ll email you.' }],
         roleFooterReason,
@@ -141,7 +141,7 @@ export const changeMails: Pick<
     const changes = before && summarizeChanges(before, event, moderates, site.hourCycle)
     if (news === 'changed' && !changes) return null
     return renderMail(
-      subjectOf(news === 'changed' ? 'Changed' : 'Back on', event),
+      eventMailSubjectOf(news === 'changed' ? 'Changed' : 'Back on', event),
       site,
       [
         {
@@ -226,7 +226,7 @@ export async function mergedSeriesMail(
   const invitees = current.flatMap((entry) => entry.reader ?? [])
   const invitee = invitees.find(({ headers }) => headers) ?? invitees[0]
   const mail = renderMail(
-    subjectOf(subject, { title: seriesName(first.event.title) }),
+    eventMailSubjectOf(subject, { title: seriesName(first.event.title) }),
     site,
     [
       { news: [`These events ${opening}.`] },

@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { eventCard, isOver, subjectOf } from '#lib/events/mail-parts'
+import { eventCard, eventMailSubjectOf, isOver } from '#lib/events/mail-parts'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { findRequestForMail } from '#lib/events/rsvp/store'
 import type { MailTemplates } from '#lib/mail/kinds'
@@ -22,7 +22,7 @@ export const guestMails: Pick<MailTemplates, 'guest-asked'> = {
     if (event?.status !== 'published' || isOver(event) || (await hasUnsubscribed(db(), to))) return null
     const site = await getSite(visitor)
     return renderMail(
-      subjectOf('You’re invited', event),
+      eventMailSubjectOf('You’re invited', event),
       site,
       [
         ...message.split(/\n+/).map((text) => ({ text })),

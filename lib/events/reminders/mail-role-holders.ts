@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
-import { eventCard, subjectOf } from '#lib/events/mail-parts'
+import { eventCard, eventMailSubjectOf } from '#lib/events/mail-parts'
 import { directionsBlocks } from '#lib/events/mail-venue'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { joinLink } from '#lib/events/rules'
@@ -33,7 +33,7 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
             { link: { label: 'Save a seat', url: url + paths.event(event.slug) } },
           ]
     return renderMail(
-      subjectOf(reminder === 'hour' ? 'Starting soon' : 'Coming up', event),
+      eventMailSubjectOf(reminder === 'hour' ? 'Starting soon' : 'Coming up', event),
       site,
       [
         { text: `You’re ${rolesPhrase(roles)} at this event. Thank you!` },

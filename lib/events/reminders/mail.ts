@@ -4,10 +4,10 @@ import { readApprovedTopicBlocks } from '#lib/events/announcements/previewed-top
 import { joinUrlOf } from '#lib/events/join'
 import {
   eventCard,
+  eventMailSubjectOf,
   guestTimeZoneOf,
   rsvpFooterReason,
   rsvpForMail,
-  subjectOf,
   type TopicTeaser,
 } from '#lib/events/mail-parts'
 import { arrivalBlocks } from '#lib/events/mail-venue'
@@ -41,7 +41,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
     const roleNote = roles.length > 0 ? [{ text: `You’re ${rolesPhrase(roles)} at this event. Thank you!` }] : []
     if (reminder === 'hour')
       return renderMail(
-        subjectOf('Starting soon', event),
+        eventMailSubjectOf('Starting soon', event),
         site,
         [
           { text: 'We start within the hour. See you there.' },
@@ -72,7 +72,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
         rsvpFooterReason(rsvp),
       )
     return renderMail(
-      subjectOf('Coming up', event),
+      eventMailSubjectOf('Coming up', event),
       site,
       [
         about,

@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { findPersonalMeetingPath } from '#lib/events/join'
-import { eventCard, isOver, subjectOf } from '#lib/events/mail-parts'
+import { eventCard, eventMailSubjectOf, isOver } from '#lib/events/mail-parts'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, type MailBlock, organizerFooter, renderMail } from '#lib/mail/layout'
@@ -73,7 +73,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
         ? []
         : [{ text: 'You don’t have a seat yet. Save one, so you get the details.' }]
       return renderMail(
-        subjectOf(`You’re ${rolesPhrase([role])}`, event),
+        eventMailSubjectOf(`You’re ${rolesPhrase([role])}`, event),
         site,
         [
           role === 'host'
@@ -97,7 +97,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       const site = await getSite(visitor)
       const { act } = roleWords[role]
       return renderMail(
-        subjectOf(`You don’t need to ${act}`, event),
+        eventMailSubjectOf(`You don’t need to ${act}`, event),
         site,
         [
           {
@@ -136,7 +136,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
           ? roleChangeTexts(change, first.hostWaits)
           : { news: 'Roles changed', text: 'Members claimed roles or gave them back.', button: 'See who does what' }
       return renderMail(
-        subjectOf(news, event),
+        eventMailSubjectOf(news, event),
         site,
         [
           { text },

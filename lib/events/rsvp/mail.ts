@@ -5,12 +5,12 @@ import { guestState } from '#lib/events/guests/rules'
 import {
   type ExtraQuestions,
   eventCard,
+  eventMailSubjectOf,
   guestTimeZoneOf,
   invitationMail,
   isOver,
   rsvpFooterReason,
   rsvpForMail,
-  subjectOf,
   upcomingEventsButton,
   withCalendarCancellation,
 } from '#lib/events/mail-parts'
@@ -65,7 +65,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     if (!event) return null
     const site = await getSite(visitor)
     const mail = renderMail(
-      subjectOf('RSVP canceled', event),
+      eventMailSubjectOf('RSVP canceled', event),
       site,
       [
         {
@@ -87,7 +87,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     const site = await getSite(visitor)
     const url = manageRsvpUrl({ id: request.id, event, person: { email: to }, generation: 0 })
     return renderMail(
-      subjectOf('Confirm your RSVP', event),
+      eventMailSubjectOf('Confirm your RSVP', event),
       site,
       [
         { text: 'We got an RSVP for this event with your email address. Confirm it to finish.' },
@@ -129,7 +129,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
           ? 'An organizer approves each RSVP to this event. We’ll email you once yours is approved.'
           : `${waitlistReason(event, rsvp.plusOnes)}, so you’re on the waitlist. If a seat opens up for you, we’ll save it and email you.`
     const mail = renderMail(
-      subjectOf(
+      eventMailSubjectOf(
         changed && lost !== 'seat'
           ? 'Changed'
           : restored
@@ -166,7 +166,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
       ? 'If you don’t, you keep the seat you have.'
       : 'After that, it goes to the next person.'
     return renderMail(
-      subjectOf('A seat opened up', event),
+      eventMailSubjectOf('A seat opened up', event),
       site,
       [
         { text: `${seats} opened up for you. Accept by ${deadline}. ${otherwise}` },
@@ -194,7 +194,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
         : 'You canceled your RSVP. Changed your mind? You can undo it.'
     const ended = guestState(rsvp, rsvp.person) === 'declined' ? 'declined' : 'canceled'
     const mail = renderMail(
-      subjectOf(`RSVP ${ended}`, event),
+      eventMailSubjectOf(`RSVP ${ended}`, event),
       site,
       byDesk
         ? [

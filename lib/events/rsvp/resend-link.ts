@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { db, readDatabaseTime, transaction } from '#lib/db/client'
-import { eventCard, guestTimeZoneOf, rsvpFooterReason, rsvpForMail, subjectOf } from '#lib/events/mail-parts'
+import { eventCard, eventMailSubjectOf, guestTimeZoneOf, rsvpFooterReason, rsvpForMail } from '#lib/events/mail-parts'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { checkTakesRsvps, noSuchEvent } from '#lib/events/rules'
 import { findEventBySlug } from '#lib/events/store'
@@ -31,7 +31,7 @@ export async function rsvpLinkMail(rsvpId: string, to: string): Promise<Rendered
   if (rsvp?.event.status !== 'published') return null
   const site = await getSite(visitor)
   return renderMail(
-    subjectOf('Your RSVP', rsvp.event),
+    eventMailSubjectOf('Your RSVP', rsvp.event),
     site,
     [
       { text: 'Here’s the link to your RSVP again.' },
@@ -62,7 +62,7 @@ export async function confirmDeclineMail(rsvpId: string, to: string): Promise<Re
   if (rsvp?.event.status !== 'published' || rsvp.status === 'cancelled') return null
   const site = await getSite(visitor)
   return renderMail(
-    subjectOf('Confirm your “No”', rsvp.event),
+    eventMailSubjectOf('Confirm your “No”', rsvp.event),
     site,
     [
       {
