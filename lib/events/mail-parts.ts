@@ -29,7 +29,7 @@ export type RsvpForMail = NonNullable<Awaited<ReturnType<typeof store.findRsvpFo
  * Loads an RSVP for an email; null if it no longer exists. Also stores the event's calendar UID, so that the UID can't
  * change after it was sent.
  */
-export async function rsvpForMail(id: string, to: string): Promise<RsvpForMail | null> {
+export async function loadRsvpForMail(id: string, to: string): Promise<RsvpForMail | null> {
   const rsvp = await store.findRsvpForMail(id, to)
   if (!rsvp || rsvp.event.uid !== null) return rsvp
   await storeEventUids(db(), calendarHost(), rsvp.event.id)
@@ -147,7 +147,7 @@ export async function invitationMail(
   news: (event: EventForMail, site: SiteView) => (string | MailBlock)[],
   extraQuestions: ExtraQuestions = async () => [],
 ): Promise<RenderedMail | null> {
-  const rsvp = await rsvpForMail(rsvpId, to)
+  const rsvp = await loadRsvpForMail(rsvpId, to)
   if (rsvp?.status !== 'going' || rsvp.sequence !== sequence || rsvp.event.status !== 'published') return null
   const { event, plusOnes } = rsvp
   if (isOver(event)) return null

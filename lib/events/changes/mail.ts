@@ -7,9 +7,9 @@ import {
   guestTimeZoneOf,
   invitationMail,
   isOver,
+  loadRsvpForMail,
   type RsvpForMail,
   rsvpFooterReason,
-  rsvpForMail,
   upcomingEventsButton,
   withCalendarCancellation,
 } from '#lib/events/mail-parts'
@@ -56,7 +56,7 @@ async function updatedInvitationMail(
   to: string,
 ): Promise<RenderedMail | null> {
   const { rsvpId, sequence } = own.payload
-  const rsvp = await rsvpForMail(rsvpId, to)
+  const rsvp = await loadRsvpForMail(rsvpId, to)
   if (rsvp?.status === 'cancelled')
     return roleHolderUpdateMail(rsvp, own.kind === 'event-changed' ? 'changed' : 'restored', own.payload)
   const kinds = ['event-changed' as const, ...openings.map(([kind]) => kind)]
@@ -89,7 +89,7 @@ export const changeMails: Pick<
   'event-changed': (payload, to) => updatedInvitationMail({ kind: 'event-changed', payload }, to),
   'event-restored': (payload, to) => updatedInvitationMail({ kind: 'event-restored', payload }, to),
   'event-cancelled': async ({ rsvpId, sequence }, to) => {
-    const rsvp = await rsvpForMail(rsvpId, to)
+    const rsvp = await loadRsvpForMail(rsvpId, to)
     if (rsvp?.status === 'cancelled') return roleHolderUpdateMail(rsvp, 'cancelled')
     if (rsvp?.event.status !== 'cancelled' || isOver(rsvp.event)) return null
     if (sequence !== null && rsvp.sequence !== sequence) return null
@@ -171,7 +171,7 @@ const rsvpStateTexts: Partial<Record<string, string>> = {
 
 /** One event of a merged email, with the recipient's RSVP, invitation or role. */
 async function readMergedMailEntry({ kind, payload }: MailPart, to: string) {
-  const rsvp = 'rsvpId' in payload && payload.rsvpId ? await rsvpForMail(payload.rsvpId, to) : null
+  const rsvp = 'rsvpId' in payload && payload.rsvpId ? await loadRsvpForMail(payload.rsvpId, to) : null
   const event = rsvp?.event ?? ('eventId' in payload ? await findEvent(payload.eventId) : null)
   if (!event) return null
   const invitee = kind === 'invitation-changed' ? await readInviteeButtonAndFooter(event, to) : null

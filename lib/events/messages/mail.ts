@@ -10,8 +10,8 @@ import {
   eventCard,
   guestTimeZoneOf,
   isOver,
+  loadRsvpForMail,
   rsvpFooterReason,
-  rsvpForMail,
   subscriberFooter,
 } from '#lib/events/mail-parts'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
@@ -50,7 +50,7 @@ async function recipientPartsOf(
 ): Promise<RecipientParts | null> {
   if (test) return { why: organizerFooter, blocks: [] }
   if (rsvpId) {
-    const rsvp = await rsvpForMail(rsvpId, to)
+    const rsvp = await loadRsvpForMail(rsvpId, to)
     if (!rsvp || rsvp.status === 'cancelled') return null
     const recipient = { why: rsvpFooterReason(rsvp), blocks: [], zone: guestTimeZoneOf(rsvp) }
     if (rsvp.event.status === 'cancelled') return published ? null : recipient

@@ -6,8 +6,8 @@ import {
   eventCard,
   eventMailSubjectOf,
   guestTimeZoneOf,
+  loadRsvpForMail,
   rsvpFooterReason,
-  rsvpForMail,
   type TopicTeaser,
 } from '#lib/events/mail-parts'
 import { arrivalBlocks } from '#lib/events/mail-venue'
@@ -27,7 +27,7 @@ import { resetReminder } from './store.ts'
  */
 export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-reminder'> => ({
   'event-reminder': async ({ rsvpId, reminder }, to) => {
-    const rsvp = await rsvpForMail(rsvpId, to)
+    const rsvp = await loadRsvpForMail(rsvpId, to)
     if (rsvp?.status !== 'going' || rsvp.event.status !== 'published') return null
     const { event } = rsvp
     if (!isReminderDue(reminder, event.startsAt, new Date())) {

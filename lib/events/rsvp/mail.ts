@@ -9,8 +9,8 @@ import {
   guestTimeZoneOf,
   invitationMail,
   isOver,
+  loadRsvpForMail,
   rsvpFooterReason,
-  rsvpForMail,
   upcomingEventsButton,
   withCalendarCancellation,
 } from '#lib/events/mail-parts'
@@ -107,7 +107,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
   },
   'rsvp-waitlisted': async (payload, to) => {
     const { rsvpId, changed, restored, before, note, lost, sequence, regular, added } = payload
-    const rsvp = await rsvpForMail(rsvpId, to)
+    const rsvp = await loadRsvpForMail(rsvpId, to)
     if (rsvp?.status === 'cancelled' && (changed || restored))
       return roleHolderUpdateMail(rsvp, changed ? 'changed' : 'restored', payload)
     if (rsvp?.status !== 'waitlisted' || rsvp.event.status !== 'published' || isOver(rsvp.event)) return null
@@ -154,7 +154,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     return withCalendarCancellation(mail, rsvp, sequence ?? null, site.name)
   },
   'seat-offered': async ({ rsvpId, until }, to) => {
-    const rsvp = await rsvpForMail(rsvpId, to)
+    const rsvp = await loadRsvpForMail(rsvpId, to)
     if (rsvp?.offeredUntil?.toISOString() !== until || rsvp.event.status !== 'published') return null
     if (rsvp.offeredUntil <= new Date()) return null
     const { event, plusOnes, wantedMode } = rsvp
@@ -177,7 +177,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     )
   },
   'rsvp-cancelled': async ({ rsvpId, sequence, byDesk, expired, reason }, to) => {
-    const rsvp = await rsvpForMail(rsvpId, to)
+    const rsvp = await loadRsvpForMail(rsvpId, to)
     if (rsvp?.status !== 'cancelled' || (sequence !== null && rsvp.sequence !== sequence) || isOver(rsvp.event))
       return null
     const { event } = rsvp

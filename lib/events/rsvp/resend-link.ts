@@ -1,6 +1,12 @@
 import { visitor } from '#lib/auth/actor'
 import { db, readDatabaseTime, transaction } from '#lib/db/client'
-import { eventCard, eventMailSubjectOf, guestTimeZoneOf, rsvpFooterReason, rsvpForMail } from '#lib/events/mail-parts'
+import {
+  eventCard,
+  eventMailSubjectOf,
+  guestTimeZoneOf,
+  loadRsvpForMail,
+  rsvpFooterReason,
+} from '#lib/events/mail-parts'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { checkTakesRsvps, noSuchEvent } from '#lib/events/rules'
 import { findEventBySlug } from '#lib/events/store'
@@ -27,7 +33,7 @@ export async function resendRsvpLink(slug: string, email: string): Promise<Resul
 
 /** The email with an RSVP's link, for a guest who asked for it again. */
 export async function rsvpLinkMail(rsvpId: string, to: string): Promise<RenderedMail | null> {
-  const rsvp = await rsvpForMail(rsvpId, to)
+  const rsvp = await loadRsvpForMail(rsvpId, to)
   if (rsvp?.event.status !== 'published') return null
   const site = await getSite(visitor)
   return renderMail(
@@ -58,7 +64,7 @@ export async function findRsvpOrRequest(
 
 /** The email that asks a guest to confirm a “No” that a calendar sent from another address. */
 export async function confirmDeclineMail(rsvpId: string, to: string): Promise<RenderedMail | null> {
-  const rsvp = await rsvpForMail(rsvpId, to)
+  const rsvp = await loadRsvpForMail(rsvpId, to)
   if (rsvp?.event.status !== 'published' || rsvp.status === 'cancelled') return null
   const site = await getSite(visitor)
   return renderMail(
