@@ -139,7 +139,7 @@ export type ExtraQuestions = (guest: { personId: string; eventId: string }, link
  * @param news - builds the opening paragraphs from the current event; inboxes show the first sentence next to the
  * subject
  */
-export async function invitationMail(
+export async function calendarInvitationMail(
   rsvpId: string,
   to: string,
   sequence: number,

@@ -2,10 +2,10 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { guestState } from '#lib/events/guests/rules'
 import {
+  calendarInvitationMail,
   eventCard,
   eventMailSubjectOf,
   guestTimeZoneOf,
-  invitationMail,
   isOver,
   loadRsvpForMail,
   type RsvpForMail,
@@ -65,7 +65,7 @@ async function updatedInvitationMail(
   const { edits, notes } = editsAndNotesOf(parts)
   const any = (flag: 'link' | 'details' | 'choice') => edits.some((edit) => edit[flag])
   const before = edits[0] && { ...edits[0], link: any('link'), details: any('details'), choice: any('choice') }
-  return invitationMail(rsvpId, to, sequence, subject, (event, site) => {
+  return calendarInvitationMail(rsvpId, to, sequence, subject, (event, site) => {
     const changes = before && summarizeChanges(before, event, true, site.hourCycle)
     const news = [...(opening ? [opening] : []), ...(changes ? [changes.headline, ...changes.details] : [])]
     return [{ news: news.length > 0 ? news : ['This event has changed. Here’s what’s new.'] }, ...notes]

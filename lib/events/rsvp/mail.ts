@@ -3,11 +3,11 @@ import { roleHolderUpdateMail } from '#lib/events/changes/mail'
 import { summarizeChanges } from '#lib/events/changes/rules-notices'
 import { guestState } from '#lib/events/guests/rules'
 import {
+  calendarInvitationMail,
   type ExtraQuestions,
   eventCard,
   eventMailSubjectOf,
   guestTimeZoneOf,
-  invitationMail,
   isOver,
   loadRsvpForMail,
   rsvpFooterReason,
@@ -230,11 +230,18 @@ export function seatMails(ask?: ExtraQuestions): Pick<MailTemplates, SeatMailKin
   return {
     'rsvp-confirmed': ({ rsvpId, sequence, regular, added }, to) => {
       const saved = `${added ? 'An organizer saved you a seat' : 'Your seat is saved'}. See you there.`
-      return invitationMail(rsvpId, to, sequence, 'Your seat is saved', () => [regular ? regularText : saved], ask)
+      return calendarInvitationMail(
+        rsvpId,
+        to,
+        sequence,
+        'Your seat is saved',
+        () => [regular ? regularText : saved],
+        ask,
+      )
     },
     'rsvp-seated': ({ rsvpId, sequence, switched, approved }, to) =>
       approved
-        ? invitationMail(
+        ? calendarInvitationMail(
             rsvpId,
             to,
             sequence,
@@ -243,7 +250,14 @@ export function seatMails(ask?: ExtraQuestions): Pick<MailTemplates, SeatMailKin
             ask,
           )
         : switched
-          ? invitationMail(rsvpId, to, sequence, 'You switched', switchedModeText, ask)
-          : invitationMail(rsvpId, to, sequence, 'You got a seat', () => ['A seat opened up, and it’s yours.'], ask),
+          ? calendarInvitationMail(rsvpId, to, sequence, 'You switched', switchedModeText, ask)
+          : calendarInvitationMail(
+              rsvpId,
+              to,
+              sequence,
+              'You got a seat',
+              () => ['A seat opened up, and it’s yours.'],
+              ask,
+            ),
   }
 }
