@@ -11,7 +11,7 @@ import { paths } from '#lib/paths'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { getSite, type SiteView } from '#lib/site/queries'
 import { joinUrlOf } from './join.ts'
-import { arrivalBlocks } from './mail-venue.ts'
+import { directionsAndQrCodeBlocks } from './mail-venue.ts'
 import {
   addToCalendarLinksOf,
   calendarHost,
@@ -162,7 +162,7 @@ export async function calendarInvitationMail(
       ...news(event, site).map((text) => (typeof text === 'string' ? { text } : text)),
       ...(plusOnes > 0 ? [{ text: `You have ${1 + plusOnes} seats: yours, and ${guestSeatsText(plusOnes)}.` }] : []),
       await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp)),
-      ...(await arrivalBlocks(rsvp, link)),
+      ...(await directionsAndQrCodeBlocks(rsvp, link)),
       { link: { label: 'See the topics', url: env().siteUrl + paths.event(event.slug) } },
       {
         text: 'Not in your calendar yet?',

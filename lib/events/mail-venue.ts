@@ -31,7 +31,7 @@ export async function directionsBlocks(event: Omit<Attended, 'id'>): Promise<Mai
  * Directions for an email to a guest with a seat. Guests in person also get the QR code for check-in.
  * @param link - their RSVP page, which has the same code
  */
-export async function arrivalBlocks(
+export async function directionsAndQrCodeBlocks(
   { event, personId }: { event: Attended; personId: string },
   link: string,
 ): Promise<MailBlock[]> {

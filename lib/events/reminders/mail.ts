@@ -10,7 +10,7 @@ import {
   rsvpFooterReason,
   type TopicTeaser,
 } from '#lib/events/mail-parts'
-import { arrivalBlocks } from '#lib/events/mail-venue'
+import { directionsAndQrCodeBlocks } from '#lib/events/mail-venue'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { rolesOf } from '#lib/events/roles/store'
 import { rolesPhrase } from '#lib/events/roles/view'
@@ -50,7 +50,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
             ? [{ link: { label: 'Join', url: joinUrl } }, { small: 'You can join 15 minutes before the start.' }]
             : [{ link: { label: 'Show my ticket', url: link } }]),
           ...roleNote,
-          ...(await arrivalBlocks(rsvp, link)),
+          ...(await directionsAndQrCodeBlocks(rsvp, link)),
           { text: 'Got a topic?', links: [{ label: 'Open the board', url: env().siteUrl + paths.board(event.slug) }] },
           { text: 'Can’t make it?', links: [{ label: 'Cancel your RSVP', url: link }] },
         ],
@@ -67,7 +67,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
           { link: { label: 'Keep or release my seat', url: link } },
           { small: 'If you don’t answer, you keep your seat.' },
           ...roleNote,
-          ...(await arrivalBlocks(rsvp, link)),
+          ...(await directionsAndQrCodeBlocks(rsvp, link)),
         ],
         rsvpFooterReason(rsvp),
       )
@@ -80,7 +80,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
         { text: 'Your seat is saved. What should we talk about? Propose a topic, or vote on what’s there.' },
         { link: { label: 'See the topics', url: env().siteUrl + paths.event(event.slug) } },
         ...(await readApprovedTopicBlocks(event, teaser)),
-        ...(await arrivalBlocks(rsvp, link)),
+        ...(await directionsAndQrCodeBlocks(rsvp, link)),
         { text: 'Can’t make it?', links: [{ label: 'Change or cancel your RSVP', url: link }] },
       ],
       rsvpFooterReason(rsvp),
