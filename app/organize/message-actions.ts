@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
-import { saveOrSendMessage, stopMessage } from '#lib/events/messages/commands'
+import { cancelScheduledMessage, saveOrSendMessage } from '#lib/events/messages/commands'
 import { getMessage } from '#lib/events/messages/queries'
 import { messageBody, messageRef } from '#lib/events/messages/schema'
 import { paths } from '#lib/paths'
@@ -31,7 +31,7 @@ export async function write(_before: FormState, form: FormData): Promise<FormSta
 /** Makes a scheduled message a draft again. */
 export async function stop(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, messageRef, {
-    command: (actor, { id, eventId }) => stopMessage(actor, id, eventId),
+    command: (actor, { id, eventId }) => cancelScheduledMessage(actor, id, eventId),
     done: ({ id, eventId }) => redirectToMessage(eventId, id, 'message-stopped'),
   })
 }

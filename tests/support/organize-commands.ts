@@ -12,7 +12,7 @@ import {
   unpublishEvent,
 } from '#lib/events/commands'
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
-import { saveOrSendMessage, stopMessage } from '#lib/events/messages/commands'
+import { cancelScheduledMessage, saveOrSendMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { assignModerator, unassignModerator, withdrawModeratorInvitation } from '#lib/events/moderators'
 import { switchReminder } from '#lib/events/reminders/commands'
@@ -144,7 +144,12 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const id = newId()
     const text = { subject: 'Hello', markdown: 'See you.', tree: {}, audience: [] }
     await db().guestMessage.create({ data: { id, eventId, ...text, sendAt: fromNow(hour) } })
-    return { run: (actor) => stopMessage(actor, id, eventId), act: 'message-stopped', subjectId: eventId, again: 'ok' }
+    return {
+      run: (actor) => cancelScheduledMessage(actor, id, eventId),
+      act: 'message-stopped',
+      subjectId: eventId,
+      again: 'ok',
+    }
   },
   unblockEmailAddress: async () => {
     const email = 'gone@example.org'

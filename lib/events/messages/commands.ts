@@ -105,7 +105,7 @@ function timeToSend({ date, time }: MessageInput, timeZone: string, now: Date): 
 }
 
 /** Makes a scheduled message a draft again. Refuses if the message belongs to another event. Idempotent. */
-export async function stopMessage(actor: Actor, id: string, eventId: string | null): Promise<Result<null>> {
+export async function cancelScheduledMessage(actor: Actor, id: string, eventId: string | null): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
     const message = await store.lockMessage(tx, id)
@@ -125,7 +125,7 @@ export async function runMessageAction(
   { eventId, messageId: id }: { eventId: string; messageId: string },
   request: MessageAction,
 ): Promise<Result<null>> {
-  if (request.action === 'stop') return stopMessage(actor, id, eventId)
+  if (request.action === 'stop') return cancelScheduledMessage(actor, id, eventId)
   const { action: intent, ...message } = request
   return saveOrSendMessage(actor, { ...message, id, eventId, intent })
 }

@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env, setEnv } from '#lib/env'
 import { cancelEvent, unpublishEvent } from '#lib/events/commands'
-import { queueMessageMails, saveOrSendMessage, stopMessage } from '#lib/events/messages/commands'
+import { cancelScheduledMessage, queueMessageMails, saveOrSendMessage } from '#lib/events/messages/commands'
 import { getMessage, getMessages } from '#lib/events/messages/queries'
 import { messageBody } from '#lib/events/messages/schema'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -186,13 +186,13 @@ it('can be scheduled in the event’s time zone, and stopped until then', async 
   await queueMessageMails(message.id)
   expect(await recipients()).toEqual([])
   expect(await codeFor({ intent: 'save', revision: 1 })).toBe('message-sent')
-  valued(await stopMessage(olga, message.id, event.id))
-  valued(await stopMessage(olga, message.id, event.id))
+  valued(await cancelScheduledMessage(olga, message.id, event.id))
+  valued(await cancelScheduledMessage(olga, message.id, event.id))
   expect(await view()).toMatchObject({ state: 'draft' })
   await db().guestMessage.update({ where: { id: message.id }, data: { sendAt: fromNow(-1_000) } })
   await queueMessageMails(message.id)
   expect(await recipients()).toEqual(['ana'])
-  expect(codeOf(await stopMessage(olga, message.id, event.id))).toBe('message-sent')
+  expect(codeOf(await cancelScheduledMessage(olga, message.id, event.id))).toBe('message-sent')
 })
 
 /** Schedules a message, and lets its time come. */
