@@ -11,7 +11,7 @@ import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { renderMarkdown } from '#lib/markdown/render'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
-import { audienceOf, checkMessageSendable, messageStateOf, noSuchMessage } from './rules.ts'
+import { checkMessageSendable, encodeAudience, messageStateOf, noSuchMessage } from './rules.ts'
 import type { MessageAction, MessageInput } from './schema.ts'
 import * as store from './store.ts'
 
@@ -35,7 +35,7 @@ function isSameSend(
   return (
     input.intent === 'send' &&
     subject === input.subject &&
-    audience.join() === audienceOf(input).join() &&
+    audience.join() === encodeAudience(input).join() &&
     Number(sendAt) === Number(at)
   )
 }
@@ -63,7 +63,7 @@ export async function saveOrSendMessage(actor: Actor, input: MessageInput): Prom
       return isRepeat ? ok(null) : messageStateOf(known, now) === 'scheduled' ? alreadyScheduled() : alreadySending()
     }
     if (known && known.revision !== revision) return editConflict('saved this message', 'Saving again replaces theirs.')
-    const audience = audienceOf(input)
+    const audience = encodeAudience(input)
     const possible =
       intent === 'send'
         ? checkMessageSendable(event, audience, await store.countMessageRecipients(tx, eventId, audience))

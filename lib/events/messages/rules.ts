@@ -7,7 +7,7 @@ export type Audience = (typeof audiences)[number]
 /**
  * Encodes a message's audience for storage: group names, plus `tag:<tag>` and `pool:<in-person or online>` if chosen.
  */
-export function audienceOf(
+export function encodeAudience(
   chosen: Record<Audience, boolean> & { tag?: string | undefined; pool?: string | undefined },
 ): string[] {
   return [
