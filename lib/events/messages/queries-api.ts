@@ -7,7 +7,7 @@ import type { DeliveryStatus } from '#lib/mail/rules'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { countAudiences, getMessage, getMessages, type ListedMessage } from './queries.ts'
 import { type Audience, audiences, type MessageState, noSuchMessage } from './rules.ts'
-import { countTags, type DeliveryCounts, type TagCount } from './store.ts'
+import { countRecipientsByTag, type DeliveryCounts, type TagCount } from './store.ts'
 
 /** An event's messages and the size of each audience, for the API. For organizers. */
 export async function getMessagesForApi(
@@ -19,7 +19,7 @@ export async function getMessagesForApi(
   const [messages, recipients, tags] = await Promise.all([
     getMessages(actor, eventId),
     countAudiences(eventId),
-    countTags(),
+    countRecipientsByTag(),
   ])
   return ok({ messages, recipients, tags })
 }

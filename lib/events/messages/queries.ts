@@ -90,7 +90,7 @@ export async function getMessage(
   const state = message ? messageStateOf(message, new Date()) : 'draft'
   const counts = await countAudiences(eventId)
   const tag = message && audienceFilterOf(message.audience, 'tag')
-  const tags = await store.countTags()
+  const tags = await store.countRecipientsByTag()
   const { timeZone } = event ?? (await getSite(actor))
   const sendAt = message?.sendAt
   return ok({

@@ -67,7 +67,7 @@ export async function countMessageRecipients(
 export type TagCount = { tag: string; count: number }
 
 /** The tags that people have, each with how many of them a message would reach. */
-export async function countTags(): Promise<TagCount[]> {
+export async function countRecipientsByTag(): Promise<TagCount[]> {
   return db().$queryRaw<TagCount[]>`
     SELECT t."tag", count(*) FILTER (WHERE ${hasNotUnsubscribed})::int AS count FROM "Person" p, unnest(p."tags") t("tag")
      WHERE p."removedAt" IS NULL GROUP BY t."tag" ORDER BY t."tag"`
