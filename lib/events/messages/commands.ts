@@ -154,7 +154,7 @@ function queueMessageMailBatch(messageId: string): Promise<boolean> {
     await enqueueMails(tx, mails, { bulk: true })
     const last = next.length < mailBatchSize
     const reached = last ? null : (next.at(-1)?.email ?? null)
-    await store.advanceMessage(tx, messageId, { reached, mailed: next.length, now })
+    await store.saveMessageSendProgress(tx, messageId, { reached, mailed: next.length, now })
     return !last
   })
 }

@@ -126,7 +126,7 @@ export async function unscheduleMessage(tx: Tx, id: string): Promise<void> {
 /**
  * Saves a message's sending progress. `reached` is the batch's last email address, or null if no recipients are left.
  */
-export async function advanceMessage(
+export async function saveMessageSendProgress(
   tx: Tx,
   id: string,
   batch: { reached: string | null; mailed: number; now: Date },
