@@ -10,7 +10,7 @@ import { deleteSessions, lockOrganizers, lockPerson, setPersonBlocked } from '#l
 import { deleteSubscriptionsOf } from '#lib/people/subscriptions/store'
 import { notify } from '#lib/realtime/port'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import { takeInvitations } from './moderators.ts'
+import { deleteInvitationsOfAddress } from './moderators.ts'
 import * as store from './store.ts'
 
 /**
@@ -36,7 +36,7 @@ export async function blockPerson(actor: Actor, personId: string): Promise<Resul
     await releaseRoles(tx, person, { notOverAt: await readDatabaseTime(tx) })
     await removeRegularEverywhere(tx, personId)
     const moderated = await store.removeModeratorEverywhere(tx, personId)
-    for (const eventId of new Set([...moderated, ...(await takeInvitations(tx, person.email))]))
+    for (const eventId of new Set([...moderated, ...(await deleteInvitationsOfAddress(tx, person.email))]))
       await recordAuditEntry(tx, actor, {
         act: 'moderator-released',
         subject: 'event',

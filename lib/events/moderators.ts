@@ -38,7 +38,7 @@ export async function acceptModeratorInvitations(email: string): Promise<void> {
   await transaction(async (tx) => {
     const person = await lockExistingPerson(tx, email)
     if (!person || person.removedAt) return
-    const events = await takeInvitations(tx, email)
+    const events = await deleteInvitationsOfAddress(tx, email)
     for (const eventId of events) {
       await addModerator(tx, eventId, person.id)
       await deleteModeratorClaim(tx, eventId, person.id)
@@ -184,7 +184,7 @@ async function removeInvitation(tx: Tx, eventId: string, email: string): Promise
 }
 
 /** Deletes all invitations of an address, and returns their events in id order. */
-export async function takeInvitations(tx: Tx, email: string): Promise<string[]> {
+export async function deleteInvitationsOfAddress(tx: Tx, email: string): Promise<string[]> {
   const rows = await tx.moderatorInvitation.findMany({ where: { email }, orderBy: { eventId: 'asc' } })
   await tx.moderatorInvitation.deleteMany({ where: { email } })
   return rows.map(({ eventId }) => eventId)
