@@ -2,7 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared'
-import { prepareUpload } from '#lib/events/pictures/commands'
+import { convertUploadedPicture } from '#lib/events/pictures/commands'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { readVenuePhoto } from '#lib/events/pictures/store'
 import { isId } from '#lib/ids'
@@ -76,7 +76,7 @@ async function preparePhotoChange(
   upload: Bytes,
 ): Promise<Result<PhotoChange | null>> {
   if (removePhoto) return ok({ picture: 'none', alt: '' })
-  const picture = await prepareUpload(upload)
+  const picture = await convertUploadedPicture(upload)
   if (!picture.ok) return picture
   if (!picture.value && !(await readVenuePhoto(place))) return ok(null)
   return alt

@@ -16,7 +16,7 @@ import { nextCoverSeed } from './view.ts'
 export type PictureInput = { bytes: Bytes; alt: string }
 
 /** Converts an uploaded picture; null if none was uploaded. */
-export async function prepareUpload(bytes: Bytes): Promise<Result<NewPicture | null>> {
+export async function convertUploadedPicture(bytes: Bytes): Promise<Result<NewPicture | null>> {
   return bytes.length === 0 ? ok(null) : preparePicture(bytes)
 }
 
@@ -26,7 +26,7 @@ export async function prepareUpload(bytes: Bytes): Promise<Result<NewPicture | n
  */
 export async function saveCover(actor: Actor, owner: CoverOwner, { bytes, alt }: PictureInput): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
-  const picture = await prepareUpload(bytes)
+  const picture = await convertUploadedPicture(bytes)
   if (!picture.ok) return picture
   return changeCover(actor, owner, async (tx, before) => {
     const coverId = picture.value ? await createPicture(tx, picture.value) : before.coverId
