@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { dateTileOf, formatEventTime, formatViewerTime } from '#lib/date-format'
 import { db, type Tx } from '#lib/db/client'
 import { env } from '#lib/env'
-import { mailCover } from '#lib/events/pictures/mail'
+import { coverImageForMail } from '#lib/events/pictures/mail'
 import { markJoinLinkSent } from '#lib/events/rsvp/store'
 import { receivesCalendarReplies } from '#lib/mail/inbound'
 import type { RenderedMail } from '#lib/mail/kinds'
@@ -77,7 +77,7 @@ export async function eventCard(
     facts: [when, ...(theirs ? [theirs] : []), ...cardLocationLines(event, joinUrl)],
     tile: dateTileOf(event.startsAt, event.timeZone),
     // A draft's cover is not public, and a canceled event's cover would distract from the cancellation.
-    cover: event.status === 'published' ? await mailCover(event) : undefined,
+    cover: event.status === 'published' ? await coverImageForMail(event) : undefined,
     canceled: event.status === 'cancelled',
   }
 }
