@@ -315,7 +315,7 @@ const digits = [
 ]
 
 /** The event's number, such as "#4", as an item of the cover. */
-export function numberItem(number: string, { ink: color }: CoverColors): CoverItem {
+export function eventNumberCoverItem(number: string, { ink: color }: CoverColors): CoverItem {
   const width = 52 + number.length * 55 - 19
   const scale = Math.min(1.05, 230 / width)
   const signs = repeat(number.length, (at) =>

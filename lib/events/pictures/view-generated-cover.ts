@@ -3,9 +3,9 @@ import { type CoverColors, coverColors } from './view-colors.ts'
 import {
   type CoverItem,
   cup,
+  eventNumberCoverItem,
   largeItems,
   mug,
-  numberItem,
   type SeededRandom,
   smallItems,
   stickyNote,
@@ -106,7 +106,7 @@ export function layOutCover({ seed, number }: CoverSpec, colors: CoverColors): P
 
   const [side, level] = [pick([-1, 1]), pick([-1, 1])]
   if (number) {
-    const coverItem = numberItem(number, colors)
+    const coverItem = eventNumberCoverItem(number, colors)
     placed.push(
       placeItem(
         coverItem,
