@@ -12,7 +12,7 @@ export function maySeeGuests(actor: Actor, event: { status: string; moderatorIds
 }
 
 /** Only organizers see the email addresses of guests and of people with a role. */
-export function maySeeAddresses(actor: Actor): boolean {
+export function maySeeEmailAddresses(actor: Actor): boolean {
   return isOrganizer(actor)
 }
 

@@ -5,7 +5,7 @@ import { db, type Tx } from '#lib/db/client'
 import { env } from '#lib/env'
 import { getWalkIns } from '#lib/events/check-in/queries'
 import { getAllGuests } from '#lib/events/guests/queries'
-import { maySeeAddresses } from '#lib/events/policy'
+import { maySeeEmailAddresses } from '#lib/events/policy'
 import { toExcel } from '#lib/excel'
 import { paths } from '#lib/paths'
 import { getAllSubscribers } from '#lib/people/subscriptions/queries'
@@ -64,7 +64,7 @@ export async function getGuestsWorkbook(
 }
 
 async function getGuestListWithWalkIns(actor: Actor, eventId: string): Promise<Result<GuestList & { slug: string }>> {
-  if (actor.kind === 'member' && !maySeeAddresses(actor)) return organizersOnly('manage events')
+  if (actor.kind === 'member' && !maySeeEmailAddresses(actor)) return organizersOnly('manage events')
   const all = await getAllGuests(actor, eventId)
   return all.ok ? ok({ ...all.value, walkIns: await getWalkIns(actor, eventId) }) : all
 }

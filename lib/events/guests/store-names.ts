@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { maySeeAddresses } from '#lib/events/policy'
+import { maySeeEmailAddresses } from '#lib/events/policy'
 
 /**
  * SQL for the people who agreed to be named on an event's page. The consent is stored on the RSVP and on each role,
@@ -53,7 +53,7 @@ export async function setAgreedToBeNamed(
  * that viewer could type any address at check-in, and learn whose it is.
  */
 export function personJoinSql(viewer: Actor): Prisma.Sql {
-  const people = maySeeAddresses(viewer)
+  const people = maySeeEmailAddresses(viewer)
     ? Prisma.sql`"Person"`
     : Prisma.sql`LATERAL (SELECT "id", coalesce(r."doorName", "name") AS "name", NULL::text AS "email", "nameHidden", "removedAt"
         FROM "Person")`

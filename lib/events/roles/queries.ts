@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { checkMaySeeGuests } from '#lib/events/guests/queries'
 import { getInvitedModerators } from '#lib/events/moderators'
-import { maySeeAddresses, maySeeEvent } from '#lib/events/policy'
+import { maySeeEmailAddresses, maySeeEvent } from '#lib/events/policy'
 import type { EventView } from '#lib/events/view'
 import { ok, type Result } from '#lib/result'
 import { listPublicTalks } from './planned-offers.ts'
@@ -53,7 +53,7 @@ export async function getManagedRoles(actor: Actor, eventId: string): Promise<Re
   return ok({
     open: openRoles(event.value, taken, new Date()),
     people: holders.map(({ role, personId, name, email, waits, hasSeat }) => {
-      return { role, personId, name, email: maySeeAddresses(actor) ? email : null, waits, hasSeat }
+      return { role, personId, name, email: maySeeEmailAddresses(actor) ? email : null, waits, hasSeat }
     }),
     invited: await getInvitedModerators(actor, eventId),
   })

@@ -16,7 +16,7 @@ import { getWalkIns } from '#lib/events/check-in/queries'
 import { getAllGuests, getGuests, getGuestsToApprove, getRemovableGuest } from '#lib/events/guests/queries'
 import { guestListQuery } from '#lib/events/guests/schema'
 import { guestDisplayName } from '#lib/events/guests/view'
-import { mayEditEvents, maySeeAddresses } from '#lib/events/policy'
+import { mayEditEvents, maySeeEmailAddresses } from '#lib/events/policy'
 import { getManagedEvent } from '#lib/events/queries'
 import { peopleText } from '#lib/events/seats/view'
 import { paths } from '#lib/paths'
@@ -45,7 +45,7 @@ export default async function GuestsPage({
   const past = event.overAt <= now
   const edits = mayEditEvents(actor)
   const mayChangeGuests = edits && !past && event.status === 'published'
-  const addresses = maySeeAddresses(actor)
+  const addresses = maySeeEmailAddresses(actor)
   const copied = addresses && guests.counts.all <= maxCopiedAddresses ? await getAllGuests(actor, id) : null
   const going = copied?.ok ? copied.value.guests.filter(({ state }) => state === 'going') : []
   const walkIns = await getWalkIns(actor, id)
