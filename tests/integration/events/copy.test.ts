@@ -9,7 +9,7 @@ import { saveCover } from '#lib/events/pictures/commands'
 import { getCoverForForm, getVenuePhoto } from '#lib/events/pictures/queries'
 import { copiedFrom } from '#lib/events/pictures/schema'
 import { getEvent, getManagedEvent } from '#lib/events/queries'
-import { getCopyTitle } from '#lib/events/queries-lists'
+import { getTitleForEventCopy } from '#lib/events/queries-lists'
 import { claimRole } from '#lib/events/roles/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
@@ -45,7 +45,11 @@ const read = (id: string) => db().event.findUniqueOrThrow({ where: { id } })
 /** Saves the form for a copy as it opens, with a date. */
 async function copy(olga: Awaited<ReturnType<typeof aMember>>, id: string) {
   const event = valued(await getManagedEvent(olga, id))
-  const values = { ...eventCopyToFormValues(event), title: await getCopyTitle(olga, event.title), date: '2099-08-13' }
+  const values = {
+    ...eventCopyToFormValues(event),
+    title: await getTitleForEventCopy(olga, event.title),
+    date: '2099-08-13',
+  }
   return valued(await createEvent(olga, eventBody.parse(values), copiedFrom.parse(values).copyOf))
 }
 

@@ -11,7 +11,7 @@ import { zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/cover-venue'
 import { mayEditEvents } from '#lib/events/policy'
 import { getManagedEvent } from '#lib/events/queries'
-import { getCopyTitle, getLatestEvent } from '#lib/events/queries-lists'
+import { getLatestEvent, getTitleForEventCopy } from '#lib/events/queries-lists'
 import { isId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
@@ -26,7 +26,7 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
   const copied = typeof from === 'string' && isId(from) ? await getManagedEvent(actor, from) : null
   const [site, last] = await Promise.all([currentSite(), getLatestEvent(actor)])
   const values: FormValues = copied?.ok
-    ? { ...eventCopyToFormValues(copied.value), title: await getCopyTitle(actor, copied.value.title) }
+    ? { ...eventCopyToFormValues(copied.value), title: await getTitleForEventCopy(actor, copied.value.title) }
     : newEventFormDefaults(site.timeZone, last)
   return (
     <Page>

@@ -9,7 +9,7 @@ import { dayOf, zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/cover-venue'
 import { mayEditEvents } from '#lib/events/policy'
 import { getManagedEvent } from '#lib/events/queries'
-import { getCopyTitle, getLatestEvent } from '#lib/events/queries-lists'
+import { getLatestEvent, getTitleForEventCopy } from '#lib/events/queries-lists'
 import { isId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
@@ -22,7 +22,9 @@ export default async function NewSeriesPage({ searchParams }: PageProps<'/organi
   if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
   const { from } = await searchParams
   const found = typeof from === 'string' && isId(from) ? await getManagedEvent(actor, from) : null
-  const repeated = found?.ok ? { ...found.value, nextTitle: await getCopyTitle(actor, found.value.title) } : null
+  const repeated = found?.ok
+    ? { ...found.value, nextTitle: await getTitleForEventCopy(actor, found.value.title) }
+    : null
   const [{ timeZone }, last] = await Promise.all([currentSite(), getLatestEvent(actor)])
   const values = newSeriesFormDefaults({ timeZone, today: dayOf(new Date(), timeZone), last }, repeated)
   return (
