@@ -24,7 +24,7 @@ import { zoneName } from '#lib/date-format'
 import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
 import { isActiveRsvp } from '#lib/events/guests/rules'
 import { getNextEvent } from '#lib/events/queries'
-import { getLaterEvents, getRecentEvents } from '#lib/events/queries-lists'
+import { getRecentEvents, getUpcomingEventsAfter } from '#lib/events/queries-lists'
 import { getTeasers } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
 import { getSubscribed } from '#lib/people/subscriptions/queries'
@@ -46,7 +46,7 @@ export default async function HomePage(): Promise<ReactNode> {
   const [teasers, gathering, later, waiting, remembered] = await Promise.all([
     getTeasers(actor, recent),
     next && getTopicsAndGuests(actor, next.id),
-    next ? getLaterEvents(actor, next, 3) : [],
+    next ? getUpcomingEventsAfter(actor, next, 3) : [],
     next ? getCarryOverTopicTitles(actor, next.id) : [],
     next && getRsvpFromInvitationCookie(actor, await currentCookies(), next.id),
   ])

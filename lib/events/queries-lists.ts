@@ -48,7 +48,7 @@ export async function getUpcomingEvents(_actor: Actor, limit: number): Promise<E
 }
 
 /** Upcoming events after this one, soonest first, for the home page. */
-export async function getLaterEvents(_actor: Actor, after: EventView, limit: number): Promise<EventView[]> {
+export async function getUpcomingEventsAfter(_actor: Actor, after: EventView, limit: number): Promise<EventView[]> {
   return rows.listEventsAfter(after, limit)
 }
 

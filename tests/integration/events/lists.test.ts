@@ -4,7 +4,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { listEvents } from '#lib/events/api'
 import { getEvent } from '#lib/events/queries'
-import { getEventsJson, getEventsPage, getLaterEvents, getLatestEvent } from '#lib/events/queries-lists'
+import { getEventsJson, getEventsPage, getLatestEvent, getUpcomingEventsAfter } from '#lib/events/queries-lists'
 import { eventListQuery } from '#lib/events/schema'
 import { eventsPerPage, toEventView } from '#lib/events/view'
 import { newId } from '#lib/ids'
@@ -89,7 +89,7 @@ it('finds the events after the next one, and the latest for the form', async () 
   const [, next = '', later = ''] = await someEvents(3)
   await db().event.create({ data: meetingRow({ status: 'draft' }) })
   const event = await getEvent(visitor, (await db().event.findUniqueOrThrow({ where: { id: next } })).slug)
-  expect((event && (await getLaterEvents(visitor, event, 3)))?.map(({ id }) => id)).toEqual([later])
+  expect((event && (await getUpcomingEventsAfter(visitor, event, 3)))?.map(({ id }) => id)).toEqual([later])
   expect(await getLatestEvent(await aMember('Olga', 'organizer'))).toMatchObject({ status: 'draft' })
   expect(await getLatestEvent(visitor)).toMatchObject({ id: later })
 })
