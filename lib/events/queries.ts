@@ -117,7 +117,7 @@ export async function getMyRsvps(actor: Actor): Promise<rows.MyRsvp[]> {
 export type RegularSeriesView = { id: string; name: string; pattern: string; regular: boolean }
 
 /** The series in which the member is a regular (automatically RSVP’d to each event), or can become one. */
-export async function getRegularSeries(actor: Actor): Promise<RegularSeriesView[]> {
+export async function getSeriesForRegularSignup(actor: Actor): Promise<RegularSeriesView[]> {
   if (actor.kind !== 'member') return []
   const found = await listSeriesForMember(actor.id)
   return found.map(({ id, title, rule, regular }) => ({

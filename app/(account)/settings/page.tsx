@@ -19,7 +19,7 @@ import { currentZoneName } from '#lib/date-format'
 import { zoneOptions } from '#lib/dates'
 import { env } from '#lib/env'
 import { getModeratedEvents } from '#lib/events/moderators'
-import { getMyRsvps, getRegularSeries } from '#lib/events/queries'
+import { getMyRsvps, getSeriesForRegularSignup } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { getCalendarToken } from '#lib/people/calendar'
 import { getFindable, getPendingAddressChange, getSessions } from '#lib/people/queries-account'
@@ -44,7 +44,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
   const actor = await requireMember(paths.settings())
   const [rsvps, series, moderated, sessions, waiting, subscribed, findable, site, token] = await Promise.all([
     getMyRsvps(actor),
-    getRegularSeries(actor),
+    getSeriesForRegularSignup(actor),
     getModeratedEvents(actor),
     getSessions(actor),
     getPendingAddressChange(actor),

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { publishEvent } from '#lib/events/commands'
 import { blockPerson } from '#lib/events/commands-block'
-import { getEvent, getRegularSeries } from '#lib/events/queries'
+import { getEvent, getSeriesForRegularSignup } from '#lib/events/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventMails, seatMails } from '#lib/events/rsvp/mail'
@@ -128,12 +128,12 @@ it('is for members, and shows them only series with published events', async () 
   expect(codeOf(await setOwnRegularStatus(visitor, id, 'on'))).toBe('sign-in-first')
   expect(codeOf(await setOwnRegularStatus(ana, id, 'on'))).toBe('no-such-series')
   expect(codeOf(await setOwnRegularStatus(ana, newId(), 'on'))).toBe('no-such-series')
-  expect(await getRegularSeries(ana)).toEqual([])
+  expect(await getSeriesForRegularSignup(ana)).toEqual([])
   const [event] = await eventsOf(id)
   if (!event) throw new Error('The event is missing.')
   valued(await publishEvent(olga, event.id))
   valued(await setOwnRegularStatus(ana, id, 'on'))
-  expect(await getRegularSeries(ana)).toMatchObject([{ name: 'Coffee Chat', regular: true }])
+  expect(await getSeriesForRegularSignup(ana)).toMatchObject([{ name: 'Coffee Chat', regular: true }])
   expect(await getEvent(ana, event.slug)).toMatchObject({ series: { id, regular: true } })
   expect(await getEvent(visitor, event.slug)).toMatchObject({ series: { id, regular: false } })
 })
