@@ -172,7 +172,7 @@ export type RsvpLinkView = {
 }
 
 /** The data for the page of an RSVP link. Writes nothing, since email programs open links too. */
-export async function getRsvpLink(actor: Actor, text: string): Promise<Result<RsvpLinkView>> {
+export async function getRsvpLinkPageData(actor: Actor, text: string): Promise<Result<RsvpLinkView>> {
   const token = readToken(text)
   const link = token && (await findRsvpLink(db(), token.id))
   const verdict = token && link ? checkToken(token, rsvpScope(link), new Date()) : 'bad'

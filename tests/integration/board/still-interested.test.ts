@@ -4,7 +4,7 @@ import { runBoardCommand } from '#lib/board/commands'
 import { getCarryOverTopicsForRsvp } from '#lib/board/queries-carry'
 import { createBoardIfMissing } from '#lib/board/store/write'
 import { db } from '#lib/db/client'
-import { getRsvpLink } from '#lib/events/queries'
+import { getRsvpLinkPageData } from '#lib/events/queries'
 import { newId } from '#lib/ids'
 import { aBoard, aCommand, accepted, aMember, joins, run } from '#tests/support/board'
 import { anEvent, aRequest, codeOf, day, fromNow, valued } from '#tests/support/factories'
@@ -44,7 +44,7 @@ it('asks in the mail with the invitation, without naming anonymous topics', asyn
   expect(mail?.text).toContain('Still interested?')
   expect(mail?.text).toContain('“Tea”\nand 1 more')
   expect(mail?.text).not.toContain('Naps')
-  expect(valued(await getRsvpLink(visitor, token))).toMatchObject({ state: 'going', mayActForGuest: true })
+  expect(valued(await getRsvpLinkPageData(visitor, token))).toMatchObject({ state: 'going', mayActForGuest: true })
 })
 
 it('does not ask people without remaining topics', async () => {

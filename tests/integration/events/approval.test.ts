@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { editEvent, unpublishEvent } from '#lib/events/commands'
 import { addGuest, approveGuest, removeGuest } from '#lib/events/guests/commands'
-import { getEvent, getRsvpLink } from '#lib/events/queries'
+import { getEvent, getRsvpLinkPageData } from '#lib/events/queries'
 import { cancelByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { workers } from '#lib/wire'
@@ -67,7 +67,7 @@ it('gives seats only to guests whom an organizer has approved', async () => {
 
   // Declined guests can't undo that. They can ask again, and are not approved by coming back.
   expect(codeOf(await undoCancelByLink(cy.link))).toBe('canceled-by-organizer')
-  expect(valued(await getRsvpLink(visitor, cy.link))).toMatchObject({ state: 'declined', undo: null })
+  expect(valued(await getRsvpLinkPageData(visitor, cy.link))).toMatchObject({ state: 'declined', undo: null })
   await comes(event, 'cy')
   valued(await cancelByLink(bo.link))
   expect(await standing(event)).toEqual({ ana: 'going', bo: 'cancelled', cy: 'asks' })

@@ -3,7 +3,7 @@ import { afterEach, expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
 import type { Event } from '#lib/db/generated/client'
 import { env, setEnv } from '#lib/env'
-import { getAddToCalendarLinks, getEventCalendar, getRsvpLink } from '#lib/events/queries'
+import { getAddToCalendarLinks, getEventCalendar, getRsvpLinkPageData } from '#lib/events/queries'
 import { cancelByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { aMember, anEvent, aRequest, valued } from '#tests/support/factories'
 import { invitations } from '#tests/support/invitations'
@@ -62,7 +62,7 @@ it('is offered to guests with a seat next to Google Calendar and Outlook.com, by
   await deliver()
   const [mail] = await mailbox(ana.email)
   const token = tokenIn(mail, 'rsvp')
-  const shown = async () => getAddToCalendarLinks(visitor, valued(await getRsvpLink(visitor, token)))
+  const shown = async () => getAddToCalendarLinks(visitor, valued(await getRsvpLinkPageData(visitor, token)))
   const links = await shown()
   expect(new URL(links?.google ?? '').hostname).toBe('calendar.google.com')
   expect(new URL(links?.outlook ?? '').hostname).toBe('outlook.live.com')

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
-import { getRsvpLink } from '#lib/events/queries'
+import { getRsvpLinkPageData } from '#lib/events/queries'
 import { cancelByLink, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { linkExpiry, rsvpScope } from '#lib/events/rules'
 import { newId } from '#lib/ids'
@@ -34,7 +34,7 @@ const topicsOf = (boardId: string) => db().topic.findMany({ where: { boardId }, 
 it('creates the RSVP with Confirm: seat, invitation, topic, member and session', async () => {
   const event = await anEvent()
   const { link, request } = await aRequest(event, 'ana@example.org', { topic: 'Clock skew' })
-  expect(valued(await getRsvpLink(visitor, link))).toMatchObject({
+  expect(valued(await getRsvpLinkPageData(visitor, link))).toMatchObject({
     state: 'unconfirmed',
     first: true,
     topic: 'Clock skew',
@@ -45,7 +45,7 @@ it('creates the RSVP with Confirm: seat, invitation, topic, member and session',
   expect(await db().session.findMany()).toMatchObject([{ id: session?.id, personId: rsvp?.personId }])
   expect(await topicsOf(event.id)).toMatchObject([{ title: 'Clock skew, again' }])
   expect(await queued()).toEqual(['rsvp-confirmed ana@example.org', 'rsvp-request ana@example.org'])
-  expect(valued(await getRsvpLink(visitor, link))).toMatchObject({ state: 'going', first: false, topic: '' })
+  expect(valued(await getRsvpLinkPageData(visitor, link))).toMatchObject({ state: 'going', first: false, topic: '' })
 })
 
 it('is idempotent: one RSVP, mail, topic and session', async () => {
@@ -153,7 +153,7 @@ it.each<{ who: string; signedIn: boolean; prepare: (requestId: string) => Promis
   const { link, request } = await aRequest(event, 'ana@example.org')
   await prepare(request.id)
   const actor = over ? await aMember(over) : visitor
-  expect(valued(await getRsvpLink(actor, link)).first).toBe(signedIn)
+  expect(valued(await getRsvpLinkPageData(actor, link)).first).toBe(signedIn)
   expect(valued(await confirm(link, { actor })).session !== null).toBe(signedIn)
   expect(await db().session.count({ where: { person: { email: 'ana@example.org' } } })).toBe(signedIn ? 1 : 0)
 })
@@ -162,7 +162,7 @@ it('signs in only with the first confirmation', async () => {
   const event = await anEvent()
   const [first, second] = [await aRequest(event, 'ana@example.org'), await aRequest(event, 'ana@example.org')]
   expect(valued(await confirm(first.link)).session).not.toBeNull()
-  expect(valued(await getRsvpLink(visitor, second.link)).first).toBe(false)
+  expect(valued(await getRsvpLinkPageData(visitor, second.link)).first).toBe(false)
   expect(valued(await confirm(second.link)).session).toBeNull()
   valued(await cancelByLink(first.link))
   const third = await aRequest(event, 'ana@example.org')
@@ -178,7 +178,7 @@ it('accepts the link until a day after the event', async () => {
   const late = makeToken(request.id, fromNow(-1000), scope)
   const over = { startsAt: fromNow(-2 * day), endsAt: fromNow(-day - hour) }
   await db().event.update({ where: { id: event.id }, data: over })
-  expect(codeOf(await getRsvpLink(visitor, late))).toBe('link-expired')
+  expect(codeOf(await getRsvpLinkPageData(visitor, late))).toBe('link-expired')
   expect(codeOf(await confirm(late))).toBe('link-expired')
   expect(codeOf(await cancelByLink(late))).toBe('link-expired')
   await db().event.update({ where: { id: event.id }, data: { endsAt: event.endsAt } })
@@ -193,7 +193,7 @@ it('revokes all links of an RSVP by its generation, also of merged requests', as
   valued(await confirm(second.link))
   await db().rsvp.updateMany({ data: { generation: 1 } })
   for (const { link } of [first, second])
-    for (const act of [getRsvpLink(visitor, link), cancelByLink(link), undoCancelByLink(link), confirm(link)])
+    for (const act of [getRsvpLinkPageData(visitor, link), cancelByLink(link), undoCancelByLink(link), confirm(link)])
       expect(codeOf(await act)).toBe('bad-link')
   valued(await cancelByLink(linkOf(event, first.request.id, 'ana@example.org', 1)))
 })
@@ -247,5 +247,5 @@ it('keeps a link valid until a day after an event that was moved', async () => {
   )
   expect(codeOf(await confirm(written))).toBe('ok')
   await db().event.update({ where: { id: event.id }, data: old })
-  expect(codeOf(await getRsvpLink(visitor, written))).toBe('link-expired')
+  expect(codeOf(await getRsvpLinkPageData(visitor, written))).toBe('link-expired')
 })

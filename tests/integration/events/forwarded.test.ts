@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getRsvpLink } from '#lib/events/queries'
+import { getRsvpLinkPageData } from '#lib/events/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { requestSignIn, signInByLink } from '#lib/people/commands'
 import { databaseUrl } from '#tests/support/database'
@@ -53,14 +53,14 @@ it.each([
   valued(await rsvpAsMember(ana, event.id))
   const [rsvp] = await rsvpsOf(event)
   const link = linkOf(event, rsvp?.id ?? '', email)
-  expect(valued(await getRsvpLink(visitor, link))).toMatchObject({ mayActForGuest: false, name: 'Ana' })
+  expect(valued(await getRsvpLinkPageData(visitor, link))).toMatchObject({ mayActForGuest: false, name: 'Ana' })
   const before = await fingerprint(databaseUrl, counts)
   for (const said of [{ name: 'Somebody Else' }, { topic: 'Tea' }, { name: 'Ana', topic: 'Tea' }])
     for (const actor of [visitor, eve]) expect(codeOf(await act(link, 'change', said, actor))).toBe('sign-in-for-that')
   expect(codeOf(await act(link, 'change', { name: 'Ana' }))).toBe('ok')
   expect(await fingerprint(databaseUrl, counts)).toEqual(before)
 
-  expect(valued(await getRsvpLink(ana, link)).mayActForGuest).toBe(true)
+  expect(valued(await getRsvpLinkPageData(ana, link)).mayActForGuest).toBe(true)
   valued(await act(link, 'change', { name: 'Ana B.', topic: 'Tea' }, ana))
   expect(await rsvpsOf(event)).toMatchObject([{ person: { name: 'Ana B.' } }])
   expect(await db().topic.count()).toBe(1)
@@ -70,7 +70,11 @@ it('lets organizers confirm a seat by link, but only under their own name', asyn
   await anOrganizer()
   const event = await anEvent()
   const { link } = await aRequest(event, email, { name: 'Somebody Else', topic: 'Tea' })
-  expect(valued(await getRsvpLink(visitor, link))).toMatchObject({ mayActForGuest: false, name: 'Ana', topic: 'Tea' })
+  expect(valued(await getRsvpLinkPageData(visitor, link))).toMatchObject({
+    mayActForGuest: false,
+    name: 'Ana',
+    topic: 'Tea',
+  })
   expect(codeOf(await act(link, 'confirm', { name: 'Ana', topic: 'Tea' }))).toBe('sign-in-for-that')
   expect(await rsvpsOf(event)).toEqual([])
   valued(await act(link, 'confirm', { name: 'Somebody Else' }))
@@ -82,16 +86,16 @@ it('accepts a topic only while Confirm signs the member in', async () => {
   await aPerson('Ana', { hasSignedIn: true })
   const [event, other] = [await anEvent(), await anEvent()]
   const { link } = await aRequest(event, email)
-  expect(valued(await getRsvpLink(visitor, link))).toMatchObject({ mayActForGuest: true, first: true })
+  expect(valued(await getRsvpLinkPageData(visitor, link))).toMatchObject({ mayActForGuest: true, first: true })
   expect(valued(await act(link, 'confirm', { name: 'Ana B.', topic: 'Tea' })).session).not.toBeNull()
   expect(await rsvpsOf(event)).toMatchObject([{ person: { name: 'Ana' } }])
   expect(await db().topic.count()).toBe(1)
-  expect(valued(await getRsvpLink(visitor, link)).mayActForGuest).toBe(false)
+  expect(valued(await getRsvpLinkPageData(visitor, link)).mayActForGuest).toBe(false)
   expect(codeOf(await act(link, 'change', { name: 'Eve' }))).toBe('sign-in-for-that')
 
   const { link: late, request } = await aRequest(other, email)
   await db().rsvpRequest.update({ where: { id: request.id }, data: { createdAt: fromNow(-2 * day) } })
-  expect(valued(await getRsvpLink(visitor, late))).toMatchObject({ mayActForGuest: false, first: false })
+  expect(valued(await getRsvpLinkPageData(visitor, late))).toMatchObject({ mayActForGuest: false, first: false })
   expect(codeOf(await act(late, 'confirm', { topic: 'Milk' }))).toBe('sign-in-for-that')
   valued(await act(late, 'confirm'))
 })

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { hideName } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { getGuestNames } from '#lib/events/guests/queries'
-import { getRsvpLink } from '#lib/events/queries'
+import { getRsvpLinkPageData } from '#lib/events/queries'
 import { claimRole, setNamedInRole } from '#lib/events/roles/commands'
 import { getEventRoles } from '#lib/events/roles/queries'
 import { cancelByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
@@ -26,7 +26,7 @@ it('names only guests with a seat who chose it, while the event is ahead', async
   valued(await act(bo, { action: 'confirm', named: true }))
   valued(await act(cy, { action: 'confirm', named: true }))
   expect(await names()).toEqual(['Bo'])
-  expect(valued(await getRsvpLink(visitor, bo)).named).toBe(true)
+  expect(valued(await getRsvpLinkPageData(visitor, bo)).named).toBe(true)
 
   valued(await act(ana, { action: 'change', named: true }))
   expect(await names()).toEqual(['Ana', 'Bo'])

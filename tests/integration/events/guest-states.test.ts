@@ -13,7 +13,7 @@ import { getGuests } from '#lib/events/guests/queries'
 import { guestState, isOnWaitlist, type RsvpState, rsvpStates } from '#lib/events/guests/rules'
 import { guestListQuery } from '#lib/events/guests/schema'
 import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from '#lib/events/guests/store-state'
-import { getEvent, getManagedEvent, getMyRsvps, getRsvpLink } from '#lib/events/queries'
+import { getEvent, getManagedEvent, getMyRsvps, getRsvpLinkPageData } from '#lib/events/queries'
 import { getGuestList } from '#lib/events/queries-organizers'
 import { claimRole } from '#lib/events/roles/commands'
 import { assignRole } from '#lib/events/roles/commands-assign'
@@ -90,7 +90,7 @@ it('shows the same state in lists, counts, the export, calendars and emails', as
   const { olga, event, guests } = await everyState()
   const { link } = await aRequest(event, 'new@example.org')
   for (const email of ['new@example.org', guests.going.email]) await aRequest(event, email)
-  expect(valued(await getRsvpLink(visitor, link)).state).toBe('unconfirmed')
+  expect(valued(await getRsvpLinkPageData(visitor, link)).state).toBe('unconfirmed')
   expect(byName(valued(await getGuestList(olga, event.id)).guests)).toEqual(asNamed)
   expect(byName(valued(await getCheckInList(olga, event.id)).guests)).toEqual(asNamed)
   for (const state of rsvpStates) {

@@ -9,7 +9,7 @@ import {
   rsvpByInvitation,
 } from '#lib/events/announcements/invitation'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
-import { getRsvpLink } from '#lib/events/queries'
+import { getRsvpLinkPageData } from '#lib/events/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
 import { cancelAsMember, requestRsvp } from '#lib/events/rsvp/commands'
 import { createSeries, editSeries, publishDrafts } from '#lib/events/series/commands'
@@ -217,7 +217,7 @@ it('keeps a newcomer’s answers from the form until they confirm', async () => 
   await runDueJobs()
   const token = tokenIn((await mailbox('ana@example.org'))[0], 'rsvp')
   const answers = [{ question: 'Lunch?', answer: 'Soup' }]
-  expect(valued(await getRsvpLink(visitor, token))).toMatchObject({ answers })
+  expect(valued(await getRsvpLinkPageData(visitor, token))).toMatchObject({ answers })
   valued(await actByRsvpLink(visitor, token, { action: 'confirm' }, 'a test'))
   expect(await rsvpsOf(event)).toMatchObject([{ answers }])
 })

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { getEvent, getRsvpLink } from '#lib/events/queries'
+import { getEvent, getRsvpLinkPageData } from '#lib/events/queries'
 import { cancelByLink, undoCancelByLink } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
 import { workers } from '#lib/wire'
@@ -51,7 +51,7 @@ it('offers a seat on the last day, and passes it on if no one accepts', async ()
   const [offer] = await mailbox('bo@example.org')
   expect(offer?.subject).toBe('A seat opened up: Coffee Chat')
   expect(offer?.text).toMatch(/A seat opened up for you\.\sAccept\sby\s\w+,[^.]*\d\s[AP]M\sPT\./)
-  expect(valued(await getRsvpLink(visitor, bo)).event.mine?.offeredUntil).not.toBeNull()
+  expect(valued(await getRsvpLinkPageData(visitor, bo)).event.mine?.offeredUntil).not.toBeNull()
   expect(await standing(event)).toMatchObject({ bo: 'waitlisted, offered' })
 
   await passDeadline(event)
@@ -64,7 +64,7 @@ it('offers a seat on the last day, and passes it on if no one accepts', async ()
   valued(await act(ana, { action: 'accept' }))
   expect(await standing(event)).toEqual({ ana: 'going', bo: 'cancelled', cy: 'waitlisted' })
   expect(await outbox('rsvp-seated')).toHaveLength(1)
-  expect(valued(await getRsvpLink(visitor, ana)).asksStillComing).toBe(false)
+  expect(valued(await getRsvpLinkPageData(visitor, ana)).asksStillComing).toBe(false)
   valued(await undoCancelByLink(bo))
   valued(await cancelByLink(cy))
   expect(await standing(event)).toEqual({ ana: 'going', bo: 'waitlisted', cy: 'cancelled' })
@@ -91,12 +91,12 @@ it('moves no one in the last two hours, and gives a seat back to those who undo'
   valued(await cancelByLink(ana))
   expect(await standing(event)).toEqual({ ana: 'cancelled', bo: 'waitlisted' })
   expect(await outbox('seat-offered')).toEqual([])
-  expect(valued(await getRsvpLink(visitor, ana)).undo).toEqual({ from: 'seat', seat: true, roles: [] })
+  expect(valued(await getRsvpLinkPageData(visitor, ana)).undo).toEqual({ from: 'seat', seat: true, roles: [] })
   valued(await undoCancelByLink(ana))
   expect(await standing(event)).toEqual({ ana: 'going', bo: 'waitlisted' })
   // Bo waited for it, and still does after the same slip.
   valued(await cancelByLink(bo))
-  expect(valued(await getRsvpLink(visitor, bo)).undo).toEqual({ from: 'waitlist', seat: false, roles: [] })
+  expect(valued(await getRsvpLinkPageData(visitor, bo)).undo).toEqual({ from: 'waitlist', seat: false, roles: [] })
   valued(await undoCancelByLink(bo))
   expect(await standing(event)).toEqual({ ana: 'going', bo: 'waitlisted' })
 })

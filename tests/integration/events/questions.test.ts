@@ -4,7 +4,7 @@ import { type Member, visitor } from '#lib/auth/actor'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
 import { createEvent, editEvent } from '#lib/events/commands'
-import { getRsvpLink } from '#lib/events/queries'
+import { getRsvpLinkPageData } from '#lib/events/queries'
 import { getEditableEvent, getGuestList } from '#lib/events/queries-organizers'
 import { cancelByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
@@ -22,7 +22,7 @@ it('asks guests the organizer’s questions, and shows the organizer their answe
   const { link } = await aRequest(event, 'ana@example.org')
   expect(codeOf(await act(link, { action: 'confirm', answer1: 'Maybe' }))).toBe('invalid')
   valued(await act(link, { action: 'confirm', answer1: 'Yes' }))
-  const mine = async () => valued(await getRsvpLink(visitor, link)).event.mine?.answers
+  const mine = async () => valued(await getRsvpLinkPageData(visitor, link)).event.mine?.answers
   expect(await mine()).toEqual([{ question: 'Lunch?', answer: 'Yes' }])
 
   await db().event.update({ where: { id: event.id }, data: { questions: 'Who sent you?' } })

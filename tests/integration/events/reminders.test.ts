@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { listAllGuests } from '#lib/events/guests/store'
-import { getRsvpLink } from '#lib/events/queries'
+import { getRsvpLinkPageData } from '#lib/events/queries'
 import { remindGuests, switchReminder } from '#lib/events/reminders/commands'
 import { getReminders } from '#lib/events/reminders/queries'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
@@ -66,7 +66,7 @@ it('asks “Still coming?” again if the event is postponed by a day or more', 
   const event = await anEvent(startingIn(20 * hour))
   const ana = await aSeat('Ana', event)
   const olga = await aMember('Olga', 'organizer')
-  const page = async () => valued(await getRsvpLink(visitor, ana.link))
+  const page = async () => valued(await getRsvpLinkPageData(visitor, ana.link))
   const kept = async () =>
     (await getReminders(olga, await db().event.findUniqueOrThrow({ where: { id: event.id } }))).kept
   /** A day later, when the event that was postponed is again 20 hours away. */
@@ -186,14 +186,14 @@ it('can be switched off for an event and for the site, by organizers', async () 
 it('asks “Still coming?” with times in both zones, and takes the answer from a button', async () => {
   const event = await anEvent(startingIn(20 * hour))
   const ana = await aSeat('Ana', event, 20 * day, 'Europe/Berlin')
-  expect(valued(await getRsvpLink(visitor, ana.link)).asksStillComing).toBe(false)
+  expect(valued(await getRsvpLinkPageData(visitor, ana.link)).asksStillComing).toBe(false)
   await remindGuests()
   await deliver()
   const [mail] = await mailbox(ana.email)
   expect(mail?.text).toMatch(/PT\nYour time: .*\(Berlin\)/)
   expect(mail?.text.match(/\/rsvp\//g)).toHaveLength(1)
   const token = tokenIn(mail, 'rsvp')
-  const page = async () => valued(await getRsvpLink(visitor, token))
+  const page = async () => valued(await getRsvpLinkPageData(visitor, token))
   expect(await page()).toMatchObject({ state: 'going', asksStillComing: true })
   expect(await page()).toMatchObject({ asksStillComing: true })
   const keep = () => actByRsvpLink(visitor, token, { action: 'keep' }, 'a test')

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { addGuest } from '#lib/events/guests/commands'
-import { getRsvpLink } from '#lib/events/queries'
+import { getRsvpLinkPageData } from '#lib/events/queries'
 import { cancelByLink } from '#lib/events/rsvp/commands'
 import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/factories'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
@@ -22,7 +22,7 @@ async function twoRequests(settings: Parameters<typeof anEvent>[0] = {}, said: o
 
 it('says whose seat the address has, and renames no one', async () => {
   const { event, link } = await twoRequests()
-  expect(valued(await getRsvpLink(visitor, link))).toMatchObject({
+  expect(valued(await getRsvpLinkPageData(visitor, link))).toMatchObject({
     state: 'unconfirmed',
     name: 'Ana Lima',
     known: { otherName: 'Bruno Lima', rsvp: { state: 'going', plusOnes: 0 } },
@@ -36,7 +36,7 @@ it('renames no one from another event, after a cancellation, or in their own bro
   valued(await cancelByLink(first))
   const other = await aRequest(await anEvent(), email, { name: 'Bruno Lima' })
   for (const one of [link, other.link]) {
-    expect(valued(await getRsvpLink(visitor, one)).known).toEqual({ otherName: 'Bruno Lima', rsvp: null })
+    expect(valued(await getRsvpLinkPageData(visitor, one)).known).toEqual({ otherName: 'Bruno Lima', rsvp: null })
     valued(await confirm(one, { name: 'Bruno Lima' }))
   }
   const cy = await aMember('Cy')
@@ -48,7 +48,7 @@ it('renames no one from another event, after a cancellation, or in their own bro
 it('takes a name in other letter case for the same person', async () => {
   const { event } = await twoRequests()
   const { link } = await aRequest(event, email, { name: 'ana lima' })
-  expect(valued(await getRsvpLink(visitor, link)).known?.otherName).toBeNull()
+  expect(valued(await getRsvpLinkPageData(visitor, link)).known?.otherName).toBeNull()
 })
 
 it('keeps the answers of the first guest', async () => {
@@ -72,7 +72,7 @@ it.each([
 ])('refuses a plus-one at an event with %o, and keeps the request open', async (settings, code) => {
   const { link } = await twoRequests(settings)
   expect(codeOf(await confirm(link, { asPlusOne: true }))).toBe(code)
-  expect(valued(await getRsvpLink(visitor, link)).state).toBe('unconfirmed')
+  expect(valued(await getRsvpLinkPageData(visitor, link)).state).toBe('unconfirmed')
 })
 
 it('tells an organizer who adds the second person in the form', async () => {

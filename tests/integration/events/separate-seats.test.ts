@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { editEvent } from '#lib/events/commands'
 import { getPersonalCalendarFeed } from '#lib/events/feeds'
-import { getEvent, getEventCalendar, getManagedEvent, getMeetingUrl, getRsvpLink } from '#lib/events/queries'
+import { getEvent, getEventCalendar, getManagedEvent, getMeetingUrl, getRsvpLinkPageData } from '#lib/events/queries'
 import { cancelByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
 import { getCalendarToken } from '#lib/people/calendar'
@@ -69,7 +69,7 @@ it('switches at once if a seat is free; otherwise the guest keeps theirs, and ca
   expect(await seatsOf(event)).toMatchObject({ bo: 'going in-person' })
   valued(await act(bo, { ...toOnline, wait: true }))
   expect(await seatsOf(event)).toMatchObject({ bo: 'going in-person wants online' })
-  const { mine } = valued(await getRsvpLink(visitor, bo)).event
+  const { mine } = valued(await getRsvpLinkPageData(visitor, bo)).event
   expect(mine).toMatchObject({ state: 'going', place: 1, mode: 'in-person', wanted: 'online' })
 
   await comes(event, 'cy', 'in-person')

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getEvent, getRsvpLink } from '#lib/events/queries'
+import { getEvent, getRsvpLinkPageData } from '#lib/events/queries'
 import { requestRsvp } from '#lib/events/rsvp/commands'
 import { requestSignIn } from '#lib/people/commands'
 import { databaseUrl } from '#tests/support/database'
@@ -61,7 +61,7 @@ it('shows the typed text only behind the mailed link, not in the mail', async ()
   const [mail] = await mailbox(ana)
   expect(`${mail?.subject} ${mail?.text} ${mail?.html}`).not.toMatch(/Mallory|Typed/)
   expect(mail?.attachments).toEqual([])
-  expect(valued(await getRsvpLink(visitor, tokenIn(mail, 'rsvp')))).toMatchObject({
+  expect(valued(await getRsvpLinkPageData(visitor, tokenIn(mail, 'rsvp')))).toMatchObject({
     name: 'Mallory Typed',
     topic: 'Typed topic',
   })
@@ -115,7 +115,7 @@ it('refuses draft, canceled and past events without adding a row', async () => {
 it('shows nothing through its link once the event is a draft again', async () => {
   const event = await anEvent()
   const { link } = await aRequest(event, ana)
-  expect(codeOf(await getRsvpLink(visitor, link))).toBe('ok')
+  expect(codeOf(await getRsvpLinkPageData(visitor, link))).toBe('ok')
   await db().event.update({ where: { id: event.id }, data: { status: 'draft' } })
-  expect(codeOf(await getRsvpLink(visitor, link))).toBe('no-such-event')
+  expect(codeOf(await getRsvpLinkPageData(visitor, link))).toBe('no-such-event')
 })

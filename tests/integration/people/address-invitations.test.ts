@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getRsvpLink } from '#lib/events/queries'
+import { getRsvpLinkPageData } from '#lib/events/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { renewInvitations } from '#lib/events/rsvp/commands-new-address'
 import { newId } from '#lib/ids'
@@ -41,7 +41,7 @@ it('sends the new address one working link for each upcoming event', async () =>
     'Pending',
     'Waiting',
   ])
-  for (const mail of mails) expect(codeOf(await getRsvpLink(visitor, tokenIn(mail, 'rsvp')))).toBe('ok')
+  for (const mail of mails) expect(codeOf(await getRsvpLinkPageData(visitor, tokenIn(mail, 'rsvp')))).toBe('ok')
   const [before] = await invitations(ana.email)
   expect(await invitations(moved)).toEqual([
     { ...before, sequence: Number(before?.sequence) + 1, attendees: [`mailto:${moved}`] },

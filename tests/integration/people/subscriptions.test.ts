@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { blockPerson } from '#lib/events/commands-block'
-import { getRsvpLink } from '#lib/events/queries'
+import { getRsvpLinkPageData } from '#lib/events/queries'
 import { requestRsvp } from '#lib/events/rsvp/commands'
 import { rsvpBody } from '#lib/events/schema'
 import { getSubscribersFile } from '#lib/export/queries'
@@ -114,7 +114,7 @@ it('subscribes with the RSVP form, once the RSVP is confirmed with its box still
     valued(await requestRsvp(event.slug, { name, email, subscribe: asked }))
     await deliver()
     const link = tokenIn((await mailbox(email))[0], 'rsvp')
-    expect(valued(await getRsvpLink(visitor, link)).subscribe).toBe(asked === true)
+    expect(valued(await getRsvpLinkPageData(visitor, link)).subscribe).toBe(asked === true)
     expect(await rowOf(email)).toBeNull()
     valued(await actByRsvpLink(visitor, link, { action: 'confirm', ...answer }, 'a test'))
     return (await rowOf(email))?.source ?? null

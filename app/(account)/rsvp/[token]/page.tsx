@@ -16,7 +16,7 @@ import { getCarryOverTopicsForRsvp } from '#lib/board/queries-carry'
 import { env } from '#lib/env'
 import { isOnWaitlist } from '#lib/events/guests/rules'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
-import { getAddToCalendarLinks, getRsvpLink } from '#lib/events/queries'
+import { getAddToCalendarLinks, getRsvpLinkPageData } from '#lib/events/queries'
 import { reminderTime } from '#lib/events/reminders/rules'
 import { placeLabelForViewer } from '#lib/events/schema-venue'
 import { getDirections, getLinkAccess } from '#lib/events/venue'
@@ -34,7 +34,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const { token } = await params
   const { done, draft: draftId, change } = await searchParams
   const actor = await currentActor()
-  const link = await getRsvpLink(actor, token)
+  const link = await getRsvpLinkPageData(actor, token)
   if (!link.ok) return brokenLinkPage({ lead: link.failure.message }, statusOf(link.failure))
   const { event } = link.value
   const attended = asAttended(event)
