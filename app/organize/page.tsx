@@ -15,7 +15,7 @@ import { Card } from '#components/ui/card.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { mayEditEvents } from '#lib/events/policy'
-import { getManagedEvent, getNextEvent } from '#lib/events/queries'
+import { getEventWithGuestCounts, getNextEvent } from '#lib/events/queries'
 import { getToDos } from '#lib/events/to-do'
 import { getHealthProblems } from '#lib/health/queries'
 import { getOpenActions } from '#lib/notes/actions'
@@ -43,7 +43,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
       }),
     )
   const [next, problems, toDos, suggestions, actions, turnout] = await Promise.all([
-    getNextEvent(actor).then(async (view) => view && { view, event: await getManagedEvent(actor, view.id) }),
+    getNextEvent(actor).then(async (view) => view && { view, event: await getEventWithGuestCounts(actor, view.id) }),
     getHealthProblems(actor),
     getToDos(actor),
     countWaitingSuggestions(actor),

@@ -251,7 +251,7 @@ export type ManagedEvent = NonNullable<Awaited<ReturnType<typeof findEvent>>> &
   }
 
 /** An event with its guest counts, for organizers, and for its moderators once it is published. */
-export async function getManagedEvent(actor: Actor, id: string): Promise<Result<ManagedEvent>> {
+export async function getEventWithGuestCounts(actor: Actor, id: string): Promise<Result<ManagedEvent>> {
   const event = await checkMaySeeGuests(actor, id)
   return event.ok ? ok(await withGuestCounts(event.value)) : event
 }

@@ -8,7 +8,7 @@ import { getInvitation } from '#lib/events/announcements/invitation'
 import { getCheckInList, getWalkIns } from '#lib/events/check-in/queries'
 import { getPublicCalendar } from '#lib/events/feeds'
 import { getAllGuests, getLatestGuests } from '#lib/events/guests/queries'
-import { getEvent, getManagedEvent } from '#lib/events/queries'
+import { getEvent, getEventWithGuestCounts } from '#lib/events/queries'
 import { getEventRoles } from '#lib/events/roles/queries'
 import { writeExportFiles } from '#lib/export/community/commands'
 import { getBoardFile, getGuestsFile } from '#lib/export/queries'
@@ -121,7 +121,8 @@ const sources: Record<string, Source> = {
     needsWorker: true,
   },
   'the event’s overview': {
-    read: ({ actor, event }) => Promise.all([getManagedEvent(actor, event.id), getLatestGuests(actor, event.id)]),
+    read: ({ actor, event }) =>
+      Promise.all([getEventWithGuestCounts(actor, event.id), getLatestGuests(actor, event.id)]),
     differsBy: amongHosts,
   },
   'the guest list': {

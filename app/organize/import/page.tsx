@@ -7,7 +7,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { isOrganizer } from '#lib/auth/actor'
 import { zoneOptions } from '#lib/dates'
-import { getManagedEvent } from '#lib/events/queries'
+import { getEventWithGuestCounts } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { ok, organizersOnly } from '#lib/result'
 import { currentSite } from '#lib/site/current'
@@ -18,7 +18,7 @@ export default async function ImportPage({ searchParams }: PageProps<'/organize/
   const eventId = (await searchParams).event?.toString()
   const actor = await requireMember(paths.organizeImport(eventId))
   const allowed = isOrganizer(actor) ? ok(null) : organizersOnly('import')
-  const found = allowed.ok && eventId ? await getManagedEvent(actor, eventId) : allowed
+  const found = allowed.ok && eventId ? await getEventWithGuestCounts(actor, eventId) : allowed
   if (!found.ok) return refusedPage(found.failure)
   const event = found.value
   const { timeZone } = await currentSite()

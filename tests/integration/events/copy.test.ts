@@ -8,7 +8,7 @@ import { assignModerator } from '#lib/events/moderators'
 import { saveCover } from '#lib/events/pictures/commands'
 import { getCoverForForm, getVenuePhoto } from '#lib/events/pictures/queries'
 import { copiedFrom } from '#lib/events/pictures/schema'
-import { getEvent, getManagedEvent } from '#lib/events/queries'
+import { getEvent, getEventWithGuestCounts } from '#lib/events/queries'
 import { getTitleForEventCopy } from '#lib/events/queries-lists'
 import { claimRole } from '#lib/events/roles/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -44,7 +44,7 @@ const read = (id: string) => db().event.findUniqueOrThrow({ where: { id } })
 
 /** Saves the form for a copy as it opens, with a date. */
 async function copy(olga: Awaited<ReturnType<typeof aMember>>, id: string) {
-  const event = valued(await getManagedEvent(olga, id))
+  const event = valued(await getEventWithGuestCounts(olga, id))
   const values = {
     ...eventCopyToFormValues(event),
     title: await getTitleForEventCopy(olga, event.title),
@@ -87,13 +87,13 @@ it('copies all that an organizer set up for an event, but none of its people and
 
   expect(await getEvent(ana, slug)).toBeNull()
   valued(await publishEvent(olga, made.id))
-  expect(valued(await getManagedEvent(olga, made.id))).toMatchObject({ parties: [], moderators: [] })
+  expect(valued(await getEventWithGuestCounts(olga, made.id))).toMatchObject({ parties: [], moderators: [] })
   expect(await db().eventRole.count({ where: { eventId: made.id } })).toBe(0)
   for (const who of [visitor, ana, mo]) {
     expect(await getEventAccess(who, made.id)).toBeNull()
     expect(JSON.stringify(await getEvent(who, slug))).not.toMatch(/secret-room|QX-7788/)
   }
-  expect(codeOf(await getManagedEvent(mo, made.id))).not.toBe('ok')
+  expect(codeOf(await getEventWithGuestCounts(mo, made.id))).not.toBe('ok')
 })
 
 it('suggests a time for the copy of an event whose time no one recorded', async () => {

@@ -13,7 +13,7 @@ import { getGuests } from '#lib/events/guests/queries'
 import { guestState, isOnWaitlist, type RsvpState, rsvpStates } from '#lib/events/guests/rules'
 import { guestListQuery } from '#lib/events/guests/schema'
 import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from '#lib/events/guests/store-state'
-import { getEvent, getManagedEvent, getMyRsvps, getRsvpLinkPageData } from '#lib/events/queries'
+import { getEvent, getEventWithGuestCounts, getMyRsvps, getRsvpLinkPageData } from '#lib/events/queries'
 import { getGuestList } from '#lib/events/queries-organizers'
 import { claimRole } from '#lib/events/roles/commands'
 import { assignRole } from '#lib/events/roles/commands-assign'
@@ -102,7 +102,7 @@ it('shows the same state in lists, counts, the export, calendars and emails', as
     counts: { all: 8, going: 1, waitlisted: 2, 'to-approve': 1, cancelled: 1, declined: 1, removed: 1, blocked: 1 },
     unconfirmed: 1,
   })
-  const { parties } = valued(await getManagedEvent(olga, event.id))
+  const { parties } = valued(await getEventWithGuestCounts(olga, event.id))
   expect(expectedGuestsText(countExpectedGuests(parties))).toBe('1 person going, 2 on the waitlist, and 1 to approve')
   expect([...(await getApprovalCounts(olga))]).toEqual([[event.id, 1]])
   expect([...(await getApprovalCounts(guests.going))]).toEqual([])

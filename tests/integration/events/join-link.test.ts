@@ -10,7 +10,7 @@ import { getGuests } from '#lib/events/guests/queries'
 import { guestListQuery } from '#lib/events/guests/schema'
 import { checkInByMeetingLink, getJoinLink, getMyJoinPath } from '#lib/events/join'
 import { countMessageRecipients } from '#lib/events/messages/store'
-import { getEvent, getManagedEvent } from '#lib/events/queries'
+import { getEvent, getEventWithGuestCounts } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
@@ -179,7 +179,7 @@ it('tells who came last time, or who had a seat if no one counted', async () => 
   const numbers = async () => [
     (await getEvent(visitor, past.slug))?.came,
     (await getEventsPage(visitor, 'past', 1)).events[0]?.came,
-    valued(await getManagedEvent(olga, past.id)).came,
+    valued(await getEventWithGuestCounts(olga, past.id)).came,
     await countMessageRecipients(db(), next.id, ['last']),
   ]
   const mark = (guest: Member, cameOnline: boolean) =>

@@ -3,7 +3,7 @@ import { type Actor, type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { createEvent, editEvent, publishEvent } from '#lib/events/commands'
 import { assignModerator, unassignModerator } from '#lib/events/moderators'
-import { getEvent, getManagedEvent } from '#lib/events/queries'
+import { getEvent, getEventWithGuestCounts } from '#lib/events/queries'
 import { getEventsJson, getEventsPage } from '#lib/events/queries-lists'
 import { getGuestList } from '#lib/events/queries-organizers'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -254,19 +254,19 @@ it('is for organizers; moderators can see the RSVPs', async () => {
     expect(await assignModerator(actor, id, mia.email)).toMatchObject(refused)
     expect(await unassignModerator(actor, id, mia.id)).toMatchObject(refused)
   }
-  expect(await getManagedEvent(visitor, id)).toMatchObject({ failure: { kind: 'unauthenticated' } })
-  expect(await getManagedEvent(mia, id)).toMatchObject(refused)
+  expect(await getEventWithGuestCounts(visitor, id)).toMatchObject({ failure: { kind: 'unauthenticated' } })
+  expect(await getEventWithGuestCounts(mia, id)).toMatchObject(refused)
 
   valued(await assignModerator(olga, id, mia.email))
   valued(await assignModerator(olga, id, mia.email))
   await db().event.update({ where: { id }, data: { status: 'draft' } })
-  expect(await getManagedEvent(mia, id)).toMatchObject(refused)
-  expect(await getManagedEvent(olga, id)).toMatchObject({ value: { moderators: [{ name: 'Mia' }] } })
+  expect(await getEventWithGuestCounts(mia, id)).toMatchObject(refused)
+  expect(await getEventWithGuestCounts(olga, id)).toMatchObject({ value: { moderators: [{ name: 'Mia' }] } })
   valued(await publishEvent(olga, id))
-  expect(await getManagedEvent(mia, id)).toMatchObject({ value: { moderators: [{ name: 'Mia' }] } })
+  expect(await getEventWithGuestCounts(mia, id)).toMatchObject({ value: { moderators: [{ name: 'Mia' }] } })
   expect(await editEvent(mia, id, 1, input())).toMatchObject(refused)
   valued(await unassignModerator(olga, id, mia.id))
-  expect(await getManagedEvent(mia, id)).toMatchObject(refused)
+  expect(await getEventWithGuestCounts(mia, id)).toMatchObject(refused)
 })
 
 it('lists an event that is over as past', async () => {

@@ -4,7 +4,13 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { editEvent } from '#lib/events/commands'
 import { getPersonalCalendarFeed } from '#lib/events/feeds'
-import { getEvent, getEventCalendar, getManagedEvent, getMeetingUrl, getRsvpLinkPageData } from '#lib/events/queries'
+import {
+  getEvent,
+  getEventCalendar,
+  getEventWithGuestCounts,
+  getMeetingUrl,
+  getRsvpLinkPageData,
+} from '#lib/events/queries'
 import { cancelByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
 import { getCalendarToken } from '#lib/people/calendar'
@@ -139,7 +145,10 @@ it('keeps everyone’s seat when an organizer separates seats, and tells guests 
 
   // A program that does not know separate seats leaves them as they are.
   await save({ separateSeats: undefined })
-  expect(valued(await getManagedEvent(olga, event.id))).toMatchObject({ separateSeats: true, onlineSeats: null })
+  expect(valued(await getEventWithGuestCounts(olga, event.id))).toMatchObject({
+    separateSeats: true,
+    onlineSeats: null,
+  })
   expect(await seatsOf(event)).toEqual({ ...all, bo: 'going online' })
   await save({ separateSeats: 'no' })
   // The online seats are gone, and the others are taken.

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { addWalkIn, checkIn } from '#lib/events/check-in/commands'
 import { getCheckInList } from '#lib/events/check-in/queries'
 import { seatGuest } from '#lib/events/guests/commands'
-import { getEvent, getManagedEvent } from '#lib/events/queries'
+import { getEvent, getEventWithGuestCounts } from '#lib/events/queries'
 import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { countUnthanked } from '#lib/events/store-feedback'
 import { getGuestsFile } from '#lib/export/queries'
@@ -65,7 +65,7 @@ it('counts and lists them after the event, and sends the notes to those with an 
     await aMember('Olga', 'organizer'),
   ]
   valued(await addWalkIn(olga, event.id, cy()))
-  expect(valued(await getManagedEvent(olga, event.id)).came).toBe(1)
+  expect(valued(await getEventWithGuestCounts(olga, event.id)).came).toBe(1)
   valued(await addWalkIn(olga, event.id, { id: newId(), name: 'Di', email: 'di@example.org' }))
   expect(await getEvent(visitor, event.slug)).toMatchObject({ came: 2 })
   expect(await countUnthanked(event.id)).toBe(1)

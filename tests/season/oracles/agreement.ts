@@ -3,7 +3,7 @@ import { getPrivacy } from '#lib/board/privacy'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { getInvitation } from '#lib/events/announcements/invitation'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
-import { getEvent, getManagedEvent } from '#lib/events/queries'
+import { getEvent, getEventWithGuestCounts } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { getEventRatings } from '#lib/notes/feedback'
 import { getNotes, getNotesForEditor } from '#lib/notes/queries'
@@ -38,7 +38,7 @@ async function* over(world: World, event: StoredEvent): AsyncIterable<Breach> {
   const [upcoming, past, announcement, invitation] = await Promise.all([
     getEventsPage(visitor, 'upcoming', 1, among),
     getEventsPage(visitor, 'past', 1, among),
-    getManagedEvent(world.organizer, event.id).then((organizer) =>
+    getEventWithGuestCounts(world.organizer, event.id).then((organizer) =>
       getAnnouncementState(world.organizer, valued(organizer)),
     ),
     token ? getInvitation(visitor, token) : null,
@@ -60,7 +60,7 @@ async function* over(world: World, event: StoredEvent): AsyncIterable<Breach> {
 async function* came(world: World, event: StoredEvent): AsyncIterable<Breach> {
   const [page, organizer, editor, notes] = await Promise.all([
     getEvent(visitor, event.slug),
-    getManagedEvent(world.organizer, event.id).then(valued),
+    getEventWithGuestCounts(world.organizer, event.id).then(valued),
     getNotesForEditor(world.organizer, event.id).then(valued),
     getNotes(world.organizer, event.slug),
   ])

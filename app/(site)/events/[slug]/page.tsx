@@ -33,7 +33,7 @@ import { env } from '#lib/env'
 import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
 import { getMyJoinPath } from '#lib/events/join'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
-import { getEvent, getManagedEvent, getMyRsvpLink } from '#lib/events/queries'
+import { getEvent, getEventWithGuestCounts, getMyRsvpLink } from '#lib/events/queries'
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'
 import { getMyCancellationUndo } from '#lib/events/rsvp/queries-undo'
 import { placeLabelForViewer } from '#lib/events/schema-venue'
@@ -87,7 +87,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   if (!found) return notFoundPage('We can’t find that event. It may have moved or been removed.')
   if (found.slug !== slug) redirect(keepQuery(paths.event(found.slug), await searchParams))
   // Only organizers can load a draft event. They see it as guests will once it is published.
-  const draftEvent = found.status === 'draft' ? await getManagedEvent(actor, found.id) : null
+  const draftEvent = found.status === 'draft' ? await getEventWithGuestCounts(actor, found.id) : null
   const preview = draftEvent?.ok ? draftEvent.value : null
   const event = preview ? asPublished(found) : found
   const { draft, sent, said } = await searchParams

@@ -9,7 +9,7 @@ import { OffersPlannedForEvent } from '#components/people/offers/planned-offers.
 import { previewDeleteOrUnpublish, previewEditOrStatusChange } from '#lib/events/changes/queries'
 import { getLatestGuests } from '#lib/events/guests/queries'
 import { mayEditEvents } from '#lib/events/policy'
-import { getManagedEvent } from '#lib/events/queries'
+import { getEventWithGuestCounts } from '#lib/events/queries'
 import { eventUrl } from '#lib/events/queries-calendar'
 import { paths } from '#lib/paths'
 import { getPlannedOffers } from '#lib/people/offers/queries'
@@ -23,7 +23,7 @@ export default async function OrganizeEventPage({
 }: PageProps<'/organize/events/[id]'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeEvent(id))
-  const found = await getManagedEvent(actor, id)
+  const found = await getEventWithGuestCounts(actor, id)
   if (!found.ok) return refusedPage(found.failure)
   const event = found.value
   const edits = mayEditEvents(actor)

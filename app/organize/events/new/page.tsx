@@ -10,7 +10,7 @@ import { inheritedPrivacyText } from '#components/site/privacy-words.ts'
 import { zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/cover-venue'
 import { mayEditEvents } from '#lib/events/policy'
-import { getManagedEvent } from '#lib/events/queries'
+import { getEventWithGuestCounts } from '#lib/events/queries'
 import { getLatestEvent, getTitleForEventCopy } from '#lib/events/queries-lists'
 import { isId } from '#lib/ids'
 import { paths } from '#lib/paths'
@@ -23,7 +23,7 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
   const actor = await requireMember(paths.organizeNewEvent())
   if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
   const { from } = await searchParams
-  const copied = typeof from === 'string' && isId(from) ? await getManagedEvent(actor, from) : null
+  const copied = typeof from === 'string' && isId(from) ? await getEventWithGuestCounts(actor, from) : null
   const [site, last] = await Promise.all([currentSite(), getLatestEvent(actor)])
   const values: FormValues = copied?.ok
     ? { ...eventCopyToFormValues(copied.value), title: await getTitleForEventCopy(actor, copied.value.title) }

@@ -8,7 +8,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { dayOf, zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/cover-venue'
 import { mayEditEvents } from '#lib/events/policy'
-import { getManagedEvent } from '#lib/events/queries'
+import { getEventWithGuestCounts } from '#lib/events/queries'
 import { getLatestEvent, getTitleForEventCopy } from '#lib/events/queries-lists'
 import { isId } from '#lib/ids'
 import { paths } from '#lib/paths'
@@ -21,7 +21,7 @@ export default async function NewSeriesPage({ searchParams }: PageProps<'/organi
   const actor = await requireMember(paths.organizeNewSeries())
   if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
   const { from } = await searchParams
-  const found = typeof from === 'string' && isId(from) ? await getManagedEvent(actor, from) : null
+  const found = typeof from === 'string' && isId(from) ? await getEventWithGuestCounts(actor, from) : null
   const repeated = found?.ok
     ? { ...found.value, nextTitle: await getTitleForEventCopy(actor, found.value.title) }
     : null

@@ -9,7 +9,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { previewEditOrStatusChange } from '#lib/events/changes/queries'
 import { mayEditEvents } from '#lib/events/policy'
-import { getManagedEvent } from '#lib/events/queries'
+import { getEventWithGuestCounts } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { cancel } from './actions.ts'
 
@@ -19,7 +19,7 @@ export default async function CancelPage({ params }: PageProps<'/organize/events
   const { id } = await params
   const actor = await requireMember(paths.organizeCancel(id))
   if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
-  const found = await getManagedEvent(actor, id)
+  const found = await getEventWithGuestCounts(actor, id)
   if (!found.ok) return refusedPage(found.failure)
   const event = found.value
   const now = new Date()

@@ -11,7 +11,7 @@ import { needsConfirmation } from '#lib/events/changes/view'
 import { editEvent } from '#lib/events/commands'
 import { getCoverAndVenue } from '#lib/events/form/cover-venue'
 import { readEventForm } from '#lib/events/form/submit'
-import { getManagedEvent } from '#lib/events/queries'
+import { getEventWithGuestCounts } from '#lib/events/queries'
 import { anyEventBody } from '#lib/events/schema'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
@@ -31,7 +31,7 @@ export async function saveEvent(_before: FormState, form: FormData): Promise<For
   const which = parse(eventRevisionForm, values)
   if (!which.ok) return { failure: which.failure, values }
   const actor = await currentActor()
-  const before = await getManagedEvent(actor, which.value.id)
+  const before = await getEventWithGuestCounts(actor, which.value.id)
   if (!before.ok) return { failure: before.failure, values }
   const event = parse(anyEventBody, values)
   if (!event.ok) return { failure: event.failure, values }
@@ -55,7 +55,7 @@ async function mergeWithSavedEvent(
   eventId: string,
   failure: NonNullable<FormState['failure']>,
 ): Promise<FormState> {
-  const event = await getManagedEvent(await currentActor(), eventId)
+  const event = await getEventWithGuestCounts(await currentActor(), eventId)
   if (!event.ok) return { failure: event.failure, values: typed }
   const extras = await getCoverAndVenue(await currentActor(), { of: 'event', id: eventId }, event.value.place)
   return stateAfterEditConflict(failure, typed, { ...eventToFormValues(event.value), ...extras.values })

@@ -7,7 +7,7 @@ import { OrganizeEventLayout } from '#components/events/overview/organize-event-
 import { zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/cover-venue'
 import { mayEditEvents } from '#lib/events/policy'
-import { getManagedEvent, type ManagedEvent } from '#lib/events/queries'
+import { getEventWithGuestCounts, type ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { saveEvent } from './actions.ts'
 
@@ -20,7 +20,7 @@ export default async function EditEventPage({
   const { id } = await params
   const actor = await requireMember(paths.organizeEdit(id))
   if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
-  const found = await getManagedEvent(actor, id)
+  const found = await getEventWithGuestCounts(actor, id)
   if (!found.ok) return refusedPage(found.failure)
   const event = found.value
   const now = new Date()

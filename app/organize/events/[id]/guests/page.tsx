@@ -17,7 +17,7 @@ import { getAllGuests, getGuests, getGuestsToApprove, getRemovableGuest } from '
 import { guestListQuery } from '#lib/events/guests/schema'
 import { guestDisplayName } from '#lib/events/guests/view'
 import { mayEditEvents, maySeeEmailAddresses } from '#lib/events/policy'
-import { getManagedEvent } from '#lib/events/queries'
+import { getEventWithGuestCounts } from '#lib/events/queries'
 import { peopleText } from '#lib/events/seats/view'
 import { paths } from '#lib/paths'
 import { add, approve, decline, remove, seat } from './actions.ts'
@@ -35,7 +35,7 @@ export default async function GuestsPage({
   const actor = await requireMember(paths.organizeGuests(id))
   const asked = await searchParams
   const listQuery = guestListQuery.parse(asked)
-  const [found, list] = await Promise.all([getManagedEvent(actor, id), getGuests(actor, id, listQuery)])
+  const [found, list] = await Promise.all([getEventWithGuestCounts(actor, id), getGuests(actor, id, listQuery)])
   if (!found.ok) return refusedPage(found.failure)
   if (!list.ok) return refusedPage(list.failure)
   const event = found.value

@@ -14,7 +14,7 @@ import { getSocialMediaPost } from '#lib/events/announcements/queries-post'
 import { getOutdatedMails } from '#lib/events/changes/queries'
 import { getMessages } from '#lib/events/messages/queries'
 import { mayEditEvents } from '#lib/events/policy'
-import { getManagedEvent } from '#lib/events/queries'
+import { getEventWithGuestCounts } from '#lib/events/queries'
 import { getReminders } from '#lib/events/reminders/queries'
 import { newId } from '#lib/ids'
 import { getFeedbackComments } from '#lib/notes/feedback'
@@ -30,7 +30,7 @@ export default async function MessagesPage({
 }: PageProps<'/organize/events/[id]/messages'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeMessages(id))
-  const found = await getManagedEvent(actor, id)
+  const found = await getEventWithGuestCounts(actor, id)
   if (!found.ok) return refusedPage(found.failure)
   if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can email guests.')
   const event = found.value

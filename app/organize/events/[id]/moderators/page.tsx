@@ -4,7 +4,7 @@ import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { EventRoles } from '#components/events/roles/event-roles.tsx'
 import { mayEditEvents } from '#lib/events/policy'
-import { getManagedEvent } from '#lib/events/queries'
+import { getEventWithGuestCounts } from '#lib/events/queries'
 import { getManagedRoles } from '#lib/events/roles/queries'
 import { paths } from '#lib/paths'
 import { assign, remove, uninvite } from './actions.ts'
@@ -18,7 +18,7 @@ export default async function RolesPage({
 }: PageProps<'/organize/events/[id]/moderators'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeModerators(id))
-  const event = await getManagedEvent(actor, id)
+  const event = await getEventWithGuestCounts(actor, id)
   if (!event.ok) return refusedPage(event.failure)
   const roles = await getManagedRoles(actor, id)
   if (!roles.ok) return refusedPage(roles.failure)

@@ -12,7 +12,7 @@ import { FlashMessage } from '#components/ui/flash-message.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { formatDay } from '#lib/date-format'
 import { mayEditEvents } from '#lib/events/policy'
-import { getManagedEvent } from '#lib/events/queries'
+import { getEventWithGuestCounts } from '#lib/events/queries'
 import { getPendingThanks } from '#lib/events/reminders/queries'
 import { isPast } from '#lib/events/view'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
@@ -40,7 +40,7 @@ export default async function EditNotesPage({
   if (!editorData.ok) return refusedPage(editorData.failure)
   const { event, notes, mayPublish, hiddenWords, recap } = editorData.value
   // Note-takers may not open the event's other Organize pages, so they get no navigation.
-  const managesEvent = (await getManagedEvent(actor, id)).ok
+  const managesEvent = (await getEventWithGuestCounts(actor, id)).ok
   const { done, at } = await searchParams
   const confirmation = typeof done === 'string' && Object.hasOwn(confirmations, done) ? confirmations[done] : null
   return (

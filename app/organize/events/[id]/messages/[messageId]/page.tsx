@@ -5,7 +5,7 @@ import { stop, write } from '#app/organize/message-actions'
 import { MessageEditor } from '#components/events/messages/message-editor.tsx'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { getMessage } from '#lib/events/messages/queries'
-import { getManagedEvent } from '#lib/events/queries'
+import { getEventWithGuestCounts } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { pageNumber } from '#lib/text'
 
@@ -20,7 +20,7 @@ export default async function MessagePage({
   const { done, at, page } = await searchParams
   const found = await getMessage(actor, { eventId, id, page: pageNumber.parse(page) })
   if (!found.ok) return refusedPage(found.failure)
-  const event = await getManagedEvent(actor, eventId)
+  const event = await getEventWithGuestCounts(actor, eventId)
   if (!event.ok) return refusedPage(event.failure)
   return (
     <OrganizeEventLayout event={event.value} activePage="messages" edits now={new Date()} done={done}>
