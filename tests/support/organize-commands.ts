@@ -15,7 +15,7 @@ import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { cancelScheduledMessage, saveOrSendMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { assignModerator, unassignModerator, withdrawModeratorInvitation } from '#lib/events/moderators'
-import { switchReminder } from '#lib/events/reminders/commands'
+import { setReminderEnabled } from '#lib/events/reminders/commands'
 import { changeOffer, planOffer } from '#lib/events/roles/planned-offers'
 import { type EventInput, eventBody } from '#lib/events/schema'
 import { createSeries, editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
@@ -158,7 +158,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   },
   switchReminder: async () => {
     const { id } = await anEvent()
-    const run = (actor: Actor) => switchReminder(actor, { id, reminder: 'day', to: 'off' })
+    const run = (actor: Actor) => setReminderEnabled(actor, { id, reminder: 'day', to: 'off' })
     return { run, act: 'reminder-switched', subjectId: id, again: 'ok, again' }
   },
   removeSubscriber: async () => {

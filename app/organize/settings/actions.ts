@@ -5,7 +5,7 @@ import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { mergeSettingsEdit, settingsFormValuesOf } from '#components/site/settings-values.ts'
-import { switchReminder } from '#lib/events/reminders/commands'
+import { setReminderEnabled } from '#lib/events/reminders/commands'
 import { reminderSwitch } from '#lib/events/reminders/schema'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
@@ -57,5 +57,5 @@ export async function takeLogoAway(_before: FormState, form: FormData): Promise<
 
 /** Switches a reminder on or off for all events. */
 export async function remind(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, reminderSwitch.omit({ id: true }), { command: switchReminder, done: () => done('reminder') })
+  return runForm(form, reminderSwitch.omit({ id: true }), { command: setReminderEnabled, done: () => done('reminder') })
 }

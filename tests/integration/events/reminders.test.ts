@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { listAllGuests } from '#lib/events/guests/store'
 import { getRsvpLinkPageData } from '#lib/events/queries'
-import { remindGuests, switchReminder } from '#lib/events/reminders/commands'
+import { remindGuests, setReminderEnabled } from '#lib/events/reminders/commands'
 import { getReminders } from '#lib/events/reminders/queries'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { cancelByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -162,21 +162,21 @@ it('can be switched off for an event and for the site, by organizers', async () 
   await aSeat('Ana', event)
   const off = { reminder: 'day', to: 'off' } as const
   for (const actor of [visitor, await aMember('Mia')]) {
-    expect(codeOf(await switchReminder(actor, off))).toBe('organizers-only')
+    expect(codeOf(await setReminderEnabled(actor, off))).toBe('organizers-only')
     expect((await getReminders(actor, event)).reminders).toEqual([])
   }
-  expect(codeOf(await switchReminder(olga, { ...off, id: newId() }))).toBe('no-such-event')
+  expect(codeOf(await setReminderEnabled(olga, { ...off, id: newId() }))).toBe('no-such-event')
   const days = async () => {
     const fresh = await db().event.findUniqueOrThrow({ where: { id: event.id } })
     return (await getReminders(olga, fresh)).reminders[1]
   }
   for (const which of [{}, { id: event.id }]) {
-    valued(await switchReminder(olga, { ...off, ...which }))
-    valued(await switchReminder(olga, { ...off, ...which }))
+    valued(await setReminderEnabled(olga, { ...off, ...which }))
+    valued(await setReminderEnabled(olga, { ...off, ...which }))
     await remindGuests()
     expect(await reminded()).toEqual([])
     expect(await days()).toMatchObject('id' in which ? { on: false } : { on: true, offForSite: true })
-    valued(await switchReminder(olga, { ...off, ...which, to: 'on' }))
+    valued(await setReminderEnabled(olga, { ...off, ...which, to: 'on' }))
   }
   await remindGuests()
   expect(await reminded()).toHaveLength(1)

@@ -1,5 +1,5 @@
 import { changeReminders, listReminders } from '#lib/events/reminders/api'
-import { switchReminder } from '#lib/events/reminders/commands'
+import { setReminderEnabled } from '#lib/events/reminders/commands'
 import { getRemindersByEventId } from '#lib/events/reminders/queries'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
@@ -9,5 +9,5 @@ export const GET = handle(listReminders, ({ actor, params }) => getRemindersByEv
 
 /** Switches one reminder on or off. */
 export const POST = handle(changeReminders, ({ actor, params, body }) =>
-  runActionAs(actor, (organizer) => switchReminder(organizer, { id: params.eventId, ...body })),
+  runActionAs(actor, (organizer) => setReminderEnabled(organizer, { id: params.eventId, ...body })),
 )
