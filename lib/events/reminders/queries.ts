@@ -56,6 +56,6 @@ export async function getRemindersByEventId(
 }
 
 /** How many people get the notes by email when they are next published or saved. Null for everyone but organizers. */
-export async function getPendingThanks(actor: Actor, eventId: string): Promise<PendingThanks | null> {
+export async function getThankYouRecipientCount(actor: Actor, eventId: string): Promise<PendingThanks | null> {
   return mayEditEvents(actor) && isId(eventId) ? readPendingThanks(eventId) : null
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { db, transaction } from '#lib/db/client'
-import { getPendingThanks } from '#lib/events/reminders/queries'
+import { getThankYouRecipientCount } from '#lib/events/reminders/queries'
 import { getToDos } from '#lib/events/to-do'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/commands'
@@ -150,13 +150,13 @@ it('emails imported notes to those who wait for them when an organizer saves the
   expect(await queued()).toEqual([])
   expect(items[0]?.note).toContain('the 1 who asked, save them')
   expect(await getToDos(olga)).toMatchObject([{ kind: 'send-notes', eventId, count: 1 }])
-  expect(await getPendingThanks(olga, eventId)).toEqual({ guests: 1, asked: 1, isQueued: false })
+  expect(await getThankYouRecipientCount(olga, eventId)).toEqual({ guests: 1, asked: 1, isQueued: false })
 
   for (const revision of [1, 2]) {
     valued(await saveNotes(olga, eventId, { markdown: '## Raft\n\n- It elects.', revision }))
-    expect([await getToDos(olga), (await getPendingThanks(olga, eventId))?.isQueued]).toEqual([[], true])
+    expect([await getToDos(olga), (await getThankYouRecipientCount(olga, eventId))?.isQueued]).toEqual([[], true])
     await runDueJobs()
     expect((await queued()).sort()).toEqual([`event-thanks ${ana.email}`, 'notes-sent gus@example.org'])
   }
-  expect(await getPendingThanks(olga, eventId)).toEqual({ guests: 0, asked: 0, isQueued: false })
+  expect(await getThankYouRecipientCount(olga, eventId)).toEqual({ guests: 0, asked: 0, isQueued: false })
 })

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { getPendingThanks } from '#lib/events/reminders/queries'
+import { getThankYouRecipientCount } from '#lib/events/reminders/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
@@ -68,7 +68,7 @@ it('thanks people who came without a seat', async () => {
     db().rsvp.updateMany({ where: { person: { name: { in: names } } }, data: { status: 'waitlisted', ...data } })
   await waited(['Bo'], { cameAt: event.startsAt })
   await waited(['Cy'], {})
-  expect(await getPendingThanks(olga, event.id)).toEqual({ guests: 2, asked: 0, isQueued: false })
+  expect(await getThankYouRecipientCount(olga, event.id)).toEqual({ guests: 2, asked: 0, isQueued: false })
   await publish(olga, event)
   await thankGuests(event.id)
   await deliver()

@@ -13,7 +13,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { formatDay } from '#lib/date-format'
 import { mayEditEvents } from '#lib/events/policy'
 import { getEventWithGuestCounts } from '#lib/events/queries'
-import { getPendingThanks } from '#lib/events/reminders/queries'
+import { getThankYouRecipientCount } from '#lib/events/reminders/queries'
 import { isPast } from '#lib/events/view'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { getTextHistory } from '#lib/notes/editor'
@@ -97,7 +97,7 @@ export default async function EditNotesPage({
           record={await getBoardPrivacyInfo(actor, id)}
           write={writeNotes}
           begin={begin}
-          thanks={await getPendingThanks(actor, id)}
+          thanks={await getThankYouRecipientCount(actor, id)}
           isOver={isPast(event, new Date())}
         />
       </ResetOnSave>
