@@ -6,7 +6,7 @@ import { checkMayCheckIn } from '#lib/events/check-in/queries'
 import { checkMaySeeGuests } from '#lib/events/guests/queries'
 import { type GuestState, guestState, isActiveRsvp } from '#lib/events/guests/rules'
 import { hasAgreedToBeNamed } from '#lib/events/guests/store-names'
-import { asksStillComing } from '#lib/events/reminders/rules'
+import { shouldAskIfStillComing } from '#lib/events/reminders/rules'
 import type { EventRole } from '#lib/events/roles/rules'
 import { rolesToLose } from '#lib/events/roles/store'
 import { previewCancellationUndo } from '#lib/events/rsvp/queries-undo'
@@ -207,7 +207,7 @@ export async function getRsvpLinkPageData(actor: Actor, text: string): Promise<R
     mayActForGuest,
     named: mayActForGuest && person !== null && (await hasAgreedToBeNamed(event.id, person.id)),
     asksStillComing:
-      link.rsvp !== null && row.status === 'published' && asksStillComing(link.rsvp, row.startsAt, new Date()),
+      link.rsvp !== null && row.status === 'published' && shouldAskIfStillComing(link.rsvp, row.startsAt, new Date()),
   })
 }
 

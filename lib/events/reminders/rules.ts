@@ -53,7 +53,7 @@ export function isReminderDue(reminder: Reminder, startsAt: Date, now: Date): bo
  * Whether a guest's RSVP page asks "Still coming?". It does from the day-before reminder until they answer. A guest who
  * has just saved a seat gets no such reminder, and is not asked.
  */
-export function asksStillComing(
+export function shouldAskIfStillComing(
   rsvp: { status: string; dayReminder: Date | null; keptAt: Date | null },
   startsAt: Date,
   now: Date,
