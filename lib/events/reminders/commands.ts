@@ -10,7 +10,7 @@ import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { type Reminder, reminders } from './rules.ts'
 import type { ReminderSwitch } from './schema.ts'
 import * as store from './store.ts'
-import { claimRoleReminders } from './store-role-holders.ts'
+import { findRoleHoldersToRemind } from './store-role-holders.ts'
 
 /** The job `remind-guests`, every few minutes: sends the invitations and reminders that are due. Idempotent, also with two workers. */
 export async function remindGuests(): Promise<void> {
@@ -28,7 +28,7 @@ const isBulk = (reminder: Reminder) => reminder !== 'hour'
 /** Reminds people who have a role at an event but no seat. */
 function remindRoleHolderBatch(reminder: Reminder): Promise<number> {
   return transaction(async (tx) => {
-    const roleHolders = await claimRoleReminders(tx, reminder, mailBatchSize)
+    const roleHolders = await findRoleHoldersToRemind(tx, reminder, mailBatchSize)
     const mails = roleHolders.map(({ eventId, startsAt, email: to }) => ({
       kind: 'role-reminder' as const,
       to,

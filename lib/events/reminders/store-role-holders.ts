@@ -12,7 +12,11 @@ export type RoleReminderRecipient = { eventId: string; startsAt: Date; email: st
  * Finds people with a role but no seat who are due a reminder, including invited moderators. It checks the outbox to
  * skip those already reminded or just told of their role. An advisory lock makes other workers wait until commit.
  */
-export async function claimRoleReminders(tx: Tx, reminder: Reminder, limit: number): Promise<RoleReminderRecipient[]> {
+export async function findRoleHoldersToRemind(
+  tx: Tx,
+  reminder: Reminder,
+  limit: number,
+): Promise<RoleReminderRecipient[]> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended('remind-helpers', 0))`
   return tx.$queryRaw<RoleReminderRecipient[]>`
     SELECT e."id" AS "eventId", e."startsAt", h."email" FROM "Event" e JOIN (
