@@ -41,7 +41,7 @@ function remindRoleHolderBatch(reminder: Reminder): Promise<number> {
 
 function remindGuestBatch(reminder: Reminder): Promise<number> {
   return transaction(async (tx) => {
-    const guests = await store.claimDueReminders(tx, reminder, mailBatchSize)
+    const guests = await store.markDueGuestsReminded(tx, reminder, mailBatchSize)
     const mails = guests.map(({ rsvpId, email: to }) => ({
       kind: 'event-reminder' as const,
       to,

@@ -28,7 +28,7 @@ export const isStillComing = Prisma.sql`(r."keptAt" IS NOT NULL AND r."status" =
  * Marks guests who are due a reminder as reminded, and returns them. It skips rows that another worker has locked, so
  * no one is reminded twice. The day-before reminder asks “Still coming?”, so it clears any earlier answer.
  */
-export async function claimDueReminders(
+export async function markDueGuestsReminded(
   tx: Tx,
   reminder: Reminder,
   limit: number,
