@@ -19,7 +19,7 @@ import { isolateBidi, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { isReminderDue } from './rules.ts'
-import { resetReminder } from './store.ts'
+import { markReminderUnsent } from './store.ts'
 
 /**
  * Reminders for guests with a seat, a week, a day and an hour before. Skipped if the event has since been moved or
@@ -31,7 +31,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
     if (rsvp?.status !== 'going' || rsvp.event.status !== 'published') return null
     const { event } = rsvp
     if (!isReminderDue(reminder, event.startsAt, new Date())) {
-      await resetReminder(rsvpId, reminder)
+      await markReminderUnsent(rsvpId, reminder)
       return null
     }
     const site = await getSite(visitor)

@@ -52,7 +52,7 @@ export async function markDueGuestsReminded(
 }
 
 /** Marks a reminder as not sent, because the event was moved before sending. It is sent when it is due again. */
-export async function resetReminder(rsvpId: string, reminder: Reminder): Promise<void> {
+export async function markReminderUnsent(rsvpId: string, reminder: Reminder): Promise<void> {
   await db().$executeRaw`UPDATE "Rsvp" SET ${columns[reminder]} = NULL WHERE "id" = ${rsvpId}::uuid`
 }
 
