@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { visitor } from '#lib/auth/actor'
 import { guestTopics } from '#lib/board/commands-carry'
 import { acceptInvitation } from '#lib/events/announcements/invitation'
-import { claimRole } from '#lib/events/roles/commands'
+import { volunteerForRole } from '#lib/events/roles/commands'
 import { cancelAsMember, requestRsvp, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link'
 import { rsvpActionBody, type SeatMode } from '#lib/events/schema'
@@ -167,7 +167,9 @@ export const setRegular = step(
   ({ world, person }, { to }) => setOwnRegularStatus(person, world.seriesId, to),
 )
 
-const offerToHost = step('PERSON offers to host EVENT', {}, ({ person, event }) => claimRole(person, event.id, 'host'))
+const offerToHost = step('PERSON offers to host EVENT', {}, ({ person, event }) =>
+  volunteerForRole(person, event.id, 'host'),
+)
 
 export const anyStep = weighted(
   [4, rsvp],

@@ -22,7 +22,7 @@ import * as store from './store.ts'
  * Signs the member up for an open role at an event, and saves them a seat, except as a moderator, who needs none. A
  * moderator gets their rights once an organizer accepts them, or at once if they are an organizer. Idempotent.
  */
-export async function claimRole(actor: Actor, eventId: string, role: EventRole): Promise<Result<null>> {
+export async function volunteerForRole(actor: Actor, eventId: string, role: EventRole): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   if (role === 'moderator' && mayEditEvents(actor)) return assignModerator(actor, eventId, actor.email)
   // Any failure rolls back the transaction, so that a member who gets no seat isn't left on the waitlist.

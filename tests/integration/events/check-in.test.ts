@@ -4,7 +4,7 @@ import { checkIn } from '#lib/events/check-in/commands'
 import { getCheckInList } from '#lib/events/check-in/queries'
 import { getGuests } from '#lib/events/guests/queries'
 import { guestListQuery } from '#lib/events/guests/schema'
-import { claimRole } from '#lib/events/roles/commands'
+import { volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getManagedRoles } from '#lib/events/roles/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -62,7 +62,7 @@ it('lets hosts check guests in without email addresses, once an organizer accept
   const event = await anEvent({ wantedHosts: 1 })
   const [olga, ana, bo] = [await aMember('Olga', 'organizer'), await aMember('Ana'), await aMember('Bo')]
   valued(await rsvpAsMember(bo, event.id))
-  valued(await claimRole(ana, event.id, 'host'))
+  valued(await volunteerForRole(ana, event.id, 'host'))
   const tick = { personId: bo.id, came: true }
   expect(codeOf(await getCheckInList(ana, event.id))).toBe('organizers-only')
   expect(codeOf(await checkIn(ana, event.id, tick))).toBe('organizers-only')

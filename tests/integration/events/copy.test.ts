@@ -10,7 +10,7 @@ import { getCoverForForm, getVenuePhoto } from '#lib/events/pictures/queries'
 import { copiedFrom } from '#lib/events/pictures/schema'
 import { getEvent, getEventWithGuestCounts } from '#lib/events/queries'
 import { getTitleForEventCopy } from '#lib/events/queries-lists'
-import { claimRole } from '#lib/events/roles/commands'
+import { volunteerForRole } from '#lib/events/roles/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { getDirections, getEventAccess, saveVenue } from '#lib/events/venue'
@@ -64,7 +64,7 @@ it('copies all that an organizer set up for an event, but none of its people and
   // Seats are given right away here, so that Ana has one.
   await db().event.update({ where: { id }, data: { approves: false } })
   valued(await rsvpAsMember(ana, id))
-  valued(await claimRole(ana, id, 'host'))
+  valued(await volunteerForRole(ana, id, 'host'))
   await db().event.update({ where: { id }, data: { approves: true } })
   valued(await assignModerator(olga, id, mo.email))
   expect(await getEventAccess(ana, id)).toMatchObject({ doorCode: 'QX-7788' })

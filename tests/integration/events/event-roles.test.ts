@@ -7,7 +7,7 @@ import { cancelEvent, publishEvent } from '#lib/events/commands'
 import { blockPerson } from '#lib/events/commands-block'
 import { getEvent } from '#lib/events/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
-import { claimRole, giveUpRole, setNamedInRole } from '#lib/events/roles/commands'
+import { giveUpRole, setNamedInRole, volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getEventRoles, getEventsWithOpenRoles, getManagedRoles } from '#lib/events/roles/queries'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
@@ -33,33 +33,33 @@ const subjects = async (who: Member) => (await mailbox(who.email)).map(({ subjec
 it('gives the last open role to one of two members who claim it at once, with a seat', async () => {
   const event = await anEvent({ wantedHosts: 1 })
   const people = [await aMember('Ana'), await aMember('Bo')]
-  const done = await Promise.all(people.map((who) => claimRole(who, event.id, 'host')))
+  const done = await Promise.all(people.map((who) => volunteerForRole(who, event.id, 'host')))
   expect(done.map(codeOf).sort()).toEqual(['ok', 'role-taken'])
   const winner = people[done.findIndex(({ ok }) => ok)]
   expect(await holdersOf(event)).toEqual([`${winner?.name}: host`])
   expect(await rsvpsOf(event)).toMatchObject([{ personId: winner?.id, status: 'going' }])
-  valued(await claimRole(winner as Member, event.id, 'host'))
-  expect(codeOf(await claimRole(visitor, event.id, 'host'))).toBe('sign-in-first')
+  valued(await volunteerForRole(winner as Member, event.id, 'host'))
+  expect(codeOf(await volunteerForRole(visitor, event.id, 'host'))).toBe('sign-in-first')
 })
 
 it('leaves no one on the waitlist who claims a role at a full event', async () => {
   const event = await anEvent({ ...all, capacity: 1 })
   const [ana, bo] = [await aMember('Ana'), await aMember('Bo')]
-  valued(await claimRole(ana, event.id, 'speaker'))
-  expect(codeOf(await claimRole(bo, event.id, 'host'))).toBe('no-seat')
+  valued(await volunteerForRole(ana, event.id, 'speaker'))
+  expect(codeOf(await volunteerForRole(bo, event.id, 'host'))).toBe('no-seat')
   expect(await rsvpsOf(event)).toHaveLength(1)
   // Moderators need no seat.
-  valued(await claimRole(bo, event.id, 'moderator'))
+  valued(await volunteerForRole(bo, event.id, 'moderator'))
   expect(await holdersOf(event)).toEqual(['Ana: speaker', 'Bo: moderator'])
 })
 
 it('gives claimed rights over the board only once an organizer accepts', async () => {
   const event = await anEvent(all)
   const [olga, ana, bo] = [await aMember('Olga', 'organizer'), await aMember('Ana'), await aMember('Bo')]
-  valued(await claimRole(ana, event.id, 'moderator'))
+  valued(await volunteerForRole(ana, event.id, 'moderator'))
   valued(await setNamedInRole(ana, event.id, 'moderator', true))
   expect((await getEvent(ana, event.slug))?.moderates).toBe(false)
-  expect(codeOf(await claimRole(bo, event.id, 'moderator'))).toBe('role-taken')
+  expect(codeOf(await volunteerForRole(bo, event.id, 'moderator'))).toBe('role-taken')
   expect(await viewOf(bo, event, 'moderator')).toBeUndefined()
   expect(codeOf(await assignRole(ana, event.id, { role: 'moderator', email: ana.email }))).toBe('organizers-only')
   expect(valued(await getManagedRoles(olga, event.id)).people).toMatchObject([{ name: 'Ana', waits: true }])
@@ -75,18 +75,18 @@ it('gives claimed rights over the board only once an organizer accepts', async (
   expect((await getEvent(ana, event.slug))?.moderates).toBe(false)
   expect(await viewOf(bo, event, 'moderator')).toMatchObject({ open: 1, names: [] })
 
-  valued(await claimRole(bo, event.id, 'moderator'))
+  valued(await volunteerForRole(bo, event.id, 'moderator'))
   valued(await removeRole(olga, event.id, { role: 'moderator', personId: bo.id }))
   await deliver()
   expect(await subjects(bo)).toEqual(['You don’t need to moderate: Coffee Chat'])
-  valued(await claimRole(olga, event.id, 'moderator'))
+  valued(await volunteerForRole(olga, event.id, 'moderator'))
   expect((await getEvent(olga, event.slug))?.moderates).toBe(true)
 })
 
 it('names people on the event’s page only if they agreed, and no organizer hid their name', async () => {
   const event = await anEvent(all)
   const [olga, ana] = [await aMember('Olga', 'organizer'), await aMember('Ana')]
-  valued(await claimRole(ana, event.id, 'host'))
+  valued(await volunteerForRole(ana, event.id, 'host'))
   expect(await viewOf(visitor, event, 'host')).toBeUndefined()
   expect(await viewOf(ana, event, 'host')).toMatchObject({ names: [], mine: { agreed: false } })
   valued(await setNamedInRole(ana, event.id, 'host', true))
@@ -99,7 +99,7 @@ it('names people on the event’s page only if they agreed, and no organizer hid
   await db().event.update({ where: { id: event.id }, data: { startsAt: fromNow(-day), endsAt: fromNow(-hour) } })
   expect(await getEventRoles(visitor, event.id)).toMatchObject([{ role: 'host', names: ['Ana'] }])
   expect(codeOf(await giveUpRole(ana, event.id, 'host'))).toBe('event-over')
-  expect(codeOf(await claimRole(ana, event.id, 'speaker'))).toBe('event-over')
+  expect(codeOf(await volunteerForRole(ana, event.id, 'speaker'))).toBe('event-over')
   valued(await setNamedInRole(ana, event.id, 'host', false))
   expect(await getEventRoles(visitor, event.id)).toEqual([])
   expect(codeOf(await setNamedInRole(ana, event.id, 'speaker', true))).toBe('no-such-role')
@@ -113,8 +113,8 @@ it('frees the roles of people who cancel, are blocked, or delete their account',
     await aMember('Bo'),
     await aMember('Cy'),
   ]
-  for (const who of [ana, bo, cy]) valued(await claimRole(who, event.id, 'host'))
-  valued(await claimRole(ana, event.id, 'speaker'))
+  for (const who of [ana, bo, cy]) valued(await volunteerForRole(who, event.id, 'host'))
+  valued(await volunteerForRole(ana, event.id, 'speaker'))
   valued(await cancelAsMember(ana, event.id))
   expect(await holdersOf(event)).toEqual(['Bo: host', 'Cy: host'])
   valued(await blockPerson(olga, bo.id))
@@ -133,14 +133,14 @@ it('frees the roles of people who cancel, are blocked, or delete their account',
 it('gives roles back to someone who undoes a cancellation, unless someone else took them', async () => {
   const event = await anEvent(all)
   const [olga, ana, bo] = [await aMember('Olga', 'organizer'), await aMember('Ana'), await aMember('Bo')]
-  for (const role of ['host', 'speaker'] as const) valued(await claimRole(ana, event.id, role))
+  for (const role of ['host', 'speaker'] as const) valued(await volunteerForRole(ana, event.id, role))
   // More than the event wants.
-  valued(await claimRole(bo, event.id, 'note-taker'))
+  valued(await volunteerForRole(bo, event.id, 'note-taker'))
   await db().event.update({ where: { id: event.id }, data: { wantedNoteTakers: 0 } })
   for (const who of [ana, bo]) valued(await cancelAsMember(who, event.id))
   await deliver()
   expect((await mailbox(ana.email))[0]?.text).toContain('You’re no longer hosting and speaking at this event.')
-  valued(await claimRole(olga, event.id, 'speaker'))
+  valued(await volunteerForRole(olga, event.id, 'speaker'))
 
   const undo = async (who: Member) => getMyCancellationUndo(who, (await getEvent(who, event.slug)) as EventPageView)
   expect(await undo(ana)).toEqual({ from: 'seat', seat: true, roles: ['host'] })
@@ -151,7 +151,7 @@ it('gives roles back to someone who undoes a cancellation, unless someone else t
 it('gives no role back to someone whose seat is gone', async () => {
   const event = await anEvent({ ...all, capacity: 1 })
   const [ana, bo] = [await aMember('Ana'), await aMember('Bo')]
-  valued(await claimRole(ana, event.id, 'host'))
+  valued(await volunteerForRole(ana, event.id, 'host'))
   valued(await rsvpAsMember(bo, event.id))
   valued(await cancelAsMember(ana, event.id))
   valued(await undoCancelAsMember(ana, event.id))
@@ -161,20 +161,20 @@ it('gives no role back to someone whose seat is gone', async () => {
 it('tells organizers three times an hour, then once about the rest', async () => {
   const [olga, ana] = [await aMember('Olga', 'organizer'), await aMember('Ana')]
   const [event, other] = [await anEvent(all), await anEvent({ ...all, title: 'Tea Time' })]
-  valued(await claimRole(ana, event.id, 'note-taker'))
+  valued(await volunteerForRole(ana, event.id, 'note-taker'))
   await deliver()
   const [first] = await mailbox(olga.email)
   expect(first?.subject).toBe('You have a note-taker: Coffee Chat')
   expect(first?.text).toContain('Note-taker: Ana\nStill needed: 1 moderator, 1 host, and 1 speaker')
   valued(await giveUpRole(ana, event.id, 'note-taker'))
-  valued(await claimRole(ana, event.id, 'host'))
+  valued(await volunteerForRole(ana, event.id, 'host'))
   await deliver()
   expect((await subjects(olga)).slice(0, 2).sort()).toEqual([
     'You have a host: Coffee Chat',
     'Your note-taker can’t make it: Coffee Chat',
   ])
-  for (const role of ['speaker', 'note-taker'] as const) valued(await claimRole(ana, event.id, role))
-  valued(await claimRole(ana, other.id, 'host'))
+  for (const role of ['speaker', 'note-taker'] as const) valued(await volunteerForRole(ana, event.id, role))
+  valued(await volunteerForRole(ana, other.id, 'host'))
   expect((await queued()).filter((mail) => mail.startsWith('event-roles'))).toHaveLength(4)
   const late = (await outbox('event-roles-changed')).find(({ sentAt, droppedAt }) => !sentAt && !droppedAt)
   await workers['send-mail']({ mailId: late?.id ?? '' }, { attempt: 1, last: false })
@@ -209,7 +209,7 @@ it('says in the reminder what someone does', async () => {
   const ana = await aMember('Ana')
   valued(await rsvpAsMember(ana, event.id))
   await db().outgoingMail.deleteMany()
-  for (const role of ['speaker', 'note-taker'] as const) valued(await claimRole(ana, event.id, role))
+  for (const role of ['speaker', 'note-taker'] as const) valued(await volunteerForRole(ana, event.id, role))
   await remindGuests()
   await deliver()
   const [reminder] = await mailbox(ana.email)
@@ -225,11 +225,11 @@ it('lists the open roles of upcoming events for everyone', async () => {
     await anEvent({ ...all, ...change })
   await anEvent()
   valued(await cancelEvent(olga, off.id, 'The room is gone.'))
-  expect(codeOf(await claimRole(ana, off.id, 'host'))).toBe('event-cancelled')
+  expect(codeOf(await volunteerForRole(ana, off.id, 'host'))).toBe('event-cancelled')
   expect(await getEventsWithOpenRoles(visitor)).toMatchObject([
     { id: event.id, needed: '1 host and 2 speakers' },
     { id: later.id, needed: '2 hosts' },
   ])
-  valued(await claimRole(ana, event.id, 'host'))
+  valued(await volunteerForRole(ana, event.id, 'host'))
   expect((await getEventsWithOpenRoles(visitor))[0]).toMatchObject({ id: event.id, needed: '2 speakers' })
 })

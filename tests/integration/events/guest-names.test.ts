@@ -4,7 +4,7 @@ import { hideName } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { getGuestNames } from '#lib/events/guests/queries'
 import { getRsvpLinkPageData } from '#lib/events/queries'
-import { claimRole, setNamedInRole } from '#lib/events/roles/commands'
+import { setNamedInRole, volunteerForRole } from '#lib/events/roles/commands'
 import { getEventRoles } from '#lib/events/roles/queries'
 import { cancelByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
@@ -64,7 +64,7 @@ it('forgets the choice of someone who cancels and RSVPs again', async () => {
 it('keeps one choice for guests and their roles, which a forwarded link can only take back', async () => {
   const event = await anEvent({ wantedHosts: 1 })
   const ana = await aMember('Ana', 'organizer')
-  valued(await claimRole(ana, event.id, 'host'))
+  valued(await volunteerForRole(ana, event.id, 'host'))
   const [rsvp] = await rsvpsOf(event)
   const link = linkOf(event, rsvp?.id ?? '', ana.email)
   const shown = async () => [

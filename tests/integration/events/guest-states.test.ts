@@ -15,7 +15,7 @@ import { guestListQuery } from '#lib/events/guests/schema'
 import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from '#lib/events/guests/store-state'
 import { getEvent, getEventWithGuestCounts, getMyRsvps, getRsvpLinkPageData } from '#lib/events/queries'
 import { getGuestList } from '#lib/events/queries-organizers'
-import { claimRole } from '#lib/events/roles/commands'
+import { volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole } from '#lib/events/roles/commands-assign'
 import { getApprovalCounts } from '#lib/events/rsvp/approval'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
@@ -256,7 +256,7 @@ describe('a host', () => {
       return codeOf(await getCheckInList(host, event.id))
     }
     const volunteer = await aMember('Val')
-    valued(await claimRole(volunteer, event.id, 'host'))
+    valued(await volunteerForRole(volunteer, event.id, 'host'))
     expect(await doorAfterUndo(volunteer)).toBe('organizers-only')
     expect(await doorAfterUndo(await aHost(olga, event))).toBe('ok')
   })

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { publishEvent } from '#lib/events/commands'
-import { claimRole } from '#lib/events/roles/commands'
+import { volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { changeOffer, planOffer } from '#lib/events/roles/planned-offers'
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'
@@ -106,9 +106,9 @@ it.each(['host', 'moderator'] as const)(
     const { id } = await anEvent({ wantedHosts: 1, wantedModerators: 1 })
     const accept = async () => codeOf(await assignRole(olga, id, { role, email: ana.email, claimed: true }))
     const decline = async () => codeOf(await removeRole(olga, id, { role, personId: ana.id, claimed: true }))
-    valued(await claimRole(ana, id, role))
+    valued(await volunteerForRole(ana, id, role))
     expect([await decline(), await decline(), await accept()]).toEqual(['ok', 'ok', 'edited-meanwhile'])
-    valued(await claimRole(ana, id, role))
+    valued(await volunteerForRole(ana, id, role))
     expect([await accept(), await accept(), await decline()]).toEqual(['ok', 'ok', 'edited-meanwhile'])
   },
 )

@@ -9,7 +9,7 @@ import type { Actor } from '#lib/auth/actor'
 import { currentBrowserHash } from '#lib/auth/current-request'
 import { timeZone } from '#lib/dates'
 import { publishEvent } from '#lib/events/commands'
-import { claimRole, giveUpRole, setNamedInRole } from '#lib/events/roles/commands'
+import { giveUpRole, setNamedInRole, volunteerForRole } from '#lib/events/roles/commands'
 import { eventRole } from '#lib/events/roles/schema'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import type { SeatChoices } from '#lib/events/rsvp/commands-admit'
@@ -95,7 +95,7 @@ type RoleForm = z.output<typeof RoleForm>
 
 /** Claims a role at the event. */
 export async function claim(_before: FormState, form: FormData): Promise<FormState> {
-  return changeRole(form, (actor, { eventId, role }) => claimRole(actor, eventId, role))
+  return changeRole(form, (actor, { eventId, role }) => volunteerForRole(actor, eventId, role))
 }
 
 /** Gives up the member's role at the event. */

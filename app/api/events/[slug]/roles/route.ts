@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
 import { changeOwnRole, readRoles } from '#lib/events/roles/api'
-import { claimRole, giveUpRole, setNamedInRole } from '#lib/events/roles/commands'
+import { giveUpRole, setNamedInRole, volunteerForRole } from '#lib/events/roles/commands'
 import { getEventRoles } from '#lib/events/roles/queries'
 import type { OwnRoleAction } from '#lib/events/roles/schema'
 import { noSuchEvent } from '#lib/events/rules'
@@ -17,7 +17,7 @@ export const GET = handle(readRoles, async ({ actor, params }) => {
 
 function runRoleAction(actor: Actor, eventId: string, input: OwnRoleAction): Promise<Result<null>> {
   if (input.action === 'name') return setNamedInRole(actor, eventId, input.role, input.named)
-  return (input.action === 'claim' ? claimRole : giveUpRole)(actor, eventId, input.role)
+  return (input.action === 'claim' ? volunteerForRole : giveUpRole)(actor, eventId, input.role)
 }
 
 /** Lets the signed-in member claim a role, give it up, or choose whether the event's page shows their name. */
