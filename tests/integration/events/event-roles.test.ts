@@ -7,7 +7,7 @@ import { cancelEvent, publishEvent } from '#lib/events/commands'
 import { blockPerson } from '#lib/events/commands-block'
 import { getEvent } from '#lib/events/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
-import { giveUpRole, setNamedInRole, volunteerForRole } from '#lib/events/roles/commands'
+import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getEventRoles, getEventsWithOpenRoles, getManagedRoles } from '#lib/events/roles/queries'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
@@ -57,7 +57,7 @@ it('gives claimed rights over the board only once an organizer accepts', async (
   const event = await anEvent(all)
   const [olga, ana, bo] = [await aMember('Olga', 'organizer'), await aMember('Ana'), await aMember('Bo')]
   valued(await volunteerForRole(ana, event.id, 'moderator'))
-  valued(await setNamedInRole(ana, event.id, 'moderator', true))
+  valued(await setOwnNameShownOnEvent(ana, event.id, 'moderator', true))
   expect((await getEvent(ana, event.slug))?.moderates).toBe(false)
   expect(codeOf(await volunteerForRole(bo, event.id, 'moderator'))).toBe('role-taken')
   expect(await viewOf(bo, event, 'moderator')).toBeUndefined()
@@ -89,7 +89,7 @@ it('names people on the event’s page only if they agreed, and no organizer hid
   valued(await volunteerForRole(ana, event.id, 'host'))
   expect(await viewOf(visitor, event, 'host')).toBeUndefined()
   expect(await viewOf(ana, event, 'host')).toMatchObject({ names: [], mine: { agreed: false } })
-  valued(await setNamedInRole(ana, event.id, 'host', true))
+  valued(await setOwnNameShownOnEvent(ana, event.id, 'host', true))
   expect(await viewOf(visitor, event, 'host')).toMatchObject({ names: ['Ana'], mine: null })
   valued(await hideName(olga, { personId: ana.id, hidden: true }))
   expect(await viewOf(visitor, event, 'host')).toBeUndefined()
@@ -100,9 +100,9 @@ it('names people on the event’s page only if they agreed, and no organizer hid
   expect(await getEventRoles(visitor, event.id)).toMatchObject([{ role: 'host', names: ['Ana'] }])
   expect(codeOf(await giveUpRole(ana, event.id, 'host'))).toBe('event-over')
   expect(codeOf(await volunteerForRole(ana, event.id, 'speaker'))).toBe('event-over')
-  valued(await setNamedInRole(ana, event.id, 'host', false))
+  valued(await setOwnNameShownOnEvent(ana, event.id, 'host', false))
   expect(await getEventRoles(visitor, event.id)).toEqual([])
-  expect(codeOf(await setNamedInRole(ana, event.id, 'speaker', true))).toBe('no-such-role')
+  expect(codeOf(await setOwnNameShownOnEvent(ana, event.id, 'speaker', true))).toBe('no-such-role')
 })
 
 it('frees the roles of people who cancel, are blocked, or delete their account', async () => {

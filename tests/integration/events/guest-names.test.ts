@@ -4,7 +4,7 @@ import { hideName } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { getGuestNames } from '#lib/events/guests/queries'
 import { getRsvpLinkPageData } from '#lib/events/queries'
-import { setNamedInRole, volunteerForRole } from '#lib/events/roles/commands'
+import { setOwnNameShownOnEvent, volunteerForRole } from '#lib/events/roles/commands'
 import { getEventRoles } from '#lib/events/roles/queries'
 import { cancelByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
@@ -75,9 +75,9 @@ it('keeps one choice for guests and their roles, which a forwarded link can only
   expect(await shown()).toEqual([[], []])
   valued(await act(link, { action: 'change', named: true }, ana))
   expect(await shown()).toEqual([['Ana'], ['Ana']])
-  valued(await setNamedInRole(ana, event.id, 'host', false))
+  valued(await setOwnNameShownOnEvent(ana, event.id, 'host', false))
   expect(await shown()).toEqual([[], []])
-  valued(await setNamedInRole(ana, event.id, 'host', true))
+  valued(await setOwnNameShownOnEvent(ana, event.id, 'host', true))
   expect(await shown()).toEqual([['Ana'], ['Ana']])
   valued(await act(link, { action: 'change', named: false }))
   expect(await shown()).toEqual([[], []])

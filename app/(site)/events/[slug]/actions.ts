@@ -9,7 +9,7 @@ import type { Actor } from '#lib/auth/actor'
 import { currentBrowserHash } from '#lib/auth/current-request'
 import { timeZone } from '#lib/dates'
 import { publishEvent } from '#lib/events/commands'
-import { giveUpRole, setNamedInRole, volunteerForRole } from '#lib/events/roles/commands'
+import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#lib/events/roles/commands'
 import { eventRole } from '#lib/events/roles/schema'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import type { SeatChoices } from '#lib/events/rsvp/commands-admit'
@@ -105,7 +105,9 @@ export async function giveBack(_before: FormState, form: FormData): Promise<Form
 
 /** Shows or hides the member's name beside their role on the event's page. */
 export async function showName(_before: FormState, form: FormData): Promise<FormState> {
-  return changeRole(form, (actor, { eventId, role, named }) => setNamedInRole(actor, eventId, role, named === 'on'))
+  return changeRole(form, (actor, { eventId, role, named }) =>
+    setOwnNameShownOnEvent(actor, eventId, role, named === 'on'),
+  )
 }
 
 async function changeRole(

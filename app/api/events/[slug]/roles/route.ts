@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
 import { changeOwnRole, readRoles } from '#lib/events/roles/api'
-import { giveUpRole, setNamedInRole, volunteerForRole } from '#lib/events/roles/commands'
+import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#lib/events/roles/commands'
 import { getEventRoles } from '#lib/events/roles/queries'
 import type { OwnRoleAction } from '#lib/events/roles/schema'
 import { noSuchEvent } from '#lib/events/rules'
@@ -16,7 +16,7 @@ export const GET = handle(readRoles, async ({ actor, params }) => {
 })
 
 function runRoleAction(actor: Actor, eventId: string, input: OwnRoleAction): Promise<Result<null>> {
-  if (input.action === 'name') return setNamedInRole(actor, eventId, input.role, input.named)
+  if (input.action === 'name') return setOwnNameShownOnEvent(actor, eventId, input.role, input.named)
   return (input.action === 'claim' ? volunteerForRole : giveUpRole)(actor, eventId, input.role)
 }
 
