@@ -16,7 +16,7 @@ import { cancelScheduledMessage, saveOrSendMessage } from '#lib/events/messages/
 import { messageBody } from '#lib/events/messages/schema'
 import { assignModerator, unassignModerator, withdrawModeratorInvitation } from '#lib/events/moderators'
 import { setReminderEnabled } from '#lib/events/reminders/commands'
-import { changeOffer, planOffer } from '#lib/events/roles/planned-offers'
+import { planOffer, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { type EventInput, eventBody } from '#lib/events/schema'
 import { createSeries, editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
@@ -254,7 +254,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   },
   changeOffer: async () => {
     const id = await anOffer()
-    const run = (actor: Actor) => changeOffer(actor, { id, state: 'done' })
+    const run = (actor: Actor) => setVolunteerOfferState(actor, { id, state: 'done' })
     return { run, act: 'offer-moved', subjectId: id, again: 'ok' }
   },
   planOffer: async () => {

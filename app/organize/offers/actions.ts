@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
-import { changeOffer } from '#lib/events/roles/planned-offers'
+import { setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { paths } from '#lib/paths'
 import { matchOffers } from '#lib/people/offers/commands-organizers'
 import { offerChange, offerListQuery, offerPair } from '#lib/people/offers/schema'
@@ -13,7 +13,7 @@ import { offerChange, offerListQuery, offerPair } from '#lib/people/offers/schem
  */
 export async function move(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, offerChange, {
-    command: changeOffer,
+    command: setVolunteerOfferState,
     done: ({ state }, _value, values) => {
       const listQuery = offerListQuery.parse({ ...values, state: values.shown })
       redirect(paths.organizeOffers({ ...listQuery, done: `offer-${state}` }))

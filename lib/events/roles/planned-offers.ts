@@ -32,7 +32,7 @@ type SeenOffer = { id: string; seenState?: OfferState | undefined; seenEvent?: s
 type Plan = { state: OfferState; eventId: string | null }
 
 /** Changes the state of an offer to help or speak. `open` reopens one that is done or declined. Idempotent. */
-export async function changeOffer(
+export async function setVolunteerOfferState(
   actor: Actor,
   input: SeenOffer & { state: OfferState | 'open' },
 ): Promise<Result<null>> {

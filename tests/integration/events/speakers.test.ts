@@ -5,7 +5,7 @@ import type { Event } from '#lib/db/generated/client'
 import { publishEvent } from '#lib/events/commands'
 import { volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
-import { changeOffer, planOffer } from '#lib/events/roles/planned-offers'
+import { planOffer, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'
 import { readRoles } from '#lib/events/roles/store'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
@@ -53,7 +53,7 @@ it('moves the role with the talk, and seats the speaker of a draft when it is pu
   expect(await rsvpsOf(first)).toMatchObject([{ status: 'going', awaitsApproval: false }])
   expect(await rsvpsOf(draft)).toEqual([])
   valued(await publishEvent(olga, draft.id))
-  valued(await changeOffer(olga, { id, state: 'done' }))
+  valued(await setVolunteerOfferState(olga, { id, state: 'done' }))
   expect(await holders(draft)).toMatchObject(seated)
 })
 
@@ -78,7 +78,7 @@ it('shows a published talk only while it is planned and its speaker comes', asyn
   expect(await getTalks(visitor, event)).toEqual(['Raft, by Sam'])
   valued(await cancelAsMember(sam, event.id))
   expect(await getTalks(visitor, event)).toEqual([])
-  valued(await changeOffer(olga, { id, state: 'talking' }))
+  valued(await setVolunteerOfferState(olga, { id, state: 'talking' }))
   valued(await undoCancelAsMember(sam, event.id))
   expect(await holders(event)).toEqual([])
   expect(await getWantedTopics(visitor)).toEqual([])
@@ -93,7 +93,9 @@ it('refuses to save over what another organizer did to an offer', async () => {
   ]
   valued(await planOffer(olga, { id, eventId: first.id, seenState: 'new', seenEvent: '' }))
   valued(await publishTalkTopic(olga, { id, topic: 'Raft', seen: '' }))
-  expect(codeOf(await changeOffer(olga, { id, state: 'declined', seenState: 'new' }))).toBe('edited-meanwhile')
+  expect(codeOf(await setVolunteerOfferState(olga, { id, state: 'declined', seenState: 'new' }))).toBe(
+    'edited-meanwhile',
+  )
   expect(codeOf(await planOffer(olga, { id, eventId: second.id, seenEvent: '' }))).toBe('edited-meanwhile')
   expect(codeOf(await publishTalkTopic(olga, { id, topic: 'Paxos', seen: '' }))).toBe('edited-meanwhile')
   expect(await getTalks(visitor, first)).toEqual(['Raft'])

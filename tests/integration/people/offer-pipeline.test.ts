@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { changeOffer, planOffer } from '#lib/events/roles/planned-offers'
+import { planOffer, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { newId } from '#lib/ids'
 import { addOfferNote, answerOffer, deleteOfferNote } from '#lib/people/offers/commands-organizers'
 import { getOffer, getOffers, getPlannedOffers } from '#lib/people/offers/queries'
@@ -32,7 +32,7 @@ const seen = async (id: string) => valued(await getOffer(olga, id))
 it('moves through five states, and is listed in each', async () => {
   const id = await anOffer()
   for (const state of [...offerStates.slice(1), 'new'] as const) {
-    valued(await changeOffer(olga, { id, state }))
+    valued(await setVolunteerOfferState(olga, { id, state }))
     expect((await seen(id)).state).toBe(state)
     const { offers, counts } = valued(await getOffers(olga, { state, page: 1 }))
     expect(offers.map((offer) => offer.id)).toEqual([id])
@@ -58,7 +58,7 @@ it('stays readable for an earlier release', async () => {
   const stored = async () => (await db().offer.findUniqueOrThrow({ where: { id } })).state
   const states = []
   for (const state of offerStates) {
-    valued(await changeOffer(olga, { id, state }))
+    valued(await setVolunteerOfferState(olga, { id, state }))
     states.push(await stored())
   }
   expect(states).toEqual(['new', 'answered', 'answered', 'closed', 'closed'])
@@ -90,7 +90,7 @@ it('gets several emails, which all organizers see', async () => {
 
 it('keeps its state when organizers write again', async () => {
   const id = await anOffer()
-  valued(await changeOffer(olga, { id, state: 'declined' }))
+  valued(await setVolunteerOfferState(olga, { id, state: 'declined' }))
   valued(await answerOffer(olga, { id, text: 'Sorry, we have enough people.' }))
   expect((await seen(id)).state).toBe('declined')
 })

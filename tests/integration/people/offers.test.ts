@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
-import { changeOffer } from '#lib/events/roles/planned-offers'
+import { setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { newId } from '#lib/ids'
 import { confirmOffer, sendOffer } from '#lib/people/offers/commands'
 import { answerOffer } from '#lib/people/offers/commands-organizers'
@@ -54,7 +54,7 @@ it('sends a visitor one email to confirm, without their text, and does nothing e
   const [row] = await db().offer.findMany()
   expect(codeOf(await getOffer(olga, row?.id ?? ''))).toBe('no-such-offer')
   expect(codeOf(await answerOffer(olga, { id: row?.id ?? '', text: 'Hi.' }))).toBe('no-such-offer')
-  expect(codeOf(await changeOffer(olga, { id: row?.id ?? '', state: 'done' }))).toBe('no-such-offer')
+  expect(codeOf(await setVolunteerOfferState(olga, { id: row?.id ?? '', state: 'done' }))).toBe('no-such-offer')
   expect(await db().person.count()).toBe(1)
 })
 
@@ -159,12 +159,12 @@ it('returns to its earlier state when it is reopened', async () => {
     ['done', 'done'],
     ['open', 'new'],
   ] as const) {
-    valued(await changeOffer(olga, { id, state }))
+    valued(await setVolunteerOfferState(olga, { id, state }))
     expect(await stateNow()).toBe(then)
   }
   valued(await answerOffer(olga, { id, text: 'Yes.' }))
-  valued(await changeOffer(olga, { id, state: 'declined' }))
-  valued(await changeOffer(olga, { id, state: 'open' }))
+  valued(await setVolunteerOfferState(olga, { id, state: 'declined' }))
+  valued(await setVolunteerOfferState(olga, { id, state: 'open' }))
   expect(await stateNow()).toBe('talking')
 })
 

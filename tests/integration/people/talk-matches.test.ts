@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { changeOffer } from '#lib/events/roles/planned-offers'
+import { setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { newId } from '#lib/ids'
 import { matchOffers } from '#lib/people/offers/commands-organizers'
 import { getOffer, getTalkMatches } from '#lib/people/offers/queries'
@@ -85,10 +85,10 @@ it('ignores offers of one person, and those that are unconfirmed, planned or ove
   await db().offer.update({ where: { id }, data: { email: 'eva@example.org' } })
   expect(await topics()).toHaveLength(1)
   for (const state of ['planned', 'done', 'declined'] as const) {
-    valued(await changeOffer(olga, { id, state }))
+    valued(await setVolunteerOfferState(olga, { id, state }))
     expect(await topics()).toEqual([])
   }
-  valued(await changeOffer(olga, { id, state: 'talking' }))
+  valued(await setVolunteerOfferState(olga, { id, state: 'talking' }))
   await db().offer.update({ where: { id }, data: { confirmedAt: null } })
   expect(await topics()).toEqual([])
 })
@@ -129,7 +129,7 @@ it('refuses what is no match, and anyone but organizers', async () => {
     { learnId, explainId: newId() },
   ])
     expect(codeOf(await matchOffers(olga, wrong))).toBe('no-such-match')
-  valued(await changeOffer(olga, { id: explainId, state: 'done' }))
+  valued(await setVolunteerOfferState(olga, { id: explainId, state: 'done' }))
   expect(codeOf(await matchOffers(olga, pair))).toBe('match-closed')
   expect(await db().offerMatch.count()).toBe(0)
 })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { changeOffer } from '#lib/events/roles/planned-offers'
+import { setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { newId } from '#lib/ids'
 import { publishTalkTopic } from '#lib/people/offers/commands-organizers'
 import { getWantedTopics } from '#lib/people/offers/queries'
@@ -32,7 +32,7 @@ it('hides a topic while its talk is planned or closed', async () => {
   valued(await publishTalkTopic(olga, { id, topic: 'Clocks' }))
   const shown = []
   for (const state of ['talking', 'planned', 'done', 'declined', 'new'] as const) {
-    valued(await changeOffer(olga, { id, state }))
+    valued(await setVolunteerOfferState(olga, { id, state }))
     shown.push((await getWantedTopics(visitor)).length)
   }
   expect(shown).toEqual([1, 0, 0, 0, 1])

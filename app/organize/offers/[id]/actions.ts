@@ -6,7 +6,7 @@ import type { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import type { Actor } from '#lib/auth/actor'
-import { changeOffer, planOffer } from '#lib/events/roles/planned-offers'
+import { planOffer, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { paths } from '#lib/paths'
 import {
   addOfferNote,
@@ -54,7 +54,9 @@ export async function answer(_before: FormState, form: FormData): Promise<FormSt
 
 /** Moves the offer to another state. */
 export async function change(_before: FormState, form: FormData): Promise<FormState> {
-  return runOfferCommand(form, offerChange, changeOffer, ({ state }) => (state === 'open' ? state : `offer-${state}`))
+  return runOfferCommand(form, offerChange, setVolunteerOfferState, ({ state }) =>
+    state === 'open' ? state : `offer-${state}`,
+  )
 }
 
 /** Assigns the offer to an event. */
