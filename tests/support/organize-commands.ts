@@ -16,7 +16,7 @@ import { cancelScheduledMessage, saveOrSendMessage } from '#lib/events/messages/
 import { messageBody } from '#lib/events/messages/schema'
 import { assignModerator, unassignModerator, withdrawModeratorInvitation } from '#lib/events/moderators'
 import { setReminderEnabled } from '#lib/events/reminders/commands'
-import { planOffer, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
+import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { type EventInput, eventBody } from '#lib/events/schema'
 import { createSeries, editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
@@ -260,7 +260,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   planOffer: async () => {
     const id = await anOffer()
     const { id: eventId } = await anEvent()
-    const run = (actor: Actor) => planOffer(actor, { id, eventId })
+    const run = (actor: Actor) => markVolunteerOfferPlanned(actor, { id, eventId })
     return { run, act: 'offer-moved', subjectId: id, again: 'ok' }
   },
   matchOffers: async () => {

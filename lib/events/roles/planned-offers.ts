@@ -43,7 +43,7 @@ export async function setVolunteerOfferState(
 }
 
 /** Marks an offer as planned, with or without an event. Idempotent. */
-export async function planOffer(
+export async function markVolunteerOfferPlanned(
   actor: Actor,
   input: SeenOffer & { eventId?: string | null | undefined },
 ): Promise<Result<null>> {

@@ -5,7 +5,7 @@ import type { Event } from '#lib/db/generated/client'
 import { publishEvent } from '#lib/events/commands'
 import { volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
-import { planOffer, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
+import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'
 import { readRoles } from '#lib/events/roles/store'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
@@ -33,7 +33,7 @@ it('gives a planned speaker role and seat once, also at a full event', async () 
     await aTalk(),
   ]
   valued(await rsvpAsMember(olga, event.id))
-  const plan = async () => valued(await planOffer(olga, { id, eventId: event.id, seenEvent: '' }))
+  const plan = async () => valued(await markVolunteerOfferPlanned(olga, { id, eventId: event.id, seenEvent: '' }))
   await Promise.all([plan(), plan()])
   expect(await holders(event)).toMatchObject(seated)
   expect(await getEventRoles(visitor, event.id)).toEqual([])
@@ -48,7 +48,7 @@ it('moves the role with the talk, and seats the speaker of a draft when it is pu
   const [olga, id] = [await aMember('Olga', 'organizer'), await aTalk()]
   const [first, draft] = [await anEvent({ approves: true }), await anEvent({ status: 'draft' })]
   valued(await rsvpAsMember(await aMember('Sam'), first.id))
-  for (const event of [first, draft]) valued(await planOffer(olga, { id, eventId: event.id }))
+  for (const event of [first, draft]) valued(await markVolunteerOfferPlanned(olga, { id, eventId: event.id }))
   expect(await holders(first)).toEqual([])
   expect(await rsvpsOf(first)).toMatchObject([{ status: 'going', awaitsApproval: false }])
   expect(await rsvpsOf(draft)).toEqual([])
@@ -59,9 +59,9 @@ it('moves the role with the talk, and seats the speaker of a draft when it is pu
 
 it('makes no speaker of someone who wants to learn, or is blocked', async () => {
   const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
-  valued(await planOffer(olga, { id: await aTalk('learn'), eventId: event.id }))
+  valued(await markVolunteerOfferPlanned(olga, { id: await aTalk('learn'), eventId: event.id }))
   await aPerson('Sam', { removedAt: new Date() })
-  expect(codeOf(await planOffer(olga, { id: await aTalk(), eventId: event.id }))).toBe('removed')
+  expect(codeOf(await markVolunteerOfferPlanned(olga, { id: await aTalk(), eventId: event.id }))).toBe('removed')
   expect(await holders(event)).toEqual([])
 })
 
@@ -72,7 +72,7 @@ it('shows a published talk only while it is planned and its speaker comes', asyn
     await anEvent(),
     await aTalk(),
   ]
-  valued(await planOffer(olga, { id, eventId: event.id }))
+  valued(await markVolunteerOfferPlanned(olga, { id, eventId: event.id }))
   expect(await getTalks(visitor, event)).toEqual([])
   valued(await publishTalkTopic(olga, { id, topic: 'Raft, by Sam' }))
   expect(await getTalks(visitor, event)).toEqual(['Raft, by Sam'])
@@ -91,12 +91,14 @@ it('refuses to save over what another organizer did to an offer', async () => {
     await anEvent(),
     await anEvent(),
   ]
-  valued(await planOffer(olga, { id, eventId: first.id, seenState: 'new', seenEvent: '' }))
+  valued(await markVolunteerOfferPlanned(olga, { id, eventId: first.id, seenState: 'new', seenEvent: '' }))
   valued(await publishTalkTopic(olga, { id, topic: 'Raft', seen: '' }))
   expect(codeOf(await setVolunteerOfferState(olga, { id, state: 'declined', seenState: 'new' }))).toBe(
     'edited-meanwhile',
   )
-  expect(codeOf(await planOffer(olga, { id, eventId: second.id, seenEvent: '' }))).toBe('edited-meanwhile')
+  expect(codeOf(await markVolunteerOfferPlanned(olga, { id, eventId: second.id, seenEvent: '' }))).toBe(
+    'edited-meanwhile',
+  )
   expect(codeOf(await publishTalkTopic(olga, { id, topic: 'Paxos', seen: '' }))).toBe('edited-meanwhile')
   expect(await getTalks(visitor, first)).toEqual(['Raft'])
 })

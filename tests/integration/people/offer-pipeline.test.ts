@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { planOffer, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
+import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { newId } from '#lib/ids'
 import { addOfferNote, answerOffer, deleteOfferNote } from '#lib/people/offers/commands-organizers'
 import { getOffer, getOffers, getPlannedOffers } from '#lib/people/offers/queries'
@@ -133,9 +133,9 @@ it('keeps what a former organizer wrote, without their name', async () => {
 it('names the event that it is planned for', async () => {
   const id = await anOffer()
   const event = await anEvent({ title: 'Coffee Chat' })
-  expect(codeOf(await planOffer(olga, { id, eventId: newId() }))).toBe('no-such-event')
+  expect(codeOf(await markVolunteerOfferPlanned(olga, { id, eventId: newId() }))).toBe('no-such-event')
   expect((await seen(id)).state).toBe('new')
-  valued(await planOffer(olga, { id, eventId: event.id }))
+  valued(await markVolunteerOfferPlanned(olga, { id, eventId: event.id }))
   expect(await seen(id)).toMatchObject({ state: 'planned', event: { title: 'Coffee Chat', canceled: false } })
   expect(await getPlannedOffers(olga, event.id)).toMatchObject([{ id, name: 'Vic' }])
   expect(await getPlannedOffers(await aMember('Mia'), event.id)).toEqual([])

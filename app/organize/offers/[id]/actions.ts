@@ -6,7 +6,7 @@ import type { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import type { Actor } from '#lib/auth/actor'
-import { planOffer, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
+import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { paths } from '#lib/paths'
 import {
   addOfferNote,
@@ -61,7 +61,7 @@ export async function change(_before: FormState, form: FormData): Promise<FormSt
 
 /** Assigns the offer to an event. */
 export async function plan(_before: FormState, form: FormData): Promise<FormState> {
-  return runOfferCommand(form, offerPlan, planOffer, () => 'saved')
+  return runOfferCommand(form, offerPlan, markVolunteerOfferPlanned, () => 'saved')
 }
 
 /** Emails the person who made this offer and the person whose offer matches it. */
