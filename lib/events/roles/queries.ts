@@ -46,7 +46,7 @@ export type ManagedRoles = {
 }
 
 /** An event's role holders and open roles. For organizers, and for its moderators once it is published. */
-export async function getManagedRoles(actor: Actor, eventId: string): Promise<Result<ManagedRoles>> {
+export async function getRoleHoldersAndOpenRoles(actor: Actor, eventId: string): Promise<Result<ManagedRoles>> {
   const event = await checkMaySeeGuests(actor, eventId)
   if (!event.ok) return event
   const { holders, taken } = await store.readRoles(db(), eventId)

@@ -6,7 +6,7 @@ import { getGuests } from '#lib/events/guests/queries'
 import { guestListQuery } from '#lib/events/guests/schema'
 import { volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
-import { getManagedRoles } from '#lib/events/roles/queries'
+import { getRoleHoldersAndOpenRoles } from '#lib/events/roles/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 import { queued } from '#tests/support/mails'
@@ -66,7 +66,8 @@ it('lets hosts check guests in without email addresses, once an organizer accept
   const tick = { personId: bo.id, came: true }
   expect(codeOf(await getCheckInList(ana, event.id))).toBe('organizers-only')
   expect(codeOf(await checkIn(ana, event.id, tick))).toBe('organizers-only')
-  const isWaiting = async () => valued(await getManagedRoles(olga, event.id)).people.map(({ waits }) => waits)
+  const isWaiting = async () =>
+    valued(await getRoleHoldersAndOpenRoles(olga, event.id)).people.map(({ waits }) => waits)
   expect(await isWaiting()).toEqual([true])
 
   await db().outgoingMail.deleteMany()

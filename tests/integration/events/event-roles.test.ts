@@ -9,7 +9,7 @@ import { getEvent } from '#lib/events/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
 import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
-import { getEventRoles, getEventsWithOpenRoles, getManagedRoles } from '#lib/events/roles/queries'
+import { getEventRoles, getEventsWithOpenRoles, getRoleHoldersAndOpenRoles } from '#lib/events/roles/queries'
 import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import { getMyCancellationUndo } from '#lib/events/rsvp/queries-undo'
 import type { EventPageView } from '#lib/events/view'
@@ -62,7 +62,7 @@ it('gives claimed rights over the board only once an organizer accepts', async (
   expect(codeOf(await volunteerForRole(bo, event.id, 'moderator'))).toBe('role-taken')
   expect(await viewOf(bo, event, 'moderator')).toBeUndefined()
   expect(codeOf(await assignRole(ana, event.id, { role: 'moderator', email: ana.email }))).toBe('organizers-only')
-  expect(valued(await getManagedRoles(olga, event.id)).people).toMatchObject([{ name: 'Ana', waits: true }])
+  expect(valued(await getRoleHoldersAndOpenRoles(olga, event.id)).people).toMatchObject([{ name: 'Ana', waits: true }])
 
   valued(await assignRole(olga, event.id, { role: 'moderator', email: ana.email }))
   expect((await getEvent(ana, event.slug))?.moderates).toBe(true)
@@ -198,7 +198,9 @@ it('lets organizers give roles to members, who hear of it once the event is publ
     subject: 'You’re hosting: Coffee Chat',
     text: expect.stringContaining('You don’t have a seat yet.'),
   })
-  expect(valued(await getManagedRoles(olga, event.id)).people).toMatchObject([{ name: 'Ana', hasSeat: false }])
+  expect(valued(await getRoleHoldersAndOpenRoles(olga, event.id)).people).toMatchObject([
+    { name: 'Ana', hasSeat: false },
+  ])
   for (const _twice of [1, 2]) valued(await removeRole(olga, event.id, { role: 'host', personId: ana.id }))
   await deliver()
   expect(await subjects(ana)).toEqual(['You don’t need to host: Coffee Chat', 'You’re hosting: Coffee Chat'])

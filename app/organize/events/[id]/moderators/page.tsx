@@ -5,7 +5,7 @@ import { OrganizeEventLayout } from '#components/events/overview/organize-event-
 import { EventRoles } from '#components/events/roles/event-roles.tsx'
 import { mayEditEvents } from '#lib/events/policy'
 import { getEventWithGuestCounts } from '#lib/events/queries'
-import { getManagedRoles } from '#lib/events/roles/queries'
+import { getRoleHoldersAndOpenRoles } from '#lib/events/roles/queries'
 import { paths } from '#lib/paths'
 import { assign, remove, uninvite } from './actions.ts'
 
@@ -20,7 +20,7 @@ export default async function RolesPage({
   const actor = await requireMember(paths.organizeModerators(id))
   const event = await getEventWithGuestCounts(actor, id)
   if (!event.ok) return refusedPage(event.failure)
-  const roles = await getManagedRoles(actor, id)
+  const roles = await getRoleHoldersAndOpenRoles(actor, id)
   if (!roles.ok) return refusedPage(roles.failure)
   const edits = mayEditEvents(actor)
   return (

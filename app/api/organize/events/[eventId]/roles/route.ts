@@ -2,14 +2,14 @@ import type { Actor } from '#lib/auth/actor'
 import { withdrawModeratorInvitation } from '#lib/events/moderators'
 import { changeEventRoles, listEventRoles } from '#lib/events/roles/api'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
-import { getManagedRoles } from '#lib/events/roles/queries'
+import { getRoleHoldersAndOpenRoles } from '#lib/events/roles/queries'
 import type { RoleAction } from '#lib/events/roles/schema'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
 import type { Result } from '#lib/result'
 
 /** Who does what at an event, for organizers and its moderators. */
-export const GET = handle(listEventRoles, ({ actor, params }) => getManagedRoles(actor, params.eventId))
+export const GET = handle(listEventRoles, ({ actor, params }) => getRoleHoldersAndOpenRoles(actor, params.eventId))
 
 function runRoleAction(actor: Actor, eventId: string, input: RoleAction): Promise<Result<null>> {
   if (input.action === 'assign') return assignRole(actor, eventId, input)
