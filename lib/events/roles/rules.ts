@@ -46,7 +46,7 @@ export function rolesStillOpen(
 }
 
 /** The refusal if an event needs no one else for a role. */
-export function roleTaken(): ReturnType<typeof fail> {
+export function roleFilledError(): ReturnType<typeof fail> {
   return fail('conflict', 'role-taken', 'Someone else just took that. Thanks for offering!')
 }
 
