@@ -15,7 +15,7 @@ import { lockPerson } from '#lib/people/store'
 import { notify } from '#lib/realtime/port'
 import { ok, type Result, signInFirst } from '#lib/result'
 import { notifyOrganizersOfRoles } from './commands-release.ts'
-import { type EventRole, noSuchRole, openRoles, roleFilledError, roleNeedsSeat } from './rules.ts'
+import { type EventRole, noSuchRole, openRoles, roleFilledError, roleNeedsSeatError } from './rules.ts'
 import * as store from './store.ts'
 
 /**
@@ -48,7 +48,7 @@ export async function volunteerForRole(actor: Actor, eventId: string, role: Even
 async function saveSeat(tx: Tx, seats: LockedSeats, actor: Member): Promise<Result<null>> {
   const done = await admitGuest(tx, seats, { personId: actor.id, email: actor.email, rsvpId: newId() })
   if (!done.ok) return done
-  return done.value.status === 'going' ? ok(null) : roleNeedsSeat()
+  return done.value.status === 'going' ? ok(null) : roleNeedsSeatError()
 }
 
 /** Gives up one of the actor's roles. A moderator loses their rights. The seat stays. Idempotent. */

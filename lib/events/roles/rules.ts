@@ -51,7 +51,7 @@ export function roleFilledError(): ReturnType<typeof fail> {
 }
 
 /** The error for a member who volunteers for a role but can't get a seat. */
-export function roleNeedsSeat(): ReturnType<typeof fail> {
+export function roleNeedsSeatError(): ReturnType<typeof fail> {
   return fail('conflict', 'no-seat', 'You need a seat for that. Once you have one, come back and help out.')
 }
 
