@@ -3,7 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit'
 import { db, type Tx, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
-import { claimNoLongerOpen } from '#lib/events/roles/rules'
+import { volunteerNotPendingError } from '#lib/events/roles/rules'
 import { deleteModeratorClaim, holdsRole } from '#lib/events/roles/store'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { type MailBlock, renderMail } from '#lib/mail/layout'
@@ -64,7 +64,7 @@ export async function assignModerator(
     if (person?.removedAt) return wrongField('email', 'That person is blocked. Unblock them first.')
     if (!(await lockSeats(tx, eventId))) return noSuchEvent()
     if (claimed && !(person && (await holdsRole(tx, { eventId, personId: person.id, role: 'moderator' }))))
-      return claimNoLongerOpen()
+      return volunteerNotPendingError()
     if (!person) {
       if (!(await addInvitation(tx, eventId, email))) return ok(null)
       await enqueueMail(tx, { kind: 'moderator-chosen', to: email, payload: { eventId } })

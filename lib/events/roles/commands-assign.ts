@@ -12,7 +12,7 @@ import { lockSeats } from '#lib/events/store'
 import { enqueueMail } from '#lib/mail/outbox'
 import { lockExistingPerson, lockPerson } from '#lib/people/store'
 import { editConflict, ok, organizersOnly, type Result } from '#lib/result'
-import { claimNoLongerOpen, type EventRole } from './rules.ts'
+import { type EventRole, volunteerNotPendingError } from './rules.ts'
 import * as store from './store.ts'
 
 /**
@@ -40,7 +40,8 @@ export async function assignRole(
     if (person.removedAt) return wrongField('email', 'That person is blocked. Unblock them first.')
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
-    if (claimed && !(await store.holdsRole(tx, { eventId, personId: person.id, role }))) return claimNoLongerOpen()
+    if (claimed && !(await store.holdsRole(tx, { eventId, personId: person.id, role })))
+      return volunteerNotPendingError()
     await giveRole(tx, actor, seats, person, role)
     return ok(null)
   })

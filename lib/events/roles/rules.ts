@@ -61,6 +61,6 @@ export function noSuchRole(): ReturnType<typeof fail> {
 }
 
 /** The error for accepting a volunteer who withdrew or was declined while the organizer's page was open. */
-export function claimNoLongerOpen(): ReturnType<typeof fail> {
+export function volunteerNotPendingError(): ReturnType<typeof fail> {
   return fail('conflict', 'edited-meanwhile', 'They took their offer back, or someone else declined it.')
 }
