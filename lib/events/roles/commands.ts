@@ -15,7 +15,7 @@ import { lockPerson } from '#lib/people/store'
 import { notify } from '#lib/realtime/port'
 import { ok, type Result, signInFirst } from '#lib/result'
 import { notifyOrganizersOfRoles } from './commands-release.ts'
-import { type EventRole, noSuchRole, openRoles, roleFilledError, roleNeedsSeatError } from './rules.ts'
+import { type EventRole, noSuchRole, roleFilledError, roleNeedsSeatError, unfilledRoleCountsOf } from './rules.ts'
 import * as store from './store.ts'
 
 /**
@@ -35,7 +35,7 @@ export async function volunteerForRole(actor: Actor, eventId: string, role: Even
       if (!open.ok) return open
       const { holders, taken } = await store.readRoles(tx, eventId)
       if (holders.some((holder) => holder.personId === actor.id && holder.role === role)) return ok(null)
-      if (openRoles(seats.event, taken, seats.now)[role] === 0) return roleFilledError()
+      if (unfilledRoleCountsOf(seats.event, taken, seats.now)[role] === 0) return roleFilledError()
       const seated = role === 'moderator' ? ok(null) : await saveSeat(tx, seats, actor)
       if (!seated.ok) return seated
       await store.addRoleHolder(tx, { eventId, personId: actor.id, role })

@@ -9,7 +9,7 @@ import { isolateBidi, type MailBlock, organizerFooter, renderMail } from '#lib/m
 import { readRateLimitedPayloads } from '#lib/mail/store-unsent'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
-import { eventRoles, openRoles } from './rules.ts'
+import { eventRoles, unfilledRoleCountsOf } from './rules.ts'
 import * as store from './store.ts'
 import { openRolesPhrase, roleNames, rolesPhrase, roleWords } from './view.ts'
 
@@ -20,7 +20,7 @@ async function readRoleSummary(eventId: string) {
   const event = await findEvent(eventId)
   if (event?.status !== 'published' || isOver(event)) return null
   const { holders, taken } = await store.readRoles(db(), eventId)
-  const needed = openRolesPhrase(openRoles(event, taken, new Date()))
+  const needed = openRolesPhrase(unfilledRoleCountsOf(event, taken, new Date()))
   const lines = eventRoles.flatMap((role) => {
     const held = holders.filter((holder) => holder.role === role)
     const names = held.map(

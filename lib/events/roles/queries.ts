@@ -6,7 +6,7 @@ import { maySeeEmailAddresses, maySeeEvent } from '#lib/events/policy'
 import type { EventView } from '#lib/events/view'
 import { ok, type Result } from '#lib/result'
 import { listPublicTalks } from './planned-offers.ts'
-import { type EventRole, eventRoles, openRoles } from './rules.ts'
+import { type EventRole, eventRoles, unfilledRoleCountsOf } from './rules.ts'
 import * as store from './store.ts'
 import { type EventWithOpenRoles, openRolesPhrase, type RoleHolderView, type RoleView } from './view.ts'
 
@@ -20,7 +20,7 @@ export async function getEventRoles(actor: Actor, eventId: string): Promise<Role
     store.readRoles(db(), eventId),
   ])
   if (!event || !maySeeEvent(actor, event)) return []
-  const open = openRoles(event, taken, new Date())
+  const open = unfilledRoleCountsOf(event, taken, new Date())
   const views = eventRoles.map((role) => {
     const held = holders.filter((holder) => holder.role === role)
     const mine = actor.kind === 'member' ? held.find(({ personId }) => personId === actor.id) : undefined
@@ -51,7 +51,7 @@ export async function getRoleHoldersAndOpenRoles(actor: Actor, eventId: string):
   if (!event.ok) return event
   const { holders, taken } = await store.readRoles(db(), eventId)
   return ok({
-    open: openRoles(event.value, taken, new Date()),
+    open: unfilledRoleCountsOf(event.value, taken, new Date()),
     people: holders.map(({ role, personId, name, email, waits, hasSeat }) => {
       return { role, personId, name, email: maySeeEmailAddresses(actor) ? email : null, waits, hasSeat }
     }),
@@ -67,7 +67,7 @@ export async function getEventsWithOpenRoles(_actor: Actor): Promise<EventWithOp
   const now = new Date()
   const events = await store.listEventsWithWantedRoles(5 * maxEventsWithOpenRoles)
   const views = events.map(({ id, slug, title, startsAt, timeZone, taken, ...event }) => {
-    return { id, slug, title, startsAt, timeZone, needed: openRolesPhrase(openRoles(event, taken, now)) }
+    return { id, slug, title, startsAt, timeZone, needed: openRolesPhrase(unfilledRoleCountsOf(event, taken, now)) }
   })
   return views.filter(({ needed }) => needed !== '').slice(0, maxEventsWithOpenRoles)
 }

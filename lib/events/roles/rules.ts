@@ -18,7 +18,7 @@ export type WantedRoles = Record<(typeof wantedFields)[EventRole], number>
 type EventState = { status: string; overAt: Date }
 
 /** How many more people an event needs for each role; none once it is over or canceled. */
-export function openRoles(
+export function unfilledRoleCountsOf(
   event: WantedRoles & EventState,
   taken: Readonly<Record<EventRole, number>>,
   now: Date,

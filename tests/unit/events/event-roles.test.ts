@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { openRoles } from '#lib/events/roles/rules'
+import { unfilledRoleCountsOf } from '#lib/events/roles/rules'
 import { openRolesPhrase, rolesPhrase } from '#lib/events/roles/view'
 import { mergeSettings } from '#lib/events/rules-row'
 import { eventBody } from '#lib/events/schema'
@@ -48,10 +48,10 @@ it('needs no one beyond the number wanted, nor for an event that is over or canc
   const now = new Date('2027-01-14T18:00:00Z')
   const event = { ...noneWanted, wantedHosts: 3, wantedSpeakers: 1, status: 'published', overAt: new Date(+now + 1) }
   const taken = { moderator: 1, 'note-taker': 0, host: 1, speaker: 2 }
-  expect(openRoles(event, taken, now)).toEqual({ moderator: 0, 'note-taker': 0, host: 2, speaker: 0 })
-  expect(openRolesPhrase(openRoles(event, taken, now))).toBe('2 hosts')
+  expect(unfilledRoleCountsOf(event, taken, now)).toEqual({ moderator: 0, 'note-taker': 0, host: 2, speaker: 0 })
+  expect(openRolesPhrase(unfilledRoleCountsOf(event, taken, now))).toBe('2 hosts')
   for (const change of [{ status: 'cancelled' }, { status: 'draft' }, { overAt: now }])
-    expect(openRolesPhrase(openRoles({ ...event, ...change }, taken, now))).toBe('')
+    expect(openRolesPhrase(unfilledRoleCountsOf({ ...event, ...change }, taken, now))).toBe('')
 })
 
 it('says what someone does in a sentence', () => {
