@@ -4,7 +4,7 @@ import { db, type Tx, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { volunteerNotPendingError } from '#lib/events/roles/rules'
-import { deleteModeratorClaim, holdsRole } from '#lib/events/roles/store'
+import { deleteModeratorVolunteerRow, holdsRole } from '#lib/events/roles/store'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { type MailBlock, renderMail } from '#lib/mail/layout'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -41,7 +41,7 @@ export async function acceptModeratorInvitations(email: string): Promise<void> {
     const events = await deleteInvitationsOfAddress(tx, email)
     for (const eventId of events) {
       await addModerator(tx, eventId, person.id)
-      await deleteModeratorClaim(tx, eventId, person.id)
+      await deleteModeratorVolunteerRow(tx, eventId, person.id)
     }
     if (events.length > 0) await notify(tx, 'quorum_person', person.id)
   })
@@ -75,7 +75,7 @@ export async function assignModerator(
     // Deletes an invitation from before they had an account. It would make them a moderator again after their removal.
     await removeInvitation(tx, eventId, email)
     const isNew = await addModerator(tx, eventId, person.id)
-    await deleteModeratorClaim(tx, eventId, person.id)
+    await deleteModeratorVolunteerRow(tx, eventId, person.id)
     if (!isNew) return ok(null)
     if (!isOwnEmail(actor, email)) await enqueueMail(tx, { kind: 'moderator-chosen', to: email, payload: { eventId } })
     await notify(tx, 'quorum_person', person.id)

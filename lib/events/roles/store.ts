@@ -91,7 +91,7 @@ export async function removeRoleHolder(tx: Tx, key: Key): Promise<boolean> {
  * Deletes the `EventRole` row of a volunteer who was accepted as a moderator. Their consent to be named is copied to
  * their `EventModerator` row.
  */
-export async function deleteModeratorClaim(tx: Tx, eventId: string, personId: string): Promise<void> {
+export async function deleteModeratorVolunteerRow(tx: Tx, eventId: string, personId: string): Promise<void> {
   const where = { eventId, personId, role: 'moderator' }
   const named = (await tx.eventRole.count({ where: { ...where, named: true } })) > 0
   await tx.eventRole.deleteMany({ where })
