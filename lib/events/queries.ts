@@ -8,7 +8,7 @@ import { type GuestState, guestState, isActiveRsvp } from '#lib/events/guests/ru
 import { hasAgreedToBeNamed } from '#lib/events/guests/store-names'
 import { shouldAskIfStillComing } from '#lib/events/reminders/rules'
 import type { EventRole } from '#lib/events/roles/rules'
-import { rolesToLose } from '#lib/events/roles/store'
+import { listRolesLostOnCancel } from '#lib/events/roles/store'
 import { previewCancellationUndo } from '#lib/events/rsvp/queries-undo'
 import { findRsvpLink, hasPrivilegedRole, type RsvpLink } from '#lib/events/rsvp/store'
 import type { UndoView } from '#lib/events/rsvp/view-undo'
@@ -191,7 +191,7 @@ export async function getRsvpLinkPageData(actor: Actor, text: string): Promise<R
     state: link.rsvp && person && isConfirmed ? guestState(link.rsvp, person) : 'unconfirmed',
     heldTopics: link.rsvp?.heldTopics ?? [],
     undo: link.rsvp && (await previewCancellationUndo(link.rsvp)),
-    roles: link.rsvp ? await rolesToLose(event.id, link.rsvp.personId) : [],
+    roles: link.rsvp ? await listRolesLostOnCancel(event.id, link.rsvp.personId) : [],
     event,
     personId: link.rsvp?.personId ?? null,
     email: link.email,

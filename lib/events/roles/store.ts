@@ -144,7 +144,7 @@ export async function holdsRole(tx: Tx, { eventId, personId, role }: Key): Promi
 }
 
 /** The roles that a person gives back if they cancel their RSVP. Moderators keep theirs. */
-export async function rolesToLose(eventId: string, personId: string): Promise<EventRole[]> {
+export async function listRolesLostOnCancel(eventId: string, personId: string): Promise<EventRole[]> {
   const rows = await db().eventRole.findMany({
     where: { eventId, personId, role: { not: 'moderator' } },
     select: { role: true },
@@ -154,7 +154,7 @@ export async function rolesToLose(eventId: string, personId: string): Promise<Ev
 
 /** The roles of a person at an event; a moderator who waits to be accepted has none yet. */
 export async function rolesOf(eventId: string, personId: string): Promise<EventRole[]> {
-  const others = await rolesToLose(eventId, personId)
+  const others = await listRolesLostOnCancel(eventId, personId)
   const moderates = (await db().eventModerator.count({ where: { eventId, personId } })) > 0
   return moderates ? ['moderator', ...others] : others
 }
