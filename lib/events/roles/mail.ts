@@ -64,7 +64,7 @@ const assignedRoleFooterReason = 'You got this email because an organizer gave y
 export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-role-removed' | 'event-roles-changed'> =
   {
     'event-role-assigned': async ({ eventId, role }, to) => {
-      const found = await store.findHeldRole(eventId, role, to)
+      const found = await store.findRoleAssignmentByEmail(eventId, role, to)
       if (found?.event.status !== 'published' || isOver(found.event)) return null
       const { event, personId, hasSeat } = found
       const joinPath = await findPersonalMeetingPath(event.id, personId)
@@ -93,7 +93,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
     'event-role-removed': async ({ eventId, role }, to) => {
       const event = await findEvent(eventId)
       if (event?.status !== 'published' || isOver(event)) return null
-      if (await store.findHeldRole(eventId, role, to)) return null
+      if (await store.findRoleAssignmentByEmail(eventId, role, to)) return null
       const site = await getSite(visitor)
       const { act } = roleWords[role]
       return renderMail(

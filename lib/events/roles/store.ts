@@ -160,7 +160,7 @@ export async function rolesOf(eventId: string, personId: string): Promise<EventR
 }
 
 /** The event and person, if this email address has the role there; otherwise null. Doesn't find accepted moderators. */
-export async function findHeldRole(
+export async function findRoleAssignmentByEmail(
   eventId: string,
   role: EventRole,
   email: string,
