@@ -16,7 +16,7 @@ import { type EventWithOpenRoles, openRolesPhrase, type RoleHolderView, type Rol
  */
 export async function getEventRoles(actor: Actor, eventId: string): Promise<RoleView[]> {
   const [event, { holders, taken }] = await Promise.all([
-    store.readWantedRoles(eventId),
+    store.readWantedRoleCounts(eventId),
     store.readRoles(db(), eventId),
   ])
   if (!event || !maySeeEvent(actor, event)) return []

@@ -37,7 +37,9 @@ async function listRoleHolders(tx: Tx, eventId: string): Promise<RoleHolderRow[]
 }
 
 /** An event's status, end and wanted numbers for each role; null if there is no such event. */
-export async function readWantedRoles(id: string): Promise<(WantedRoles & Pick<Event, 'status' | 'overAt'>) | null> {
+export async function readWantedRoleCounts(
+  id: string,
+): Promise<(WantedRoles & Pick<Event, 'status' | 'overAt'>) | null> {
   const wanted = { wantedModerators: true, wantedNoteTakers: true, wantedHosts: true, wantedSpeakers: true } as const
   return db().event.findUnique({ where: { id }, select: { status: true, overAt: true, ...wanted } })
 }
