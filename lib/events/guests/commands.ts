@@ -4,7 +4,7 @@ import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { Person, Rsvp } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
-import { admitGuest, type SeatChoices } from '#lib/events/rsvp/commands-admit'
+import { type SeatChoices, seatOrWaitlistGuest } from '#lib/events/rsvp/commands-admit'
 import { checkTakesRsvps, isOtherName, noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { approveRsvps, type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
@@ -75,7 +75,7 @@ export async function addGuest(
     const { mode, plusOnes } = guest
     // `askedAt` lies in the past, so that organizers can add guests after the RSVP deadline.
     const who = { personId: person.id, email: person.email, askedAt: new Date(0), approved: true as const }
-    const done = await admitGuest(tx, seats, { ...who, mode, plusOnes, rsvpId: newId() }, { added: true })
+    const done = await seatOrWaitlistGuest(tx, seats, { ...who, mode, plusOnes, rsvpId: newId() }, { added: true })
     if (!done.ok) return done
     await approveRsvps(tx, eventId, [person.id])
     const after = await readChangedGuest(tx, eventId, person)

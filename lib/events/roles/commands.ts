@@ -5,7 +5,7 @@ import { limitConcurrency } from '#lib/db/concurrency'
 import { setAgreedToBeNamed } from '#lib/events/guests/store-names'
 import { assignModerator } from '#lib/events/moderators'
 import { mayEditEvents } from '#lib/events/policy'
-import { admitGuest } from '#lib/events/rsvp/commands-admit'
+import { seatOrWaitlistGuest } from '#lib/events/rsvp/commands-admit'
 import { checkTakesRsvps, noSuchEvent } from '#lib/events/rules'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { lockSeats, removeModerator } from '#lib/events/store'
@@ -46,7 +46,7 @@ export async function volunteerForRole(actor: Actor, eventId: string, role: Even
 }
 
 async function saveSeat(tx: Tx, seats: LockedSeats, actor: Member): Promise<Result<null>> {
-  const done = await admitGuest(tx, seats, { personId: actor.id, email: actor.email, rsvpId: newId() })
+  const done = await seatOrWaitlistGuest(tx, seats, { personId: actor.id, email: actor.email, rsvpId: newId() })
   if (!done.ok) return done
   return done.value.status === 'going' ? ok(null) : roleNeedsSeatError()
 }

@@ -45,7 +45,7 @@ type SeatReason = { regular?: true; later?: true; added?: true }
  * Gives a person a seat, or a place on the waitlist if the event is full. Idempotent. The caller must lock the Person
  * and Event rows.
  */
-export async function admitGuest(
+export async function seatOrWaitlistGuest(
   tx: Tx,
   seats: LockedSeats,
   guest: Guest,
@@ -56,7 +56,7 @@ export async function admitGuest(
 }
 
 /**
- * Like `admitGuest` for several distinct people, in order, with batched inserts. If one person is refused, the caller
+ * Like `seatOrWaitlistGuest` for several distinct people, in order, with batched inserts. If one person is refused, the caller
  * must roll back what was written for the others.
  */
 export async function admitGuests<G extends Guest>(

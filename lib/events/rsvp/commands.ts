@@ -25,7 +25,7 @@ import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
-import { admitGuest, checkRejoinLimit, type OwnSeatChoices, rsvpStatusMail } from './commands-admit.ts'
+import { checkRejoinLimit, type OwnSeatChoices, rsvpStatusMail, seatOrWaitlistGuest } from './commands-admit.ts'
 import { releaseHeldTopics } from './held-topics.ts'
 import {
   cancelRsvpRow,
@@ -92,7 +92,12 @@ export async function rsvpAsMember(
       if ((await lockPerson(tx, actor.id))?.removedAt !== null) return removedPerson()
       const seats = await store.lockSeats(tx, eventId)
       if (!seats) return noSuchEvent()
-      const done = await admitGuest(tx, seats, { ...input, personId: actor.id, email: actor.email, rsvpId: newId() })
+      const done = await seatOrWaitlistGuest(tx, seats, {
+        ...input,
+        personId: actor.id,
+        email: actor.email,
+        rsvpId: newId(),
+      })
       return done.ok ? ok(done.value.status) : done
     }),
   )

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { reminderTimes } from '#lib/events/reminders/rules'
-import { admitGuest } from '#lib/events/rsvp/commands-admit'
+import { seatOrWaitlistGuest } from '#lib/events/rsvp/commands-admit'
 import { nextSequence, noSuchSeries } from '#lib/events/rules'
 import { setCalendarSequences } from '#lib/events/seats/store-rsvps'
 import { findRsvp, lockSeats } from '#lib/events/store'
@@ -60,7 +60,7 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
     const [next] = await store.listUpcomingEventIds(tx, seriesId, seats.now)
     const why = next === eventId ? ({ regular: true } as const) : ({ later: true } as const)
     // A failure is ignored: it means that the event no longer takes RSVPs.
-    const done = await admitGuest(tx, seats, { personId, email: person.email, rsvpId: newId() }, why)
+    const done = await seatOrWaitlistGuest(tx, seats, { personId, email: person.email, rsvpId: newId() }, why)
     if (done.ok) await store.copyLatestTimeZone(tx, done.value.rsvpId, personId)
   })
 }
