@@ -4,7 +4,7 @@ import { db, type Tx } from '#lib/db/client'
 import { linkRsvpToParticipant } from '#lib/events/check-in/store-attendance'
 import { guestState, isOnWaitlist, type RsvpState } from '#lib/events/guests/rules'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { admitGuests, type Guest } from '#lib/events/rsvp/commands-admit'
+import { type Guest, seatOrWaitlistGuests } from '#lib/events/rsvp/commands-admit'
 import { batchByEvent } from '#lib/events/rsvp/commands-batch'
 import { badLink, checkTakesRsvps, linkExpiry, noSuchEvent, rsvpsClosed } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
@@ -182,6 +182,6 @@ async function acceptInvitations(
     if (!person.name) await savePerson(tx, person.id, { name })
     guests.push({ ...input, personId: person.id, email, rsvpId: newId() })
   }
-  const admitted = await admitGuests(tx, seats, guests)
+  const admitted = await seatOrWaitlistGuests(tx, seats, guests)
   return admitted.ok ? ok(people.map((one) => ({ created: isNew(one) }))) : admitted
 }

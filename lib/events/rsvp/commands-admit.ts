@@ -51,7 +51,7 @@ export async function seatOrWaitlistGuest(
   guest: Guest,
   reason: SeatReason = {},
 ): Promise<Result<Admitted>> {
-  const done = await admitGuests(tx, seats, [guest], reason)
+  const done = await seatOrWaitlistGuests(tx, seats, [guest], reason)
   return done.ok ? ok(done.value[0] as Admitted) : done
 }
 
@@ -59,7 +59,7 @@ export async function seatOrWaitlistGuest(
  * Like `seatOrWaitlistGuest` for several distinct people, in order, with batched inserts. If one person is refused, the caller
  * must roll back what was written for the others.
  */
-export async function admitGuests<G extends Guest>(
+export async function seatOrWaitlistGuests<G extends Guest>(
   tx: Tx,
   { event, plan: before, now, queueEnd }: LockedSeats,
   guests: readonly G[],

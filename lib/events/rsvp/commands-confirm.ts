@@ -13,7 +13,7 @@ import { createSessions, lockPeopleByEmail, type NewSession } from '#lib/people/
 import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
 import { fail, ok, type Result } from '#lib/result'
 import { resolveRsvpLink } from './commands.ts'
-import { admitGuests, type Guest, type OwnSeatChoices } from './commands-admit.ts'
+import { type Guest, type OwnSeatChoices, seatOrWaitlistGuests } from './commands-admit.ts'
 import { batchByEvent } from './commands-batch.ts'
 import { changePlusOnes } from './commands-choices.ts'
 import {
@@ -91,7 +91,7 @@ async function confirmRsvpBatch(
       earlier && isOtherName(person, request.name) ? { ...request, answers: null, subscribe: false } : request
     guests.push({ ...guestOf(seats, typed, person.id, answers), attempt, request: typed, earlier })
   }
-  const admitted = await admitGuests(tx, seats, guests)
+  const admitted = await seatOrWaitlistGuests(tx, seats, guests)
   if (!admitted.ok) return admitted
   const { now } = seats
   await confirmRequests(
