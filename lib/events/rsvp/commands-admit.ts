@@ -89,7 +89,7 @@ export async function seatOrWaitlistGuests<G extends Guest>(
       admitted.push({ ...guest, rsvpId: known.id, status: known.status, isNew: false })
       continue
     }
-    const rateLimit = known ? await checkRejoinLimit(tx, email) : ok(null)
+    const rateLimit = known ? await checkRepeatRsvpRateLimit(tx, email) : ok(null)
     const decided = rateLimit.ok ? decideSeat({ event, plan, now }, guest, known, reason) : rateLimit
     if (!decided.ok) return decided
     const { status, ...seat } = decided.value
@@ -158,7 +158,7 @@ async function saveAnswersAndTimeZone(
 }
 
 /** Rate limit on RSVPing again after canceling, based on the cancellation emails of the last hour. */
-export async function checkRejoinLimit(tx: Tx, email: string): Promise<Result<null>> {
+export async function checkRepeatRsvpRateLimit(tx: Tx, email: string): Promise<Result<null>> {
   return checkMayRsvpAgain(await countMailsInLastHour(tx, 'rsvp-cancelled', email))
 }
 

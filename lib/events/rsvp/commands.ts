@@ -25,7 +25,7 @@ import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
-import { checkRejoinLimit, type OwnSeatChoices, rsvpStatusMail, seatOrWaitlistGuest } from './commands-admit.ts'
+import { checkRepeatRsvpRateLimit, type OwnSeatChoices, rsvpStatusMail, seatOrWaitlistGuest } from './commands-admit.ts'
 import { releaseHeldTopics } from './held-topics.ts'
 import {
   cancelRsvpRow,
@@ -218,7 +218,7 @@ async function undoLockedCancellation(
     return fail('conflict', 'canceled-by-organizer', 'An organizer canceled your RSVP, so you can’t undo this.')
   const open = checkTakesRsvps(seats.plan, seats.now)
   if (!open.ok) return open
-  const rateLimit = await checkRejoinLimit(tx, email)
+  const rateLimit = await checkRepeatRsvpRateLimit(tx, email)
   if (!rateLimit.ok) return rateLimit
   const status = statusAfterUndo(seats, rsvp)
   const sequence = status === 'going' ? nextSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence
