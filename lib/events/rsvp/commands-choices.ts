@@ -17,7 +17,7 @@ const rsvpIsCanceled = () => fail('conflict', 'not-confirmed', 'You canceled you
  * Switches a guest between in person and online. If no seat is free, they keep theirs, and `wait` also puts them on the
  * other waitlist. Choosing their current mode cancels a pending switch. Idempotent.
  */
-export async function switchModeByLink(
+export async function switchSeatModeByLink(
   tx: Tx,
   text: string,
   { mode, wait }: { mode: SeatMode; wait: boolean },

@@ -15,7 +15,7 @@ import {
   changePlusOnes,
   keepSeatByLink,
   saveAnswersAndPlusOnes,
-  switchModeByLink,
+  switchSeatModeByLink,
 } from './commands-choices.ts'
 import { confirmRsvp } from './commands-confirm.ts'
 import {
@@ -59,7 +59,7 @@ function changeSeat(
   input: Extract<RsvpAction, { action: 'keep' | 'cancel' | 'undo' | 'answer' | 'accept' | 'party' | 'switch' }>,
 ): Promise<Result<null>> {
   if (input.action === 'keep') return runTransactionOrRollBack((tx) => keepSeatByLink(tx, token))
-  if (input.action === 'switch') return runTransactionOrRollBack((tx) => switchModeByLink(tx, token, input))
+  if (input.action === 'switch') return runTransactionOrRollBack((tx) => switchSeatModeByLink(tx, token, input))
   if (input.action === 'answer') return runTransactionOrRollBack((tx) => answerQuestions(tx, token, input))
   if (input.action === 'accept') return runTransactionOrRollBack((tx) => acceptSeatOffer(tx, token))
   if (input.action === 'party') return runTransactionOrRollBack((tx) => changePlusOnes(tx, token, input.plusOnes))
