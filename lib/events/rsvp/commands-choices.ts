@@ -48,7 +48,7 @@ export async function switchSeatModeByLink(
 }
 
 /** Records that the guest of this RSVP link answered "Still coming?" with yes. Idempotent. */
-export async function keepSeatByLink(tx: Tx, text: string): Promise<Result<null>> {
+export async function confirmStillComingByLink(tx: Tx, text: string): Promise<Result<null>> {
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value

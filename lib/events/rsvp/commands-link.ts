@@ -13,7 +13,7 @@ import {
   acceptSeatOffer,
   answerQuestions,
   changePlusOnes,
-  keepSeatByLink,
+  confirmStillComingByLink,
   saveAnswersAndPlusOnes,
   switchSeatModeByLink,
 } from './commands-choices.ts'
@@ -58,7 +58,7 @@ function changeSeat(
   token: string,
   input: Extract<RsvpAction, { action: 'keep' | 'cancel' | 'undo' | 'answer' | 'accept' | 'party' | 'switch' }>,
 ): Promise<Result<null>> {
-  if (input.action === 'keep') return runTransactionOrRollBack((tx) => keepSeatByLink(tx, token))
+  if (input.action === 'keep') return runTransactionOrRollBack((tx) => confirmStillComingByLink(tx, token))
   if (input.action === 'switch') return runTransactionOrRollBack((tx) => switchSeatModeByLink(tx, token, input))
   if (input.action === 'answer') return runTransactionOrRollBack((tx) => answerQuestions(tx, token, input))
   if (input.action === 'accept') return runTransactionOrRollBack((tx) => acceptSeatOffer(tx, token))
