@@ -15,7 +15,7 @@ import { reminderMails } from '#lib/events/reminders/mail'
 import { roleHolderMails } from '#lib/events/reminders/mail-role-holders'
 import { eventRoleMails } from '#lib/events/roles/mail'
 import { approvalMails, queueApprovalMails } from '#lib/events/rsvp/approval'
-import { renewInvitations } from '#lib/events/rsvp/commands-new-address'
+import { resendInvitationsToNewEmail } from '#lib/events/rsvp/commands-new-address'
 import { postHeldTopics } from '#lib/events/rsvp/held-topics'
 import { eventMails, seatMails } from '#lib/events/rsvp/mail'
 import { reconcileSeats } from '#lib/events/seats/commands'
@@ -88,6 +88,6 @@ export const workers: Workers = {
   'send-webhook': ({ deliveryId }, attempt) => sendWebhook(deliveryId, attempt),
   'render-texts': () => renderStoredTexts(),
   'check-links': () => checkLinks(),
-  'renew-invitations': ({ personId }) => renewInvitations(personId),
+  'renew-invitations': ({ personId }) => resendInvitationsToNewEmail(personId),
   'clean-up': () => cleanUp(),
 }

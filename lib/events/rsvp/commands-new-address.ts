@@ -12,7 +12,7 @@ import { lockPerson } from '#lib/people/store'
  * The job `renew-invitations`. Links and calendar entries stop working when a guest changes their email address, so the new
  * address gets an email for each upcoming event. Idempotent.
  */
-export async function renewInvitations(personId: string): Promise<void> {
+export async function resendInvitationsToNewEmail(personId: string): Promise<void> {
   await transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
     if (!person) return

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { getRsvpLinkPageData } from '#lib/events/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { renewInvitations } from '#lib/events/rsvp/commands-new-address'
+import { resendInvitationsToNewEmail } from '#lib/events/rsvp/commands-new-address'
 import { newId } from '#lib/ids'
 import { changeAddress } from '#tests/support/change-address'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -47,7 +47,7 @@ it('sends the new address one working link for each upcoming event', async () =>
     { ...before, sequence: Number(before?.sequence) + 1, attendees: [`mailto:${moved}`] },
   ])
 
-  await renewInvitations(ana.id)
+  await resendInvitationsToNewEmail(ana.id)
   await runDueJobs()
   expect(await rsvpMails()).toHaveLength(4)
 })
