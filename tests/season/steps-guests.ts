@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { guestTopics } from '#lib/board/commands-carry'
 import { acceptInvitation } from '#lib/events/announcements/invitation'
 import { volunteerForRole } from '#lib/events/roles/commands'
-import { cancelAsMember, requestRsvp, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, requestRsvp, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link'
 import { rsvpActionBody, type SeatMode } from '#lib/events/schema'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
@@ -140,12 +140,12 @@ const joinList = step('PERSON subscribes', {}, ({ person }) => setSubscription(p
 export const leaveList = step('PERSON unsubscribes', {}, ({ person }) => setSubscription(person, 'off'))
 
 const cancel = step('PERSON cancels for EVENT', {}, async ({ person, event }) =>
-  rsvpOf(event, person) ? cancelAsMember(person, event.id) : null,
+  rsvpOf(event, person) ? cancelRsvpAsMember(person, event.id) : null,
 )
 
 export const giveUpSeat = step('The first guest with a seat at EVENT cancels', {}, async ({ world, event }) => {
   const person = world.people.find((one) => rsvpOf(event, one)?.status === 'going')
-  return person ? cancelAsMember(person, event.id) : null
+  return person ? cancelRsvpAsMember(person, event.id) : null
 })
 
 const answer = step('PERSON answers in a stale form of EVENT', {}, (scene) =>

@@ -104,7 +104,7 @@ export async function rsvpAsMember(
 }
 
 /** Cancels the RSVP of a signed-in member. */
-export async function cancelAsMember(actor: Actor, eventId: string): Promise<Result<null>> {
+export async function cancelRsvpAsMember(actor: Actor, eventId: string): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return limitConcurrency(() =>
     transaction(async (tx) => {

@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { cancelEvent } from '#lib/events/commands'
 import { getPersonalCalendarFeed, getPublicCalendar } from '#lib/events/feeds'
-import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { feedResponse } from '#lib/http/feed'
 import { getCalendarToken, resetCalendarUrl } from '#lib/people/calendar'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
@@ -71,7 +71,7 @@ it('has the link to join only in the calendars of people with a seat and moderat
   for (const secret of [room, '/j/'])
     expect(await getPersonalCalendarFeed(visitor, await tokenOf(bo))).not.toContain(secret)
   expect(await ownEntries(cy)).toEqual({})
-  valued(await cancelAsMember(ana, event.id))
+  valued(await cancelRsvpAsMember(ana, event.id))
   expect(await ownEntries(ana)).toEqual({})
 })
 

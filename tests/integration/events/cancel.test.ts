@@ -6,7 +6,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { cancelEvent, publishEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
 import { getEvent, getEventCalendar, getMyRsvps, getNextEvent } from '#lib/events/queries'
-import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { cancelBody } from '#lib/events/schema'
 import { newId } from '#lib/ids'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
@@ -22,7 +22,7 @@ async function aFullEvent(): Promise<{ event: Event; olga: Member; ana: Member; 
   const [event, olga] = [await anEvent({ capacity: 1, sequence: 3 }), await organizer()]
   const [ana, bo, cy] = [await aMember('Ana'), await aMember('Bo'), await aMember('Cy')]
   for (const who of [ana, bo, cy]) valued(await rsvpAsMember(who, event.id))
-  valued(await cancelAsMember(cy, event.id))
+  valued(await cancelRsvpAsMember(cy, event.id))
   await deliver()
   await db().outgoingMail.deleteMany()
   return { event, olga, ana, bo }
@@ -129,7 +129,7 @@ it('sends no outdated mail if undone before delivery', async () => {
 it('unpublishes an event only without guests and waitlist', async () => {
   const { event, olga, ana, bo } = await aFullEvent()
   expect(codeOf(await unpublishEvent(olga, event.id))).toBe('people-come')
-  for (const who of [ana, bo]) valued(await cancelAsMember(who, event.id))
+  for (const who of [ana, bo]) valued(await cancelRsvpAsMember(who, event.id))
   valued(await unpublishEvent(olga, event.id))
   valued(await unpublishEvent(olga, event.id))
   expect(await read(event.id)).toMatchObject({ status: 'draft', sequence: 4 })

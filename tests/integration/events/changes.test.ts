@@ -15,7 +15,7 @@ import {
 import { queueWebhookDeliveries } from '#lib/events/commands-webhooks'
 import { queueMessageMails, saveOrSendMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
-import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import type { SeatChoices } from '#lib/events/rsvp/commands-admit'
 import { eventBody } from '#lib/events/schema'
 import { saveVenue } from '#lib/events/venue'
@@ -100,7 +100,7 @@ it('tells a moderator of a cancellation although their RSVP ends before that ema
   const eli = await guest('Eli')
   await db().eventModerator.create({ data: { eventId: id, personId: eli.id } })
   valued(await cancelEvent(olga, id, 'Snow.'))
-  valued(await cancelAsMember(eli, id))
+  valued(await cancelRsvpAsMember(eli, id))
   await deliver()
   expect((await mailbox(eli.email)).map(({ subject }) => subject)).toContain('Canceled: Tea')
 })
@@ -163,7 +163,7 @@ it('says what changed while the event was canceled', async () => {
 it('reports a seat first if an edit overtakes that email', async () => {
   const { id, edit, guest } = await published({ capacity: 1 })
   const [ana, bo] = [await guest('Ana'), await guest('Bo')]
-  valued(await cancelAsMember(ana, id))
+  valued(await cancelRsvpAsMember(ana, id))
   await edit({ title: 'Coffee' })
   expect(await lastTo(bo)).toMatch(/^You got a seat: Coffee.*You have a seat now.*The title changed/s)
 })
@@ -171,7 +171,7 @@ it('reports a seat first if an edit overtakes that email', async () => {
 it('ends an offer when the waitlist closes, and withdraws it if that has passed', async () => {
   const { id, edit, guest, read } = await published({ ...startingIn(8 * hour), capacity: 1 })
   const [ana, bo] = [await guest('Ana'), await guest('Bo')]
-  valued(await cancelAsMember(ana, id))
+  valued(await cancelRsvpAsMember(ana, id))
   const rsvp = () => db().rsvp.findFirstOrThrow({ where: { personId: bo.id } })
   await edit(startingIn(2.5 * hour))
   expect(Number((await rsvp()).offeredUntil)).toBe(+(await read()).startsAt - 2 * hour)
@@ -184,7 +184,7 @@ it('ends an offer when the waitlist closes, and withdraws it if that has passed'
 it('stops looking at an offer that was open while the site was down until after the end', async () => {
   const { id, guest } = await published({ ...startingIn(8 * hour), capacity: 1 })
   const [ana] = [await guest('Ana'), await guest('Bo')]
-  valued(await cancelAsMember(ana, id))
+  valued(await cancelRsvpAsMember(ana, id))
   await db().event.updateMany({ data: { startsAt: fromNow(-day), endsAt: fromNow(hour - day) } })
   await db().$executeRaw`DELETE FROM graphile_worker._private_jobs`
   await workers['reconcile-seats']({ eventId: id }, { attempt: 1, last: false })

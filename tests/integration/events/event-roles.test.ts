@@ -10,7 +10,7 @@ import { remindGuests } from '#lib/events/reminders/commands'
 import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getEventRoles, getEventsWithOpenRoles, getRoleHoldersAndOpenRoles } from '#lib/events/roles/queries'
-import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import { getMyCancellationUndo } from '#lib/events/rsvp/queries-undo'
 import type { EventPageView } from '#lib/events/view'
 import { forgetMe } from '#lib/privacy/commands'
@@ -115,7 +115,7 @@ it('frees the roles of people who cancel, are blocked, or delete their account',
   ]
   for (const who of [ana, bo, cy]) valued(await volunteerForRole(who, event.id, 'host'))
   valued(await volunteerForRole(ana, event.id, 'speaker'))
-  valued(await cancelAsMember(ana, event.id))
+  valued(await cancelRsvpAsMember(ana, event.id))
   expect(await holdersOf(event)).toEqual(['Bo: host', 'Cy: host'])
   valued(await blockPerson(olga, bo.id))
   valued(await forgetMe(cy, { email: cy.email, words: false }))
@@ -137,7 +137,7 @@ it('gives roles back to someone who undoes a cancellation, unless someone else t
   // More than the event wants.
   valued(await volunteerForRole(bo, event.id, 'note-taker'))
   await db().event.update({ where: { id: event.id }, data: { wantedNoteTakers: 0 } })
-  for (const who of [ana, bo]) valued(await cancelAsMember(who, event.id))
+  for (const who of [ana, bo]) valued(await cancelRsvpAsMember(who, event.id))
   await deliver()
   expect((await mailbox(ana.email))[0]?.text).toContain('You’re no longer hosting and speaking at this event.')
   valued(await volunteerForRole(olga, event.id, 'speaker'))
@@ -153,7 +153,7 @@ it('gives no role back to someone whose seat is gone', async () => {
   const [ana, bo] = [await aMember('Ana'), await aMember('Bo')]
   valued(await volunteerForRole(ana, event.id, 'host'))
   valued(await rsvpAsMember(bo, event.id))
-  valued(await cancelAsMember(ana, event.id))
+  valued(await cancelRsvpAsMember(ana, event.id))
   valued(await undoCancelAsMember(ana, event.id))
   expect(await holdersOf(event)).toEqual([])
 })

@@ -8,7 +8,7 @@ import { coverAndVenueBody } from '#lib/events/form/schema'
 import { removeCover } from '#lib/events/pictures/commands'
 import { getEvent } from '#lib/events/queries'
 import { getPersonForOrganizer } from '#lib/events/queries-people'
-import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { anyEventBody } from '#lib/events/schema'
 import { createSeries } from '#lib/events/series/commands'
 import { getToDos } from '#lib/events/to-do'
@@ -120,7 +120,7 @@ it('lists what waits for organizers until it is done', async () => {
     ['announce', next.id],
   ])
   expect(await getToDos(ana)).toEqual([])
-  valued(await cancelAsMember(ana, next.id))
+  valued(await cancelRsvpAsMember(ana, next.id))
   valued(await announceEvent(olga, next.id))
   await db().notes.create({
     data: { eventId: past.id, markdown: 'Tea', tree: {}, status: 'published', publishedAt: new Date() },

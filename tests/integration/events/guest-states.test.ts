@@ -18,7 +18,7 @@ import { getGuestList } from '#lib/events/queries-organizers'
 import { volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole } from '#lib/events/roles/commands-assign'
 import { getApprovalCounts } from '#lib/events/rsvp/approval'
-import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
 import { approveRsvps } from '#lib/events/seats/commands'
 import { getGuestsFile } from '#lib/export/queries'
@@ -57,7 +57,7 @@ async function everyState() {
   valued(await removeGuest(olga, event.id, removed.id))
   valued(await declineGuest(olga, event.id, declined.id, 'This one is for members.'))
   valued(await blockPerson(olga, blocked.id))
-  valued(await cancelAsMember(cancelled, event.id))
+  valued(await cancelRsvpAsMember(cancelled, event.id))
   return { olga, event, guests }
 }
 
@@ -251,7 +251,7 @@ describe('a host', () => {
   it('gets the role back as it was with Undo', async () => {
     const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent({ wantedHosts: 1 })]
     const doorAfterUndo = async (host: Member) => {
-      for (const command of [rsvpAsMember, cancelAsMember, undoCancelAsMember])
+      for (const command of [rsvpAsMember, cancelRsvpAsMember, undoCancelAsMember])
         expect(codeOf(await command(host, event.id))).toBe('ok')
       return codeOf(await getCheckInList(host, event.id))
     }
@@ -266,7 +266,7 @@ describe('a host', () => {
     const host = await aHost(await aMember('Olga', 'organizer'), event)
     const confirm = async (at: Event) => valued(await act((await aRequest(at, host.email)).link, { action: 'confirm' }))
     expect(await confirm(event)).toEqual({ session: null })
-    valued(await cancelAsMember(host, event.id))
+    valued(await cancelRsvpAsMember(host, event.id))
     expect(await confirm(await anEvent())).toEqual({ session: null })
   })
 })

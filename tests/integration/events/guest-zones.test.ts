@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { previewEditOrStatusChange } from '#lib/events/changes/queries'
 import { editEvent } from '#lib/events/commands'
-import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { aMember, anEvent, valued } from '#tests/support/factories'
 
@@ -18,7 +18,7 @@ it('tells organizers what a new start means for guests, by the zones of their se
   const event = await anEvent()
   for (const guest of [ana, bo, cy]) valued(await rsvpAsMember(guest, event.id, { timeZone: 'Europe/Berlin' }))
   await db().person.update({ where: { id: bo.id }, data: { timeZone: 'Asia/Tokyo' } })
-  valued(await cancelAsMember(cy, event.id))
+  valued(await cancelRsvpAsMember(cy, event.id))
   const input = eventBody.parse({ ...noon, title: 'Tea', mode: 'online' })
   const effects = async (revision: number) =>
     valued(

@@ -11,7 +11,7 @@ import {
 import { getAnnouncementState } from '#lib/events/announcements/queries'
 import { getRsvpLinkPageData } from '#lib/events/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
-import { cancelAsMember, requestRsvp } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, requestRsvp } from '#lib/events/rsvp/commands'
 import { createSeries, editSeries, publishDrafts } from '#lib/events/series/commands'
 import { getManagedSeries } from '#lib/events/series/queries'
 import { newId } from '#lib/ids'
@@ -60,7 +60,7 @@ describe('the link of an invitation', () => {
     expect(valued(await rsvpByInvitation(fred, token, { name: 'Fred' }))).toEqual({ created: true })
     expect(await rsvpsOf(event)).toMatchObject([{ personId: fred.id, status: 'going' }])
     expect(await db().person.count({ where: { email: ana.email } })).toBe(0)
-    valued(await cancelAsMember(fred, event.id))
+    valued(await cancelRsvpAsMember(fred, event.id))
     expect(valued(await rsvpByInvitation(fred, token, {}))).toEqual({ created: false })
     expect((await page()).state).toBe('ended')
     expect(valued(await getInvitation(await aMember('Ana'), token))).toMatchObject({ forwarded: false, state: null })
@@ -75,7 +75,7 @@ describe('the link of an invitation', () => {
     valued(await acceptInvitation(token, { answer1: 'None', plusOnes: 2 }))
     expect(await rsvpsOf(event)).toEqual(before)
     expect(JSON.stringify(await getInvitation(visitor, token))).not.toMatch(/Peanuts|Passcode|\/room/)
-    valued(await cancelAsMember(ana, event.id))
+    valued(await cancelRsvpAsMember(ana, event.id))
     valued(await acceptInvitation(token, {}))
     expect(valued(await getInvitation(visitor, token)).state).toBe('ended')
   })

@@ -8,7 +8,7 @@ import { cancelEvent, editEvent, restoreEvent, unpublishEvent } from '#lib/event
 import { blockPerson } from '#lib/events/commands-block'
 import { saveOrSendMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
-import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { endSeries } from '#lib/events/series/commands-end'
 import { previewSeriesEdit, previewSeriesEnd } from '#lib/events/series/queries'
 import { newId } from '#lib/ids'
@@ -112,7 +112,7 @@ it.each(['before the change', 'before the email'])('leaves out people who answer
   if (!ana || !bo || !cy || !di || !ed) throw new Error('Members are missing.')
   if (when === 'before the email') await editOne(first, earlier, tell)
   for (const guest of [ana, bo]) valued(await rsvpAsMember(guest, first))
-  valued(await cancelAsMember(bo, first))
+  valued(await cancelRsvpAsMember(bo, first))
   valued(await unsubscribe(tokenIn((await mailbox(cy.email))[0], 'unsubscribe')))
   valued(await blockPerson(olga, di.id))
   valued(await removeSubscriber(olga, (await db().subscription.findUniqueOrThrow({ where: { email: ed.email } })).id))

@@ -12,7 +12,7 @@ import { checkInByMeetingLink, getJoinLink, getMyJoinPath } from '#lib/events/jo
 import { countMessageRecipients } from '#lib/events/messages/store'
 import { getEvent, getEventWithGuestCounts } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
-import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
 import { deliver, mailbox, outbox, tokenIn } from '#tests/support/mails'
@@ -164,7 +164,7 @@ it('is shown to signed-in guests, while hosts use the meeting’s own address', 
   for (const guest of [olga, mo, ana]) valued(await rsvpAsMember(guest, event.id))
   expect([await pathFor(olga), await pathFor(mo)]).toEqual([null, null])
   expect(await pathFor(ana)).toMatch(/^\/j\//)
-  valued(await cancelAsMember(ana, event.id))
+  valued(await cancelRsvpAsMember(ana, event.id))
   expect(await pathFor(ana)).toBeNull()
 })
 

@@ -8,7 +8,7 @@ import { cancelEvent, unpublishEvent } from '#lib/events/commands'
 import { cancelScheduledMessage, queueMessageMails, saveOrSendMessage } from '#lib/events/messages/commands'
 import { getMessage, getMessages } from '#lib/events/messages/queries'
 import { messageBody } from '#lib/events/messages/schema'
-import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { setTags } from '#lib/people/commands-tags'
 import { unsubscribe } from '#lib/people/subscriptions/commands'
@@ -67,7 +67,7 @@ it('reaches each chosen person once, however many groups they are in and workers
   expect((await jobs()).filter((task) => task === 'send-message')).toHaveLength(1)
   await Promise.all([queueMessageMails(message.id), queueMessageMails(message.id)])
   expect(await recipients()).toEqual(['ana', 'bo', 'cy', 'eve'])
-  valued(await cancelAsMember(bo, event.id))
+  valued(await cancelRsvpAsMember(bo, event.id))
   await deliver()
   const [hers] = await mailbox(ana.email)
   expect(hers).toMatchObject({ subject: 'Bring a mug' })

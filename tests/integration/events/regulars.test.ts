@@ -5,7 +5,7 @@ import { publishEvent } from '#lib/events/commands'
 import { blockPerson } from '#lib/events/commands-block'
 import { getEvent, getSeriesForRegularSignup } from '#lib/events/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
-import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventMails, seatMails } from '#lib/events/rsvp/mail'
 import { createSeries } from '#lib/events/series/commands'
 import { extendAllSeries } from '#lib/events/series/commands-occurrences'
@@ -87,7 +87,7 @@ it('gives seats by the same rule as to everyone: a full event has a waitlist', a
   const [mail] = await mailsTo(bo.email)
   const rendered = await eventMails['rsvp-waitlisted'](mail?.payload as never, bo.email)
   expect(rendered?.text).toContain('count you in for every event of this series')
-  valued(await cancelAsMember(ana, event.id))
+  valued(await cancelRsvpAsMember(ana, event.id))
   expect(await statusesOf(event.id)).toEqual(['Ana cancelled', 'Bo going'])
 })
 
@@ -99,7 +99,7 @@ it('leaves alone who canceled, who stopped, and who is blocked', async () => {
   for (const person of people) valued(await setOwnRegularStatus(person, id, 'on'))
   const [ana, bo, cy] = people
   valued(await rsvpAsMember(ana, event.id))
-  valued(await cancelAsMember(ana, event.id))
+  valued(await cancelRsvpAsMember(ana, event.id))
   valued(await setOwnRegularStatus(bo, id, 'off'))
   valued(await blockPerson(olga, cy.id))
   await seatAll(id)

@@ -10,7 +10,7 @@ import {
   invitationToken,
 } from '#lib/events/announcements/invitation'
 import { blockPerson } from '#lib/events/commands-block'
-import { cancelAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { forgetMe } from '#lib/privacy/commands'
 import { aMember, anEvent, codeOf, day, valued } from '#tests/support/factories'
@@ -59,7 +59,7 @@ it('counts for no other event, no forged token and no member', async () => {
 
 it.each(['cancels', 'is blocked', 'deletes their data'] as const)('forgets a guest who %s', async (what) => {
   const { ana, event, seat } = await aSavedSeat()
-  if (what === 'cancels') valued(await cancelAsMember(ana, event.id))
+  if (what === 'cancels') valued(await cancelRsvpAsMember(ana, event.id))
   else if (what === 'is blocked') valued(await blockPerson(await aMember('Olga', 'organizer'), ana.id))
   else valued(await forgetMe(ana, { email: ana.email, words: false }))
   expect(await seat()).toBeNull()

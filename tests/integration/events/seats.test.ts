@@ -5,8 +5,8 @@ import type { Event } from '#lib/db/generated/client'
 import { retryDuringOutage } from '#lib/db/outage'
 import { getEvent } from '#lib/events/queries'
 import {
-  cancelAsMember,
   cancelByLink,
+  cancelRsvpAsMember,
   rsvpAsMember,
   undoCancelAsMember,
   undoCancelByLink,
@@ -109,7 +109,7 @@ it('puts a member first on the waitlist on undo, also after the deadline for RSV
   await db().event.update({ where: { id: event.id }, data: { rsvpHours: 200 } })
   const undo = async () => getMyCancellationUndo(mia, (await getEvent(mia, event.slug)) as EventPageView)
   expect(await undo()).toBeNull()
-  valued(await cancelAsMember(mia, event.id))
+  valued(await cancelRsvpAsMember(mia, event.id))
   expect(await undo()).toEqual({ from: 'seat', seat: false, roles: [] })
   valued(await undoCancelAsMember(mia, event.id))
   valued(await undoCancelAsMember(mia, event.id))
@@ -146,7 +146,7 @@ it('lets members RSVP and cancel with one click, idempotently', async () => {
   const both = await Promise.all([rsvpAsMember(mia, event.id), rsvpAsMember(mia, event.id)])
   expect(both.map(valued)).toEqual(['going', 'going'])
   expect(await queued()).toEqual(['rsvp-confirmed mia@example.org'])
-  await Promise.all([cancelAsMember(mia, event.id), cancelAsMember(mia, event.id)])
+  await Promise.all([cancelRsvpAsMember(mia, event.id), cancelRsvpAsMember(mia, event.id)])
   expect(await kinds('rsvp-cancelled')).toEqual(['mia@example.org'])
   expect(codeOf(await rsvpAsMember(visitor, event.id))).toBe('sign-in-first')
 })

@@ -8,7 +8,7 @@ import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'
 import { readRoles } from '#lib/events/roles/store'
-import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import { publishTalkTopic } from '#lib/people/offers/commands-organizers'
 import { getWantedTopics } from '#lib/people/offers/queries'
 import { createOffer } from '#lib/people/offers/store'
@@ -76,7 +76,7 @@ it('shows a published talk only while it is planned and its speaker comes', asyn
   expect(await getTalks(visitor, event)).toEqual([])
   valued(await publishTalkTopic(olga, { id, topic: 'Raft, by Sam' }))
   expect(await getTalks(visitor, event)).toEqual(['Raft, by Sam'])
-  valued(await cancelAsMember(sam, event.id))
+  valued(await cancelRsvpAsMember(sam, event.id))
   expect(await getTalks(visitor, event)).toEqual([])
   valued(await setVolunteerOfferState(olga, { id, state: 'talking' }))
   valued(await undoCancelAsMember(sam, event.id))

@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { createEvent } from '#lib/events/commands'
 import { getEventCalendar } from '#lib/events/queries'
-import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { storeAllEventUids } from '#lib/events/uids'
 import { aMember, anEvent, valued } from '#tests/support/factories'
@@ -22,7 +22,7 @@ it("keeps an event's UID when the site moves to another domain", async () => {
   valued(await rsvpAsMember(ana, event.id))
   await deliver()
   moveTo('new.example.org')
-  valued(await cancelAsMember(ana, event.id))
+  valued(await cancelRsvpAsMember(ana, event.id))
   await deliver()
   const uid = `${event.id}@old.example.org`
   expect(await invitations(ana.email)).toMatchObject([

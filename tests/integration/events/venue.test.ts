@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { editEvent } from '#lib/events/commands'
-import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { getDirections, getEventAccess, getVenue, saveVenue } from '#lib/events/venue'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
@@ -29,7 +29,7 @@ it('gives the door code to guests with a seat, by email and on the page, and dir
     expect(mail?.text).toContain(said)
   expect(mail?.html).toContain('src="data:image/png;base64,')
   for (const { content } of mail?.attachments ?? []) expect(content).not.toContain('tulip')
-  valued(await cancelAsMember(ana, event.id))
+  valued(await cancelRsvpAsMember(ana, event.id))
   expect(await getEventAccess(ana, event.id)).toBeNull()
 })
 

@@ -5,7 +5,7 @@ import { addWalkIn, checkIn } from '#lib/events/check-in/commands'
 import { getCheckInList } from '#lib/events/check-in/queries'
 import { seatGuest } from '#lib/events/guests/commands'
 import { getEvent, getEventWithGuestCounts } from '#lib/events/queries'
-import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { countUnthanked } from '#lib/events/store-feedback'
 import { getGuestsFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
@@ -96,7 +96,7 @@ it('lets organizers give a free seat to someone who waits, when the waitlist no 
   const [olga, ana, bo] = [await aMember('Olga', 'organizer'), await aMember('Ana'), await aMember('Bo')]
   for (const guest of [ana, bo]) valued(await rsvpAsMember(guest, event.id))
   expect(codeOf(await seatGuest(olga, event.id, bo.id))).toBe('event-full')
-  valued(await cancelAsMember(ana, event.id))
+  valued(await cancelRsvpAsMember(ana, event.id))
   expect((await rsvpsOf(event)).map(({ status }) => status)).toEqual(['cancelled', 'waitlisted'])
   for (const _twice of [1, 2]) expect(valued(await seatGuest(olga, event.id, bo.id)).status).toBe('going')
   expect(await queued()).toContain('rsvp-seated bo@example.org')

@@ -8,7 +8,7 @@ import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { createEvent, publishEvent } from '#lib/events/commands'
 import { queueWebhookDeliveries } from '#lib/events/commands-webhooks'
-import { cancelAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
 import { newId } from '#lib/ids'
 import { startWorker } from '#lib/jobs/worker'
@@ -76,7 +76,7 @@ it('tells a program when an event is published, an RSVP changes, and notes are p
   const event = valued(await createEvent(olga, eventBody.parse(typed)))
   valued(await publishEvent(olga, event.id))
   valued(await rsvpAsMember(ana, event.id))
-  valued(await cancelAsMember(ana, event.id))
+  valued(await cancelRsvpAsMember(ana, event.id))
   const past = await anEvent({ startsAt: new Date('2026-01-01T10:00Z'), endsAt: new Date('2026-01-01T11:00Z') })
   valued(await startNotes(olga, past.id))
   valued(await publishNotes(olga, past.id, { markdown: 'Tea.', revision: 0 }))

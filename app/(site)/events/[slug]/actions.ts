@@ -11,7 +11,7 @@ import { timeZone } from '#lib/dates'
 import { publishEvent } from '#lib/events/commands'
 import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#lib/events/roles/commands'
 import { eventRole } from '#lib/events/roles/schema'
-import { cancelAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import type { SeatChoices } from '#lib/events/rsvp/commands-admit'
 import { answers, seatModes } from '#lib/events/schema'
 import { plusOnes } from '#lib/events/schema-settings'
@@ -47,7 +47,7 @@ export async function saveSeat(form: FormData): Promise<void> {
 
 /** Cancels a member's RSVP. */
 export async function cancelSeat(form: FormData): Promise<void> {
-  await runRsvpCommand(form, 'no', cancelAsMember)
+  await runRsvpCommand(form, 'no', cancelRsvpAsMember)
 }
 
 /** Undoes a member's cancellation. */
