@@ -10,7 +10,7 @@ import { processBounce, recordInboundPost } from '#lib/mail/inbound'
 import { enqueueMail } from '#lib/mail/outbox'
 import { parseInboundPost, refusalAdvice } from '#lib/mail/rules-inbound'
 import { fail, ok, type Result } from '#lib/result'
-import { cancelByLink, undoCancelByLink } from './commands.ts'
+import { cancelRsvpByLink, undoCancelByLink } from './commands.ts'
 
 /** The outcome of handling an inbound email. */
 export type InboundOutcome = 'canceled' | 'restored' | 'noted' | 'bounced' | 'ignored'
@@ -67,7 +67,7 @@ async function handleCalendarReply(reply: CalendarReply, from: string | null): P
 async function applyCalendarReply({ answer }: CalendarReply, status: string, link: string): Promise<InboundOutcome> {
   const action = answer === 'declined' ? 'cancel' : 'undo'
   if (answer === 'tentative' || (action === 'cancel') === (status === 'cancelled')) return 'noted'
-  const done = await limitConcurrency(() => (action === 'cancel' ? cancelByLink(link) : undoCancelByLink(link)))
+  const done = await limitConcurrency(() => (action === 'cancel' ? cancelRsvpByLink(link) : undoCancelByLink(link)))
   if (!done.ok) return 'ignored'
   return action === 'cancel' ? 'canceled' : 'restored'
 }

@@ -8,7 +8,7 @@ import { newId } from '#lib/ids'
 import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
-import { cancelByLink, resolveRsvpLink, undoCancelByLink } from './commands.ts'
+import { cancelRsvpByLink, resolveRsvpLink, undoCancelByLink } from './commands.ts'
 import {
   acceptSeatOffer,
   answerQuestions,
@@ -63,7 +63,7 @@ function changeSeat(
   if (input.action === 'answer') return runTransactionOrRollBack((tx) => answerQuestions(tx, token, input))
   if (input.action === 'accept') return runTransactionOrRollBack((tx) => acceptSeatOffer(tx, token))
   if (input.action === 'party') return runTransactionOrRollBack((tx) => changePlusOnes(tx, token, input.plusOnes))
-  return input.action === 'cancel' ? cancelByLink(token) : undoCancelByLink(token)
+  return input.action === 'cancel' ? cancelRsvpByLink(token) : undoCancelByLink(token)
 }
 
 /**

@@ -174,7 +174,7 @@ export async function lockRsvpByLink(
 }
 
 /** Cancels an RSVP by its link. Idempotent. */
-export async function cancelByLink(text: string): Promise<Result<null>> {
+export async function cancelRsvpByLink(text: string): Promise<Result<null>> {
   return transaction(async (tx) => {
     const locked = await lockRsvpByLink(tx, text)
     if (!locked.ok) return locked

@@ -5,7 +5,7 @@ import type { Event } from '#lib/db/generated/client'
 import { editEvent, unpublishEvent } from '#lib/events/commands'
 import { addGuest, approveGuest, removeGuest } from '#lib/events/guests/commands'
 import { getEvent, getRsvpLinkPageData } from '#lib/events/queries'
-import { cancelByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { workers } from '#lib/wire'
 import { aMember, anEvent, aRequest, codeOf, fromNow, hour, rsvpsOf, valued } from '#tests/support/factories'
@@ -69,7 +69,7 @@ it('gives seats only to guests whom an organizer has approved', async () => {
   expect(codeOf(await undoCancelByLink(cy.link))).toBe('canceled-by-organizer')
   expect(valued(await getRsvpLinkPageData(visitor, cy.link))).toMatchObject({ state: 'declined', undo: null })
   await comes(event, 'cy')
-  valued(await cancelByLink(bo.link))
+  valued(await cancelRsvpByLink(bo.link))
   expect(await standing(event)).toEqual({ ana: 'going', bo: 'cancelled', cy: 'asks' })
 })
 

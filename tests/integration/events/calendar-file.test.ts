@@ -4,7 +4,7 @@ import { type Actor, visitor } from '#lib/auth/actor'
 import type { Event } from '#lib/db/generated/client'
 import { env, setEnv } from '#lib/env'
 import { getAddToCalendarLinks, getEventCalendar, getRsvpLinkPageData } from '#lib/events/queries'
-import { cancelByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { aMember, anEvent, aRequest, valued } from '#tests/support/factories'
 import { invitations } from '#tests/support/invitations'
 import { deliver, mailbox, tokenIn } from '#tests/support/mails'
@@ -70,7 +70,7 @@ it('is offered to guests with a seat next to Google Calendar and Outlook.com, by
   expect(links?.microsoft365).toBe(links?.outlook.replace('outlook.live.com', 'outlook.office.com'))
   for (const link of [links?.google, links?.outlook, links?.microsoft365, local.siteUrl + links?.file])
     expect(mail?.text).toContain(link)
-  valued(await cancelByLink(token))
+  valued(await cancelRsvpByLink(token))
   expect(await shown()).toBeNull()
 })
 
@@ -83,7 +83,7 @@ it('ignores links of other events or canceled RSVPs, and invalid ones', async ()
   expect((await fileOf(event, visitor, token)).method).toBe('REQUEST')
   expect((await fileOf(other, visitor, token)).method).toBe('PUBLISH')
   expect((await fileOf(event, visitor, `${token.slice(0, -5)}AAAAA`)).method).toBe('PUBLISH')
-  valued(await cancelByLink(token))
+  valued(await cancelRsvpByLink(token))
   expect((await fileOf(event, visitor, token)).method).toBe('PUBLISH')
 })
 

@@ -3,7 +3,7 @@ import { type Actor, visitor } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { getRsvpLinkPageData } from '#lib/events/queries'
-import { cancelByLink, undoCancelByLink } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { linkExpiry, rsvpScope } from '#lib/events/rules'
 import { newId } from '#lib/ids'
 import { databaseUrl } from '#tests/support/database'
@@ -64,7 +64,7 @@ it('does not restore a canceled RSVP when Confirm is pressed on an old page', as
   const event = await anEvent()
   const { link } = await aRequest(event, 'ana@example.org')
   valued(await confirm(link))
-  valued(await cancelByLink(link))
+  valued(await cancelRsvpByLink(link))
   expect(codeOf(await confirm(link, { name: 'Old name' }))).toBe('ok')
   expect(await rsvpsOf(event)).toMatchObject([{ status: 'cancelled', person: { name: 'Ana' } }])
 })
@@ -82,7 +82,7 @@ it('merges repeated requests for an event into one RSVP, also in parallel', asyn
   const confirmed = await db().rsvpRequest.findMany()
   expect(confirmed.map((request) => request.rsvpId)).toEqual(Array(3).fill(rsvps[0]?.id))
   for (const { link } of [first, second, third]) {
-    valued(await cancelByLink(link))
+    valued(await cancelRsvpByLink(link))
     valued(await undoCancelByLink(link))
   }
 })
@@ -164,7 +164,7 @@ it('signs in only with the first confirmation', async () => {
   expect(valued(await confirm(first.link)).session).not.toBeNull()
   expect(valued(await getRsvpLinkPageData(visitor, second.link)).first).toBe(false)
   expect(valued(await confirm(second.link)).session).toBeNull()
-  valued(await cancelByLink(first.link))
+  valued(await cancelRsvpByLink(first.link))
   const third = await aRequest(event, 'ana@example.org')
   expect(valued(await confirm(third.link)).session).toBeNull()
   expect(await rsvpsOf(event)).toMatchObject([{ status: 'going' }])
@@ -180,7 +180,7 @@ it('accepts the link until a day after the event', async () => {
   await db().event.update({ where: { id: event.id }, data: over })
   expect(codeOf(await getRsvpLinkPageData(visitor, late))).toBe('link-expired')
   expect(codeOf(await confirm(late))).toBe('link-expired')
-  expect(codeOf(await cancelByLink(late))).toBe('link-expired')
+  expect(codeOf(await cancelRsvpByLink(late))).toBe('link-expired')
   await db().event.update({ where: { id: event.id }, data: { endsAt: event.endsAt } })
   expect(codeOf(await confirm(good))).toBe('ok')
   expect(linkExpiry(event.endsAt).getTime() - event.endsAt.getTime()).toBe(day)
@@ -193,9 +193,14 @@ it('revokes all links of an RSVP by its generation, also of merged requests', as
   valued(await confirm(second.link))
   await db().rsvp.updateMany({ data: { generation: 1 } })
   for (const { link } of [first, second])
-    for (const act of [getRsvpLinkPageData(visitor, link), cancelByLink(link), undoCancelByLink(link), confirm(link)])
+    for (const act of [
+      getRsvpLinkPageData(visitor, link),
+      cancelRsvpByLink(link),
+      undoCancelByLink(link),
+      confirm(link),
+    ])
       expect(codeOf(await act)).toBe('bad-link')
-  valued(await cancelByLink(linkOf(event, first.request.id, 'ana@example.org', 1)))
+  valued(await cancelRsvpByLink(linkOf(event, first.request.id, 'ana@example.org', 1)))
 })
 
 it('refuses links for another event, address or purpose', async () => {
@@ -218,7 +223,7 @@ it('refuses people who were removed', async () => {
   const event = await anEvent()
   const { link } = await aRequest(event, 'ana@example.org')
   valued(await confirm(link))
-  valued(await cancelByLink(link))
+  valued(await cancelRsvpByLink(link))
   const { link: again } = await aRequest(event, 'ana@example.org')
   await db().person.updateMany({ data: { removedAt: new Date() } })
   expect(codeOf(await confirm(again))).toBe('removed')

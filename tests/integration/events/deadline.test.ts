@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { addGuest } from '#lib/events/guests/commands'
 import { getEvent } from '#lib/events/queries'
-import { cancelByLink, requestRsvp, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink, requestRsvp, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
 import { aMember, anEvent, aRequest, codeOf, fromNow, hour, linkOf, rsvpsOf, valued } from '#tests/support/factories'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
@@ -27,12 +27,12 @@ it('takes no RSVPs after the deadline, but confirms those of people who asked in
   expect(codeOf(await rsvpAsMember(await aMember('Mia'), event.id))).toBe('rsvps-closed')
   const olga = await aMember('Olga', 'organizer')
   valued(await addGuest(olga, event.id, { name: 'Eve', email: 'eve@example.org' }))
-  valued(await cancelByLink(linkOf(event, (await rsvpsOf(event))[1]?.id ?? '', 'eve@example.org')))
+  valued(await cancelRsvpByLink(linkOf(event, (await rsvpsOf(event))[1]?.id ?? '', 'eve@example.org')))
   expect(codeOf(await act(cy?.link ?? '', { action: 'confirm' }))).toBe('rsvps-closed')
   valued(await act(bo?.link ?? '', { action: 'confirm' }))
 
   expect(codeOf(await act(ana?.link ?? '', { action: 'party', plusOnes: 1 }))).toBe('rsvps-closed')
-  valued(await cancelByLink(ana?.link ?? ''))
+  valued(await cancelRsvpByLink(ana?.link ?? ''))
   valued(await undoCancelByLink(ana?.link ?? ''))
   expect((await rsvpsOf(event)).map(({ status }) => status)).toEqual(['going', 'going', 'cancelled'])
 })

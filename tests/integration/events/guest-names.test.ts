@@ -6,7 +6,7 @@ import { getGuestNames } from '#lib/events/guests/queries'
 import { getRsvpLinkPageData } from '#lib/events/queries'
 import { setOwnNameShownOnEvent, volunteerForRole } from '#lib/events/roles/commands'
 import { getEventRoles } from '#lib/events/roles/queries'
-import { cancelByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
 import { aMember, anEvent, aRequest, codeOf, fromNow, hour, linkOf, rsvpsOf, valued } from '#tests/support/factories'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
@@ -34,7 +34,7 @@ it('names only guests with a seat who chose it, while the event is ahead', async
   expect(await names()).toEqual(['Bo'])
 
   // Cy gets the seat of Bo, who then waits.
-  valued(await cancelByLink(bo))
+  valued(await cancelRsvpByLink(bo))
   expect(await names()).toEqual(['Cy'])
   valued(await undoCancelByLink(bo))
   expect(await names()).toEqual(['Cy'])
@@ -56,7 +56,7 @@ it('forgets the choice of someone who cancels and RSVPs again', async () => {
   const link = linkOf(event, rsvp?.id ?? '', ana.email)
   valued(await act(link, { action: 'change', named: true }, ana))
   expect(await getGuestNames(visitor, event.id)).toEqual(['Ana'])
-  valued(await cancelByLink(link))
+  valued(await cancelRsvpByLink(link))
   valued(await rsvpAsMember(ana, event.id))
   expect(await getGuestNames(visitor, event.id)).toEqual([])
 })

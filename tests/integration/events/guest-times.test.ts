@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { cancelEvent } from '#lib/events/commands'
 import { queueMessageMails, saveOrSendMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
-import { cancelByLink } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { aMember, anEvent, aRequest, fromNow, hour, valued } from '#tests/support/factories'
 import { deliver, mailbox } from '#tests/support/mails'
@@ -26,7 +26,7 @@ it('gives guests in another time zone their own time in each email', async () =>
     const [mail] = await mailbox(`${name}@example.org`)
     return `${mail?.subject}: ${mail?.text.replace(/\s+/g, ' ')}`
   }
-  valued(await cancelByLink(ana))
+  valued(await cancelRsvpByLink(ana))
   expect(await newest('ana')).toMatch(/^RSVP canceled.*Your time: .*\(Tokyo\)/)
   const offer = await newest('bo')
   expect(offer).toMatch(/^A seat opened up.*Accept by [^.(]* PT \([^.(]* in Tokyo\)\..*Your time: .*\(Tokyo\)/)

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { getEvent, getRsvpLinkPageData } from '#lib/events/queries'
-import { cancelByLink, undoCancelByLink } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink, undoCancelByLink } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
 import { workers } from '#lib/wire'
 import { anEvent, aRequest, codeOf, fromNow, hour, rsvpsOf, valued } from '#tests/support/factories'
@@ -40,7 +40,7 @@ it('offers a seat on the last day, and passes it on if no one accepts', async ()
   const ana = await comes(event, 'ana')
   const bo = await comes(event, 'bo')
   const cy = await comes(event, 'cy')
-  valued(await cancelByLink(ana))
+  valued(await cancelRsvpByLink(ana))
   expect(await standing(event)).toEqual({ ana: 'cancelled', bo: 'waitlisted, offered', cy: 'waitlisted' })
   expect(await getEvent(visitor, event.slug)).toMatchObject({ capacity: 1, going: 0, waiting: 2, offered: 1 })
   // The seat is held: neither a new guest nor the one who left can take it.
@@ -66,7 +66,7 @@ it('offers a seat on the last day, and passes it on if no one accepts', async ()
   expect(await outbox('rsvp-seated')).toHaveLength(1)
   expect(valued(await getRsvpLinkPageData(visitor, ana)).asksStillComing).toBe(false)
   valued(await undoCancelByLink(bo))
-  valued(await cancelByLink(cy))
+  valued(await cancelRsvpByLink(cy))
   expect(await standing(event)).toEqual({ ana: 'going', bo: 'waitlisted', cy: 'cancelled' })
 })
 
@@ -88,14 +88,14 @@ it('moves no one in the last two hours, and gives a seat back to those who undo'
   const event = await anEvent({ capacity: 1, ...inHours(1.5) })
   const ana = await comes(event, 'ana')
   const bo = await comes(event, 'bo')
-  valued(await cancelByLink(ana))
+  valued(await cancelRsvpByLink(ana))
   expect(await standing(event)).toEqual({ ana: 'cancelled', bo: 'waitlisted' })
   expect(await outbox('seat-offered')).toEqual([])
   expect(valued(await getRsvpLinkPageData(visitor, ana)).undo).toEqual({ from: 'seat', seat: true, roles: [] })
   valued(await undoCancelByLink(ana))
   expect(await standing(event)).toEqual({ ana: 'going', bo: 'waitlisted' })
   // Bo waited for it, and still does after the same slip.
-  valued(await cancelByLink(bo))
+  valued(await cancelRsvpByLink(bo))
   expect(valued(await getRsvpLinkPageData(visitor, bo)).undo).toEqual({ from: 'waitlist', seat: false, roles: [] })
   valued(await undoCancelByLink(bo))
   expect(await standing(event)).toEqual({ ana: 'going', bo: 'waitlisted' })
@@ -105,10 +105,10 @@ it('looks at the waitlist again when the first of two offers ends', async () => 
   const event = await anEvent({ capacity: 2, ...inHours(20) })
   const [ana, bo] = [await comes(event, 'ana'), await comes(event, 'bo')]
   for (const name of ['cy', 'di']) await comes(event, name)
-  valued(await cancelByLink(ana))
+  valued(await cancelRsvpByLink(ana))
   const first = fromNow(hour)
   await db().rsvp.updateMany({ where: { offeredUntil: { not: null } }, data: { offeredUntil: first } })
-  valued(await cancelByLink(bo))
+  valued(await cancelRsvpByLink(bo))
   expect(await standing(event)).toMatchObject({ cy: 'waitlisted, offered', di: 'waitlisted, offered' })
   const due = await db().$queryRaw`SELECT run_at FROM graphile_worker.jobs WHERE task_identifier = 'reconcile-seats'`
   expect(due).toEqual([{ run_at: first }])

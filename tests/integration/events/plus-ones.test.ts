@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { getEvent } from '#lib/events/queries'
-import { cancelByLink, requestRsvp, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink, requestRsvp, rsvpAsMember } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
 import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/factories'
 import { deliver, mailbox } from '#tests/support/mails'
@@ -31,9 +31,9 @@ it('seats parties together, and gives free seats to the first party that fits', 
   expect(await parties(event)).toEqual({ ana: 'going 2', bo: 'going 1', cy: 'waitlisted 3', dee: 'going 1' })
   expect(await getEvent(visitor, event.slug)).toMatchObject({ going: 4, waiting: 3, plusOnes: 3 })
   await comes(event, 'eve', 0)
-  valued(await cancelByLink(bo))
+  valued(await cancelRsvpByLink(bo))
   expect(await parties(event)).toMatchObject({ cy: 'waitlisted 3', eve: 'going 1' })
-  valued(await cancelByLink(ana))
+  valued(await cancelRsvpByLink(ana))
   expect(await parties(event)).toMatchObject({ cy: 'waitlisted 3' })
   await deliver()
   expect((await mailbox('ana@example.org')).map(({ subject }) => subject)).toContain('RSVP canceled: Coffee Chat')
@@ -52,7 +52,7 @@ it('changes a party if there are seats, and gives those that it no longer needs 
   expect(codeOf(await act(ana, { action: 'party', plusOnes: 2 }))).toBe('seats-taken')
   await deliver()
   expect((await mailbox('bo@example.org'))[0]?.text).toContain('You have 2 seats: yours, and one for your guest.')
-  valued(await cancelByLink(bo))
+  valued(await cancelRsvpByLink(bo))
   expect(codeOf(await act(bo, { action: 'party', plusOnes: 0 }))).toBe('not-confirmed')
 })
 

@@ -6,7 +6,7 @@ import { db } from '#lib/db/client'
 import { createEvent, editEvent } from '#lib/events/commands'
 import { getRsvpLinkPageData } from '#lib/events/queries'
 import { getEditableEvent, getGuestList } from '#lib/events/queries-organizers'
-import { cancelByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
 import { createSeries, editSeries } from '#lib/events/series/commands'
 import { getGuestsFile } from '#lib/export/queries'
@@ -34,7 +34,7 @@ it('asks guests the organizer’s questions, and shows the organizer their answe
   expect(await mine()).toEqual(answers)
   const olga = await aMember('Olga', 'organizer')
   expect(valued(await getGuestList(olga, event.id)).guests).toMatchObject([{ name: 'ana', answers }])
-  valued(await cancelByLink(link))
+  valued(await cancelRsvpByLink(link))
   expect(codeOf(await act(link, { action: 'answer' }))).toBe('not-confirmed')
 })
 

@@ -7,7 +7,7 @@ import { getRsvpLinkPageData } from '#lib/events/queries'
 import { remindGuests, setReminderEnabled } from '#lib/events/reminders/commands'
 import { getReminders } from '#lib/events/reminders/queries'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
-import { cancelByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { saveVenue } from '#lib/events/venue'
 import { newId } from '#lib/ids'
 import { aMember, anEvent, codeOf, day, fromNow, hour, linkOf, valued } from '#tests/support/factories'
@@ -105,7 +105,7 @@ it('leaves out people who just got their seat, wait for one, or canceled, and ev
   await aSeat('Bo', event)
   const cy = await aSeat('Cy', event)
   await aSeat('Di', event, 2 * day)
-  valued(await cancelByLink(cy.link))
+  valued(await cancelRsvpByLink(cy.link))
   await db().outgoingMail.updateMany({ data: { sentAt: new Date() } })
   for (const change of [{ status: 'cancelled' as const }, { status: 'draft' as const }, startingIn(1.5 * hour)]) {
     const other = await anEvent(startingIn(20 * hour))
@@ -211,7 +211,7 @@ it('asks “Still coming?” with times in both zones, and takes the answer from
       { reminder: 'hour', over: false },
     ],
   })
-  valued(await cancelByLink(token))
+  valued(await cancelRsvpByLink(token))
   expect(codeOf(await keep())).toBe('no-seat')
 })
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { getRsvpLinkPageData } from '#lib/events/queries'
-import { cancelByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { resendRsvpLink } from '#lib/events/rsvp/resend-link'
 import { aMember, anEvent, aRequest, codeOf, valued } from '#tests/support/factories'
 import { deliver, mailbox, outbox, tokenIn } from '#tests/support/mails'
@@ -18,7 +18,7 @@ it('emails guests their link again, also after they canceled and after the deadl
     const mail = (await mailbox(ana.email)).find(({ subject }) => subject.startsWith('Your RSVP'))
     const token = tokenIn(mail, 'rsvp')
     expect(valued(await getRsvpLinkPageData(visitor, token)).state).toBe(state)
-    if (state === 'going') valued(await cancelByLink(token))
+    if (state === 'going') valued(await cancelRsvpByLink(token))
   }
 })
 

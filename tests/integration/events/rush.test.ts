@@ -6,7 +6,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { acceptInvitation, invitationToken } from '#lib/events/announcements/invitation'
 import { cancelEvent } from '#lib/events/commands'
-import { cancelByLink } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
 import { createSeries, editSeries } from '#lib/events/series/commands'
 import { withContext } from '#lib/http/context'
@@ -137,7 +137,7 @@ it('counts a returning guest and a double click once', async () => {
   const event = await anEvent({ capacity: 2 })
   const { link } = await aRequest(event, 'ana@example.org')
   valued(await actByRsvpLink(visitor, link, { action: 'confirm' }, ''))
-  valued(await cancelByLink(link))
+  valued(await cancelRsvpByLink(link))
   const bo = await confirms(event, 'bo')
   const done = await together([await confirms(event, 'ana'), bo, bo, await confirms(event, 'cy')])
   expect(done.map((one) => valued(one).session?.email[0])).toEqual([undefined, 'b', undefined, 'c'])

@@ -5,8 +5,8 @@ import type { Event } from '#lib/db/generated/client'
 import { retryDuringOutage } from '#lib/db/outage'
 import { getEvent } from '#lib/events/queries'
 import {
-  cancelByLink,
   cancelRsvpAsMember,
+  cancelRsvpByLink,
   rsvpAsMember,
   undoCancelAsMember,
   undoCancelByLink,
@@ -60,8 +60,8 @@ it('gives a freed seat to the first on the waitlist, with one mail', async () =>
   const event = await anEvent({ capacity: 1 })
   const ana = await comes(event, 'ana@example.org')
   for (const name of ['bo', 'cy']) await comes(event, `${name}@example.org`)
-  valued(await cancelByLink(ana))
-  valued(await cancelByLink(ana))
+  valued(await cancelRsvpByLink(ana))
+  valued(await cancelRsvpByLink(ana))
   expect(await statuses(event)).toEqual({ ana: 'cancelled', bo: 'going', cy: 'waitlisted' })
   expect(await kinds('rsvp-seated')).toEqual(['bo@example.org'])
   expect(await kinds('rsvp-cancelled')).toEqual(['ana@example.org'])
@@ -71,7 +71,7 @@ it('gives four seats freed at once to the first four on the waitlist', async () 
   const event = await anEvent({ capacity: 4 })
   const links: string[] = []
   for (let guest = 0; guest < 10; guest++) links.push(await comes(event, `g${guest}@example.org`))
-  await Promise.all(links.slice(0, 4).map(cancelByLink))
+  await Promise.all(links.slice(0, 4).map(cancelRsvpByLink))
   const after = Object.values(await statuses(event))
   expect(after).toEqual([...Array(4).fill('cancelled'), ...Array(4).fill('going'), 'waitlisted', 'waitlisted'])
   expect((await kinds('rsvp-seated')).sort()).toEqual([4, 5, 6, 7].map((guest) => `g${guest}@example.org`))
@@ -80,7 +80,7 @@ it('gives four seats freed at once to the first four on the waitlist', async () 
 it('returns the seat on undo if it is still free', async () => {
   const event = await anEvent({ capacity: 1 })
   const ana = await comes(event, 'ana@example.org')
-  valued(await cancelByLink(ana))
+  valued(await cancelRsvpByLink(ana))
   await Promise.all([undoCancelByLink(ana), undoCancelByLink(ana)])
   expect(await statuses(event)).toEqual({ ana: 'going' })
   expect(await kinds('rsvp-confirmed')).toEqual(['ana@example.org', 'ana@example.org'])
@@ -91,12 +91,12 @@ it('puts the guest first on the waitlist on undo if the seat is taken', async ()
   const ana = await comes(event, 'ana@example.org')
   const bo = await comes(event, 'bo@example.org')
   await comes(event, 'cy@example.org')
-  valued(await cancelByLink(ana))
+  valued(await cancelRsvpByLink(ana))
   valued(await undoCancelByLink(ana))
   expect(await statuses(event)).toEqual({ ana: 'waitlisted', bo: 'going', cy: 'waitlisted' })
   const [first] = await rsvpsOf(event)
   expect(await placeOf(event, first)).toBe(1)
-  valued(await cancelByLink(bo))
+  valued(await cancelRsvpByLink(bo))
   expect(await statuses(event)).toEqual({ ana: 'going', bo: 'cancelled', cy: 'waitlisted' })
 })
 
@@ -113,7 +113,7 @@ it('puts a member first on the waitlist on undo, also after the deadline for RSV
   expect(await undo()).toEqual({ from: 'seat', seat: false, roles: [] })
   valued(await undoCancelAsMember(mia, event.id))
   valued(await undoCancelAsMember(mia, event.id))
-  valued(await cancelByLink(bo))
+  valued(await cancelRsvpByLink(bo))
   expect(await statuses(event)).toEqual({ bo: 'cancelled', cy: 'waitlisted', mia: 'going' })
 })
 
@@ -123,7 +123,7 @@ it('returns the place on the waitlist on undo', async () => {
   await comes(event, 'bo@example.org')
   const cy = await comes(event, 'cy@example.org')
   await comes(event, 'dee@example.org')
-  valued(await cancelByLink(cy))
+  valued(await cancelRsvpByLink(cy))
   valued(await undoCancelByLink(cy))
   const rsvps = await rsvpsOf(event)
   const places = await Promise.all(rsvps.slice(1).map((rsvp) => placeOf(event, rsvp)))
@@ -136,7 +136,7 @@ it('seats no one while there are more guests than seats', async () => {
   await comes(event, 'bo@example.org')
   await comes(event, 'cy@example.org')
   await db().event.update({ where: { id: event.id }, data: { capacity: 1 } })
-  valued(await cancelByLink(ana))
+  valued(await cancelRsvpByLink(ana))
   expect(await statuses(event)).toEqual({ ana: 'cancelled', bo: 'going', cy: 'waitlisted' })
 })
 
@@ -159,7 +159,7 @@ it('refuses RSVPs and seats no one after the event is over or canceled', async (
   await db().event.update({ where: { id: event.id }, data: { status: 'cancelled' } })
   expect(codeOf(await confirm(late))).toBe('event-cancelled')
   expect(await db().person.count({ where: { email: 'cy@example.org' } })).toBe(0)
-  valued(await cancelByLink(ana))
+  valued(await cancelRsvpByLink(ana))
   expect(codeOf(await undoCancelByLink(ana))).toBe('event-cancelled')
   expect(await statuses(event)).toEqual({ ana: 'cancelled', bo: 'waitlisted' })
 
@@ -174,9 +174,9 @@ it('refuses RSVPs and seats no one after the event is over or canceled', async (
 it('sends only mails that are still accurate', async () => {
   const event = await anEvent()
   const ana = await comes(event, 'ana@example.org')
-  valued(await cancelByLink(ana))
+  valued(await cancelRsvpByLink(ana))
   valued(await undoCancelByLink(ana))
-  valued(await cancelByLink(ana))
+  valued(await cancelRsvpByLink(ana))
   await deliver()
   const subjects = (await mailbox('ana@example.org')).map((mail) => mail.subject)
   expect(subjects.sort()).toEqual(['Confirm your RSVP: Coffee Chat', 'RSVP canceled: Coffee Chat'])
@@ -187,7 +187,7 @@ it('limits how often the holder of a link can trigger mails by cancel and undo',
   const ana = await comes(event, 'ana@example.org')
   const back: string[] = []
   for (let round = 0; round < 8; round++) {
-    valued(await cancelByLink(ana))
+    valued(await cancelRsvpByLink(ana))
     back.push(codeOf(await undoCancelByLink(ana)))
   }
   expect(back).toEqual([...Array(5).fill('ok'), ...Array(3).fill('too-many-changes')])

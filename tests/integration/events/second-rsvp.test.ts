@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { addGuest } from '#lib/events/guests/commands'
 import { getRsvpLinkPageData } from '#lib/events/queries'
-import { cancelByLink } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink } from '#lib/events/rsvp/commands'
 import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/factories'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
 
@@ -33,7 +33,7 @@ it('says whose seat the address has, and renames no one', async () => {
 
 it('renames no one from another event, after a cancellation, or in their own browser', async () => {
   const { first, link } = await twoRequests()
-  valued(await cancelByLink(first))
+  valued(await cancelRsvpByLink(first))
   const other = await aRequest(await anEvent(), email, { name: 'Bruno Lima' })
   for (const one of [link, other.link]) {
     expect(valued(await getRsvpLinkPageData(visitor, one)).known).toEqual({ otherName: 'Bruno Lima', rsvp: null })

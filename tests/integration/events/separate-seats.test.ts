@@ -11,7 +11,7 @@ import {
   getMeetingUrl,
   getRsvpLinkPageData,
 } from '#lib/events/queries'
-import { cancelByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
 import { getCalendarToken } from '#lib/people/calendar'
 import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/factories'
@@ -55,7 +55,7 @@ it('gives seats in person and online apart, each with a waitlist', async () => {
     ...{ capacity: 3, going: 2, waiting: 2 },
     pools: { 'in-person': { capacity: 1, going: 1, waiting: 2 }, online: { capacity: 2, going: 1, waiting: 0 } },
   })
-  valued(await cancelByLink(ana))
+  valued(await cancelRsvpByLink(ana))
   expect(await seatsOf(event)).toMatchObject({ bo: 'going in-person', dee: 'waitlisted in-person' })
   valued(await undoCancelByLink(ana))
   expect(await seatsOf(event)).toMatchObject({ ana: 'waitlisted in-person', cy: 'going online' })
@@ -79,7 +79,7 @@ it('switches at once if a seat is free; otherwise the guest keeps theirs, and ca
   expect(mine).toMatchObject({ state: 'going', place: 1, mode: 'in-person', wanted: 'online' })
 
   await comes(event, 'cy', 'in-person')
-  valued(await cancelByLink(ana))
+  valued(await cancelRsvpByLink(ana))
   expect(await seatsOf(event)).toEqual({ ana: 'cancelled online', bo: 'going online', cy: 'going in-person' })
 
   valued(await act(bo, { action: 'switch', mode: 'in-person', wait: true }))
@@ -91,7 +91,7 @@ it('refuses to switch without separate seats or a seat', async () => {
   const shared = await comes(await anEvent({ ...hybrid, separateSeats: false }), 'ana')
   expect(codeOf(await act(shared, { action: 'switch', mode: 'online', wait: false }))).toBe('seats-shared')
   const apart = await comes(await anEvent(hybrid), 'ana')
-  valued(await cancelByLink(apart))
+  valued(await cancelRsvpByLink(apart))
   expect(codeOf(await act(apart, { action: 'switch', mode: 'online', wait: false }))).toBe('not-confirmed')
 })
 

@@ -5,7 +5,7 @@ import { dayOf } from '#lib/dates'
 import { db } from '#lib/db/client'
 import { listAllSeries, readSeries } from '#lib/events/api'
 import { cancelEvent, deleteDraft, editEvent, restoreEvent } from '#lib/events/commands'
-import { cancelByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { createSeries, editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
@@ -268,7 +268,7 @@ it('keeps an event that people have a part in: it has to be canceled, and stays 
   valued(await edit({ startTime: '17:00' }))
   expect(await read(first.id)).toMatchObject({ status: 'cancelled', startTime: '18:00' })
   const rsvp = await db().rsvp.findFirstOrThrow()
-  expect(codeOf(await cancelByLink(linkOf(first, rsvp.id, ana.email)))).toBe('ok')
+  expect(codeOf(await cancelRsvpByLink(linkOf(first, rsvp.id, ana.email)))).toBe('ok')
 })
 
 it('removes events on days that a new rule lacks, unless people have a part in them', async () => {

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { db, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env, setEnv } from '#lib/env'
-import { cancelByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { withContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
 import { log } from '#lib/log'
@@ -79,7 +79,7 @@ it('leaves alone what the guest chose on the site since', async () => {
   const { event, ana, answers } = await aGuest()
   const [rsvp] = await rsvpsOf(event)
   const link = linkOf(event, rsvp?.id ?? '', ana.email)
-  valued(await cancelByLink(link))
+  valued(await cancelRsvpByLink(link))
   expect(await answers('ACCEPTED', 10)).toBe('ignored')
   expect(await statusAt(event)).toBe('cancelled')
   valued(await undoCancelByLink(link))
@@ -114,7 +114,7 @@ it('stops emails to an address that bounced, except those that someone asks for'
   )
   expect(valued(await getFailedMails(olga)).mails).toMatchObject([{ id: mailId, mayResend: true }])
   const [rsvp] = await rsvpsOf(event)
-  valued(await cancelByLink(linkOf(event, rsvp?.id ?? '', ana.email)))
+  valued(await cancelRsvpByLink(linkOf(event, rsvp?.id ?? '', ana.email)))
   await deliver()
   expect((await outbox('rsvp-cancelled'))[0]).toMatchObject({
     sentAt: null,
@@ -206,7 +206,7 @@ it.each([
   expect(await mailbox(sender.from)).toEqual([])
   const asked = (await mailbox(ana.email)).filter(({ subject }) => subject.startsWith('Confirm your “No”'))
   expect(asked, 'the hourly limit').toHaveLength(3)
-  valued(await cancelByLink(tokenIn(asked[0], 'rsvp')))
+  valued(await cancelRsvpByLink(tokenIn(asked[0], 'rsvp')))
   expect(await statusAt(event)).toBe('cancelled')
 })
 

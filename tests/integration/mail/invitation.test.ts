@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { cancelByLink, undoCancelByLink } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink, undoCancelByLink } from '#lib/events/rsvp/commands'
 import { anEvent, aRequest, valued } from '#tests/support/factories'
 import { invitations } from '#tests/support/invitations'
 import { deliver, mailbox } from '#tests/support/mails'
@@ -14,7 +14,7 @@ it('keeps the UID of an invitation and raises its SEQUENCE each time', async () 
   const endsAt = new Date('2099-07-10T02:00:00Z')
   const event = await anEvent({ sequence: 4, startsAt, endsAt })
   const { link } = await aRequest(event, 'ana@example.org')
-  for (const act of [confirm, cancelByLink, undoCancelByLink, cancelByLink]) {
+  for (const act of [confirm, cancelRsvpByLink, undoCancelByLink, cancelRsvpByLink]) {
     valued<unknown>(await act(link))
     await deliver()
   }
@@ -46,7 +46,7 @@ it('invites no one before Confirm or on the waitlist', async () => {
   expect(await invitations('ana@example.org')).toEqual([])
   valued(await confirm(ana.link))
   valued(await confirm(bo.link))
-  valued(await cancelByLink(bo.link))
+  valued(await cancelRsvpByLink(bo.link))
   await deliver()
   expect(await invitations('ana@example.org')).toMatchObject([{ method: 'REQUEST' }])
   expect(await invitations('bo@example.org')).toEqual([])
@@ -56,7 +56,7 @@ it('invites no one before Confirm or on the waitlist', async () => {
 it('includes a personal link to join only for guests with a seat, and the meeting’s own address for no one', async () => {
   const event = await anEvent({ joinUrl: 'https://example.org/secret-room' })
   const { link } = await aRequest(event, 'ana@example.org')
-  for (const act of [confirm, cancelByLink]) {
+  for (const act of [confirm, cancelRsvpByLink]) {
     valued<unknown>(await act(link))
     await deliver()
   }
@@ -75,8 +75,8 @@ it('begins every email about an event with title, date and place, and ends with 
   const steps = [
     () => confirm(ana.link),
     () => confirm(bo.link),
-    () => cancelByLink(ana.link),
-    () => cancelByLink(bo.link),
+    () => cancelRsvpByLink(ana.link),
+    () => cancelRsvpByLink(bo.link),
   ]
   for (const step of steps) {
     await deliver()

@@ -7,7 +7,7 @@ import { db, transaction } from '#lib/db/client'
 import { isOutage } from '#lib/db/outage'
 import { env, setEnv } from '#lib/env'
 import { subscriberFooter } from '#lib/events/mail-parts'
-import { cancelByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { enqueueMail } from '#lib/mail/outbox'
 import { getFailedMails, getRetryingMails } from '#lib/mail/queries'
 import { sendQueuedMail } from '#lib/mail/send'
@@ -239,7 +239,7 @@ it('drops an invitation that is no longer valid', async () => {
   const event = await anEvent()
   const { link } = await aRequest(event, 'ana@example.org')
   valued(await actByRsvpLink(visitor, link, { action: 'confirm', name: 'Ana' }, 'a test'))
-  valued(await cancelByLink(link))
+  valued(await cancelRsvpByLink(link))
   await deliver()
   expect(await outbox('rsvp-confirmed')).toMatchObject([{ sentAt: null, droppedAt: expect.any(Date) }])
   const methods = (await mailbox('ana@example.org')).flatMap((mail) => mail.attachments.map((one) => one.contentType))
