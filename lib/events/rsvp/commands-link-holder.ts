@@ -6,7 +6,7 @@ import { mayLinkActForGuest } from '#lib/events/rules'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { savePerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
-import { type GuestTopics, holdTopic } from './held-topics.ts'
+import { type GuestTopics, saveTopicUntilRsvpApproved } from './held-topics.ts'
 
 // Code shared by the actions on an RSVP link's page, where whoever has the link acts on behalf of its guest.
 
@@ -53,7 +53,8 @@ export async function saveGuestNameAndTopic(
   const { eventId: boardId, commandId } = call
   // Lock the event. Otherwise a concurrent approval could finish before the topic is held, and never post it.
   const rsvp = (await lockSeats(tx, boardId)) && (await findRsvp(tx, boardId, person.id))
-  if (rsvp?.awaitsApproval) return rsvp.status === 'cancelled' ? notApproved() : holdTopic(tx, rsvp, topic)
+  if (rsvp?.awaitsApproval)
+    return rsvp.status === 'cancelled' ? notApproved() : saveTopicUntilRsvpApproved(tx, rsvp, topic)
   const going = rsvp?.status === 'going'
   const proposed = await call.topics.propose(tx, {
     boardId,

@@ -25,7 +25,11 @@ export type GuestTopics = {
 const maxHeldTopics = 3
 
 /** Keeps a guest's topic off the board until their RSVP is approved. Idempotent. The caller must lock the Event row. */
-export async function holdTopic(tx: Tx, { id, heldTopics }: Rsvp, title: string): Promise<Result<null>> {
+export async function saveTopicUntilRsvpApproved(
+  tx: Tx,
+  { id, heldTopics }: Rsvp,
+  title: string,
+): Promise<Result<null>> {
   if (heldTopics.includes(title)) return ok(null)
   if (heldTopics.length >= maxHeldTopics)
     return fail('conflict', 'too-many-topics', 'You can add more topics once your RSVP is approved.')
