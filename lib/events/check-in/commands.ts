@@ -3,7 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit'
 import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { guestState } from '#lib/events/guests/rules'
-import { releaseHeldTopics } from '#lib/events/rsvp/held-topics'
+import { enqueuePendingRsvpTopics } from '#lib/events/rsvp/held-topics'
 import { noSuchEvent } from '#lib/events/rules'
 import { type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
 import { findRsvp, lockSeats } from '#lib/events/store'
@@ -54,7 +54,7 @@ async function markCheckedIn(
   if (!mayCheckIn(effectiveState, isOrganizer(actor))) return checkInRefusedError(isOrganizer(actor))
   if (checkWalkInsOpen(event, now).ok) {
     await walkIns.seatAtCheckIn(tx, rsvp)
-    await releaseHeldTopics(tx, [rsvp])
+    await enqueuePendingRsvpTopics(tx, [rsvp])
   }
   return ok((await setCheckIn(tx, event.id, person.id, now)) === 'changed')
 }

@@ -2,7 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { db, readDatabaseTime, runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import type { Offer, Person } from '#lib/db/generated/client'
-import { releaseHeldTopics } from '#lib/events/rsvp/held-topics'
+import { enqueuePendingRsvpTopics } from '#lib/events/rsvp/held-topics'
 import { setRsvpStatus } from '#lib/events/rsvp/store'
 import { checkTakesRsvps, nextSequence } from '#lib/events/rules'
 import type { LockedSeats } from '#lib/events/seats/commands'
@@ -122,7 +122,7 @@ async function seatSpeaker(tx: Tx, { event, now }: LockedSeats, { id: personId, 
   if (known) {
     const plusOnes = known.status === 'cancelled' ? 0 : known.plusOnes
     await setRsvpStatus(tx, id, 'going', { sequence, plusOnes, awaitsApproval: false, invitationDue: false })
-    await releaseHeldTopics(tx, [known])
+    await enqueuePendingRsvpTopics(tx, [known])
   } else {
     const mode = event.separateSeats ? 'in-person' : null
     await createRsvps(tx, [{ id, eventId: event.id, personId, status: 'going', mode, sequence, now }])

@@ -10,7 +10,7 @@ import { createRsvps, findRsvps, type NewRsvp } from '#lib/events/store'
 import { countMailsInLastHour, enqueueMails, type UnlimitedMail } from '#lib/mail/outbox'
 import { ok, type Result } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
-import { releaseHeldTopics } from './held-topics.ts'
+import { enqueuePendingRsvpTopics } from './held-topics.ts'
 import { saveAnswers, setRsvpStatus } from './store.ts'
 
 /** How someone wants to join, how many people they bring along, and their answers to the event's questions. */
@@ -99,7 +99,7 @@ export async function seatOrWaitlistGuests<G extends Guest>(
     if (known) {
       await setRsvpStatus(tx, id, status, { ...seat, queuedAt, named: false })
       await saveAnswersAndTimeZone(tx, id, answers.value, timeZone)
-      if (!seat.awaitsApproval) await releaseHeldTopics(tx, [known])
+      if (!seat.awaitsApproval) await enqueuePendingRsvpTopics(tx, [known])
     } else
       rows.push({ id, eventId: event.id, personId, status, ...seat, answers: answers.value, timeZone, queuedAt, now })
     if (!reason.later) mails.push(rsvpStatusMail(email, id, status, seat.sequence, reason))

@@ -26,7 +26,7 @@ import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
 import { checkRepeatRsvpRateLimit, type OwnSeatChoices, rsvpStatusMail, seatOrWaitlistGuest } from './commands-admit.ts'
-import { releaseHeldTopics } from './held-topics.ts'
+import { enqueuePendingRsvpTopics } from './held-topics.ts'
 import {
   cancelRsvpRow,
   createRsvpRequest,
@@ -229,7 +229,7 @@ async function undoLockedCancellation(
   // A guest who had a seat and is now only waitlisted might not attend, so their roles are not restored.
   if (!atHead) await restoreRoles(tx, seats.event, rsvp, email)
   if (rsvp.awaitsApproval) await scheduleApprovalMail(tx, seats.now)
-  else await releaseHeldTopics(tx, [rsvp])
+  else await enqueuePendingRsvpTopics(tx, [rsvp])
   // A free seat may be available to the guest who just rejoined the waitlist.
   await reconcileSeats(tx, seats.event.id)
   return ok(null)

@@ -38,7 +38,10 @@ export async function saveTopicUntilRsvpApproved(
 }
 
 /** Enqueues a job to post the held topics of guests who were just approved or seated. */
-export async function releaseHeldTopics(tx: Tx, rsvps: readonly Pick<Rsvp, 'id' | 'heldTopics'>[]): Promise<void> {
+export async function enqueuePendingRsvpTopics(
+  tx: Tx,
+  rsvps: readonly Pick<Rsvp, 'id' | 'heldTopics'>[],
+): Promise<void> {
   for (const { id, heldTopics } of rsvps)
     if (heldTopics.length > 0) await enqueueJob(tx, 'post-topics', { rsvpId: id }, { key: `topics:${id}` })
 }

@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { releaseHeldTopics } from '#lib/events/rsvp/held-topics'
+import { enqueuePendingRsvpTopics } from '#lib/events/rsvp/held-topics'
 import { checkTakesRsvps, nextSequenceIfInvited } from '#lib/events/rules'
 import * as store from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
@@ -66,7 +66,7 @@ export async function approveRsvps(
   const others = { ...seats.plan, queue: queue.filter((one) => !isNew(one)) }
   await reconcileSeats(tx, eventId, idsOf(admitInOrder(others, queue.filter(isNew))), { approved, post })
   const rsvps = await readRsvpsWithEmail(tx, approved)
-  await releaseHeldTopics(tx, rsvps)
+  await enqueuePendingRsvpTopics(tx, rsvps)
   const waiting = rsvps.filter(({ status, offeredUntil }) => status === 'waitlisted' && offeredUntil === null)
   await post(waiting.map(({ id, person }) => ({ kind: 'rsvp-waitlisted', to: person.email, payload: { rsvpId: id } })))
 }
@@ -85,7 +85,7 @@ async function giveSeats(
     sequence: nextSequenceIfInvited(rsvp, event.sequence),
   }))
   await seatWaitlistedRsvps(tx, next)
-  await releaseHeldTopics(tx, next)
+  await enqueuePendingRsvpTopics(tx, next)
   await post(
     next.map(({ id, sequence, person, status }) => ({
       kind: 'rsvp-seated',
