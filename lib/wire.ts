@@ -16,7 +16,7 @@ import { roleHolderMails } from '#lib/events/reminders/mail-role-holders'
 import { eventRoleMails } from '#lib/events/roles/mail'
 import { approvalMails, queueApprovalMails } from '#lib/events/rsvp/approval'
 import { resendInvitationsToNewEmail } from '#lib/events/rsvp/commands-new-address'
-import { postHeldTopics } from '#lib/events/rsvp/held-topics'
+import { postPendingRsvpTopics } from '#lib/events/rsvp/held-topics'
 import { eventMails, seatMails } from '#lib/events/rsvp/mail'
 import { reconcileSeats } from '#lib/events/seats/commands'
 import { extendAllSeries } from '#lib/events/series/commands-occurrences'
@@ -80,7 +80,7 @@ export const workers: Workers = {
   'send-requested-notes': ({ eventId }) => sendRequestedNotes(eventId),
   'seat-regulars': ({ eventId }) => seatRegulars(eventId),
   'reconcile-seats': ({ eventId }) => transaction((tx) => reconcileSeats(tx, eventId)),
-  'post-topics': ({ rsvpId }) => postHeldTopics(rsvpId, guestTopics),
+  'post-topics': ({ rsvpId }) => postPendingRsvpTopics(rsvpId, guestTopics),
   'ask-approval': () => queueApprovalMails(),
   'extend-series': () => extendAllSeries(),
   'remind-guests': () => remindGuests(),

@@ -50,7 +50,7 @@ export async function enqueuePendingRsvpTopics(
  * The job `post-topics`: puts a guest's held topics on the board. A topic that the board rejects stays held, since some
  * boards accept it only once the guest has a seat.
  */
-export async function postHeldTopics(rsvpId: string, board: GuestTopics): Promise<void> {
+export async function postPendingRsvpTopics(rsvpId: string, board: GuestTopics): Promise<void> {
   await transaction(async (tx) => {
     const where = { id: rsvpId }
     const found = await tx.rsvp.findUnique({ where })
