@@ -17,7 +17,7 @@ import { eventRoleMails } from '#lib/events/roles/mail'
 import { approvalMails, queueApprovalMails } from '#lib/events/rsvp/approval'
 import { resendInvitationsToNewEmail } from '#lib/events/rsvp/commands-new-address'
 import { postPendingRsvpTopics } from '#lib/events/rsvp/held-topics'
-import { eventMails, seatMails } from '#lib/events/rsvp/mail'
+import { eventMails, seatConfirmationTemplates } from '#lib/events/rsvp/mail'
 import { reconcileSeats } from '#lib/events/seats/commands'
 import { extendAllSeries } from '#lib/events/series/commands-occurrences'
 import { seatRegulars } from '#lib/events/series/commands-regulars'
@@ -60,7 +60,7 @@ export const mailTemplates: MailTemplates = {
   ...eventRoleMails,
   ...messageMails,
   ...approvalMails,
-  ...seatMails(buildCarryOverMailBlocks),
+  ...seatConfirmationTemplates(buildCarryOverMailBlocks),
   ...notesMails,
   ...thanksMails,
   ...notesRequestMails,

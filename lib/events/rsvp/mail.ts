@@ -226,7 +226,7 @@ const switchedModeText = ({ mode }: { mode: string }) => [
  * The templates of the emails that confirm a seat.
  * @param ask - builds extra questions for the guest, which go at the end of the email
  */
-export function seatMails(ask?: ExtraQuestions): Pick<MailTemplates, SeatMailKind> {
+export function seatConfirmationTemplates(ask?: ExtraQuestions): Pick<MailTemplates, SeatMailKind> {
   return {
     'rsvp-confirmed': ({ rsvpId, sequence, regular, added }, to) => {
       const saved = `${added ? 'An organizer saved you a seat' : 'Your seat is saved'}. See you there.`

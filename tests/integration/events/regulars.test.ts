@@ -6,7 +6,7 @@ import { blockPerson } from '#lib/events/commands-block'
 import { getEvent, getSeriesForRegularSignup } from '#lib/events/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
-import { eventMails, seatMails } from '#lib/events/rsvp/mail'
+import { eventMails, seatConfirmationTemplates } from '#lib/events/rsvp/mail'
 import { createSeries } from '#lib/events/series/commands'
 import { extendAllSeries } from '#lib/events/series/commands-occurrences'
 import { seatRegulars, setOwnRegularStatus } from '#lib/events/series/commands-regulars'
@@ -59,7 +59,7 @@ it('seats a member at each new event, and invites them to a later one when it is
   await Promise.all([remindGuests(), remindGuests()])
   const mails = await mailsTo(ana.email)
   expect(mails.map(({ kind }) => kind)).toEqual(['rsvp-confirmed', 'rsvp-confirmed'])
-  const rendered = await seatMails()['rsvp-confirmed'](mails[1]?.payload as never, ana.email)
+  const rendered = await seatConfirmationTemplates()['rsvp-confirmed'](mails[1]?.payload as never, ana.email)
   expect(rendered?.text).toContain('count you in for every event of this series')
   expect(rendered?.calendar?.method).toBe('REQUEST')
   expect(rendered?.text).toContain('Change or cancel your RSVP')
