@@ -23,7 +23,7 @@ export async function previewCancellationUndo(rsvp: Rsvp): Promise<UndoView | nu
 }
 
 /** What the actor gets back if they undo their cancellation. Null if they have not canceled, or an organizer did. */
-export async function getMyCancellationUndo(
+export async function getMyUndoCancelPreview(
   actor: Actor,
   event: Pick<EventPageView, 'id' | 'mine'>,
 ): Promise<UndoView | null> {

@@ -11,7 +11,7 @@ import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#lib/event
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getEventRoles, getEventsWithOpenRoles, getRoleHoldersAndOpenRoles } from '#lib/events/roles/queries'
 import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
-import { getMyCancellationUndo } from '#lib/events/rsvp/queries-undo'
+import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo'
 import type { EventPageView } from '#lib/events/view'
 import { forgetMe } from '#lib/privacy/commands'
 import { workers } from '#lib/wire'
@@ -142,7 +142,7 @@ it('gives roles back to someone who undoes a cancellation, unless someone else t
   expect((await mailbox(ana.email))[0]?.text).toContain('You’re no longer hosting and speaking at this event.')
   valued(await volunteerForRole(olga, event.id, 'speaker'))
 
-  const undo = async (who: Member) => getMyCancellationUndo(who, (await getEvent(who, event.slug)) as EventPageView)
+  const undo = async (who: Member) => getMyUndoCancelPreview(who, (await getEvent(who, event.slug)) as EventPageView)
   expect(await undo(ana)).toEqual({ from: 'seat', seat: true, roles: ['host'] })
   for (const who of [ana, bo]) valued(await undoCancelAsMember(who, event.id))
   expect(await holdersOf(event)).toEqual(['Ana: host', 'Bo: note-taker', 'Olga: speaker'])

@@ -11,7 +11,7 @@ import {
   undoCancelAsMember,
   undoCancelByLink,
 } from '#lib/events/rsvp/commands'
-import { getMyCancellationUndo } from '#lib/events/rsvp/queries-undo'
+import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo'
 import { readEvent } from '#lib/events/store-read'
 import type { EventPageView } from '#lib/events/view'
 import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/factories'
@@ -107,7 +107,7 @@ it('puts a member first on the waitlist on undo, also after the deadline for RSV
   const bo = await comes(event, 'bo@example.org')
   await comes(event, 'cy@example.org')
   await db().event.update({ where: { id: event.id }, data: { rsvpHours: 200 } })
-  const undo = async () => getMyCancellationUndo(mia, (await getEvent(mia, event.slug)) as EventPageView)
+  const undo = async () => getMyUndoCancelPreview(mia, (await getEvent(mia, event.slug)) as EventPageView)
   expect(await undo()).toBeNull()
   valued(await cancelRsvpAsMember(mia, event.id))
   expect(await undo()).toEqual({ from: 'seat', seat: false, roles: [] })

@@ -35,7 +35,7 @@ import { getMyJoinPath } from '#lib/events/join'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEvent, getEventWithGuestCounts, getMyRsvpLink } from '#lib/events/queries'
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'
-import { getMyCancellationUndo } from '#lib/events/rsvp/queries-undo'
+import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo'
 import { placeLabelForViewer } from '#lib/events/schema-venue'
 import { getDirections, getEventAccess } from '#lib/events/venue'
 import { asAttended, asPublished, describeEvent, isPast } from '#lib/events/view'
@@ -122,7 +122,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     over ? '' : getDirections(actor, asAttended(event)),
     over ? null : getVenuePhoto(actor, asAttended(event)),
     getEventRoles(actor, event.id),
-    over ? null : getMyCancellationUndo(actor, event),
+    over ? null : getMyUndoCancelPreview(actor, event),
     getTalks(actor, found),
     over || event.hasNotes ? null : getEventWarmUp(actor, event.id),
     event.hasNotes ? getHighlights(actor, event.id) : null,
