@@ -12,7 +12,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { RememberedSeat } from '#lib/events/announcements/view'
 import { isActiveRsvp, isEndedByOrganizer } from '#lib/events/guests/rules'
 import type { EventRole } from '#lib/events/roles/rules'
-import { type UndoView, undoTexts } from '#lib/events/rsvp/view-undo'
+import { type UndoView, undoCancelPromptTexts } from '#lib/events/rsvp/view-undo'
 import { isFull } from '#lib/events/seats/view'
 import { type EventPageView, missingNotesText } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
@@ -77,7 +77,7 @@ export function rsvpCardState({ event, past, member, remembered }: RsvpCardProps
         : state === 'to-approve'
           ? 'Waiting for approval'
           : 'You’re on the waitlist'
-    if (undo) return undoTexts(undo).title
+    if (undo) return undoCancelPromptTexts(undo).title
     if (event.moderates) return 'You moderate this event'
     return full ? 'Join the waitlist' : event.approves ? 'Ask for a seat' : 'Save a seat'
   }
@@ -257,7 +257,7 @@ function UndoCancelForm({
   undo: UndoView
   act: MemberRsvpActions['undo']
 }): ReactNode {
-  const { text, button } = undoTexts(undo)
+  const { text, button } = undoCancelPromptTexts(undo)
   return (
     <form action={act} className="grid gap-4">
       <input type="hidden" name="eventId" value={event.id} />

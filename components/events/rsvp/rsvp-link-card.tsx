@@ -11,7 +11,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { isActiveRsvp } from '#lib/events/guests/rules'
 import type { RsvpLinkView } from '#lib/events/queries'
 import { rolesPhrase } from '#lib/events/roles/view'
-import { undoTexts } from '#lib/events/rsvp/view-undo'
+import { undoCancelPromptTexts } from '#lib/events/rsvp/view-undo'
 import { freedSeatsText } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
@@ -227,7 +227,7 @@ function UndoCancelForm({ token, link: { undo, state } }: RsvpLinkCardProps): Re
         <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
       </>
     )
-  const { title, text, button } = undoTexts(undo)
+  const { title, text, button } = undoCancelPromptTexts(undo)
   return (
     <RsvpActionForm token={token} action="undo">
       <Notice title={`${title}.`}>{text}</Notice>

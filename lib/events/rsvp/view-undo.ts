@@ -12,7 +12,11 @@ export type UndoView = {
 }
 
 /** The title, text and button label of the prompt that lets a guest undo their cancellation. */
-export function undoTexts({ from, seat, roles }: UndoView): { title: string; text: string; button: string } {
+export function undoCancelPromptTexts({ from, seat, roles }: UndoView): {
+  title: string
+  text: string
+  button: string
+} {
   const roleNote = roles.length > 0 ? ` You’ll be ${rolesPhrase(roles)} again.` : ''
   if (from === 'waitlist')
     return {
