@@ -6,7 +6,13 @@ import { setCheckIn } from '#lib/events/check-in/store'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
 import { asAttendedBy, joinDetailsOf, linkExpiry } from './rules.ts'
-import { type JoinBarrier, joinBarrierMessages, joinScope, joinTargetOf, meetingOpensAt } from './rules-join.ts'
+import {
+  type JoinBarrier,
+  joinBarrierMessages,
+  joinTargetOf,
+  meetingLinkTokenScope,
+  meetingOpensAt,
+} from './rules-join.ts'
 import type { EventPageView } from './view.ts'
 
 const refusalCodes: Readonly<Record<JoinBarrier, string>> = {
@@ -46,7 +52,7 @@ async function resolveJoinLink(tx: Tx, text: string): Promise<JoinRsvp | null> {
   const token = readToken(text)
   const rsvp = token && (await findRsvpForJoin(tx, token.id))
   if (!rsvp || rsvp.person.removedAt || rsvp.event.status === 'draft') return null
-  return checkToken(token, joinScope(rsvp), new Date()) === 'bad' ? null : rsvp
+  return checkToken(token, meetingLinkTokenScope(rsvp), new Date()) === 'bad' ? null : rsvp
 }
 
 /** The data for a personal link's page. It reveals only the guest's name, since people share such links. */
@@ -118,7 +124,7 @@ export type JoinLinkFields = { id: string; generation: number; event: { id: stri
 /** The path of a guest's personal link to the meeting; null if they attend in person. */
 function joinPath({ id, generation, event }: JoinLinkFields): string | null {
   if (event.mode === 'in-person') return null
-  return paths.join(makeToken(id, linkExpiry(event.endsAt), joinScope({ eventId: event.id, generation })))
+  return paths.join(makeToken(id, linkExpiry(event.endsAt), meetingLinkTokenScope({ eventId: event.id, generation })))
 }
 
 /** The absolute URL of a guest's personal link, for emails and calendars; null if they attend in person. */

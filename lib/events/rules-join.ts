@@ -17,7 +17,7 @@ export function meetingOpensAt({ startsAt }: { startsAt: Date }): Date {
 export const staysOpenMs = 60 * 60_000
 
 /** The scope of a personal link's token. It leaves out the email address, so the link survives a change of address. */
-export function joinScope(rsvp: { eventId: string; generation: number }): TokenScope {
+export function meetingLinkTokenScope(rsvp: { eventId: string; generation: number }): TokenScope {
   return { purpose: 'join', subject: rsvp.eventId, generation: rsvp.generation }
 }
 
