@@ -9,9 +9,9 @@ import { asAttendedBy, joinDetailsOf, linkExpiry } from './rules.ts'
 import {
   type JoinBarrier,
   joinBarrierMessages,
-  joinTargetOf,
   meetingLinkTokenScope,
   meetingOpensAt,
+  meetingUrlOrRefusalOf,
 } from './rules-join.ts'
 import type { EventPageView } from './view.ts'
 
@@ -35,7 +35,7 @@ export async function checkInByMeetingLink(text: string): Promise<Result<{ to: s
     const rsvp = await resolveJoinLink(tx, text)
     if (!rsvp) return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
     const now = await readDatabaseTime(tx)
-    const access = joinTargetOf(rsvp, rsvp.event, now)
+    const access = meetingUrlOrRefusalOf(rsvp, rsvp.event, now)
     if ('barrier' in access) return fail('conflict', refusalCodes[access.barrier], joinBarrierMessages[access.barrier])
     if (now < rsvp.event.overAt) await setCheckIn(tx, rsvp.eventId, rsvp.personId, now, true)
     return ok(access)
@@ -81,7 +81,7 @@ export async function getJoinLink(_actor: Actor, text: string): Promise<JoinView
   const rsvp = await resolveJoinLink(db(), text)
   if (!rsvp) return null
   const { event, person } = rsvp
-  const access = joinTargetOf(rsvp, event, new Date())
+  const access = meetingUrlOrRefusalOf(rsvp, event, new Date())
   const barrier = 'barrier' in access ? access.barrier : null
   return {
     name: person.name,

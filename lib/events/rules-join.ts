@@ -44,7 +44,11 @@ type Meeting = {
 }
 
 /** The meeting's URL if the guest can join now, or else the reason why not. */
-export function joinTargetOf(rsvp: Seat, fullEvent: Meeting, now: Date): { to: string } | { barrier: JoinBarrier } {
+export function meetingUrlOrRefusalOf(
+  rsvp: Seat,
+  fullEvent: Meeting,
+  now: Date,
+): { to: string } | { barrier: JoinBarrier } {
   const event = asAttendedBy(fullEvent, rsvp.mode)
   if (event.status === 'cancelled') return { barrier: 'event-canceled' }
   if (event.overAt.getTime() + staysOpenMs <= now.getTime()) return { barrier: 'over' }
