@@ -184,6 +184,6 @@ export function answerFields(questions: readonly Question[], answers: readonly A
 }
 
 /** Whether the submitted form showed the event's questions, even if the guest answered none. */
-export function sawQuestions(given: AnswerFields): boolean {
+export function didFormShowQuestions(given: AnswerFields): boolean {
   return questionSlots.some((slot) => given[`question${slot}`] || given[`answer${slot}`])
 }

@@ -14,7 +14,7 @@ import {
   noSuchEvent,
   rsvpScope,
 } from '#lib/events/rules'
-import { type AnswerFields, checkRsvpAnswers, questionsOf, sawQuestions } from '#lib/events/rules-questions'
+import { type AnswerFields, checkRsvpAnswers, didFormShowQuestions, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import { type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
 import { statusAfterUndo } from '#lib/events/seats/rules'
@@ -62,7 +62,7 @@ export async function requestRsvp(
     const { name, email, topic = null, mode = null, plusOnes = 0, subscribe = false } = input
     const allowed = checkPlusOnes(event, plusOnes)
     if (!allowed.ok) return allowed
-    const answers = sawQuestions(input) ? checkRsvpAnswers(questionsOf(event), input) : ok(null)
+    const answers = didFormShowQuestions(input) ? checkRsvpAnswers(questionsOf(event), input) : ok(null)
     if (!answers.ok) return answers
     const request = {
       eventId: event.id,
