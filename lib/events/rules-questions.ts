@@ -173,7 +173,7 @@ const invalidAnswer = (slot: number, message: string) =>
   fail('invalid', 'invalid', message, { fields: { [`answer${slot}`]: [message] } })
 
 /** The fields that a form would send with these answers filled in. */
-export function answerFields(questions: readonly Question[], answers: readonly Answer[]): AnswerFields {
+export function answersToFormFields(questions: readonly Question[], answers: readonly Answer[]): AnswerFields {
   const asked = questions.filter(({ withdrawn }) => !withdrawn)
   return Object.fromEntries(
     asked.flatMap((question, at) => [

@@ -3,7 +3,7 @@ import type { BoardState } from '#components/events/board-link.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { RsvpLinkView } from '#lib/events/queries'
-import { answerFields, checkRsvpAnswers } from '#lib/events/rules-questions'
+import { answersToFormFields, checkRsvpAnswers } from '#lib/events/rules-questions'
 import { freeSeatCount, isFull, seats } from '#lib/events/seats/view'
 import { type EventPageView, modeNames } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
@@ -59,7 +59,7 @@ function rsvpSummaryLines({
 function hasRequiredAnswers({ event, name, mode, plusOnes, answers }: RsvpLinkView): boolean {
   const { questions } = event
   if (!name || (event.pools && !mode) || plusOnes > event.plusOnes) return false
-  return answers ? checkRsvpAnswers(questions, answerFields(questions, answers)).ok : questions.length === 0
+  return answers ? checkRsvpAnswers(questions, answersToFormFields(questions, answers)).ok : questions.length === 0
 }
 
 /** Whether this email address already has an RSVP, and that RSVP has room for another plus-one. */

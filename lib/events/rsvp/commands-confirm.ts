@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import type { RsvpRequest } from '#lib/db/generated/client'
 import { badLink, isOtherName, noSuchEvent, shouldConfirmSignIn } from '#lib/events/rules'
-import { type Answer, answerFields, didFormShowQuestions, questionsOf } from '#lib/events/rules-questions'
+import { type Answer, answersToFormFields, didFormShowQuestions, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { findRsvps, lockSeats } from '#lib/events/store'
@@ -135,7 +135,7 @@ async function confirmRsvpBatch(
 function guestOf({ event }: LockedSeats, request: RsvpRequest, personId: string, answers: ConfirmInput): Guest {
   return {
     ...answers,
-    ...(!didFormShowQuestions(answers) && answerFields(questionsOf(event), (request.answers ?? []) as Answer[])),
+    ...(!didFormShowQuestions(answers) && answersToFormFields(questionsOf(event), (request.answers ?? []) as Answer[])),
     personId,
     email: request.email,
     rsvpId: request.id,
