@@ -66,14 +66,14 @@ export function questionsErrorOf(text: string): string | null {
 
 /** All questions of an event: the current ones in order, then the withdrawn ones. */
 export function questionsOf(event: { questions: string; questionList: unknown }): Question[] {
-  return reviseQuestions(event.questionList as Question[], event.questions)
+  return mergeEditedQuestions(event.questionList as Question[], event.questions)
 }
 
 /**
  * Matches edited question text to the existing questions. Reworded ones keep their former texts, and removed ones stay
  * as withdrawn, so that no answer loses its question.
  */
-export function reviseQuestions(before: readonly Question[], text: string): Question[] {
+export function mergeEditedQuestions(before: readonly Question[], text: string): Question[] {
   const lines = parseQuestions(text)
   const origins = new Map<WrittenQuestion, Question>()
   const left = new Set(before)

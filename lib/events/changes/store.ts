@@ -3,7 +3,7 @@ import { Prisma } from '#lib/db/generated/client'
 import { json } from '#lib/db/json'
 import { hasAttendance } from '#lib/events/check-in/store-attendance'
 import { listRoleRecipients } from '#lib/events/roles/store'
-import { questionsOf, reviseQuestions } from '#lib/events/rules-questions'
+import { mergeEditedQuestions, questionsOf } from '#lib/events/rules-questions'
 import { listActiveRsvps } from '#lib/events/seats/store-rsvps'
 import { moderatorAddresses } from '#lib/events/store'
 import { notify } from '#lib/realtime/port'
@@ -63,7 +63,7 @@ export async function saveChange(tx: Tx, { event, row }: Change, after: EventVer
   const fields = row && {
     ...row,
     summaryTree: json(row.summaryTree),
-    questionList: reviseQuestions(questionsOf(event), row.questions),
+    questionList: mergeEditedQuestions(questionsOf(event), row.questions),
   }
   const statusFields = { status, skippedFrom, sequence, cancelReason, cancelledAs: cancelledAs ?? Prisma.DbNull }
   await tx.event.update({

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { questionRows, questionsFromRows } from '#lib/events/form/rules'
-import { checkRsvpAnswers, reviseQuestions } from '#lib/events/rules-questions'
+import { checkRsvpAnswers, mergeEditedQuestions } from '#lib/events/rules-questions'
 
 it.each([
   '',
@@ -24,7 +24,7 @@ it.each([
 })
 
 it('needs an answer to a required question where a form asked it', () => {
-  const questions = reviseQuestions([], 'Company? [required]')
+  const questions = mergeEditedQuestions([], 'Company? [required]')
   const asked = { question1: 'Company?' }
   expect(checkRsvpAnswers(questions, asked, [], 'keeps')).toHaveProperty('failure.fields.answer1')
   expect(checkRsvpAnswers(questions, { ...asked, answer1: 'None' }).ok).toBe(true)

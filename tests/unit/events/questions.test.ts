@@ -3,13 +3,16 @@ import { expect, it } from 'vitest'
 import {
   checkRsvpAnswers,
   hasWording,
+  mergeEditedQuestions,
   parseQuestions,
   type Question,
   questionsErrorOf,
-  reviseQuestions,
 } from '#lib/events/rules-questions'
 
-const questions = reviseQuestions([], 'What brings you here?\n\n Lunch? Yes | No, thanks |\nWho sent you? Tell us. ')
+const questions = mergeEditedQuestions(
+  [],
+  'What brings you here?\n\n Lunch? Yes | No, thanks |\nWho sent you? Tell us. ',
+)
 
 it('reads questions, with choices after the question mark', () => {
   expect(questions.map(({ text, choices }) => ({ text, choices }))).toEqual([
@@ -47,7 +50,7 @@ it.each([
   ['昼食は？はい | いいえ', '昼食は？', ['はい', 'いいえ']],
 ])('finds the choices of %j', (line, text, choices) => expect(parseQuestions(line)).toEqual([{ text, choices }]))
 
-const after = (...edits: string[]) => edits.reduce<Question[]>((before, text) => reviseQuestions(before, text), [])
+const after = (...edits: string[]) => edits.reduce<Question[]>((before, text) => mergeEditedQuestions(before, text), [])
 
 it.each([
   ['Lunch? Yes | No', 'Will you stay for lunch? Yes | No', true],
