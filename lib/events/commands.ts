@@ -17,7 +17,7 @@ import { unusedSlug } from './commands-slugs.ts'
 import { mayEditEvents } from './policy.ts'
 import { calendarHost } from './queries-calendar.ts'
 import { noSuchEvent } from './rules.ts'
-import { checkClockChange, checkHasTimeAndPlace, toEventRow } from './rules-row.ts'
+import { checkDaylightSavingTimes, checkHasTimeAndPlace, toEventRow } from './rules-row.ts'
 import type { AnyEventInput, EventInput } from './schema.ts'
 import * as store from './store.ts'
 import { storeEventUids } from './uids.ts'
@@ -35,7 +35,7 @@ export async function createEvent(
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const row = toEventRow(input)
   if (!row.ok) return row
-  const refusal = checkClockChange(input) ?? checkHasTimeAndPlace(row.value, new Date())
+  const refusal = checkDaylightSavingTimes(input) ?? checkHasTimeAndPlace(row.value, new Date())
   if (refusal) return refusal
   return runTransactionOrRollBack(async (tx) => {
     const id = newId()

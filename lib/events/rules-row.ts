@@ -29,7 +29,7 @@ const endDay = ({ date, startTime, endTime }: LocalTimes) =>
   startTime && endTime && endTime < startTime ? dayAfter(date) : date
 
 /** The error for a start or end time that daylight saving time skips or repeats; null if both times are valid. */
-export function checkClockChange(event: LocalTimes): { ok: false; failure: Failure } | null {
+export function checkDaylightSavingTimes(event: LocalTimes): { ok: false; failure: Failure } | null {
   const { date, startTime = null, endTime = null, timeZone } = event
   const start = clockChangeError({ date, time: startTime, timeZone })
   if (start) return wrongField('startTime', start)
@@ -75,7 +75,8 @@ export function toEventRow(
 ): Result<EventRow> {
   const { title, mode, links, date, timeZone, startTime = null, endTime = null } = input
   const times = timesOf(input)
-  if (!times) return checkClockChange(input) ?? wrongField('startTime', 'Clocks skip that time. Choose another time.')
+  if (!times)
+    return checkDaylightSavingTimes(input) ?? wrongField('startTime', 'Clocks skip that time. Choose another time.')
   if (startTime && times.endsAt <= times.startsAt) return wrongField('endTime', 'The event has to end after it starts.')
   const summary = renderMarkdown(input.summary)
   if (!summary.ok) return wrongField('summary', summary.failure.message)

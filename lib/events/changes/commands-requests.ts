@@ -1,7 +1,13 @@
 import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { noSuchEvent } from '#lib/events/rules'
-import { checkClockChange, checkHasTimeAndPlace, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
+import {
+  checkDaylightSavingTimes,
+  checkHasTimeAndPlace,
+  mergeSettings,
+  toEventRow,
+  wrongField,
+} from '#lib/events/rules-row'
 import { checkMayCancelOrRestore, checkReschedule } from '#lib/events/rules-status'
 import type { AnyEventInput, EventInput } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
@@ -59,7 +65,7 @@ function changeForEdit({ event, now }: LockedSeats, { revision, input }: Edit, h
     (field) => event[field] !== row.value[field],
   )
   const possible =
-    (isMoved && checkClockChange(input)) ||
+    (isMoved && checkDaylightSavingTimes(input)) ||
     checkHasTimeAndPlace(row.value, now) ||
     checkReschedule(event, row.value, hasAudience, now)
   return possible.ok ? ok({ event, row: { ...row.value, ...mergeSettings(input, event) } }) : possible

@@ -4,7 +4,7 @@ import { readDatabaseTime, runTransactionOrRollBack, type Tx, transaction } from
 import type { GuestMessage } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
-import { checkClockChange, timesOf, wrongField } from '#lib/events/rules-row'
+import { checkDaylightSavingTimes, timesOf, wrongField } from '#lib/events/rules-row'
 import { lockSeats } from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
@@ -98,7 +98,7 @@ function timeToSend({ date, time }: MessageInput, timeZone: string, now: Date): 
   if (!date && !time) return ok(now)
   if (!date || !time) return wrongField(date ? 'time' : 'date', 'Enter both a date and a time, or leave both blank.')
   const localTime = { date, startTime: time, timeZone }
-  const refusal = checkClockChange(localTime)
+  const refusal = checkDaylightSavingTimes(localTime)
   if (refusal) return wrongField('time', refusal.failure.message)
   const at = timesOf(localTime)?.startsAt
   return at && at > now ? ok(at) : wrongField('date', 'That’s in the past. Leave both blank to send it now.')

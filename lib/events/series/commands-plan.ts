@@ -4,7 +4,7 @@ import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { computeChangeConsequences } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
-import { checkClockChange, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
+import { checkDaylightSavingTimes, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
 import { ok, type Result } from '#lib/result'
 import { datesWithoutEvent, listTitlesLike, renumberSeries } from './commands-occurrences.ts'
 import { isSkippedOrCanceled } from './rules.ts'
@@ -41,7 +41,7 @@ export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.Se
     if (date < today) continue
     last ??= addDays(date, clockChangeCheckDays)
     if (date > last) break
-    const refusal = checkClockChange({ ...fields, date })
+    const refusal = checkDaylightSavingTimes({ ...fields, date })
     if (refusal) return refusal
   }
   const event = toEventRow({ ...fields, date: firstDate, links: [] })
