@@ -38,7 +38,7 @@ export function checkDaylightSavingTimes(event: LocalTimes): { ok: false; failur
 }
 
 /** Converts an event's local start and end to instants (rule 7). Null if daylight saving time skips one of them. */
-export function timesOf(event: LocalTimes): { startsAt: Date; endsAt: Date } | null {
+export function startAndEndInstantsOf(event: LocalTimes): { startsAt: Date; endsAt: Date } | null {
   const { date, startTime = null, endTime = null, timeZone } = event
   const startsAt = localTimeToInstant({ date, time: startTime, timeZone })
   const endsAt = localTimeToInstant({ date: endDay(event), time: endTime, timeZone })
@@ -74,7 +74,7 @@ export function toEventRow(
   input: SentSettings & LocalTimes & Pick<EventRow, 'title' | 'summary' | 'links'>,
 ): Result<EventRow> {
   const { title, mode, links, date, timeZone, startTime = null, endTime = null } = input
-  const times = timesOf(input)
+  const times = startAndEndInstantsOf(input)
   if (!times)
     return checkDaylightSavingTimes(input) ?? wrongField('startTime', 'Clocks skip that time. Choose another time.')
   if (startTime && times.endsAt <= times.startsAt) return wrongField('endTime', 'The event has to end after it starts.')

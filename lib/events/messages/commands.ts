@@ -4,7 +4,7 @@ import { readDatabaseTime, runTransactionOrRollBack, type Tx, transaction } from
 import type { GuestMessage } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
-import { checkDaylightSavingTimes, timesOf, wrongField } from '#lib/events/rules-row'
+import { checkDaylightSavingTimes, startAndEndInstantsOf, wrongField } from '#lib/events/rules-row'
 import { lockSeats } from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
@@ -31,7 +31,9 @@ function isSameSend(
   input: MessageInput,
   timeZone: string,
 ): boolean {
-  const at = input.date ? timesOf({ date: input.date, startTime: input.time, timeZone })?.startsAt : updatedAt
+  const at = input.date
+    ? startAndEndInstantsOf({ date: input.date, startTime: input.time, timeZone })?.startsAt
+    : updatedAt
   return (
     input.intent === 'send' &&
     subject === input.subject &&
@@ -100,7 +102,7 @@ function timeToSend({ date, time }: MessageInput, timeZone: string, now: Date): 
   const localTime = { date, startTime: time, timeZone }
   const refusal = checkDaylightSavingTimes(localTime)
   if (refusal) return wrongField('time', refusal.failure.message)
-  const at = timesOf(localTime)?.startsAt
+  const at = startAndEndInstantsOf(localTime)?.startsAt
   return at && at > now ? ok(at) : wrongField('date', 'That’s in the past. Leave both blank to send it now.')
 }
 

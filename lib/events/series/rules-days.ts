@@ -1,5 +1,5 @@
 import { dayOf } from '#lib/dates'
-import { timesOf } from '#lib/events/rules-row'
+import { startAndEndInstantsOf } from '#lib/events/rules-row'
 import { type Pattern, patternOf, recurrenceRuleOf, repeats, weekdays } from './rules.ts'
 
 // Each event of a series belongs to a period: a month, or a week from Monday. The recurrence rule picks its day in that
@@ -104,6 +104,6 @@ export function upcomingDay(
   date: string,
   now: Date,
 ): SeriesDay | null {
-  const times = date < dayOf(now, series.timeZone) ? null : timesOf({ ...series, date })
+  const times = date < dayOf(now, series.timeZone) ? null : startAndEndInstantsOf({ ...series, date })
   return times && times.startsAt > now ? { date, ...times } : null
 }

@@ -1,5 +1,5 @@
 import type { Event } from '#lib/db/generated/client'
-import { eventRowOf, timesOf, toEventRow } from '#lib/events/rules-row'
+import { eventRowOf, startAndEndInstantsOf, toEventRow } from '#lib/events/rules-row'
 import { eventSettings, type SettingGroup, settingGroups } from '#lib/events/schema-settings'
 import type { EventRow } from '#lib/events/store'
 import type { Result } from '#lib/result'
@@ -92,7 +92,7 @@ export function applySeriesSettings(
     }
   }
   // The series' date and time apply only if the date fits its rule and the new start is in the future.
-  const startsAt = day && dayInPeriod(series, day) === day ? timesOf(merged())?.startsAt : null
+  const startsAt = day && dayInPeriod(series, day) === day ? startAndEndInstantsOf(merged())?.startsAt : null
   if (!startsAt || startsAt <= now) own.add('date').add('time')
   const next = merged()
   const place = settingAppliesToMode('place', next.mode) ? next.place : null

@@ -1,5 +1,5 @@
 import { dayOf, isDate } from '#lib/dates'
-import { timesOf } from '#lib/events/rules-row'
+import { startAndEndInstantsOf } from '#lib/events/rules-row'
 import type { EventDetails, Item, PlannedEvent } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
 import { limits } from '#lib/import/view'
@@ -94,7 +94,7 @@ class ItemFitter {
       event.endTime = `${String((Number(event.startTime.slice(0, 2)) + 1) % 24).padStart(2, '0')}${event.startTime.slice(2)}`
       this.changes.push('It has no end, so we made it an hour long.')
     }
-    const times = timesOf(event)
+    const times = startAndEndInstantsOf(event)
     if (!times || (event.startTime && times.endsAt <= times.startsAt)) {
       this.changes.push('The clocks change at that time, so we kept only its day.')
       event.startTime = event.endTime = undefined
