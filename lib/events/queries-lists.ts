@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { nextTitle, splitTitleAtNumber } from './rules-title-numbers.ts'
+import { splitTitleAtNumber, titleWithNextFreeNumber } from './rules-title-numbers.ts'
 import * as rows from './store-read.ts'
 import { type EventCursor, type EventsPage, type EventView, eventsPerPage } from './view.ts'
 
@@ -12,7 +12,7 @@ export async function getLatestEvent(actor: Actor): Promise<EventView | null> {
 /** The title for a copy of an event, with the next free number in its series. */
 export async function getTitleForEventCopy(actor: Actor, title: string): Promise<string> {
   const series = isOrganizer(actor) ? splitTitleAtNumber(title) : null
-  return series ? nextTitle(title, await rows.listTitles(series.before)) : title
+  return series ? titleWithNextFreeNumber(title, await rows.listTitles(series.before)) : title
 }
 
 /**

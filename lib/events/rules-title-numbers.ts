@@ -44,7 +44,7 @@ export function titleWithNumber({ before, number, after }: SplitTitle, next: num
  * The title for a copy of an event: "Chat #04" becomes "Chat #05", or the next number that is free. A title without such a
  * number stays the same.
  */
-export function nextTitle(title: string, titles: readonly string[]): string {
+export function titleWithNextFreeNumber(title: string, titles: readonly string[]): string {
   const own = editionNumberOf(title, titles)
   if (!own) return title
   const taken = new Set(numbersWithSamePrefix(own, titles))

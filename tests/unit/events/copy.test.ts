@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { nextTitle } from '#lib/events/rules-title-numbers'
+import { titleWithNextFreeNumber } from '#lib/events/rules-title-numbers'
 
 it.each([
   ['Chat #04', [], 'Chat #05'],
@@ -18,4 +18,4 @@ it.each([
   ['Java 21', ['Java 21'], 'Java 21'],
   ['Stammtisch 4', ['Stammtisch 3', 'Stammtisch 4'], 'Stammtisch 5'],
   ['Tea', ['Tea'], 'Tea'],
-])('copies %j beside %j as %j', (title, titles, copy) => expect(nextTitle(title, titles)).toBe(copy))
+])('copies %j beside %j as %j', (title, titles, copy) => expect(titleWithNextFreeNumber(title, titles)).toBe(copy))
