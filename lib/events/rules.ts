@@ -9,7 +9,7 @@ export function noSuchEvent(): ReturnType<typeof fail> {
 }
 
 /** The refusal for a mailed link that is wrong or revoked. */
-export function badLink(): ReturnType<typeof fail> {
+export function invalidLinkError(): ReturnType<typeof fail> {
   return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
 }
 

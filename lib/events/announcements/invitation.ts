@@ -6,7 +6,7 @@ import { guestState, isOnWaitlist, type RsvpState } from '#lib/events/guests/rul
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { type Guest, seatOrWaitlistGuests } from '#lib/events/rsvp/commands-admit'
 import { batchByEvent } from '#lib/events/rsvp/commands-batch'
-import { badLink, checkTakesRsvps, linkExpiry, noSuchEvent, rsvpsClosed } from '#lib/events/rules'
+import { checkTakesRsvps, invalidLinkError, linkExpiry, noSuchEvent, rsvpsClosed } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { findEvent, findEventBySlug, findRsvp, findRsvps, lockSeats } from '#lib/events/store'
 import { readEventById } from '#lib/events/store-read'
@@ -55,7 +55,7 @@ const forwardedMemberOf = (actor: Actor, { email }: Invited): Member | null =>
 /** The data for an invitation's page. Writes nothing. */
 export async function getInvitation(actor: Actor, tokenText: string): Promise<Result<InvitationView>> {
   const invited = await resolveInvitation(tokenText)
-  if (!invited) return badLink()
+  if (!invited) return invalidLinkError()
   const member = forwardedMemberOf(actor, invited)
   const guest = member ?? invited
   const [event, { name, state }] = await Promise.all([
@@ -155,7 +155,7 @@ export async function acceptInvitation(
   const invited = await resolveInvitation(tokenText)
   return invited
     ? acceptBatched(invited.eventId, { ...invited, name: invited.name || input.name || '', input })
-    : badLink()
+    : invalidLinkError()
 }
 
 async function acceptInvitations(
@@ -167,7 +167,7 @@ async function acceptInvitations(
   if (people.some(({ person }) => person.removedAt)) return removedPerson()
   // A subscriber may have deleted their data or changed their address while this transaction waited for the lock.
   const subscribers = acceptances.map(({ subscriptionId: id, email }) => ({ id, email }))
-  if ((await tx.subscription.count({ where: { OR: subscribers } })) < acceptances.length) return badLink()
+  if ((await tx.subscription.count({ where: { OR: subscribers } })) < acceptances.length) return invalidLinkError()
   const seats = await lockSeats(tx, eventId)
   if (!seats) return noSuchEvent()
   const known = await findRsvps(

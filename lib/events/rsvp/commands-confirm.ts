@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import type { RsvpRequest } from '#lib/db/generated/client'
-import { badLink, isOtherName, noSuchEvent, shouldConfirmSignIn } from '#lib/events/rules'
+import { invalidLinkError, isOtherName, noSuchEvent, shouldConfirmSignIn } from '#lib/events/rules'
 import { type Answer, answersToFormFields, didFormShowQuestions, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
@@ -82,7 +82,7 @@ async function confirmRsvpBatch(
   for (const attempt of people) {
     const request = requests.find(({ id }) => id === attempt.requestId)
     // A missing request means that the person deleted their data meanwhile, so nothing about them may be stored.
-    if (!request) return badLink()
+    if (!request) return invalidLinkError()
     if (request.confirmedAt) continue
     const { person, answers } = attempt
     const earlier = rsvps.find(({ personId, status }) => personId === person.id && status !== 'cancelled')

@@ -5,10 +5,10 @@ import { limitConcurrency } from '#lib/db/concurrency'
 import type { Rsvp } from '#lib/db/generated/client'
 import { releaseRoles, restoreRoles } from '#lib/events/roles/commands-release'
 import {
-  badLink,
   checkPlusOnes,
   checkRsvpDeadline,
   checkTakesRsvps,
+  invalidLinkError,
   isLinkValid,
   nextSequence,
   noSuchEvent,
@@ -150,10 +150,10 @@ export async function cancelLockedRsvp(
 export async function resolveRsvpLink(tx: Tx, text: string): Promise<Result<RsvpLink>> {
   const token = readToken(text)
   const link = token && (await findRsvpLink(tx, token.id))
-  if (!token || !link) return badLink()
+  if (!token || !link) return invalidLinkError()
   const now = await readDatabaseTime(tx)
   const verdict = checkToken(token, rsvpScope(link), now)
-  if (verdict === 'bad') return badLink()
+  if (verdict === 'bad') return invalidLinkError()
   if (!isLinkValid(token, link, now))
     return fail('conflict', 'link-expired', 'This event is over, so its link no longer works.')
   return ok(link)
@@ -170,7 +170,7 @@ export async function lockRsvpByLink(
   if ((await lockPerson(tx, link.value.rsvp.personId))?.removedAt !== null) return removedPerson()
   const seats = await store.lockSeats(tx, link.value.eventId)
   const rsvp = seats && (await store.findRsvp(tx, link.value.eventId, link.value.rsvp.personId))
-  return rsvp ? ok({ seats, rsvp, email: link.value.email }) : badLink()
+  return rsvp ? ok({ seats, rsvp, email: link.value.email }) : invalidLinkError()
 }
 
 /** Cancels an RSVP by its link. Idempotent. */
