@@ -21,7 +21,7 @@ export function noSuchSeries(): ReturnType<typeof fail> {
 type EventState = { status: 'draft' | 'published' | 'cancelled'; overAt: Date }
 
 /** Whether the event takes RSVPs. */
-export function checkTakesRsvps(event: EventState, now: Date): Result<null> {
+export function checkEventAcceptsRsvps(event: EventState, now: Date): Result<null> {
   if (event.status === 'draft') return noSuchEvent()
   if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event was canceled.')
   if (now >= event.overAt) return fail('conflict', 'event-over', 'This event is over.')

@@ -6,7 +6,7 @@ import { guestState, isOnWaitlist, type RsvpState } from '#lib/events/guests/rul
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { type Guest, seatOrWaitlistGuests } from '#lib/events/rsvp/commands-admit'
 import { batchByEvent } from '#lib/events/rsvp/commands-batch'
-import { checkTakesRsvps, invalidLinkError, linkExpiry, noSuchEvent, rsvpsClosed } from '#lib/events/rules'
+import { checkEventAcceptsRsvps, invalidLinkError, linkExpiry, noSuchEvent, rsvpsClosed } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { findEvent, findEventBySlug, findRsvp, findRsvps, lockSeats } from '#lib/events/store'
 import { readEventById } from '#lib/events/store-read'
@@ -63,7 +63,7 @@ export async function getInvitation(actor: Actor, tokenText: string): Promise<Re
     readGuest(invited.eventId, guest),
   ])
   if (!event || event.status === 'draft') return noSuchEvent()
-  const open = checkTakesRsvps({ status: event.status, overAt: new Date(event.overAt) }, new Date())
+  const open = checkEventAcceptsRsvps({ status: event.status, overAt: new Date(event.overAt) }, new Date())
   const possible = open.ok && !state && event.rsvpsClosed ? rsvpsClosed() : open
   return ok({
     event,

@@ -5,7 +5,7 @@ import type { Person, Rsvp } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
 import { type SeatChoices, seatOrWaitlistGuest } from '#lib/events/rsvp/commands-admit'
-import { checkTakesRsvps, isOtherName, noSuchEvent } from '#lib/events/rules'
+import { checkEventAcceptsRsvps, isOtherName, noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { approveRsvps, type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
 import * as store from '#lib/events/store'
@@ -93,7 +93,7 @@ export async function addGuest(
 export async function approveGuest(actor: Actor, eventId: string, personId: string): Promise<Result<ChangedGuest>> {
   return withLockedGuest(actor, eventId, personId, async (tx, { seats, state }) => {
     if (state !== 'to-approve') return ok(null)
-    const open = checkTakesRsvps(seats.event, seats.now)
+    const open = checkEventAcceptsRsvps(seats.event, seats.now)
     if (!open.ok) return open
     await approveRsvps(tx, eventId, [personId])
     await recordAuditEntry(tx, actor, {
@@ -128,7 +128,7 @@ export async function approveGuests(
 export async function seatGuest(actor: Actor, eventId: string, personId: string): Promise<Result<ChangedGuest>> {
   return withLockedGuest(actor, eventId, personId, async (tx, { seats, person, rsvp, state }) => {
     if (!isOnWaitlist(state)) return ok(null)
-    const open = checkTakesRsvps(seats.event, seats.now)
+    const open = checkEventAcceptsRsvps(seats.event, seats.now)
     if (!open.ok) return open
     await reconcileSeats(tx, eventId, [rsvp.id])
     if ((await readChangedGuest(tx, eventId, person)).state !== 'going')

@@ -15,7 +15,7 @@ import {
   subscriberFooter,
 } from '#lib/events/mail-parts'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
-import { checkRsvpDeadline, checkTakesRsvps } from '#lib/events/rules'
+import { checkEventAcceptsRsvps, checkRsvpDeadline } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
 import { type MailBlock, organizerFooter, renderMail } from '#lib/mail/layout'
@@ -73,7 +73,7 @@ async function recipientPartsOf(
 
 /** The email's button: the RSVP button for a subscriber who can still RSVP, otherwise a link to the event. */
 async function messageButtonFor(event: Event, { subscriber }: RecipientParts): Promise<MailBlock> {
-  const isOpen = checkTakesRsvps(event, new Date()).ok && checkRsvpDeadline(event, new Date()).ok
+  const isOpen = checkEventAcceptsRsvps(event, new Date()).ok && checkRsvpDeadline(event, new Date()).ok
   if (isOpen && subscriber && (await shouldReceiveAnnouncement(event.id, subscriber)))
     return rsvpButton(event, subscriber)
   return { link: { label: 'Event details', url: env().siteUrl + paths.event(event.slug) } }

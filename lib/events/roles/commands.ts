@@ -6,7 +6,7 @@ import { setAgreedToBeNamed } from '#lib/events/guests/store-names'
 import { assignModerator } from '#lib/events/moderators'
 import { mayEditEvents } from '#lib/events/policy'
 import { seatOrWaitlistGuest } from '#lib/events/rsvp/commands-admit'
-import { checkTakesRsvps, noSuchEvent } from '#lib/events/rules'
+import { checkEventAcceptsRsvps, noSuchEvent } from '#lib/events/rules'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { lockSeats, removeModerator } from '#lib/events/store'
 import { newId } from '#lib/ids'
@@ -31,7 +31,7 @@ export async function volunteerForRole(actor: Actor, eventId: string, role: Even
       if ((await lockPerson(tx, actor.id))?.removedAt !== null) return removedPerson()
       const seats = await lockSeats(tx, eventId)
       if (!seats) return noSuchEvent()
-      const open = checkTakesRsvps(seats.event, seats.now)
+      const open = checkEventAcceptsRsvps(seats.event, seats.now)
       if (!open.ok) return open
       const { holders, taken } = await store.readRoles(tx, eventId)
       if (holders.some((holder) => holder.personId === actor.id && holder.role === role)) return ok(null)
@@ -58,7 +58,7 @@ export async function giveUpRole(actor: Actor, eventId: string, role: EventRole)
     await lockPerson(tx, actor.id)
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
-    const open = checkTakesRsvps(seats.event, seats.now)
+    const open = checkEventAcceptsRsvps(seats.event, seats.now)
     if (!open.ok) return open
     const claimed = await store.removeRoleHolder(tx, { eventId, personId: actor.id, role })
     const moderated = role === 'moderator' && (await removeModerator(tx, eventId, actor.id))

@@ -4,7 +4,7 @@ import { db, readDatabaseTime, runTransactionOrRollBack, type Tx } from '#lib/db
 import type { Offer, Person } from '#lib/db/generated/client'
 import { enqueuePendingRsvpTopics } from '#lib/events/rsvp/held-topics'
 import { setRsvpStatus } from '#lib/events/rsvp/store'
-import { checkTakesRsvps, nextSequence } from '#lib/events/rules'
+import { checkEventAcceptsRsvps, nextSequence } from '#lib/events/rules'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { createRsvps, findRsvp, lockSeats } from '#lib/events/store'
 import { newId } from '#lib/ids'
@@ -116,7 +116,7 @@ async function saveOfferStateAndEvent(
 /** Gives a speaker a seat, even if the event is full. Does nothing while the event takes no RSVPs. */
 async function seatSpeaker(tx: Tx, { event, now }: LockedSeats, { id: personId, email }: Person): Promise<void> {
   const known = await findRsvp(tx, event.id, personId)
-  if (!checkTakesRsvps(event, now).ok || known?.status === 'going') return
+  if (!checkEventAcceptsRsvps(event, now).ok || known?.status === 'going') return
   const id = known?.id ?? newId()
   const sequence = nextSequence(known?.sequence ?? -1, event.sequence)
   if (known) {

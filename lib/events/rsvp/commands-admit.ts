@@ -1,7 +1,13 @@
 import type { Tx } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
 import { saveGuestTimeZone } from '#lib/events/reminders/store'
-import { checkMayRsvpAgain, checkPlusOnes, checkRsvpDeadline, checkTakesRsvps, nextSequence } from '#lib/events/rules'
+import {
+  checkEventAcceptsRsvps,
+  checkMayRsvpAgain,
+  checkPlusOnes,
+  checkRsvpDeadline,
+  nextSequence,
+} from '#lib/events/rules'
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
@@ -66,7 +72,7 @@ export async function seatOrWaitlistGuests<G extends Guest>(
   reason: SeatReason = {},
 ): Promise<Result<(G & Admitted)[]>> {
   if (guests.length === 0) return ok([])
-  const open = checkTakesRsvps(before, now)
+  const open = checkEventAcceptsRsvps(before, now)
   if (!open.ok) return open
   const rsvps = await findRsvps(
     tx,

@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { markStillComing } from '#lib/events/reminders/store'
-import { checkMayRsvpAgain, checkPlusOnes, checkRsvpDeadline, checkTakesRsvps } from '#lib/events/rules'
+import { checkEventAcceptsRsvps, checkMayRsvpAgain, checkPlusOnes, checkRsvpDeadline } from '#lib/events/rules'
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import { reconcileSeats } from '#lib/events/seats/commands'
@@ -26,7 +26,7 @@ export async function switchSeatModeByLink(
   if (!locked.ok) return locked
   const { seats, rsvp, email } = locked.value
   const { event, plan, now } = seats
-  const open = checkTakesRsvps(event, now)
+  const open = checkEventAcceptsRsvps(event, now)
   if (!open.ok) return open
   if (rsvp.status === 'cancelled') return rsvpIsCanceled()
   if (!event.separateSeats) return fail('conflict', 'seats-shared', 'Your seat is good both in person and online.')
@@ -52,7 +52,7 @@ export async function confirmStillComingByLink(tx: Tx, text: string): Promise<Re
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value
-  const open = checkTakesRsvps(seats.event, seats.now)
+  const open = checkEventAcceptsRsvps(seats.event, seats.now)
   if (!open.ok) return open
   if (rsvp.status !== 'going')
     return fail('conflict', 'no-seat', 'You don’t have a seat at this event anymore, so there’s nothing to keep.')
@@ -65,7 +65,7 @@ export async function acceptSeatOffer(tx: Tx, text: string): Promise<Result<null
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value
-  const open = checkTakesRsvps(seats.event, seats.now)
+  const open = checkEventAcceptsRsvps(seats.event, seats.now)
   if (!open.ok) return open
   if (rsvp.offeredUntil && seats.now < rsvp.offeredUntil) {
     await reconcileSeats(tx, seats.event.id, [rsvp.id])
@@ -85,7 +85,7 @@ export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Pr
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value
   const { event, plan, now } = seats
-  const open = checkTakesRsvps(event, now)
+  const open = checkEventAcceptsRsvps(event, now)
   if (!open.ok) return open
   if (rsvp.status === 'cancelled') return rsvpIsCanceled()
   const more = plusOnes - rsvp.plusOnes

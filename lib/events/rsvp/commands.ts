@@ -5,9 +5,9 @@ import { limitConcurrency } from '#lib/db/concurrency'
 import type { Rsvp } from '#lib/db/generated/client'
 import { releaseRoles, restoreRoles } from '#lib/events/roles/commands-release'
 import {
+  checkEventAcceptsRsvps,
   checkPlusOnes,
   checkRsvpDeadline,
-  checkTakesRsvps,
   invalidLinkError,
   isLinkValid,
   nextSequence,
@@ -55,7 +55,7 @@ export async function requestRsvp(
   if (!event) return noSuchEvent()
   return transaction(async (tx) => {
     const now = await readDatabaseTime(tx)
-    const open = checkTakesRsvps(event, now)
+    const open = checkEventAcceptsRsvps(event, now)
     if (!open.ok) return open
     const inTime = checkRsvpDeadline(event, now)
     if (!inTime.ok) return inTime
@@ -216,7 +216,7 @@ async function undoLockedCancellation(
   if (rsvp.status !== 'cancelled') return ok(null)
   if (rsvp.cancelledFrom === null)
     return fail('conflict', 'canceled-by-organizer', 'An organizer canceled your RSVP, so you can’t undo this.')
-  const open = checkTakesRsvps(seats.plan, seats.now)
+  const open = checkEventAcceptsRsvps(seats.plan, seats.now)
   if (!open.ok) return open
   const rateLimit = await checkRepeatRsvpRateLimit(tx, email)
   if (!rateLimit.ok) return rateLimit

@@ -8,7 +8,7 @@ import {
   rsvpFooterReason,
 } from '#lib/events/mail-parts'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
-import { checkTakesRsvps, noSuchEvent } from '#lib/events/rules'
+import { checkEventAcceptsRsvps, noSuchEvent } from '#lib/events/rules'
 import { findEventBySlug } from '#lib/events/store'
 import type { RenderedMail } from '#lib/mail/kinds'
 import { renderMail } from '#lib/mail/layout'
@@ -24,7 +24,7 @@ export async function resendRsvpLink(slug: string, email: string): Promise<Resul
   const event = await findEventBySlug(slug)
   if (!event) return noSuchEvent()
   return transaction(async (tx) => {
-    const open = checkTakesRsvps(event, await readDatabaseTime(tx))
+    const open = checkEventAcceptsRsvps(event, await readDatabaseTime(tx))
     if (!open.ok) return open
     await enqueueMail(tx, { kind: 'rsvp-link', to: email, payload: { eventId: event.id }, limit: 'request' })
     return ok(null)

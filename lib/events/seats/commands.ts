@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { enqueuePendingRsvpTopics } from '#lib/events/rsvp/held-topics'
-import { checkTakesRsvps, nextSequenceIfInvited } from '#lib/events/rules'
+import { checkEventAcceptsRsvps, nextSequenceIfInvited } from '#lib/events/rules'
 import * as store from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { UnlimitedMail } from '#lib/mail/outbox'
@@ -33,7 +33,7 @@ export async function reconcileSeats(
 ): Promise<void> {
   const seats = await store.lockSeats(tx, eventId)
   // Stop once the event is over or canceled. Otherwise a pending seat offer would re-enqueue `reconcile-seats` forever.
-  if (!seats || !checkTakesRsvps(seats.plan, seats.now).ok) return
+  if (!seats || !checkEventAcceptsRsvps(seats.plan, seats.now).ok) return
   const { event, plan, now } = seats
   const { seated, offered, expired } = planWaitlistMoves(plan, now, asking)
   if (expired.length > 0) await expireOffers(tx, idsOf(expired), now, post)
@@ -60,7 +60,7 @@ export async function approveRsvps(
 ): Promise<void> {
   const approved = await markApproved(tx, eventId, personIds)
   const seats = approved.length > 0 ? await store.lockSeats(tx, eventId) : null
-  if (!seats || !checkTakesRsvps(seats.plan, seats.now).ok) return
+  if (!seats || !checkEventAcceptsRsvps(seats.plan, seats.now).ok) return
   const { queue } = seats.plan
   const isNew = ({ id }: WaitingParty) => approved.includes(id)
   const others = { ...seats.plan, queue: queue.filter((one) => !isNew(one)) }

@@ -1,5 +1,5 @@
 import { formatTimeInput } from '#lib/date-format'
-import { checkTakesRsvps } from '#lib/events/rules'
+import { checkEventAcceptsRsvps } from '#lib/events/rules'
 import type { SeatMode } from '#lib/events/schema'
 
 export type SeatStatus = 'going' | 'waitlisted'
@@ -151,7 +151,7 @@ export type WaitlistMoves = {
  */
 export function planWaitlistMoves(plan: SeatPlan, now: Date, asking: readonly string[] = []): WaitlistMoves {
   const moves = { seated: [] as WaitingParty[], offered: [] as WaitingParty[], expired: [] as WaitingParty[] }
-  if (!checkTakesRsvps(plan, now).ok) return moves
+  if (!checkEventAcceptsRsvps(plan, now).ok) return moves
   const stage = waitlistStageOf(plan.startsAt, now)
   const taken = new Map(Object.entries(plan.pools).map(([pool, seats]) => [pool, seats.taken]))
   const take = (pool: Pool, size: number) => taken.set(pool, (taken.get(pool) ?? 0) + size)

@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import { checkRsvpDeadline, checkTakesRsvps, noSuchEvent } from '#lib/events/rules'
+import { checkEventAcceptsRsvps, checkRsvpDeadline, noSuchEvent } from '#lib/events/rules'
 import { decideSeatStatus, freeSeats, poolOf } from '#lib/events/seats/rules'
 import { lockSeats, readSeats } from '#lib/events/store'
 import type { ImportOptions } from '#lib/import/schema'
@@ -55,7 +55,7 @@ async function destinationOf(tx: Tx, options: ImportOptions): Promise<Result<Des
       `${event.status === 'draft' ? 'Publish' : 'Restore'} this event before you import guests.`,
     )
   const mode = event.separateSeats ? (options.mode ?? 'in-person') : null
-  const open = checkTakesRsvps(event, now)
+  const open = checkEventAcceptsRsvps(event, now)
   if (options.consent === 'ask') {
     const inTime = open.ok ? checkRsvpDeadline(event, now) : open
     return inTime.ok ? ok({ target: 'guests', mode }) : inTime

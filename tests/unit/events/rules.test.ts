@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import {
   asAttendedBy,
-  checkTakesRsvps,
+  checkEventAcceptsRsvps,
   linkExpiry,
   mayLinkActForGuest,
   nextSequence,
@@ -18,7 +18,7 @@ it.each([
   [{ status: 'cancelled', overAt: later }, 'event-cancelled'],
   [{ status: 'published', overAt: now }, 'event-over'],
 ] as const)('is open for RSVPs: %j %s', (event, code) => {
-  const checked = checkTakesRsvps(event, now)
+  const checked = checkEventAcceptsRsvps(event, now)
   expect(checked.ok ? 'ok' : checked.failure.code).toBe(code)
 })
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { checkTakesRsvps } from '#lib/events/rules'
+import { checkEventAcceptsRsvps } from '#lib/events/rules'
 import {
   admitInOrder,
   decideSeatStatus,
@@ -110,7 +110,7 @@ describe('seats', () => {
       fc.property(plans, (plan) => {
         const moved = planWaitlistMoves(plan, now).seated
         const next = settled(plan, moved)
-        if (checkTakesRsvps(plan, now).ok)
+        if (checkEventAcceptsRsvps(plan, now).ok)
           expect(next.queue.filter(({ pool, size }) => size <= freeSeats(next, pool))).toEqual([])
         else expect(moved).toEqual([])
       }),
