@@ -10,7 +10,7 @@ import { findCalendarOwner } from '#lib/people/calendar'
 import { externalSiteName, getSite } from '#lib/site/queries'
 import { joinUrlOf } from './join.ts'
 import { calendarDescriptionOf, calendarEvent, calendarOrganizerOf, eventUrl } from './queries-calendar.ts'
-import { asAttendedBy, joinDetailsOf, joinLink } from './rules.ts'
+import { eventForSeatMode, joinDetailsOf, joinLink } from './rules.ts'
 import type { EventMode } from './schema.ts'
 import { placeLabel } from './view.ts'
 
@@ -194,7 +194,7 @@ async function listOwnEvents(personId: string, span: FeedSpan): Promise<OwnEvent
   })
   return rows.map(({ rsvps, ...whole }) => {
     const [rsvp] = rsvps
-    const { separateSeats: _separate, ...row } = rsvp?.status === 'going' ? asAttendedBy(whole, rsvp.mode) : whole
+    const { separateSeats: _separate, ...row } = rsvp?.status === 'going' ? eventForSeatMode(whole, rsvp.mode) : whole
     return { ...toPublic(row), rsvp: rsvp ? { ...rsvp, state: guestState(rsvp, rsvp.person) } : null }
   })
 }

@@ -5,7 +5,7 @@ import { env } from '#lib/env'
 import { setCheckIn } from '#lib/events/check-in/store'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
-import { asAttendedBy, joinDetailsOf, linkExpiry } from './rules.ts'
+import { eventForSeatMode, joinDetailsOf, linkExpiry } from './rules.ts'
 import {
   type JoinBarrier,
   joinBarrierMessages,
@@ -103,7 +103,7 @@ export async function getJoinLink(_actor: Actor, text: string): Promise<JoinView
 /** The personal link of someone with a seat online; null for everyone else. */
 export async function findPersonalMeetingPath(eventId: string, personId: string): Promise<string | null> {
   const seat = await findSeatOf(eventId, personId)
-  return seat && joinPath({ ...seat, event: asAttendedBy(seat.event, seat.mode) })
+  return seat && joinPath({ ...seat, event: eventForSeatMode(seat.event, seat.mode) })
 }
 
 /**

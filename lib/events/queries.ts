@@ -28,7 +28,7 @@ import {
   rsvpToken,
 } from './queries-calendar.ts'
 import {
-  asAttendedBy,
+  eventForSeatMode,
   isLinkValid,
   isOtherName,
   joinLink,
@@ -75,7 +75,10 @@ export async function getEventCalendar(
   const { name } = await getSite(actor)
   const rsvp = event.status === 'published' ? await findSeatedRsvp(actor, event.id, token) : null
   if (!rsvp) return { method: 'PUBLISH', text: publicIcsOf(event, name) }
-  return { method: 'REQUEST', text: await invitationIcsOf({ ...rsvp, event: asAttendedBy(event, rsvp.mode) }, name) }
+  return {
+    method: 'REQUEST',
+    text: await invitationIcsOf({ ...rsvp, event: eventForSeatMode(event, rsvp.mode) }, name),
+  }
 }
 
 /** The “Add to calendar” links for the page of an RSVP link; null if the guest has no seat. */

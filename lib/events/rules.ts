@@ -80,7 +80,7 @@ export function joinDetailsOf(event: { mode: string; joinDetails: string }): str
  * The event as one guest attends it. With separate seats, a guest in person gets no link to join, and a guest online
  * gets no place.
  */
-export function asAttendedBy<E extends { mode: string; place: string | null; separateSeats: boolean }>(
+export function eventForSeatMode<E extends { mode: string; place: string | null; separateSeats: boolean }>(
   event: E & { joinUrl?: string | null; joinDetails?: string },
   mode: string | null,
 ): E {

@@ -1,5 +1,5 @@
 import { formatEventTime, type HourCycle } from '#lib/date-format'
-import { asAttendedBy, joinDetailsOf, joinLink } from '#lib/events/rules'
+import { eventForSeatMode, joinDetailsOf, joinLink } from '#lib/events/rules'
 import type { EventMode } from '#lib/events/schema'
 import { modeLabel } from '#lib/events/view'
 import type { EventBefore } from '#lib/mail/kinds'
@@ -49,7 +49,7 @@ export function changeNoticeFor(
   before: NotifiedFields,
   after: NotifiedFields,
 ): EventBefore | null {
-  const [was, is] = [asAttendedBy(before, rsvp.mode), asAttendedBy(after, rsvp.mode)]
+  const [was, is] = [eventForSeatMode(before, rsvp.mode), eventForSeatMode(after, rsvp.mode)]
   const hasSeat = rsvp.status === 'going'
   const matters = {
     title: hasSeat,

@@ -1,4 +1,4 @@
-import { asAttendedBy } from '#lib/events/rules'
+import { eventForSeatMode } from '#lib/events/rules'
 import {
   admitInOrder,
   type Pool,
@@ -109,7 +109,7 @@ export function seatChangesOf(
 
 /** Whether the change removes a guest's kind of seat (in person or online), so that they need the other kind. */
 function losesSeatMode(before: EventVersion, after: EventVersion, mode: string | null): boolean {
-  const [was, is] = [asAttendedBy(before, mode).mode, asAttendedBy(after, mode).mode]
+  const [was, is] = [eventForSeatMode(before, mode).mode, eventForSeatMode(after, mode).mode]
   if (was === is || was === 'hybrid') return false
   return is !== 'hybrid' || (before.separateSeats && was === 'online')
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import {
-  asAttendedBy,
   checkEventAcceptsRsvps,
+  eventForSeatMode,
   linkExpiry,
   mayLinkActForGuest,
   nextSequence,
@@ -67,10 +67,10 @@ describe('an RSVP link may change name and topic', () => {
 
 it('shows a guest of an event with separate seats only how they attend', () => {
   const event = { mode: 'hybrid', place: 'Back room', joinUrl: 'https://example.org/room', separateSeats: true }
-  expect(asAttendedBy(event, 'online')).toMatchObject({ mode: 'online', place: null, joinUrl: event.joinUrl })
-  expect(asAttendedBy(event, 'in-person')).toMatchObject({ mode: 'in-person', place: 'Back room', joinUrl: null })
-  expect(asAttendedBy(event, null)).toMatchObject({ mode: 'in-person', joinUrl: null })
-  expect(asAttendedBy({ ...event, separateSeats: false }, null)).toMatchObject({
+  expect(eventForSeatMode(event, 'online')).toMatchObject({ mode: 'online', place: null, joinUrl: event.joinUrl })
+  expect(eventForSeatMode(event, 'in-person')).toMatchObject({ mode: 'in-person', place: 'Back room', joinUrl: null })
+  expect(eventForSeatMode(event, null)).toMatchObject({ mode: 'in-person', joinUrl: null })
+  expect(eventForSeatMode({ ...event, separateSeats: false }, null)).toMatchObject({
     mode: 'hybrid',
     joinUrl: event.joinUrl,
   })
