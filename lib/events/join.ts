@@ -5,7 +5,7 @@ import { env } from '#lib/env'
 import { setCheckIn } from '#lib/events/check-in/store'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
-import { eventForSeatMode, joinDetailsOf, linkExpiry } from './rules.ts'
+import { eventForSeatMode, joinDetailsOf, rsvpLinkExpiry } from './rules.ts'
 import {
   type JoinBarrier,
   joinBarrierMessages,
@@ -124,7 +124,9 @@ export type JoinLinkFields = { id: string; generation: number; event: { id: stri
 /** The path of a guest's personal link to the meeting; null if they attend in person. */
 function joinPath({ id, generation, event }: JoinLinkFields): string | null {
   if (event.mode === 'in-person') return null
-  return paths.join(makeToken(id, linkExpiry(event.endsAt), meetingLinkTokenScope({ eventId: event.id, generation })))
+  return paths.join(
+    makeToken(id, rsvpLinkExpiry(event.endsAt), meetingLinkTokenScope({ eventId: event.id, generation })),
+  )
 }
 
 /** The absolute URL of a guest's personal link, for emails and calendars; null if they attend in person. */

@@ -96,13 +96,13 @@ export function eventForSeatMode<E extends { mode: string; place: string | null;
 }
 
 /** RSVP links work until a day after the event. */
-export function linkExpiry(endsAt: Date): Date {
+export function rsvpLinkExpiry(endsAt: Date): Date {
   return new Date(endsAt.getTime() + 86_400_000)
 }
 
 /** Whether an RSVP link is still valid. If the event was postponed, older links work until a day after its new end. */
 export function isLinkValid(link: { expiresAt: Date }, event: { endsAt: Date }, now: Date): boolean {
-  return now < link.expiresAt || now < linkExpiry(event.endsAt)
+  return now < link.expiresAt || now < rsvpLinkExpiry(event.endsAt)
 }
 
 /**

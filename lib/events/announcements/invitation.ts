@@ -6,7 +6,7 @@ import { guestState, isOnWaitlist, type RsvpState } from '#lib/events/guests/rul
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { type Guest, seatOrWaitlistGuests } from '#lib/events/rsvp/commands-admit'
 import { batchByEvent } from '#lib/events/rsvp/commands-batch'
-import { checkEventAcceptsRsvps, invalidLinkError, linkExpiry, noSuchEvent, rsvpsClosed } from '#lib/events/rules'
+import { checkEventAcceptsRsvps, invalidLinkError, noSuchEvent, rsvpLinkExpiry, rsvpsClosed } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { findEvent, findEventBySlug, findRsvp, findRsvps, lockSeats } from '#lib/events/store'
 import { readEventById } from '#lib/events/store-read'
@@ -29,7 +29,7 @@ const tokenScopeOf = (eventId: string, email: string): TokenScope => ({
 
 /** The token of one subscriber's invitation to one event. */
 export function invitationToken(event: { id: string; endsAt: Date }, { id, email }: Recipient): string {
-  return `${event.id}.${makeToken(id, linkExpiry(event.endsAt), tokenScopeOf(event.id, email))}`
+  return `${event.id}.${makeToken(id, rsvpLinkExpiry(event.endsAt), tokenScopeOf(event.id, email))}`
 }
 
 type Invited = { eventId: string; subscriptionId: string; email: string; name: string }

@@ -4,7 +4,7 @@ import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { getRsvpLinkPageData } from '#lib/events/queries'
 import { cancelRsvpByLink, undoCancelByLink } from '#lib/events/rsvp/commands'
-import { linkExpiry, rsvpScope } from '#lib/events/rules'
+import { rsvpLinkExpiry, rsvpScope } from '#lib/events/rules'
 import { newId } from '#lib/ids'
 import { databaseUrl } from '#tests/support/database'
 import { fingerprint } from '#tests/support/dump'
@@ -174,7 +174,7 @@ it('accepts the link until a day after the event', async () => {
   const event = await anEvent()
   const scope = rsvpScope({ eventId: event.id, email: 'ana@example.org', generation: 0 })
   const { request } = await aRequest(event, 'ana@example.org')
-  const good = makeToken(request.id, linkExpiry(event.endsAt), scope)
+  const good = makeToken(request.id, rsvpLinkExpiry(event.endsAt), scope)
   const late = makeToken(request.id, fromNow(-1000), scope)
   const over = { startsAt: fromNow(-2 * day), endsAt: fromNow(-day - hour) }
   await db().event.update({ where: { id: event.id }, data: over })
@@ -183,7 +183,7 @@ it('accepts the link until a day after the event', async () => {
   expect(codeOf(await cancelRsvpByLink(late))).toBe('link-expired')
   await db().event.update({ where: { id: event.id }, data: { endsAt: event.endsAt } })
   expect(codeOf(await confirm(good))).toBe('ok')
-  expect(linkExpiry(event.endsAt).getTime() - event.endsAt.getTime()).toBe(day)
+  expect(rsvpLinkExpiry(event.endsAt).getTime() - event.endsAt.getTime()).toBe(day)
 })
 
 it('revokes all links of an RSVP by its generation, also of merged requests', async () => {
@@ -206,7 +206,7 @@ it('revokes all links of an RSVP by its generation, also of merged requests', as
 it('refuses links for another event, address or purpose', async () => {
   const [event, other] = [await anEvent(), await anEvent()]
   const { request } = await aRequest(event, 'ana@example.org')
-  const expiry = linkExpiry(event.endsAt)
+  const expiry = rsvpLinkExpiry(event.endsAt)
   const subject = `${event.id} ana@example.org`
   for (const link of [
     linkOf(other, request.id, 'ana@example.org'),
@@ -247,7 +247,7 @@ it('keeps a link valid until a day after an event that was moved', async () => {
   const old = { startsAt: fromNow(-3 * day), endsAt: fromNow(-2 * day) }
   const written = makeToken(
     link.split('.')[0] ?? '',
-    linkExpiry(old.endsAt),
+    rsvpLinkExpiry(old.endsAt),
     rsvpScope({ eventId: event.id, email: 'ana@example.org', generation: 0 }),
   )
   expect(codeOf(await confirm(written))).toBe('ok')

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import {
   checkEventAcceptsRsvps,
   eventForSeatMode,
-  linkExpiry,
   mayLinkActForGuest,
   nextSequence,
+  rsvpLinkExpiry,
   shouldConfirmSignIn,
 } from '#lib/events/rules'
 
@@ -31,7 +31,7 @@ it.each([
 ])('raises the SEQUENCE: own %d, event %d, next %d', (own, event, next) => expect(nextSequence(own, event)).toBe(next))
 
 it('keeps a link valid until a day after the event', () => {
-  expect(linkExpiry(now).toISOString()).toBe('2026-11-21T12:00:00.000Z')
+  expect(rsvpLinkExpiry(now).toISOString()).toBe('2026-11-21T12:00:00.000Z')
 })
 
 describe('Confirm signs in', () => {
