@@ -109,13 +109,13 @@ export function isLinkValid(link: { expiresAt: Date }, event: { endsAt: Date }, 
  * The iCalendar SEQUENCE of the next message to a guest. Calendars ignore a message unless its number is higher than
  * the last one (rule 8).
  */
-export function nextSequence(own: number, event: number): number {
+export function nextCalendarSequence(own: number, event: number): number {
   return Math.max(own + 1, event)
 }
 
-/** Like `nextSequence`, but keeps the SEQUENCE of a series regular who hasn't been sent a calendar invitation yet. */
+/** Like `nextCalendarSequence`, but keeps the SEQUENCE of a series regular who hasn't been sent a calendar invitation yet. */
 export function nextSequenceIfInvited(rsvp: { sequence: number; invitationDue: boolean }, event: number): number {
-  return rsvp.invitationDue && rsvp.sequence < 0 ? rsvp.sequence : nextSequence(rsvp.sequence, event)
+  return rsvp.invitationDue && rsvp.sequence < 0 ? rsvp.sequence : nextCalendarSequence(rsvp.sequence, event)
 }
 
 /**

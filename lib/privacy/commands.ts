@@ -6,7 +6,7 @@ import { readBoardIdsOfPerson } from '#lib/board/store/forget'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { releaseRoles } from '#lib/events/roles/commands-release'
-import { nextSequence } from '#lib/events/rules'
+import { nextCalendarSequence } from '#lib/events/rules'
 import { reconcileSeats } from '#lib/events/seats/commands'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { newId } from '#lib/ids'
@@ -150,7 +150,7 @@ async function deleteUpcomingRsvps(tx: Tx, personId: string): Promise<{ eventId:
       deleted: { eventId, personId, mode: rsvp.mode, plusOnes: rsvp.plusOnes },
     })
     if (rsvp.status === 'going' && rsvp.sequence >= 0 && seats.event.status === 'published')
-      invited.push({ eventId, sequence: nextSequence(rsvp.sequence, seats.event.sequence) })
+      invited.push({ eventId, sequence: nextCalendarSequence(rsvp.sequence, seats.event.sequence) })
     await reconcileSeats(tx, eventId)
   }
   return invited

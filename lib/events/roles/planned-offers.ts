@@ -4,7 +4,7 @@ import { db, readDatabaseTime, runTransactionOrRollBack, type Tx } from '#lib/db
 import type { Offer, Person } from '#lib/db/generated/client'
 import { enqueuePendingRsvpTopics } from '#lib/events/rsvp/held-topics'
 import { setRsvpStatus } from '#lib/events/rsvp/store'
-import { checkEventAcceptsRsvps, nextSequence } from '#lib/events/rules'
+import { checkEventAcceptsRsvps, nextCalendarSequence } from '#lib/events/rules'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { createRsvps, findRsvp, lockSeats } from '#lib/events/store'
 import { newId } from '#lib/ids'
@@ -118,7 +118,7 @@ async function seatSpeaker(tx: Tx, { event, now }: LockedSeats, { id: personId, 
   const known = await findRsvp(tx, event.id, personId)
   if (!checkEventAcceptsRsvps(event, now).ok || known?.status === 'going') return
   const id = known?.id ?? newId()
-  const sequence = nextSequence(known?.sequence ?? -1, event.sequence)
+  const sequence = nextCalendarSequence(known?.sequence ?? -1, event.sequence)
   if (known) {
     const plusOnes = known.status === 'cancelled' ? 0 : known.plusOnes
     await setRsvpStatus(tx, id, 'going', { sequence, plusOnes, awaitsApproval: false, invitationDue: false })

@@ -6,7 +6,7 @@ import {
   checkMayRsvpAgain,
   checkPlusOnes,
   checkRsvpDeadline,
-  nextSequence,
+  nextCalendarSequence,
 } from '#lib/events/rules'
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
@@ -144,7 +144,7 @@ function decideSeat(
   const awaitsApproval = event.approves && !guest.approved
   const status = awaitsApproval ? 'waitlisted' : decideSeatStatus(plan, partyOf(event, { mode, plusOnes }))
   const last = known?.sequence ?? -1
-  const sequence = status === 'going' && !reason.later ? nextSequence(last, event.sequence) : last
+  const sequence = status === 'going' && !reason.later ? nextCalendarSequence(last, event.sequence) : last
   return ok({ status, sequence, mode, plusOnes, awaitsApproval, invitationDue: reason.later ?? false })
 }
 

@@ -1,7 +1,7 @@
 import { type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { guestState } from '#lib/events/guests/rules'
-import { nextSequence } from '#lib/events/rules'
+import { nextCalendarSequence } from '#lib/events/rules'
 import { listActiveRsvpEventIds, setCalendarSequences } from '#lib/events/seats/store-rsvps'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -34,7 +34,7 @@ async function renewInvitation(tx: Tx, eventId: string, person: Person): Promise
   else if (state === 'waitlisted' || state === 'to-approve')
     await enqueueMail(tx, { kind: 'rsvp-waitlisted', to, payload: { rsvpId } })
   else if (state === 'going') {
-    const sequence = nextSequence(rsvp.sequence, seats.event.sequence)
+    const sequence = nextCalendarSequence(rsvp.sequence, seats.event.sequence)
     await setCalendarSequences(tx, [{ id: rsvpId, sequence }])
     await enqueueMail(tx, { kind: 'rsvp-confirmed', to, payload: { rsvpId, sequence } })
   }

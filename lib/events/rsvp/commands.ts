@@ -10,7 +10,7 @@ import {
   checkRsvpDeadline,
   invalidLinkError,
   isLinkValid,
-  nextSequence,
+  nextCalendarSequence,
   noSuchEvent,
   rsvpScope,
 } from '#lib/events/rules'
@@ -131,7 +131,7 @@ export async function cancelLockedRsvp(
   if (rsvp.status === 'cancelled') return ok(null)
   if (seats.now >= seats.plan.overAt) return fail('conflict', 'event-over', 'This event is over.')
   const invited = rsvp.sequence >= 0
-  const sequence = invited ? nextSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence
+  const sequence = invited ? nextCalendarSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence
   const freedRoles = await releaseRoles(tx, { id: rsvp.personId, email }, seats.event.id)
   await cancelRsvpRow(tx, rsvp, sequence, seats.now, why.byDesk, freedRoles)
   await enqueueMail(tx, {
@@ -221,7 +221,7 @@ async function undoLockedCancellation(
   const rateLimit = await checkRepeatRsvpRateLimit(tx, email)
   if (!rateLimit.ok) return rateLimit
   const status = statusAfterUndo(seats, rsvp)
-  const sequence = status === 'going' ? nextSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence
+  const sequence = status === 'going' ? nextCalendarSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence
   const atHead = status === 'waitlisted' && rsvp.cancelledFrom !== 'waitlisted'
   const queuedAt = atHead ? { queuedAt: await waitlistFrontTime(tx, seats.event.id, seats.now) } : {}
   await setRsvpStatus(tx, rsvp.id, status, { sequence, ...queuedAt })

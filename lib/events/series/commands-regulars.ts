@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { reminderTimes } from '#lib/events/reminders/rules'
 import { seatOrWaitlistGuest } from '#lib/events/rsvp/commands-admit'
-import { nextSequence, noSuchSeries } from '#lib/events/rules'
+import { nextCalendarSequence, noSuchSeries } from '#lib/events/rules'
 import { setCalendarSequences } from '#lib/events/seats/store-rsvps'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { newId } from '#lib/ids'
@@ -77,7 +77,7 @@ export async function sendDueInvitations(): Promise<void> {
       const due = (await store.claimDueInvitations(tx, eventId)).map((rsvp) => ({
         ...rsvp,
         why: rsvp.sequence < 0 ? ({ regular: true } as const) : {},
-        sequence: rsvp.status === 'going' ? nextSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence,
+        sequence: rsvp.status === 'going' ? nextCalendarSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence,
       }))
       await setCalendarSequences(tx, due)
       const mails = due.map(

@@ -3,7 +3,7 @@ import {
   checkEventAcceptsRsvps,
   eventForSeatMode,
   mayLinkActForGuest,
-  nextSequence,
+  nextCalendarSequence,
   rsvpLinkExpiry,
   shouldConfirmSignIn,
 } from '#lib/events/rules'
@@ -28,7 +28,9 @@ it.each([
   [0, 0, 1],
   [5, 2, 6],
   [2, 5, 5],
-])('raises the SEQUENCE: own %d, event %d, next %d', (own, event, next) => expect(nextSequence(own, event)).toBe(next))
+])('raises the SEQUENCE: own %d, event %d, next %d', (own, event, next) =>
+  expect(nextCalendarSequence(own, event)).toBe(next),
+)
 
 it('keeps a link valid until a day after the event', () => {
   expect(rsvpLinkExpiry(now).toISOString()).toBe('2026-11-21T12:00:00.000Z')
