@@ -114,7 +114,10 @@ export function nextCalendarSequence(own: number, event: number): number {
 }
 
 /** Like `nextCalendarSequence`, but keeps the SEQUENCE of a series regular who hasn't been sent a calendar invitation yet. */
-export function nextSequenceIfInvited(rsvp: { sequence: number; invitationDue: boolean }, event: number): number {
+export function nextCalendarSequenceIfInvited(
+  rsvp: { sequence: number; invitationDue: boolean },
+  event: number,
+): number {
   return rsvp.invitationDue && rsvp.sequence < 0 ? rsvp.sequence : nextCalendarSequence(rsvp.sequence, event)
 }
 

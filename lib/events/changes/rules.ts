@@ -1,6 +1,6 @@
 import type { Event } from '#lib/db/generated/client'
 import { type Reminder, reminders, resendAfterDelayMs } from '#lib/events/reminders/rules'
-import { nextSequenceIfInvited } from '#lib/events/rules'
+import { nextCalendarSequenceIfInvited } from '#lib/events/rules'
 import { isPostponed } from '#lib/events/rules-status'
 import type { EventRow } from '#lib/events/store'
 import type { EventBefore } from '#lib/mail/kinds'
@@ -245,7 +245,7 @@ function guestNotice(input: NoticeInput, guest: Guest): Notice | null {
   )
   if (!lost && (input.emailGuests === false || (headline === 'changed' && !news))) return null
   const group = guest.status === 'going' ? 'going' : guest.awaitsApproval ? 'unapproved' : 'waiting'
-  const sequence = nextSequenceIfInvited(guest, after.sequence)
+  const sequence = nextCalendarSequenceIfInvited(guest, after.sequence)
   const rsvp = { id: rsvpId, sequence }
   const wasInvited = guest.sequence >= 0
   if (headline === 'cancelled') {

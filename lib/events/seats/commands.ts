@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { enqueuePendingRsvpTopics } from '#lib/events/rsvp/held-topics'
-import { checkEventAcceptsRsvps, nextSequenceIfInvited } from '#lib/events/rules'
+import { checkEventAcceptsRsvps, nextCalendarSequenceIfInvited } from '#lib/events/rules'
 import * as store from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { UnlimitedMail } from '#lib/mail/outbox'
@@ -82,7 +82,7 @@ async function giveSeats(
 ): Promise<void> {
   const next = (await readRsvpsWithEmail(tx, ids)).map((rsvp) => ({
     ...rsvp,
-    sequence: nextSequenceIfInvited(rsvp, event.sequence),
+    sequence: nextCalendarSequenceIfInvited(rsvp, event.sequence),
   }))
   await seatWaitlistedRsvps(tx, next)
   await enqueuePendingRsvpTopics(tx, next)
