@@ -35,7 +35,7 @@ import {
   mayLinkActForGuest,
   noSuchEvent,
   rsvpScope,
-  shouldConfirmSignIn,
+  shouldSignInOnRsvpConfirm,
 } from './rules.ts'
 import type { Answer } from './rules-questions.ts'
 import type { SeatMode } from './schema.ts'
@@ -232,7 +232,7 @@ async function linkHolderRights(
   const confirmSignsIn =
     request !== null &&
     rsvp === null &&
-    shouldConfirmSignIn({
+    shouldSignInOnRsvpConfirm({
       first: known === null,
       requestedAt: request.createdAt,
       now: new Date(),

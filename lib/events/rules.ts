@@ -125,7 +125,7 @@ export function nextCalendarSequenceIfInvited(
  * Whether confirming an RSVP also signs the visitor in. It does only on the first confirmation, within a day of the
  * request, if the person has no privileged role and the visitor isn't signed in already.
  */
-export function shouldConfirmSignIn(given: {
+export function shouldSignInOnRsvpConfirm(given: {
   first: boolean
   requestedAt: Date
   now: Date

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import type { RsvpRequest } from '#lib/db/generated/client'
-import { invalidLinkError, isOtherName, noSuchEvent, shouldConfirmSignIn } from '#lib/events/rules'
+import { invalidLinkError, isOtherName, noSuchEvent, shouldSignInOnRsvpConfirm } from '#lib/events/rules'
 import { type Answer, answersToFormFields, didFormShowQuestions, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
@@ -111,7 +111,13 @@ async function confirmRsvpBatch(
     }
     const role = !attempt.isNew && (await hasPrivilegedRole(tx, person))
     const hasSession = actor.kind === 'member'
-    const shouldSignIn = shouldConfirmSignIn({ first, requestedAt: request.createdAt, now, hasRole: role, hasSession })
+    const shouldSignIn = shouldSignInOnRsvpConfirm({
+      first,
+      requestedAt: request.createdAt,
+      now,
+      hasRole: role,
+      hasSession,
+    })
     const result = await saveGuestNameAndTopic(tx, actor, person, answers, {
       eventId,
       commandId: request.id,

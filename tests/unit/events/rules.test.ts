@@ -5,7 +5,7 @@ import {
   mayLinkActForGuest,
   nextCalendarSequence,
   rsvpLinkExpiry,
-  shouldConfirmSignIn,
+  shouldSignInOnRsvpConfirm,
 } from '#lib/events/rules'
 
 const now = new Date('2026-11-20T12:00:00Z')
@@ -40,8 +40,8 @@ describe('Confirm signs in', () => {
   const given = { first: true, requestedAt: new Date(now.getTime() - hour), now, hasRole: false, hasSession: false }
 
   it('with the first confirmation, within a day', () => {
-    expect(shouldConfirmSignIn(given)).toBe(true)
-    expect(shouldConfirmSignIn({ ...given, requestedAt: new Date(now.getTime() - 24 * hour + 1) })).toBe(true)
+    expect(shouldSignInOnRsvpConfirm(given)).toBe(true)
+    expect(shouldSignInOnRsvpConfirm({ ...given, requestedAt: new Date(now.getTime() - 24 * hour + 1) })).toBe(true)
   })
 
   it.each([
@@ -49,7 +49,7 @@ describe('Confirm signs in', () => {
     ['a day later', { requestedAt: new Date(now.getTime() - 24 * hour) }],
     ['people with a role', { hasRole: true }],
     ['over another session', { hasSession: true }],
-  ])('but not for %s', (_what, change) => expect(shouldConfirmSignIn({ ...given, ...change })).toBe(false))
+  ])('but not for %s', (_what, change) => expect(shouldSignInOnRsvpConfirm({ ...given, ...change })).toBe(false))
 })
 
 describe('an RSVP link may change name and topic', () => {
