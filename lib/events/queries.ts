@@ -28,9 +28,9 @@ import {
   rsvpToken,
 } from './queries-calendar.ts'
 import {
+  differsFromAccountName,
   eventForSeatMode,
   isLinkValid,
-  isOtherName,
   joinLink,
   mayLinkActForGuest,
   noSuchEvent,
@@ -216,7 +216,10 @@ export async function getRsvpLinkPageData(actor: Actor, text: string): Promise<R
 
 function knownPersonOf(person: Person, rsvp: Rsvp | null, typed: string): RsvpLinkView['known'] {
   const earlier = rsvp && { state: guestState(rsvp, person), plusOnes: rsvp.plusOnes }
-  return { otherName: isOtherName(person, typed) ? typed : null, rsvp: isActiveRsvp(earlier?.state) ? earlier : null }
+  return {
+    otherName: differsFromAccountName(person, typed) ? typed : null,
+    rsvp: isActiveRsvp(earlier?.state) ? earlier : null,
+  }
 }
 
 /**

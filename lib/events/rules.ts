@@ -150,7 +150,7 @@ export function mayLinkActForGuest(given: {
 }
 
 /** Whether the name typed with an email address differs from its owner's name, which suggests a different person. */
-export function isOtherName(person: { name: string }, typed: string): boolean {
+export function differsFromAccountName(person: { name: string }, typed: string): boolean {
   return person.name !== '' && typed !== '' && foldText(person.name) !== foldText(typed)
 }
 

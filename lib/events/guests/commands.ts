@@ -5,7 +5,7 @@ import type { Person, Rsvp } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
 import { type SeatChoices, seatOrWaitlistGuest } from '#lib/events/rsvp/commands-admit'
-import { checkEventAcceptsRsvps, isOtherName, noSuchEvent } from '#lib/events/rules'
+import { checkEventAcceptsRsvps, differsFromAccountName, noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { approveRsvps, type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
 import * as store from '#lib/events/store'
@@ -67,7 +67,7 @@ export async function addGuest(
     const seats = await store.lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
     const before = await readChangedGuest(tx, eventId, person)
-    if (checksName && before.status !== 'cancelled' && isOtherName(person, guest.name))
+    if (checksName && before.status !== 'cancelled' && differsFromAccountName(person, guest.name))
       return wrongField(
         'email',
         `${isolateBidi(person.name)} already has an RSVP with this email address. Enter another address.`,

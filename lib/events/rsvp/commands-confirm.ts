@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import type { RsvpRequest } from '#lib/db/generated/client'
-import { invalidLinkError, isOtherName, noSuchEvent, shouldSignInOnRsvpConfirm } from '#lib/events/rules'
+import { differsFromAccountName, invalidLinkError, noSuchEvent, shouldSignInOnRsvpConfirm } from '#lib/events/rules'
 import { type Answer, answersToFormFields, didFormShowQuestions, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
@@ -88,7 +88,9 @@ async function confirmRsvpBatch(
     const earlier = rsvps.find(({ personId, status }) => personId === person.id && status !== 'cancelled')
     // A form filled in under another name must not overwrite the choices of the guest who has the seat.
     const typed =
-      earlier && isOtherName(person, request.name) ? { ...request, answers: null, subscribe: false } : request
+      earlier && differsFromAccountName(person, request.name)
+        ? { ...request, answers: null, subscribe: false }
+        : request
     guests.push({ ...guestOf(seats, typed, person.id, answers), attempt, request: typed, earlier })
   }
   const admitted = await seatOrWaitlistGuests(tx, seats, guests)
