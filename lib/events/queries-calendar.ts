@@ -13,7 +13,7 @@ import { senderAddressOf } from '#lib/mail/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
 import { joinUrlOf } from './join.ts'
-import { joinDetailsOf, rsvpLinkExpiry, rsvpScope } from './rules.ts'
+import { joinDetailsOf, rsvpLinkExpiry, rsvpTokenScope } from './rules.ts'
 
 type CalendarFields = Pick<
   Event,
@@ -87,7 +87,11 @@ export type RsvpTokenFields = {
 
 /** The token in the links of an RSVP. */
 export function rsvpToken({ id, event, person, generation }: RsvpTokenFields): string {
-  return makeToken(id, rsvpLinkExpiry(event.endsAt), rsvpScope({ eventId: event.id, email: person.email, generation }))
+  return makeToken(
+    id,
+    rsvpLinkExpiry(event.endsAt),
+    rsvpTokenScope({ eventId: event.id, email: person.email, generation }),
+  )
 }
 
 /** The URL of the page where a guest confirms, changes or cancels an RSVP. */

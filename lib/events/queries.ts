@@ -34,7 +34,7 @@ import {
   joinLink,
   mayLinkActForGuest,
   noSuchEvent,
-  rsvpScope,
+  rsvpTokenScope,
   shouldSignInOnRsvpConfirm,
 } from './rules.ts'
 import type { Answer } from './rules-questions.ts'
@@ -100,7 +100,7 @@ async function findSeatedRsvp(actor: Actor, eventId: string, token?: string) {
 async function personIdOfToken(eventId: string, text: string): Promise<string | null> {
   const token = readToken(text)
   const link = token && (await findRsvpLink(db(), token.id))
-  if (!link || link.eventId !== eventId || checkToken(token, rsvpScope(link), new Date()) === 'bad') return null
+  if (!link || link.eventId !== eventId || checkToken(token, rsvpTokenScope(link), new Date()) === 'bad') return null
   return link.rsvp?.personId ?? null
 }
 
@@ -178,7 +178,7 @@ export type RsvpLinkView = {
 export async function getRsvpLinkPageData(actor: Actor, text: string): Promise<Result<RsvpLinkView>> {
   const token = readToken(text)
   const link = token && (await findRsvpLink(db(), token.id))
-  const verdict = token && link ? checkToken(token, rsvpScope(link), new Date()) : 'bad'
+  const verdict = token && link ? checkToken(token, rsvpTokenScope(link), new Date()) : 'bad'
   if (!link || verdict === 'bad')
     return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
   if (token && !isLinkValid(token, link, new Date()))

@@ -155,6 +155,6 @@ export function differsFromAccountName(person: { name: string }, typed: string):
 }
 
 /** The scope of an RSVP link's token: one event and one email address. A new `generation` revokes it. */
-export function rsvpScope(link: { eventId: string; email: string; generation: number }): TokenScope {
+export function rsvpTokenScope(link: { eventId: string; email: string; generation: number }): TokenScope {
   return { purpose: 'rsvp', subject: `${link.eventId} ${link.email}`, generation: link.generation }
 }

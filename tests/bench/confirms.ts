@@ -2,7 +2,7 @@ import { Agent } from 'node:http'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Client } from 'pg'
 import { makeToken } from '#lib/auth/token'
-import { rsvpScope } from '#lib/events/rules'
+import { rsvpTokenScope } from '#lib/events/rules'
 import { paths } from '#lib/paths'
 import type { Bench, Findings } from '#tests/bench/bench'
 import { exchange } from '#tests/bench/client'
@@ -85,7 +85,7 @@ async function addRequests(
   )
   const expiresAt = new Date(Date.now() + HOUR)
   const links = rows.map(({ id, email }) =>
-    paths.api.rsvp(makeToken(id, expiresAt, rsvpScope({ eventId, email, generation: 0 }))),
+    paths.api.rsvp(makeToken(id, expiresAt, rsvpTokenScope({ eventId, email, generation: 0 }))),
   )
   return { eventId, links }
 }

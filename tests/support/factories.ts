@@ -3,7 +3,7 @@ import { makeToken } from '#lib/auth/token'
 import { db, transaction } from '#lib/db/client'
 import type { Event, Person, Prisma, RsvpRequest } from '#lib/db/generated/client'
 import { requestRsvp } from '#lib/events/rsvp/commands'
-import { rsvpLinkExpiry, rsvpScope } from '#lib/events/rules'
+import { rsvpLinkExpiry, rsvpTokenScope } from '#lib/events/rules'
 import { newId } from '#lib/ids'
 import { createSession } from '#lib/people/store'
 import type { Result } from '#lib/result'
@@ -60,7 +60,7 @@ export async function aRequest(
 
 /** The token in a mail about this request or RSVP. */
 export function linkOf(event: Event, id: string, email: string, generation = 0): string {
-  return makeToken(id, rsvpLinkExpiry(event.endsAt), rsvpScope({ eventId: event.id, email, generation }))
+  return makeToken(id, rsvpLinkExpiry(event.endsAt), rsvpTokenScope({ eventId: event.id, email, generation }))
 }
 
 /** The RSVPs of an event, sorted by email address. */

@@ -12,7 +12,7 @@ import {
   isLinkValid,
   nextCalendarSequence,
   noSuchEvent,
-  rsvpScope,
+  rsvpTokenScope,
 } from '#lib/events/rules'
 import { type AnswerFields, checkRsvpAnswers, didFormShowQuestions, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
@@ -152,7 +152,7 @@ export async function resolveRsvpLink(tx: Tx, text: string): Promise<Result<Rsvp
   const link = token && (await findRsvpLink(tx, token.id))
   if (!token || !link) return invalidLinkError()
   const now = await readDatabaseTime(tx)
-  const verdict = checkToken(token, rsvpScope(link), now)
+  const verdict = checkToken(token, rsvpTokenScope(link), now)
   if (verdict === 'bad') return invalidLinkError()
   if (!isLinkValid(token, link, now))
     return fail('conflict', 'link-expired', 'This event is over, so its link no longer works.')

@@ -4,7 +4,7 @@ import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { getRsvpLinkPageData } from '#lib/events/queries'
 import { cancelRsvpByLink, undoCancelByLink } from '#lib/events/rsvp/commands'
-import { rsvpLinkExpiry, rsvpScope } from '#lib/events/rules'
+import { rsvpLinkExpiry, rsvpTokenScope } from '#lib/events/rules'
 import { newId } from '#lib/ids'
 import { databaseUrl } from '#tests/support/database'
 import { fingerprint } from '#tests/support/dump'
@@ -172,7 +172,7 @@ it('signs in only with the first confirmation', async () => {
 
 it('accepts the link until a day after the event', async () => {
   const event = await anEvent()
-  const scope = rsvpScope({ eventId: event.id, email: 'ana@example.org', generation: 0 })
+  const scope = rsvpTokenScope({ eventId: event.id, email: 'ana@example.org', generation: 0 })
   const { request } = await aRequest(event, 'ana@example.org')
   const good = makeToken(request.id, rsvpLinkExpiry(event.endsAt), scope)
   const late = makeToken(request.id, fromNow(-1000), scope)
@@ -248,7 +248,7 @@ it('keeps a link valid until a day after an event that was moved', async () => {
   const written = makeToken(
     link.split('.')[0] ?? '',
     rsvpLinkExpiry(old.endsAt),
-    rsvpScope({ eventId: event.id, email: 'ana@example.org', generation: 0 }),
+    rsvpTokenScope({ eventId: event.id, email: 'ana@example.org', generation: 0 }),
   )
   expect(codeOf(await confirm(written))).toBe('ok')
   await db().event.update({ where: { id: event.id }, data: old })
