@@ -26,7 +26,7 @@ export const thanksWindowMs = 30 * dayMs
 export type PendingThanks = { guests: number; asked: number; isQueued: boolean }
 
 /** What the token in a thank-you email is signed for: one guest’s feedback on one event. */
-export function feedbackScope(guest: { eventId: string; email: string }): TokenScope {
+export function feedbackTokenScope(guest: { eventId: string; email: string }): TokenScope {
   return { purpose: 'feedback', subject: `${guest.eventId} ${guest.email}`, generation: 0 }
 }
 

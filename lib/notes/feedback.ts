@@ -6,7 +6,7 @@ import { formatEventTime } from '#lib/date-format'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { idArrayParameterSql, prepared } from '#lib/db/prepared'
 import { linkRsvpToParticipant } from '#lib/events/check-in/store-attendance'
-import { type Feedback, feedbackScope } from '#lib/events/schema-feedback'
+import { type Feedback, feedbackTokenScope } from '#lib/events/schema-feedback'
 import { findGuest, findNextPublishedEvent, listComments, saveComment, saveRating } from '#lib/events/store-feedback'
 import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
@@ -34,7 +34,7 @@ export async function findRsvpByFeedbackToken(tx: Tx, text: string, now: Date): 
   const token = readToken(text)
   const rsvp = token && (await findGuest(tx, token.id))
   if (!rsvp) return null
-  const scope = feedbackScope({ eventId: rsvp.eventId, email: rsvp.person.email })
+  const scope = feedbackTokenScope({ eventId: rsvp.eventId, email: rsvp.person.email })
   return checkToken(token, scope, now) === 'good' ? rsvp : null
 }
 

@@ -7,7 +7,7 @@ import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { countAttendance, hasAttended } from '#lib/events/check-in/store-attendance'
 import { readEventCard } from '#lib/events/mail-parts'
-import { feedbackExpiry, feedbackScope } from '#lib/events/schema-feedback'
+import { feedbackExpiry, feedbackTokenScope } from '#lib/events/schema-feedback'
 import { findGuest, findNextPublishedEvent, resetThanked } from '#lib/events/store-feedback'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
@@ -85,7 +85,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     }
     const site = await getSite(visitor)
     const { siteUrl } = env()
-    const scope = feedbackScope({ eventId: event.id, email: to })
+    const scope = feedbackTokenScope({ eventId: event.id, email: to })
     const feedback = siteUrl + paths.feedback(makeToken(rsvpId, feedbackExpiry(event.endsAt), scope))
     // Attendance was counted but this guest wasn't checked in. They may still have come, so the email asks them.
     const uncounted = !came && (await countAttendance(db(), event.id)) !== null

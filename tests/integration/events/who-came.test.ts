@@ -10,7 +10,7 @@ import { invitationToken, linkCookieRsvpToParticipant } from '#lib/events/announ
 import { getGuests } from '#lib/events/guests/queries'
 import { countMessageRecipients } from '#lib/events/messages/store'
 import { getEvent } from '#lib/events/queries'
-import { feedbackExpiry, feedbackScope } from '#lib/events/schema-feedback'
+import { feedbackExpiry, feedbackTokenScope } from '#lib/events/schema-feedback'
 import { seatCookie } from '#lib/http/seat-cookie'
 import { newId } from '#lib/ids'
 import { getEventRatings, submitFeedback } from '#lib/notes/feedback'
@@ -162,7 +162,7 @@ describe('after the board is closed', () => {
     const [{ rsvp, email }, guest] = [await seated('Sam'), await aGuest(event.id, 'Sam')]
     await close()
     accepted(await run(guest, event.id, { type: 'rate', value: 1 }))
-    const token = makeToken(rsvp.id, feedbackExpiry(event.endsAt), feedbackScope({ eventId: event.id, email }))
+    const token = makeToken(rsvp.id, feedbackExpiry(event.endsAt), feedbackTokenScope({ eventId: event.id, email }))
     const cookies = header(guestCookie(event.id, guest.guest ?? ''))
     accepted(await submitFeedback(token, { action: 'rate', value: 2 }, cookies))
     expect(await getEventRatings(visitor, event.id)).toMatchObject({ count: 1 })
