@@ -4,7 +4,7 @@ import { wantedFields } from '#lib/events/roles/rules'
 import { operation } from '#lib/http/handler/operation'
 import { eventModes, seatModes } from './schema.ts'
 import { eventEditBody, eventParams, eventStatusBody, guestActionBody, newEventBody } from './schema-organizers.ts'
-import { eachSetting, pick } from './schema-settings.ts'
+import { pick, pickFromEachSetting } from './schema-settings.ts'
 
 const count = z.int().min(0)
 const organizerRefusals = { 403: ['organizers-only'] } as const
@@ -21,8 +21,8 @@ const editableEvent = z.strictObject({
   endTime: z.string().optional(),
   timeZone: z.string(),
   mode: z.enum(eventModes),
-  ...z.object(eachSetting('answer')).partial().shape,
-  ...pick(eachSetting('answer'), Object.values(wantedFields)),
+  ...z.object(pickFromEachSetting('answer')).partial().shape,
+  ...pick(pickFromEachSetting('answer'), Object.values(wantedFields)),
   links: z.string(),
   cancelReason: z.string().optional(),
 })

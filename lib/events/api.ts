@@ -14,7 +14,7 @@ import { slugParams } from '#lib/slugs'
 import { linkToken } from '#lib/text'
 import { eventListQuery, eventModes, resendLinkBody, rsvpActionBody, rsvpBody } from './schema.ts'
 import { feedbackBody } from './schema-feedback.ts'
-import { eachSetting, settingGroups } from './schema-settings.ts'
+import { pickFromEachSetting, settingGroups } from './schema-settings.ts'
 import { eventView } from './schema-view.ts'
 
 const count = z.int().min(0)
@@ -178,7 +178,7 @@ const editableSeries = z.strictObject({
   endTime: z.string(),
   timeZone: z.string(),
   mode: z.enum(eventModes),
-  ...eachSetting('answer'),
+  ...pickFromEachSetting('answer'),
   rsvpHours: count.nullable(),
   ahead: count,
   publishes: z.boolean(),

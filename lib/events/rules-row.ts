@@ -5,9 +5,9 @@ import { type Failure, fail, ok, type Result } from '#lib/result'
 import type { EventMode } from './schema.ts'
 import {
   type EventSettings,
-  eachSetting,
   mapSettings,
   pick,
+  pickFromEachSetting,
   type SettingName,
   settingNames,
 } from './schema-settings.ts'
@@ -55,7 +55,7 @@ type SentSettings = { mode: EventMode } & { [Name in SettingName]?: EventSetting
 type KeptSettings = Omit<EventSettings, 'place' | 'joinUrl' | 'capacity'>
 
 /** Merges the sent settings over the saved or default ones. Resets those that don't apply to the event's mode. */
-export function mergeSettings(sent: SentSettings, saved: KeptSettings = eachSetting('initial')): KeptSettings {
+export function mergeSettings(sent: SentSettings, saved: KeptSettings = pickFromEachSetting('initial')): KeptSettings {
   const before: Partial<EventSettings> = saved
   const all = mapSettings((name) => (sent[name] === undefined ? before[name] : sent[name])) as EventSettings
   const { place: _place, joinUrl: _link, capacity: _seats, ...merged } = all

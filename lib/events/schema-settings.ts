@@ -162,9 +162,9 @@ export function mapSettings<Value>(valueFor: (name: SettingName) => Value): Reco
 export type EachSetting<Part extends keyof Definition> = { [Name in SettingName]: Definitions[Name][Part] }
 
 /**
- * Picks one part of every setting's definition. For example, `eachSetting('input')` is the shape of a form's schema.
+ * Picks one part of every setting's definition. For example, `pickFromEachSetting('input')` is the shape of a form's schema.
  */
-export function eachSetting<Part extends keyof Definition>(part: Part): EachSetting<Part> {
+export function pickFromEachSetting<Part extends keyof Definition>(part: Part): EachSetting<Part> {
   return mapSettings((name) => eventSettings[name][part]) as EachSetting<Part>
 }
 

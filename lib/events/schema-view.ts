@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { eventModes } from './schema.ts'
-import { eachSetting, pick, publicSettings } from './schema-settings.ts'
+import { pick, pickFromEachSetting, publicSettings } from './schema-settings.ts'
 
 const count = z.int().min(0)
 
@@ -31,7 +31,7 @@ export const eventView = z.strictObject({
     .nullable()
     .describe('The seat counts in person and online; null unless the event separates them.'),
   came: count.nullable().describe('The attendance of a past event; null if no one counted it.'),
-  ...pick(eachSetting('answer'), publicSettings),
+  ...pick(pickFromEachSetting('answer'), publicSettings),
   rsvpsUntil: z.iso.datetime().nullable().describe('When RSVPs close; null if they stay open until the end.'),
   hasNotes: z.boolean(),
   sequence: count,

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { isDate, timeZone } from '#lib/dates'
 import { emailAddress, hasVisibleText, id, label, optional, optionalBoolean, prose, webAddress } from '#lib/text'
-import { eachSetting, plusOnes } from './schema-settings.ts'
+import { pickFromEachSetting, plusOnes } from './schema-settings.ts'
 
 export const eventModes = ['in-person', 'online', 'hybrid'] as const
 export type EventMode = (typeof eventModes)[number]
@@ -147,7 +147,7 @@ export const eventFields = z.object({
   endTime: timeOfDay,
   timeZone,
   mode: z.enum(eventModes, 'Choose a format.'),
-  ...eachSetting('input'),
+  ...pickFromEachSetting('input'),
   links: linkLines.default([]),
 })
 
