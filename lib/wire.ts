@@ -18,7 +18,7 @@ import { approvalMails, queueApprovalMails } from '#lib/events/rsvp/approval'
 import { resendInvitationsToNewEmail } from '#lib/events/rsvp/commands-new-address'
 import { postPendingRsvpTopics } from '#lib/events/rsvp/held-topics'
 import { eventMails, seatConfirmationTemplates } from '#lib/events/rsvp/mail'
-import { reconcileSeats } from '#lib/events/seats/commands'
+import { fillFreeSeatsFromWaitlist } from '#lib/events/seats/commands'
 import { extendAllSeries } from '#lib/events/series/commands-occurrences'
 import { seatRegulars } from '#lib/events/series/commands-regulars'
 import { alertMails } from '#lib/health/alerts'
@@ -79,7 +79,7 @@ export const workers: Workers = {
   'thank-guests': ({ eventId }) => thankGuests(eventId),
   'send-requested-notes': ({ eventId }) => sendRequestedNotes(eventId),
   'seat-regulars': ({ eventId }) => seatRegulars(eventId),
-  'reconcile-seats': ({ eventId }) => transaction((tx) => reconcileSeats(tx, eventId)),
+  'reconcile-seats': ({ eventId }) => transaction((tx) => fillFreeSeatsFromWaitlist(tx, eventId)),
   'post-topics': ({ rsvpId }) => postPendingRsvpTopics(rsvpId, guestTopics),
   'ask-approval': () => queueApprovalMails(),
   'extend-series': () => extendAllSeries(),

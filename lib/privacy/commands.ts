@@ -7,7 +7,7 @@ import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { releaseRoles } from '#lib/events/roles/commands-release'
 import { nextCalendarSequence } from '#lib/events/rules'
-import { reconcileSeats } from '#lib/events/seats/commands'
+import { fillFreeSeatsFromWaitlist } from '#lib/events/seats/commands'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
@@ -151,7 +151,7 @@ async function deleteUpcomingRsvps(tx: Tx, personId: string): Promise<{ eventId:
     })
     if (rsvp.status === 'going' && rsvp.sequence >= 0 && seats.event.status === 'published')
       invited.push({ eventId, sequence: nextCalendarSequence(rsvp.sequence, seats.event.sequence) })
-    await reconcileSeats(tx, eventId)
+    await fillFreeSeatsFromWaitlist(tx, eventId)
   }
   return invited
 }

@@ -6,7 +6,7 @@ import { clearCheckIns } from '#lib/events/check-in/store'
 import { unusedSlug } from '#lib/events/commands-slugs'
 import { reminderTimes } from '#lib/events/reminders/rules'
 import { seatSpeakers } from '#lib/events/roles/planned-offers'
-import { approveRsvps, type QueueMails, reconcileSeats, sendSeatOffers } from '#lib/events/seats/commands'
+import { approveRsvps, fillFreeSeatsFromWaitlist, type QueueMails, sendSeatOffers } from '#lib/events/seats/commands'
 import { waitlistClosesMs } from '#lib/events/seats/rules'
 import { cancelAllModeSwitches, setDefaultSeatMode } from '#lib/events/seats/store-pools'
 import { offerSeats, setCalendarSequences } from '#lib/events/seats/store-rsvps'
@@ -119,7 +119,7 @@ async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMai
     await sendSeatOffers(tx, seats.shortened, new Date(+after.startsAt - waitlistClosesMs), queueMails)
   if (plan.becomesOpen) await seatSpeakers(tx, eventId)
   if (before.approves && !after.approves) await approveRsvps(tx, eventId, undefined, queueMails)
-  await reconcileSeats(tx, eventId, [], { post: queueMails })
+  await fillFreeSeatsFromWaitlist(tx, eventId, [], { post: queueMails })
   if (plan.becomesOpen && after.seriesId) await enqueueSeatRegulars(tx, eventId)
 
   // Reminders need no update: their job computes their times from the event's start.

@@ -5,7 +5,7 @@ import type { Person } from '#lib/db/generated/client'
 import { guestState } from '#lib/events/guests/rules'
 import { enqueuePendingRsvpTopics } from '#lib/events/rsvp/held-topics'
 import { noSuchEvent } from '#lib/events/rules'
-import { type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
+import { fillFreeSeatsFromWaitlist, type LockedSeats } from '#lib/events/seats/commands'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { lockPerson, lockPersonByEmail, savePerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
@@ -63,7 +63,7 @@ async function markCheckedIn(
 async function undoCheckIn(tx: Tx, eventId: string, personId: string): Promise<boolean> {
   const gone = await walkIns.removeWalkIn(tx, { eventId, personId })
   const done = gone ? 'changed' : await setCheckIn(tx, eventId, personId, null)
-  if (gone || (await walkIns.undoSeatAtCheckIn(tx, { eventId, personId }))) await reconcileSeats(tx, eventId)
+  if (gone || (await walkIns.undoSeatAtCheckIn(tx, { eventId, personId }))) await fillFreeSeatsFromWaitlist(tx, eventId)
   return done === 'changed'
 }
 

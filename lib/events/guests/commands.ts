@@ -7,7 +7,7 @@ import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
 import { type SeatChoices, seatOrWaitlistGuest } from '#lib/events/rsvp/commands-admit'
 import { checkEventAcceptsRsvps, differsFromAccountName, noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
-import { approveRsvps, type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
+import { approveRsvps, fillFreeSeatsFromWaitlist, type LockedSeats } from '#lib/events/seats/commands'
 import * as store from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { isolateBidi } from '#lib/mail/layout'
@@ -130,7 +130,7 @@ export async function seatGuest(actor: Actor, eventId: string, personId: string)
     if (!isOnWaitlist(state)) return ok(null)
     const open = checkEventAcceptsRsvps(seats.event, seats.now)
     if (!open.ok) return open
-    await reconcileSeats(tx, eventId, [rsvp.id])
+    await fillFreeSeatsFromWaitlist(tx, eventId, [rsvp.id])
     if ((await readChangedGuest(tx, eventId, person)).state !== 'going')
       return fail('conflict', 'event-full', 'There aren’t enough free seats. Add seats under Edit, or remove a guest.')
     await recordAuditEntry(tx, actor, {

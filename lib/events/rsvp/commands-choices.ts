@@ -3,7 +3,7 @@ import { markStillComing } from '#lib/events/reminders/store'
 import { checkEventAcceptsRsvps, checkMayRsvpAgain, checkPlusOnes, checkRsvpDeadline } from '#lib/events/rules'
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
-import { reconcileSeats } from '#lib/events/seats/commands'
+import { fillFreeSeatsFromWaitlist } from '#lib/events/seats/commands'
 import { decideSeatStatus, poolOf } from '#lib/events/seats/rules'
 import { cancelModeSwitch, requestModeSwitch, setPlusOnes } from '#lib/events/seats/store-pools'
 import { countMailsInLastHour } from '#lib/mail/outbox'
@@ -33,7 +33,7 @@ export async function switchSeatModeByLink(
   const pool = poolOf(event, mode)
   if (pool === poolOf(event, rsvp.mode)) {
     await cancelModeSwitch(tx, rsvp.id)
-    await reconcileSeats(tx, event.id)
+    await fillFreeSeatsFromWaitlist(tx, event.id)
     return ok(null)
   }
   if (rsvp.wantedMode === mode) return ok(null)
@@ -43,7 +43,7 @@ export async function switchSeatModeByLink(
   const rateLimit = checkMayRsvpAgain(await countMailsInLastHour(tx, 'rsvp-seated', email))
   if (!rateLimit.ok) return rateLimit
   await requestModeSwitch(tx, rsvp, mode, seats.queueEnd)
-  await reconcileSeats(tx, event.id, isFree ? [rsvp.id] : [])
+  await fillFreeSeatsFromWaitlist(tx, event.id, isFree ? [rsvp.id] : [])
   return ok(null)
 }
 
@@ -68,7 +68,7 @@ export async function acceptSeatOffer(tx: Tx, text: string): Promise<Result<null
   const open = checkEventAcceptsRsvps(seats.event, seats.now)
   if (!open.ok) return open
   if (rsvp.offeredUntil && seats.now < rsvp.offeredUntil) {
-    await reconcileSeats(tx, seats.event.id, [rsvp.id])
+    await fillFreeSeatsFromWaitlist(tx, seats.event.id, [rsvp.id])
     await markStillComing(tx, rsvp.id, seats.now)
     return ok(null)
   }
@@ -101,7 +101,7 @@ export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Pr
   if (more > 0 && held.some((mode) => decideSeatStatus(plan, { pool: poolOf(event, mode), size: more }) !== 'going'))
     return fail('conflict', 'seats-taken', 'There aren’t enough free seats. You still have yours.')
   await setPlusOnes(tx, rsvp.id, plusOnes)
-  await reconcileSeats(tx, event.id)
+  await fillFreeSeatsFromWaitlist(tx, event.id)
   return ok(null)
 }
 

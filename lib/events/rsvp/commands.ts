@@ -16,7 +16,7 @@ import {
 } from '#lib/events/rules'
 import { type AnswerFields, checkRsvpAnswers, didFormShowQuestions, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
-import { type LockedSeats, reconcileSeats } from '#lib/events/seats/commands'
+import { fillFreeSeatsFromWaitlist, type LockedSeats } from '#lib/events/seats/commands'
 import { statusAfterUndo } from '#lib/events/seats/rules'
 import * as store from '#lib/events/store'
 import { newId } from '#lib/ids'
@@ -139,7 +139,7 @@ export async function cancelLockedRsvp(
     to: email,
     payload: { rsvpId: rsvp.id, sequence: invited ? sequence : null, ...why },
   })
-  await reconcileSeats(tx, seats.event.id)
+  await fillFreeSeatsFromWaitlist(tx, seats.event.id)
   return ok(null)
 }
 
@@ -231,6 +231,6 @@ async function undoLockedCancellation(
   if (rsvp.awaitsApproval) await scheduleApprovalMail(tx, seats.now)
   else await enqueuePendingRsvpTopics(tx, [rsvp])
   // A free seat may be available to the guest who just rejoined the waitlist.
-  await reconcileSeats(tx, seats.event.id)
+  await fillFreeSeatsFromWaitlist(tx, seats.event.id)
   return ok(null)
 }

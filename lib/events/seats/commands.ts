@@ -22,7 +22,7 @@ export type QueueMails = (mails: readonly UnlimitedMail[]) => Promise<void>
  * @param asking - the RSVPs of guests who are claiming a free or offered seat
  * @param options.approved - the RSVPs that an organizer just approved, so that the emails can say so
  */
-export async function reconcileSeats(
+export async function fillFreeSeatsFromWaitlist(
   tx: Tx,
   eventId: string,
   asking: readonly string[] = [],
@@ -64,7 +64,7 @@ export async function approveRsvps(
   const { queue } = seats.plan
   const isNew = ({ id }: WaitingParty) => approved.includes(id)
   const others = { ...seats.plan, queue: queue.filter((one) => !isNew(one)) }
-  await reconcileSeats(tx, eventId, idsOf(admitInOrder(others, queue.filter(isNew))), { approved, post })
+  await fillFreeSeatsFromWaitlist(tx, eventId, idsOf(admitInOrder(others, queue.filter(isNew))), { approved, post })
   const rsvps = await readRsvpsWithEmail(tx, approved)
   await enqueuePendingRsvpTopics(tx, rsvps)
   const waiting = rsvps.filter(({ status, offeredUntil }) => status === 'waitlisted' && offeredUntil === null)
