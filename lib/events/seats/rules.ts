@@ -47,7 +47,7 @@ export const waitlistClosesMs = 2 * hourMs
  * hours before the start, that party must accept it, since they may have other plans. `kept`: from 2 hours before the
  * start, it stays free, since no one could come in time.
  */
-export function waitlistStageOf(startsAt: Date, now: Date): 'given' | 'offered' | 'kept' {
+export function freedSeatPolicyOf(startsAt: Date, now: Date): 'given' | 'offered' | 'kept' {
   const left = startsAt.getTime() - now.getTime()
   if (left > 24 * hourMs) return 'given'
   return left > waitlistClosesMs ? 'offered' : 'kept'
@@ -130,7 +130,7 @@ export function statusAfterUndo(
 ): SeatStatus {
   if (rsvp.awaitsApproval) return 'waitlisted'
   const party = { pool: poolOf(event, rsvp.mode), size: 1 + rsvp.plusOnes }
-  const mayReclaimSeat = rsvp.cancelledFrom === 'going' && waitlistStageOf(plan.startsAt, now) === 'kept'
+  const mayReclaimSeat = rsvp.cancelledFrom === 'going' && freedSeatPolicyOf(plan.startsAt, now) === 'kept'
   return mayReclaimSeat && party.size <= freeSeats(plan, party.pool) ? 'going' : decideSeatStatus(plan, party)
 }
 
@@ -152,7 +152,7 @@ export type WaitlistMoves = {
 export function planWaitlistMoves(plan: SeatPlan, now: Date, asking: readonly string[] = []): WaitlistMoves {
   const moves = { seated: [] as WaitingParty[], offered: [] as WaitingParty[], expired: [] as WaitingParty[] }
   if (!checkEventAcceptsRsvps(plan, now).ok) return moves
-  const stage = waitlistStageOf(plan.startsAt, now)
+  const stage = freedSeatPolicyOf(plan.startsAt, now)
   const taken = new Map(Object.entries(plan.pools).map(([pool, seats]) => [pool, seats.taken]))
   const take = (pool: Pool, size: number) => taken.set(pool, (taken.get(pool) ?? 0) + size)
   const fits = ({ pool, size }: WaitingParty) =>

@@ -4,6 +4,7 @@ import { checkEventAcceptsRsvps } from '#lib/events/rules'
 import {
   admitInOrder,
   decideSeatStatus,
+  freedSeatPolicyOf,
   freeSeats,
   offerDeadline,
   type Pool,
@@ -11,7 +12,6 @@ import {
   type SeatPlan,
   statusAfterUndo,
   type WaitingParty,
-  waitlistStageOf,
 } from '#lib/events/seats/rules'
 
 const now = new Date('2026-11-20T12:00:00Z')
@@ -211,7 +211,7 @@ describe('on the last day', () => {
     [2, 'kept'],
     [-1, 'kept'],
   ])('%d hours before the start, a seat is %s', (hours, stage) =>
-    expect(waitlistStageOf(inHours(hours), now)).toBe(stage),
+    expect(freedSeatPolicyOf(inHours(hours), now)).toBe(stage),
   )
 
   it('offers free seats for 4 hours, or until 2 hours before the start', () => {
