@@ -3,7 +3,7 @@ import { db, type Tx } from '#lib/db/client'
 import type { Event, Person, Rsvp } from '#lib/db/generated/client'
 import { json } from '#lib/db/json'
 import type { CoverColumns } from '#lib/events/pictures/store'
-import { type Pool, poolOf, type SeatPlan, type SeatStatus } from '#lib/events/seats/rules'
+import { type Pool, type SeatPlan, type SeatStatus, seatPoolOf } from '#lib/events/seats/rules'
 import { eventForSeatMode } from './rules.ts'
 import type { Answer } from './rules-questions.ts'
 import type { EventMode, SeatMode } from './schema.ts'
@@ -62,13 +62,13 @@ function seatPlanOf(event: Event, { going, waiting, walkIns }: SeatRows): SeatPl
   const approved = waiting.filter(({ awaitsApproval, status: held }) => held === 'going' || !awaitsApproval)
   const queue = approved.map(({ id, status: held, mode, wantedMode, plusOnes, offeredUntil }) => ({
     id,
-    pool: poolOf(event, wantedMode ?? mode),
+    pool: seatPoolOf(event, wantedMode ?? mode),
     size: 1 + plusOnes,
-    from: held === 'going' ? poolOf(event, mode) : null,
+    from: held === 'going' ? seatPoolOf(event, mode) : null,
     offeredUntil: offeredUntil === null ? null : new Date(offeredUntil),
   }))
   const taken = (pool: Pool) => {
-    const seated = going.filter(({ mode }) => poolOf(event, mode) === pool)
+    const seated = going.filter(({ mode }) => seatPoolOf(event, mode) === pool)
     const offered = queue.filter((one) => one.pool === pool && one.offeredUntil !== null)
     return (
       seated.reduce((sum, { people }) => sum + people, 0) +

@@ -3,8 +3,8 @@ import {
   admitInOrder,
   type Pool,
   planWaitlistMoves,
-  poolOf,
   type SeatPlan,
+  seatPoolOf,
   waitlistClosesMs,
 } from '#lib/events/seats/rules'
 import type { ChangeContext, EventVersion, Guest } from './rules-context.ts'
@@ -52,7 +52,7 @@ export function seatChangesOf(
     ? { 'in-person': { capacity: after.capacity, taken: walkIns }, online: { capacity: after.onlineSeats, taken: 0 } }
     : { all: { capacity: after.capacity, taken: walkIns } }
   const seatsIn = (pool: Pool) => pools[pool] ?? { capacity: 0, taken: 0 }
-  const wanted = (guest: Guest) => poolOf(after, guest.wantedMode ?? guest.mode)
+  const wanted = (guest: Guest) => seatPoolOf(after, guest.wantedMode ?? guest.mode)
   /** Takes the seats that a guest needs, if there are enough. */
   const tryTakeSeats = (guest: Guest): boolean => {
     const seats = seatsIn(wanted(guest))
@@ -64,7 +64,7 @@ export function seatChangesOf(
     losesSeatMode(before, after, mode) ? 'displaced' : 'staying',
   )
   for (const guest of staying)
-    if (guest.status === 'going') seatsIn(poolOf(after, guest.mode)).taken += partySizeOf(guest)
+    if (guest.status === 'going') seatsIn(seatPoolOf(after, guest.mode)).taken += partySizeOf(guest)
   const isResized = before.capacity !== after.capacity || before.onlineSeats !== after.onlineSeats
   const excess = Object.values(pools).reduce(
     (sum, { capacity, taken }) => sum + Math.max(0, taken - (capacity ?? taken)),
@@ -88,7 +88,7 @@ export function seatChangesOf(
     id: guest.id,
     pool: wanted(guest),
     size: partySizeOf(guest),
-    from: guest.wantedMode ? poolOf(after, guest.mode) : null,
+    from: guest.wantedMode ? seatPoolOf(after, guest.mode) : null,
     offeredUntil: held.has(guest) ? guest.offeredUntil : null,
   })
   const inLine = [...staying.filter(({ status, wantedMode }) => status !== 'going' || wantedMode), ...requeued]

@@ -11,7 +11,7 @@ import {
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
-import { decideSeatStatus, poolOf, type SeatStatus, withParty } from '#lib/events/seats/rules'
+import { decideSeatStatus, type SeatStatus, seatPoolOf, withParty } from '#lib/events/seats/rules'
 import { createRsvps, findRsvps, type NewRsvp } from '#lib/events/store'
 import { countMailsInLastHour, enqueueMails, type UnlimitedMail } from '#lib/mail/outbox'
 import { ok, type Result } from '#lib/result'
@@ -149,7 +149,7 @@ function decideSeat(
 }
 
 const partyOf = (event: LockedSeats['event'], { mode, plusOnes }: Pick<Seat, 'mode' | 'plusOnes'>) => ({
-  pool: poolOf(event, mode),
+  pool: seatPoolOf(event, mode),
   size: 1 + plusOnes,
 })
 

@@ -4,7 +4,7 @@ import { checkEventAcceptsRsvps, checkMayRsvpAgain, checkPlusOnes, checkRsvpDead
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import { fillFreeSeatsFromWaitlist } from '#lib/events/seats/commands'
-import { decideSeatStatus, poolOf } from '#lib/events/seats/rules'
+import { decideSeatStatus, seatPoolOf } from '#lib/events/seats/rules'
 import { cancelModeSwitch, requestModeSwitch, setPlusOnes } from '#lib/events/seats/store-pools'
 import { countMailsInLastHour } from '#lib/mail/outbox'
 import { fail, ok, type Result } from '#lib/result'
@@ -30,8 +30,8 @@ export async function switchSeatModeByLink(
   if (!open.ok) return open
   if (rsvp.status === 'cancelled') return rsvpIsCanceled()
   if (!event.separateSeats) return fail('conflict', 'seats-shared', 'Your seat is good both in person and online.')
-  const pool = poolOf(event, mode)
-  if (pool === poolOf(event, rsvp.mode)) {
+  const pool = seatPoolOf(event, mode)
+  if (pool === seatPoolOf(event, rsvp.mode)) {
     await cancelModeSwitch(tx, rsvp.id)
     await fillFreeSeatsFromWaitlist(tx, event.id)
     return ok(null)
@@ -98,7 +98,10 @@ export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Pr
     ...(rsvp.status === 'going' ? [rsvp.mode] : []),
     ...(rsvp.offeredUntil ? [rsvp.wantedMode ?? rsvp.mode] : []),
   ]
-  if (more > 0 && held.some((mode) => decideSeatStatus(plan, { pool: poolOf(event, mode), size: more }) !== 'going'))
+  if (
+    more > 0 &&
+    held.some((mode) => decideSeatStatus(plan, { pool: seatPoolOf(event, mode), size: more }) !== 'going')
+  )
     return fail('conflict', 'seats-taken', 'There aren’t enough free seats. You still have yours.')
   await setPlusOnes(tx, rsvp.id, plusOnes)
   await fillFreeSeatsFromWaitlist(tx, event.id)

@@ -77,7 +77,7 @@ export function offerDeadline({ startsAt, timeZone }: { startsAt: Date; timeZone
 }
 
 /** The pool in which an RSVP has its seat or waits for one. */
-export function poolOf(event: { separateSeats: boolean }, mode: string | null): Pool {
+export function seatPoolOf(event: { separateSeats: boolean }, mode: string | null): Pool {
   if (!event.separateSeats) return 'all'
   return mode === 'online' ? 'online' : 'in-person'
 }
@@ -129,7 +129,7 @@ export function statusAfterUndo(
   rsvp: { mode: string | null; plusOnes: number; awaitsApproval: boolean; cancelledFrom: string | null },
 ): SeatStatus {
   if (rsvp.awaitsApproval) return 'waitlisted'
-  const party = { pool: poolOf(event, rsvp.mode), size: 1 + rsvp.plusOnes }
+  const party = { pool: seatPoolOf(event, rsvp.mode), size: 1 + rsvp.plusOnes }
   const mayReclaimSeat = rsvp.cancelledFrom === 'going' && freedSeatPolicyOf(plan.startsAt, now) === 'kept'
   return mayReclaimSeat && party.size <= freeSeats(plan, party.pool) ? 'going' : decideSeatStatus(plan, party)
 }

@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { checkEventAcceptsRsvps, checkRsvpDeadline, noSuchEvent } from '#lib/events/rules'
-import { decideSeatStatus, freeSeats, poolOf } from '#lib/events/seats/rules'
+import { decideSeatStatus, freeSeats, seatPoolOf } from '#lib/events/seats/rules'
 import { lockSeats, readSeats } from '#lib/events/store'
 import type { ImportOptions } from '#lib/import/schema'
 import type { Progress } from '#lib/import/view'
@@ -61,7 +61,7 @@ async function destinationOf(tx: Tx, options: ImportOptions): Promise<Result<Des
     return inTime.ok ? ok({ target: 'guests', mode }) : inTime
   }
   if (!open.ok) return ok({ target: 'past-guests', mode })
-  const pool = poolOf(event, mode)
+  const pool = seatPoolOf(event, mode)
   return ok({
     target: 'guests',
     mode,
