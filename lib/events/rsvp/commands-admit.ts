@@ -11,7 +11,7 @@ import {
 import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
-import { decideSeatStatus, type SeatStatus, seatPoolOf, withParty } from '#lib/events/seats/rules'
+import { decideSeatStatus, type SeatStatus, seatPlanWithNewParty, seatPoolOf } from '#lib/events/seats/rules'
 import { createRsvps, findRsvps, type NewRsvp } from '#lib/events/store'
 import { countMailsInLastHour, enqueueMails, type UnlimitedMail } from '#lib/mail/outbox'
 import { ok, type Result } from '#lib/result'
@@ -110,7 +110,7 @@ export async function seatOrWaitlistGuests<G extends Guest>(
       rows.push({ id, eventId: event.id, personId, status, ...seat, answers: answers.value, timeZone, queuedAt, now })
     if (!reason.later) mails.push(rsvpStatusMail(email, id, status, seat.sequence, reason))
     if (seat.awaitsApproval) asksApproval = true
-    else plan = withParty(plan, { id, ...partyOf(event, seat), from: null, offeredUntil: null }, status)
+    else plan = seatPlanWithNewParty(plan, { id, ...partyOf(event, seat), from: null, offeredUntil: null }, status)
     admitted.push({ ...guest, rsvpId: id, status, isNew: !known })
   }
   await createRsvps(tx, rows)

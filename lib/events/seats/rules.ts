@@ -104,7 +104,7 @@ export function decideSeatStatus(plan: SeatPlan, { pool, size }: Pick<WaitingPar
 }
 
 /** A copy of the seat plan with a new party added: seated, or at the end of the waitlist. */
-export function withParty(plan: SeatPlan, party: WaitingParty, status: SeatStatus): SeatPlan {
+export function seatPlanWithNewParty(plan: SeatPlan, party: WaitingParty, status: SeatStatus): SeatPlan {
   const seats = plan.pools[party.pool]
   if (!seats || status === 'waitlisted') return { ...plan, queue: [...plan.queue, party] }
   return { ...plan, pools: { ...plan.pools, [party.pool]: { ...seats, taken: seats.taken + party.size } } }
@@ -115,7 +115,7 @@ export function admitInOrder(plan: SeatPlan, parties: readonly WaitingParty[]): 
   let now = plan
   return parties.filter((party) => {
     const status = decideSeatStatus(now, party)
-    now = withParty(now, party, status)
+    now = seatPlanWithNewParty(now, party, status)
     return status === 'going'
   })
 }
