@@ -1,10 +1,10 @@
 import { eventForSeatMode } from '#lib/events/rules'
 import {
-  admitInOrder,
   type Pool,
   planWaitlistMoves,
   type SeatPlan,
   seatPoolOf,
+  selectPartiesToSeat,
   waitlistClosesMs,
 } from '#lib/events/seats/rules'
 import type { ChangeContext, EventVersion, Guest } from './rules-context.ts'
@@ -93,7 +93,7 @@ export function seatChangesOf(
   })
   const inLine = [...staying.filter(({ status, wantedMode }) => status !== 'going' || wantedMode), ...requeued]
   const plan = { ...after, pools, queue: inLine.filter((guest) => !guest.awaitsApproval).map(partyOf), unapproved: 0 }
-  const admitted = idsOf(admitInOrder(plan, approved.map(partyOf)))
+  const admitted = idsOf(selectPartiesToSeat(plan, approved.map(partyOf)))
   const queue = inLine.filter((guest) => !guest.awaitsApproval || approved.length > 0).map(partyOf)
   const moves = planWaitlistMoves({ ...plan, queue }, now, admitted)
   return {

@@ -6,7 +6,7 @@ import * as store from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { UnlimitedMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
-import { admitInOrder, offerDeadline, planWaitlistMoves, type WaitingParty } from './rules.ts'
+import { offerDeadline, planWaitlistMoves, selectPartiesToSeat, type WaitingParty } from './rules.ts'
 import { markApproved } from './store-pools.ts'
 import { endOffers, offerSeats, readRsvpsWithEmail, seatWaitlistedRsvps } from './store-rsvps.ts'
 
@@ -64,7 +64,10 @@ export async function approveRsvps(
   const { queue } = seats.plan
   const isNew = ({ id }: WaitingParty) => approved.includes(id)
   const others = { ...seats.plan, queue: queue.filter((one) => !isNew(one)) }
-  await fillFreeSeatsFromWaitlist(tx, eventId, idsOf(admitInOrder(others, queue.filter(isNew))), { approved, post })
+  await fillFreeSeatsFromWaitlist(tx, eventId, idsOf(selectPartiesToSeat(others, queue.filter(isNew))), {
+    approved,
+    post,
+  })
   const rsvps = await readRsvpsWithEmail(tx, approved)
   await enqueuePendingRsvpTopics(tx, rsvps)
   const waiting = rsvps.filter(({ status, offeredUntil }) => status === 'waitlisted' && offeredUntil === null)

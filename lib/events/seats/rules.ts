@@ -111,7 +111,7 @@ export function seatPlanWithNewParty(plan: SeatPlan, party: WaitingParty, status
 }
 
 /** Admits several parties, one after the other. Returns those that get seats. */
-export function admitInOrder(plan: SeatPlan, parties: readonly WaitingParty[]): WaitingParty[] {
+export function selectPartiesToSeat(plan: SeatPlan, parties: readonly WaitingParty[]): WaitingParty[] {
   let now = plan
   return parties.filter((party) => {
     const status = decideSeatStatus(now, party)

@@ -2,7 +2,6 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checkEventAcceptsRsvps } from '#lib/events/rules'
 import {
-  admitInOrder,
   decideSeatStatus,
   freedSeatPolicyOf,
   freeSeats,
@@ -10,6 +9,7 @@ import {
   type Pool,
   planWaitlistMoves,
   type SeatPlan,
+  selectPartiesToSeat,
   statusAfterUndo,
   type WaitingParty,
 } from '#lib/events/seats/rules'
@@ -269,9 +269,12 @@ describe('on the last day', () => {
 
   it('seats several guests in turn, and lets those on the waitlist go first', () => {
     const inTurn = (...[taken, queue]: [number, readonly WaitingParty[]]) =>
-      admitInOrder(planAt(1, taken, queue), [waits('three', 3), waits('two', 2), waits('one'), waits('last')]).map(
-        ({ id }) => id,
-      )
+      selectPartiesToSeat(planAt(1, taken, queue), [
+        waits('three', 3),
+        waits('two', 2),
+        waits('one'),
+        waits('last'),
+      ]).map(({ id }) => id)
     expect(inTurn(2, [])).toEqual(['two'])
     expect(inTurn(1, [waits('before', 4)])).toEqual(['three'])
     expect(inTurn(1, [waits('before')])).toEqual([])
