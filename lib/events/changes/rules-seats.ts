@@ -1,7 +1,7 @@
 import { eventForSeatMode } from '#lib/events/rules'
 import {
+  computeWaitlistPromotions,
   type Pool,
-  planWaitlistMoves,
   type SeatPlan,
   seatPoolOf,
   selectPartiesToSeat,
@@ -95,7 +95,7 @@ export function seatChangesOf(
   const plan = { ...after, pools, queue: inLine.filter((guest) => !guest.awaitsApproval).map(partyOf), unapproved: 0 }
   const admitted = idsOf(selectPartiesToSeat(plan, approved.map(partyOf)))
   const queue = inLine.filter((guest) => !guest.awaitsApproval || approved.length > 0).map(partyOf)
-  const moves = planWaitlistMoves({ ...plan, queue }, now, admitted)
+  const moves = computeWaitlistPromotions({ ...plan, queue }, now, admitted)
   return {
     unseated: idsOf(unseated),
     requeued: idsOf(requeued),

@@ -6,7 +6,7 @@ import * as store from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { UnlimitedMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
-import { offerDeadline, planWaitlistMoves, selectPartiesToSeat, type WaitingParty } from './rules.ts'
+import { computeWaitlistPromotions, offerDeadline, selectPartiesToSeat, type WaitingParty } from './rules.ts'
 import { markApproved } from './store-pools.ts'
 import { endOffers, offerSeats, readRsvpsWithEmail, seatWaitlistedRsvps } from './store-rsvps.ts'
 
@@ -35,7 +35,7 @@ export async function fillFreeSeatsFromWaitlist(
   // Stop once the event is over or canceled. Otherwise a pending seat offer would re-enqueue `reconcile-seats` forever.
   if (!seats || !checkEventAcceptsRsvps(seats.plan, seats.now).ok) return
   const { event, plan, now } = seats
-  const { seated, offered, expired } = planWaitlistMoves(plan, now, asking)
+  const { seated, offered, expired } = computeWaitlistPromotions(plan, now, asking)
   if (expired.length > 0) await expireOffers(tx, idsOf(expired), now, post)
   if (seated.length > 0) await giveSeats(tx, event, idsOf(seated), approved, post)
   const deadline = offerDeadline(event, now)

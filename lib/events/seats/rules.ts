@@ -149,7 +149,7 @@ export type WaitlistMoves = {
  * @param asking - the RSVPs of guests who are claiming a free or offered seat; they get it even if the waitlist is
  * closed
  */
-export function planWaitlistMoves(plan: SeatPlan, now: Date, asking: readonly string[] = []): WaitlistMoves {
+export function computeWaitlistPromotions(plan: SeatPlan, now: Date, asking: readonly string[] = []): WaitlistMoves {
   const moves = { seated: [] as WaitingParty[], offered: [] as WaitingParty[], expired: [] as WaitingParty[] }
   if (!checkEventAcceptsRsvps(plan, now).ok) return moves
   const stage = freedSeatPolicyOf(plan.startsAt, now)

@@ -7,7 +7,7 @@ import type { Event } from '#lib/db/generated/client'
 import { retryDuringOutage } from '#lib/db/outage'
 import { editEvent } from '#lib/events/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
-import { planWaitlistMoves } from '#lib/events/seats/rules'
+import { computeWaitlistPromotions } from '#lib/events/seats/rules'
 import { lockSeats } from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { workers } from '#lib/wire'
@@ -56,7 +56,7 @@ async function written(): Promise<Written[]> {
 async function check(event: Event): Promise<void> {
   const left = await transaction((tx) => lockSeats(tx, event.id))
   expect(left?.plan.queue.length).toBeGreaterThan(0)
-  expect(left && planWaitlistMoves(left.plan, left.now)).toEqual({ seated: [], offered: [], expired: [] })
+  expect(left && computeWaitlistPromotions(left.plan, left.now)).toEqual({ seated: [], offered: [], expired: [] })
   for (const { capacity, taken } of Object.values(left?.plan.pools ?? {}))
     expect(taken).toBeLessThanOrEqual(capacity ?? 0)
 

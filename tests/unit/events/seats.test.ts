@@ -2,12 +2,12 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checkEventAcceptsRsvps } from '#lib/events/rules'
 import {
+  computeWaitlistPromotions,
   decideSeatStatus,
   freedSeatPolicyOf,
   freeSeats,
   offerDeadline,
   type Pool,
-  planWaitlistMoves,
   type SeatPlan,
   selectPartiesToSeat,
   statusAfterUndo,
@@ -91,7 +91,7 @@ describe('seats', () => {
   it('never exceed the capacity', () => {
     fc.assert(
       fc.property(plans, (plan) => {
-        const after = Object.values(settled(plan, planWaitlistMoves(plan, now).seated).pools)
+        const after = Object.values(settled(plan, computeWaitlistPromotions(plan, now).seated).pools)
         for (const [at, limit] of limits(plan).entries()) expect(after[at]?.taken).toBeLessThanOrEqual(limit)
       }),
     )
@@ -100,7 +100,9 @@ describe('seats', () => {
   it('are assigned idempotently', () => {
     fc.assert(
       fc.property(plans, (plan) => {
-        expect(planWaitlistMoves(settled(plan, planWaitlistMoves(plan, now).seated), now).seated).toEqual([])
+        expect(
+          computeWaitlistPromotions(settled(plan, computeWaitlistPromotions(plan, now).seated), now).seated,
+        ).toEqual([])
       }),
     )
   })
@@ -108,7 +110,7 @@ describe('seats', () => {
   it('never stay free while someone waits whom they fit', () => {
     fc.assert(
       fc.property(plans, (plan) => {
-        const moved = planWaitlistMoves(plan, now).seated
+        const moved = computeWaitlistPromotions(plan, now).seated
         const next = settled(plan, moved)
         if (checkEventAcceptsRsvps(plan, now).ok)
           expect(next.queue.filter(({ pool, size }) => size <= freeSeats(next, pool))).toEqual([])
@@ -121,7 +123,7 @@ describe('seats', () => {
     fc.assert(
       fc.property(plans, (plan) => {
         const alone = { ...plan, queue: plan.queue.map((waiting) => ({ ...waiting, size: 1, from: null })) }
-        const moved = planWaitlistMoves(alone, now).seated
+        const moved = computeWaitlistPromotions(alone, now).seated
         for (const pool of Object.keys(plan.pools)) {
           const queue = alone.queue.filter((waiting) => waiting.pool === pool)
           const seated = moved.filter((waiting) => waiting.pool === pool)
@@ -158,7 +160,7 @@ describe('seats', () => {
             else plan = { ...plan, queue: [...plan.queue, guest] }
           }
           if (act === 'leave' && freeSeats(plan, 'all') < capacity) add(-1)
-          plan = settled(plan, planWaitlistMoves(plan, now).seated)
+          plan = settled(plan, computeWaitlistPromotions(plan, now).seated)
           const free = freeSeats(plan, 'all')
           expect(free).toBeLessThanOrEqual(capacity)
           expect(plan.pools.all?.taken).toBeLessThanOrEqual(capacity)
@@ -188,7 +190,7 @@ it('give a switch away in turn: the first whom the seats of either kind fit goes
       waits('last', 'in-person', 1),
     ],
   }
-  expect(planWaitlistMoves(plan, now).seated.map(({ id }) => id)).toEqual(['switch', 'first'])
+  expect(computeWaitlistPromotions(plan, now).seated.map(({ id }) => id)).toEqual(['switch', 'first'])
 })
 
 describe('on the last day', () => {
@@ -200,7 +202,7 @@ describe('on the last day', () => {
     ...{ pools: { all: { capacity: 4, taken } }, queue },
   })
   const movesAt = (...plan: Parameters<typeof planAt>) => {
-    const moves = planWaitlistMoves(planAt(...plan), now)
+    const moves = computeWaitlistPromotions(planAt(...plan), now)
     return Object.fromEntries(Object.entries(moves).map(([what, who]) => [what, who.map(({ id }) => id).join(' ')]))
   }
 
@@ -250,7 +252,7 @@ describe('on the last day', () => {
   it('gives seats to guests who ask for what is free or offered to them', () => {
     const queue = [waits('held', 2, inHours(1)), waits('three', 3), waits('asks')]
     const askedBy = (id: string, hours: number) =>
-      planWaitlistMoves(planAt(hours, 3, queue), now, [id]).seated.map((one) => one.id)
+      computeWaitlistPromotions(planAt(hours, 3, queue), now, [id]).seated.map((one) => one.id)
     expect([askedBy('held', 20), askedBy('asks', 20), askedBy('asks', 1), askedBy('three', 20)]).toEqual([
       ...[['held'], ['asks'], ['asks'], []],
     ])
