@@ -8,7 +8,7 @@ import type { UnlimitedMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
 import { computeWaitlistPromotions, offerDeadline, selectPartiesToSeat, type WaitingParty } from './rules.ts'
 import { markApproved } from './store-pools.ts'
-import { endOffers, offerSeats, readRsvpsWithEmail, seatWaitlistedRsvps } from './store-rsvps.ts'
+import { endUnacceptedSeatOffers, offerSeats, readRsvpsWithEmail, seatWaitlistedRsvps } from './store-rsvps.ts'
 
 /** An event whose row is locked, with its seats. */
 export type LockedSeats = store.Seats
@@ -121,7 +121,7 @@ export async function sendSeatOffers(tx: Tx, ids: readonly string[], until: Date
  */
 async function expireOffers(tx: Tx, ids: readonly string[], now: Date, post: QueueMails): Promise<void> {
   const waiting = (await readRsvpsWithEmail(tx, ids)).filter(({ status }) => status === 'waitlisted')
-  await endOffers(tx, ids, now)
+  await endUnacceptedSeatOffers(tx, ids, now)
   await post(
     waiting.map(({ id, person }) => ({
       kind: 'rsvp-cancelled',

@@ -58,7 +58,7 @@ export async function offerSeats(tx: Tx, ids: readonly string[], until: Date | n
 /**
  * Ends seat offers that weren't accepted. Waitlisted RSVPs are canceled; guests who waited to switch keep their seat.
  */
-export async function endOffers(tx: Tx, ids: readonly string[], now: Date): Promise<void> {
+export async function endUnacceptedSeatOffers(tx: Tx, ids: readonly string[], now: Date): Promise<void> {
   const where = { id: { in: [...ids] } }
   await tx.rsvp.updateMany({
     where: { ...where, status: 'waitlisted' },
