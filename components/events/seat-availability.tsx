@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { CountDots } from '#components/ui/dots.tsx'
 import { seatModes } from '#lib/events/schema'
-import { isFull, seatsLeft, seatsTaken, waitlistExplanation } from '#lib/events/seats/view'
+import { isFull, seatsLeft, seatsTakenLabel, waitlistExplanation } from '#lib/events/seats/view'
 import { modeNames, type Pools, type PoolView } from '#lib/events/view'
 
 /**
@@ -32,7 +32,7 @@ function SeatCountLine({ seats, name }: { seats: PoolView; name: string }): Reac
   return (
     <p className="flex flex-wrap items-center gap-x-3 gap-y-1 [&_.fact]:hidden">
       {capacity === null ? null : (
-        <CountDots filled={Math.min(going, capacity)} total={capacity} label={seatsTaken(seats)} />
+        <CountDots filled={Math.min(going, capacity)} total={capacity} label={seatsTakenLabel(seats)} />
       )}
       <span>
         {name}

@@ -3,7 +3,7 @@ import { formatEventTime } from '#lib/date-format'
 import { transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import { guestState, type RsvpState } from '#lib/events/guests/rules'
-import { seatsTaken } from '#lib/events/seats/view'
+import { seatsTakenLabel } from '#lib/events/seats/view'
 import type { Tasks } from '#lib/jobs/queue'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
@@ -58,7 +58,7 @@ export async function queueWebhookDeliveries({
       const summary = detail ? 'Someone changed their RSVP' : rsvpHeadlines[state]
       const { personId, mode, plusOnes } = rsvp
       const change = { id: subjectId, personId, status, state, mode, plusOnes }
-      return [{ event, rsvp: change }, `${summary}: ${page.title}\n${seatsTaken(page)}\n${event.url}`]
+      return [{ event, rsvp: change }, `${summary}: ${page.title}\n${seatsTakenLabel(page)}\n${event.url}`]
     }
     const times = { ...page, startsAt: new Date(page.startsAt), endsAt: new Date(page.endsAt) }
     const headline = kind === 'event.published' ? 'New event' : page.status === 'cancelled' ? 'Canceled' : 'Updated'

@@ -6,7 +6,7 @@ import { TimeText } from '#components/ui/time-text.tsx'
 import { formatEventTime } from '#lib/date-format'
 import type { ManagedEvent } from '#lib/events/queries'
 import { seatModes } from '#lib/events/schema'
-import { seatsTaken } from '#lib/events/seats/view'
+import { seatsTakenLabel } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
 import { StatusBadge } from './status-badge.tsx'
 
@@ -61,7 +61,7 @@ function SeatsTaken({
   going: number
   past: boolean
 }): ReactNode {
-  const taken = name + seatsTaken({ going, capacity })
+  const taken = name + seatsTakenLabel({ going, capacity })
   if (capacity === null) return past ? null : <span className="fact max-sm:hidden">{taken}</span>
   return (
     <span className="flex flex-wrap items-center gap-x-3 max-sm:hidden">

@@ -45,7 +45,7 @@ export function freeSeatCount(seats: Seats): number | null {
 }
 
 /** A label such as "12 going" or "4 of 20 seats taken". If the capacity was cut below the guests: "3 going, 1 seat". */
-export function seatsTaken({ going, capacity }: Seats): string {
+export function seatsTakenLabel({ going, capacity }: Seats): string {
   if (capacity === null) return `${going} going`
   return going > capacity ? `${going} going, ${seats(capacity)}` : `${going} of ${seats(capacity)} taken`
 }
@@ -65,7 +65,7 @@ export function seatsLeftOrEmpty(event: Seats): string {
 /** A sentence about free seats for visitors without an RSVP, or the number of guests for people who have one. */
 export function seatsPrompt(event: Seats & { mine: { state: RsvpState } | null }): string {
   const { going, capacity, mine } = event
-  if (isActiveRsvp(mine?.state)) return seatsTaken(event)
+  if (isActiveRsvp(mine?.state)) return seatsTakenLabel(event)
   if (isFull(event)) return 'Full for now, but seats do open up.'
   const free = freeSeatCount(event)
   if (capacity !== null && free !== null) return `${free} of ${seats(capacity)} left. One could be yours.`
