@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { CountDots } from '#components/ui/dots.tsx'
 import { seatModes } from '#lib/events/schema'
-import { isFull, seatsLeft, seatsTakenLabel, waitlistExplanation } from '#lib/events/seats/view'
+import { isFull, seatsLeftLabel, seatsTakenLabel, waitlistExplanation } from '#lib/events/seats/view'
 import { modeNames, type Pools, type PoolView } from '#lib/events/view'
 
 /**
@@ -36,7 +36,7 @@ function SeatCountLine({ seats, name }: { seats: PoolView; name: string }): Reac
       )}
       <span>
         {name}
-        {capacity === null && going === 0 ? 'No one yet. Be the first.' : seatsLeft(seats)}
+        {capacity === null && going === 0 ? 'No one yet. Be the first.' : seatsLeftLabel(seats)}
         {waiting > 0 ? `, ${waiting} on the waitlist` : ''}
       </span>
     </p>

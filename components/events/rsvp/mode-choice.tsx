@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { seatModes } from '#lib/events/schema'
-import { isFull, seatsLeft } from '#lib/events/seats/view'
+import { isFull, seatsLeftLabel } from '#lib/events/seats/view'
 import { modeNames, type Pools } from '#lib/events/view'
 
 /** Radio buttons for in person or online, at an event with separate seats. Neither is preselected. */
@@ -36,7 +36,7 @@ export function InPersonOrOnlineField({
               <div>
                 <label htmlFor={id}>{modeNames[mode]}</label>
                 <p id={`${id}-hint`} className="field-hint">
-                  {isFull(pools[mode]) ? 'Full. You’d join the waitlist.' : seatsLeft(pools[mode])}
+                  {isFull(pools[mode]) ? 'Full. You’d join the waitlist.' : seatsLeftLabel(pools[mode])}
                 </p>
               </div>
             </div>

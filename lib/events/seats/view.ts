@@ -51,15 +51,15 @@ export function seatsTakenLabel({ going, capacity }: Seats): string {
 }
 
 /** A label such as "16 seats left" or "Full", or "12 going" if seats are unlimited. */
-export function seatsLeft(event: Seats): string {
+export function seatsLeftLabel(event: Seats): string {
   const free = freeSeatCount(event)
   if (free === null) return `${event.going} going`
   return free === 0 ? 'Full' : `${seats(free)} left`
 }
 
-/** Like `seatsLeft`, but empty instead of “0 going”, which would discourage people. */
+/** Like `seatsLeftLabel`, but empty instead of “0 going”, which would discourage people. */
 export function seatsLeftOrEmpty(event: Seats): string {
-  return event.going === 0 && freeSeatCount(event) === null ? '' : seatsLeft(event)
+  return event.going === 0 && freeSeatCount(event) === null ? '' : seatsLeftLabel(event)
 }
 
 /** A sentence about free seats for visitors without an RSVP, or the number of guests for people who have one. */
