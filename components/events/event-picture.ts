@@ -1,6 +1,6 @@
 import type { LinkPreviewContent } from '#components/ui/link-preview-image.tsx'
 import { formatDay, formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
-import { isFull, peopleText, rsvpCountText, seatsLeftOrEmpty } from '#lib/events/seats/view'
+import { isFull, peopleText, rsvpCountText, seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
 import { type EventView, modeLabel } from '#lib/events/view'
 import { accentShades } from '#lib/site/rules-accent'
 import type { SiteView } from '#lib/site/view'
@@ -27,7 +27,7 @@ function seatDotsOf(event: PreviewEvent, past: boolean): Pick<LinkPreviewContent
   if (past && came !== null) return { count: `${peopleText(came)} came`, total: Math.max(came, 7), filled: came }
   if (past) return { count: going > 0 ? rsvpCountText(going) : '', total: Math.max(going, 7), filled: going }
   // Don't say "full": other sites cache a preview forever, but seats can open up again.
-  const count = isFull(event) ? '' : seatsLeftOrEmpty(event)
+  const count = isFull(event) ? '' : seatsLeftLabelOrEmpty(event)
   if (capacity === null) return { count, total: Math.max(going, 7), filled: going }
   return { count, total: capacity, filled: Math.min(going, capacity) }
 }

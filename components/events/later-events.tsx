@@ -5,7 +5,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDayWithYearIfFar, formatTime, shortZoneName } from '#lib/date-format'
 import { placeName } from '#lib/events/schema-venue'
-import { seatsLeftOrEmpty } from '#lib/events/seats/view'
+import { seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { EventCover } from './event-cover.tsx'
@@ -19,7 +19,7 @@ export function LaterEvents({ events }: { events: readonly EventView[] }): React
       {events.map((event) => {
         const { id, slug, title, startsAt, timeZone, status } = event
         const at = new Date(startsAt)
-        const seats = status === 'published' ? seatsLeftOrEmpty(event) : ''
+        const seats = status === 'published' ? seatsLeftLabelOrEmpty(event) : ''
         return (
           <Card key={id} as="li" className="card-linked later-event">
             <EventCover

@@ -5,7 +5,7 @@ import { Card } from '#components/ui/card.tsx'
 import { EmptyCup } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
-import { seatsLeftOrEmpty } from '#lib/events/seats/view'
+import { seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
 import { type EventView, placeInWords } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { EventCover } from './event-cover.tsx'
@@ -28,7 +28,7 @@ export function NextEvent({
   children: ReactNode
 }): ReactNode {
   const going = event.going > 0 ? `${event.going.toLocaleString('en-US')} going` : ''
-  const numbers = [...new Set([going, seatsLeftOrEmpty(event)])].filter(Boolean)
+  const numbers = [...new Set([going, seatsLeftLabelOrEmpty(event)])].filter(Boolean)
   return (
     <div className="@container">
       <Card as="article" className="next-event">

@@ -58,7 +58,7 @@ export function seatsLeftLabel(event: Seats): string {
 }
 
 /** Like `seatsLeftLabel`, but empty instead of “0 going”, which would discourage people. */
-export function seatsLeftOrEmpty(event: Seats): string {
+export function seatsLeftLabelOrEmpty(event: Seats): string {
   return event.going === 0 && freeSeatCount(event) === null ? '' : seatsLeftLabel(event)
 }
 
