@@ -3,7 +3,7 @@ import type { BoardState } from '#components/events/board-link.tsx'
 import { homeRsvpFormId, shortEventDay } from '#components/events/next-event-buttons.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { HeadCountCup } from '#components/ui/head-count-cup.tsx'
-import { isFull, seatsPrompt, seatsTakenLabel } from '#lib/events/seats/view'
+import { isFull, seatAvailabilityText, seatsTakenLabel } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import { plainTextExcerpt } from '#lib/markdown/plain-text'
 import { RsvpForm } from './rsvp-form.tsx'
@@ -36,7 +36,7 @@ export function HomeRsvp({ event, board }: { event: EventPageView; board: BoardS
           filled={event.going}
           label={seatsTakenLabel(event)}
         />
-        <figcaption className="fact text-center text-balance text-muted">{seatsPrompt(event)}</figcaption>
+        <figcaption className="fact text-center text-balance text-muted">{seatAvailabilityText(event)}</figcaption>
       </figure>
     </Card>
   )

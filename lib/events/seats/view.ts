@@ -63,7 +63,7 @@ export function seatsLeftLabelOrEmpty(event: Seats): string {
 }
 
 /** A sentence about free seats for visitors without an RSVP, or the number of guests for people who have one. */
-export function seatsPrompt(event: Seats & { mine: { state: RsvpState } | null }): string {
+export function seatAvailabilityText(event: Seats & { mine: { state: RsvpState } | null }): string {
   const { going, capacity, mine } = event
   if (isActiveRsvp(mine?.state)) return seatsTakenLabel(event)
   if (isFull(event)) return 'Full for now, but seats do open up.'

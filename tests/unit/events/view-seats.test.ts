@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { eventPreviewContent } from '#components/events/event-picture.ts'
 import { expectedGuestsText } from '#components/events/guests/guest-counts.ts'
-import { isFull, seatsLeftLabel, seatsPrompt, seatsTakenLabel } from '#lib/events/seats/view'
+import { isFull, seatAvailabilityText, seatsLeftLabel, seatsTakenLabel } from '#lib/events/seats/view'
 
 const mine = { state: 'going' } as const
 
@@ -16,7 +16,7 @@ it.each([
 ])('describes %s guests with %s seats to someone with the RSVP %j', (going, capacity, rsvp, taken, left, invite) => {
   expect(seatsTakenLabel({ going, capacity })).toBe(taken)
   expect(seatsLeftLabel({ going, capacity })).toBe(left)
-  expect(seatsPrompt({ going, capacity, mine: rsvp })).toBe(invite)
+  expect(seatAvailabilityText({ going, capacity, mine: rsvp })).toBe(invite)
   expect(isFull({ going, capacity })).toBe(capacity !== null && going >= capacity)
 })
 
