@@ -12,7 +12,7 @@ import { checkMayCancelOrRestore, checkReschedule } from '#lib/events/rules-stat
 import type { AnyEventInput, EventInput } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { hasGuests } from '#lib/events/seats/rules'
-import { listTitlesLike, renumberSeries } from '#lib/events/series/commands-occurrences'
+import { listTitlesWithSamePrefix, renumberSeries } from '#lib/events/series/commands-occurrences'
 import { applySeriesSettings } from '#lib/events/series/rules-settings'
 import { lockSeriesOf } from '#lib/events/series/store'
 import { lockSeats } from '#lib/events/store'
@@ -43,7 +43,7 @@ export async function lockAndComputeEventChanges(
   const change =
     request.action === 'edit'
       ? changeForEdit(seats, request, hasGuests(seats.plan) || (await hasSentInvitations(tx, id)))
-      : changeForStatusRequest(seats, request, series, series ? await listTitlesLike(tx, series.title) : [])
+      : changeForStatusRequest(seats, request, series, series ? await listTitlesWithSamePrefix(tx, series.title) : [])
   if (!change.ok) return change
   if (!change.value) return ok([])
   const { event, row } = change.value

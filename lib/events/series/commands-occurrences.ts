@@ -53,7 +53,7 @@ export function datesWithoutEvent(series: Series, events: readonly Slot[], now: 
 }
 
 /** The titles of all events that have the same text before their number as this one. */
-export function listTitlesLike(tx: Tx, title: string): Promise<string[]> {
+export function listTitlesWithSamePrefix(tx: Tx, title: string): Promise<string[]> {
   return listTitles(splitTitleAtNumber(title)?.before ?? title, tx)
 }
 
@@ -73,7 +73,7 @@ export async function renumberSeries(
   }: { changes?: readonly Change[]; removed?: readonly string[]; days?: readonly string[] },
 ): Promise<{ changes: Change[]; added: { date: string; title: string }[] }> {
   const events = await store.listOccurrences(tx, series.id)
-  const others = (await listTitlesLike(tx, series.title)).filter(
+  const others = (await listTitlesWithSamePrefix(tx, series.title)).filter(
     (title) => !events.some((event) => event.title === title),
   )
   const byEvent = new Map(changes.map((change) => [change.event.id, change]))

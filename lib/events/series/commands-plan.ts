@@ -6,7 +6,7 @@ import { computeChangeConsequences } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
 import { checkDaylightSavingTimes, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
 import { ok, type Result } from '#lib/result'
-import { datesWithoutEvent, listTitlesLike, renumberSeries } from './commands-occurrences.ts'
+import { datesWithoutEvent, listTitlesWithSamePrefix, renumberSeries } from './commands-occurrences.ts'
 import { isSkippedOrCanceled } from './rules.ts'
 import { addDays, dayInPeriod, mapOldToNewDates, scheduleOf } from './rules-days.ts'
 import { applySeriesSettings, editedSettings, settingGroupsOf } from './rules-settings.ts'
@@ -95,7 +95,7 @@ export async function planSeriesChanges(
     : null
   const moved = (day: string) => moves?.get(day) ?? day
   const changedSettings = editedSettings(series, { ...next, ...(isMoved && { date: 'another' }) })
-  const titles = await listTitlesLike(tx, next.title)
+  const titles = await listTitlesWithSamePrefix(tx, next.title)
   const plan = { ...emptySeriesChanges(), skipped: series.skipped.map(moved) }
   plan.events.push(...settled.map((event) => ({ ...event, seriesDate: moved(event.seriesDate) })))
   for (const event of upcoming) {

@@ -12,7 +12,7 @@ import { noSuchSeries } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { newId } from '#lib/ids'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
-import { createMissingSeriesEvents, listTitlesLike, renumberSeries } from './commands-occurrences.ts'
+import { createMissingSeriesEvents, listTitlesWithSamePrefix, renumberSeries } from './commands-occurrences.ts'
 import { allDatesPassed, planSeriesChanges, toSeriesRow } from './commands-plan.ts'
 import { dayInPeriod } from './rules-days.ts'
 import { applySeriesSettings } from './rules-settings.ts'
@@ -116,7 +116,7 @@ export async function restoreSeriesDate(actor: Actor, id: string, date: string):
     const event = (await store.listOccurrences(tx, id)).find(({ seriesDate }) => seriesDate === date)
     if (!series.skipped.includes(date) && !event?.skippedFrom) return ok(null)
     if (event?.skippedFrom) {
-      const { row } = applySeriesSettings(event, series, date, now, await listTitlesLike(tx, series.title))
+      const { row } = applySeriesSettings(event, series, date, now, await listTitlesWithSamePrefix(tx, series.title))
       if (!row.ok) return row
       if (row.value.startsAt <= now) return fail('conflict', 'event-begun', 'That date has passed.')
       const restored = { event, row: row.value, status: event.skippedFrom }
