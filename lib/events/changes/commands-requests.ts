@@ -12,7 +12,7 @@ import { checkMayCancelOrRestore, checkReschedule } from '#lib/events/rules-stat
 import type { AnyEventInput, EventInput } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { hasGuests } from '#lib/events/seats/rules'
-import { listTitlesWithSamePrefix, renumberSeries } from '#lib/events/series/commands-occurrences'
+import { computeSeriesTitleNumbers, listTitlesWithSamePrefix } from '#lib/events/series/commands-occurrences'
 import { applySeriesSettings } from '#lib/events/series/rules-settings'
 import { lockSeriesOf } from '#lib/events/series/store'
 import { lockSeats } from '#lib/events/store'
@@ -48,7 +48,7 @@ export async function lockAndComputeEventChanges(
   if (!change.value) return ok([])
   const { event, row } = change.value
   if (!series || !row || row.date === event.date || row.title !== event.title) return ok([change.value])
-  return ok((await renumberSeries(tx, series, seats.now, { changes: [change.value] })).changes)
+  return ok((await computeSeriesTitleNumbers(tx, series, seats.now, { changes: [change.value] })).changes)
 }
 
 async function hasSentInvitations(tx: Tx, id: string): Promise<boolean> {

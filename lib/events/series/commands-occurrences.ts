@@ -62,7 +62,7 @@ export function listTitlesWithSamePrefix(tx: Tx, title: string): Promise<string[
  * `removed` and adding `days`.
  * @returns the changes, plus one for each event that is only renumbered; and the title for each new day
  */
-export async function renumberSeries(
+export async function computeSeriesTitleNumbers(
   tx: Tx,
   series: Pick<Series, 'id' | 'title'>,
   now: Date,
@@ -109,7 +109,7 @@ export async function renumberSeries(
 export async function createMissingSeriesEvents(tx: Tx, series: Series, now: Date, copyOf?: string): Promise<string[]> {
   const days = datesWithoutEvent(series, await store.listOccurrences(tx, series.id), now)
   if (days.length === 0) return []
-  const { changes, added } = await renumberSeries(tx, series, now, { days })
+  const { changes, added } = await computeSeriesTitleNumbers(tx, series, now, { days })
   await applyChanges(tx, null, changes)
   const made: string[] = []
   const privacy = await sharedPrivacy(tx, copyOf ? { id: copyOf } : { seriesId: series.id })

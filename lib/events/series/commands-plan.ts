@@ -6,7 +6,7 @@ import { computeChangeConsequences } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
 import { checkDaylightSavingTimes, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
 import { ok, type Result } from '#lib/result'
-import { datesWithoutEvent, listTitlesWithSamePrefix, renumberSeries } from './commands-occurrences.ts'
+import { computeSeriesTitleNumbers, datesWithoutEvent, listTitlesWithSamePrefix } from './commands-occurrences.ts'
 import { isSkippedOrCanceled } from './rules.ts'
 import { addDays, dayInPeriod, mapOldToNewDates, scheduleOf } from './rules-days.ts'
 import { applySeriesSettings, editedSettings, settingGroupsOf } from './rules-settings.ts'
@@ -126,7 +126,7 @@ export async function planSeriesChanges(
     plan.events.push({ ...event, seriesDate, startsAt, endsAt })
   }
   const edited = { ...series, ...next, skipped: plan.skipped }
-  const { changes } = await renumberSeries(tx, edited, now, {
+  const { changes } = await computeSeriesTitleNumbers(tx, edited, now, {
     changes: plan.changes,
     removed: plan.removed.map(({ event }) => event.id),
     days: datesWithoutEvent(edited, plan.events, now),

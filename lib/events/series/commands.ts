@@ -12,7 +12,11 @@ import { noSuchSeries } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { newId } from '#lib/ids'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
-import { createMissingSeriesEvents, listTitlesWithSamePrefix, renumberSeries } from './commands-occurrences.ts'
+import {
+  computeSeriesTitleNumbers,
+  createMissingSeriesEvents,
+  listTitlesWithSamePrefix,
+} from './commands-occurrences.ts'
 import { allDatesPassed, planSeriesChanges, toSeriesRow } from './commands-plan.ts'
 import { dayInPeriod } from './rules-days.ts'
 import { applySeriesSettings } from './rules-settings.ts'
@@ -120,7 +124,7 @@ export async function restoreSeriesDate(actor: Actor, id: string, date: string):
       if (!row.ok) return row
       if (row.value.startsAt <= now) return fail('conflict', 'event-begun', 'That date has passed.')
       const restored = { event, row: row.value, status: event.skippedFrom }
-      await applyChanges(tx, actor, (await renumberSeries(tx, series, now, { changes: [restored] })).changes)
+      await applyChanges(tx, actor, (await computeSeriesTitleNumbers(tx, series, now, { changes: [restored] })).changes)
     }
     const rest = series.skipped.filter((other) => other !== date)
     await createMissingSeriesEvents(tx, await store.setSkippedDates(tx, id, rest), now)
