@@ -19,7 +19,7 @@ import { resendInvitationsToNewEmail } from '#lib/events/rsvp/commands-new-addre
 import { postPendingRsvpTopics } from '#lib/events/rsvp/held-topics'
 import { eventMails, seatConfirmationTemplates } from '#lib/events/rsvp/mail'
 import { fillFreeSeatsFromWaitlist } from '#lib/events/seats/commands'
-import { extendAllSeries } from '#lib/events/series/commands-occurrences'
+import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-occurrences'
 import { seatRegulars } from '#lib/events/series/commands-regulars'
 import { alertMails } from '#lib/health/alerts'
 import type { Workers } from '#lib/jobs/worker'
@@ -82,7 +82,7 @@ export const workers: Workers = {
   'reconcile-seats': ({ eventId }) => transaction((tx) => fillFreeSeatsFromWaitlist(tx, eventId)),
   'post-topics': ({ rsvpId }) => postPendingRsvpTopics(rsvpId, guestTopics),
   'ask-approval': () => queueApprovalMails(),
-  'extend-series': () => extendAllSeries(),
+  'extend-series': () => createMissingEventsOfAllSeries(),
   'remind-guests': () => remindGuests(),
   'tell-webhooks': (fact) => queueWebhookDeliveries(fact),
   'send-webhook': ({ deliveryId }, attempt) => sendWebhook(deliveryId, attempt),

@@ -144,7 +144,7 @@ async function createOccurrence(
  * even if two processes run it at once.
  * @throws the first error, after all series were processed
  */
-export async function extendAllSeries(): Promise<void> {
+export async function createMissingEventsOfAllSeries(): Promise<void> {
   const errors: unknown[] = []
   for (const id of await store.listSeriesIds()) await extendSeries(id).catch((error: unknown) => errors.push(error))
   if (errors.length > 0) throw errors[0]

@@ -9,7 +9,7 @@ import { createEvent } from '#lib/events/commands'
 import { getLatestGuests } from '#lib/events/guests/queries'
 import { eventBody } from '#lib/events/schema'
 import { createSeries } from '#lib/events/series/commands'
-import { extendAllSeries } from '#lib/events/series/commands-occurrences'
+import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-occurrences'
 import { newId } from '#lib/ids'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { notify } from '#lib/realtime/port'
@@ -173,7 +173,7 @@ describe('a copy', () => {
     const { id } = accepted(await createSeries(await organizer(), seriesInput(), (await anEvent(privately)).id))
     const next = async () => {
       await db().series.update({ where: { id }, data: { ahead: { increment: 1 } } })
-      await extendAllSeries()
+      await createMissingEventsOfAllSeries()
       return db().event.findFirstOrThrow({ where: { seriesId: id }, orderBy: { startsAt: 'desc' } })
     }
     const fourth = await next()

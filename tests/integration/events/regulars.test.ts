@@ -8,7 +8,7 @@ import { remindGuests } from '#lib/events/reminders/commands'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventMails, seatConfirmationTemplates } from '#lib/events/rsvp/mail'
 import { createSeries } from '#lib/events/series/commands'
-import { extendAllSeries } from '#lib/events/series/commands-occurrences'
+import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-occurrences'
 import { seatRegulars, setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import { newId } from '#lib/ids'
 import { forgetPerson } from '#lib/privacy/commands'
@@ -42,7 +42,7 @@ it('seats a member at each new event, and invites them to a later one when it is
   expect(await jobs()).toContain('seat-regulars')
   await seatAll(id)
   await db().series.update({ where: { id }, data: { ahead: 2 } })
-  await extendAllSeries()
+  await createMissingEventsOfAllSeries()
   await seatAll(id)
   await seatAll(id)
   const [first, second] = await eventsOf(id)
@@ -112,7 +112,7 @@ it('waits until a draft is published', async () => {
   const ana = await aMember('Ana')
   valued(await setOwnRegularStatus(ana, id, 'on'))
   await db().series.update({ where: { id }, data: { ahead: 2, publishes: false } })
-  await extendAllSeries()
+  await createMissingEventsOfAllSeries()
   const draft = (await eventsOf(id)).at(-1)
   if (!draft) throw new Error('The draft is missing.')
   await seatRegulars(draft.id)
@@ -148,7 +148,7 @@ it('leaves no broken rows when a person, an event or a series is deleted', async
   valued(await setOwnRegularStatus(olga, id, 'on'))
   await db().event.deleteMany()
   expect(await db().series.count()).toBe(1)
-  await extendAllSeries()
+  await createMissingEventsOfAllSeries()
   await db().series.deleteMany()
   expect(await db().seriesRegular.count()).toBe(0)
   expect(await db().event.findMany()).toMatchObject([{ seriesId: null, status: 'published' }])

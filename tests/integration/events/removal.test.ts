@@ -10,7 +10,7 @@ import { getEvent } from '#lib/events/queries'
 import { getEventsJson, getEventsPage } from '#lib/events/queries-lists'
 import { publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
-import { extendAllSeries } from '#lib/events/series/commands-occurrences'
+import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-occurrences'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import { getManagedSeries, previewSeriesEdit, previewSeriesEnd } from '#lib/events/series/queries'
 import { getToDos } from '#lib/events/to-do'
@@ -40,7 +40,7 @@ describe('a skipped date', () => {
     valued(await skipSeriesDate(olga, id, february))
     await editAll({ capacity: '7', publishes: String(publishes === 'false') })
     valued(await publishDrafts(olga, id))
-    await extendAllSeries()
+    await createMissingEventsOfAllSeries()
     expect(await getEvent(visitor, slug)).toBeNull()
     valued(await restoreSeriesDate(olga, id, february))
     expect(await read(second)).toMatchObject({ ...own, slug, status, capacity: 7, skippedFrom: null })

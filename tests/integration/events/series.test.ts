@@ -9,7 +9,7 @@ import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { createSeries, editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
-import { extendAllSeries } from '#lib/events/series/commands-occurrences'
+import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-occurrences'
 import { seatRegulars, setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import {
   getEditableSeries,
@@ -263,7 +263,7 @@ it('keeps an event that people have a part in: it has to be canceled, and stays 
   valued(await rsvpAsMember(ana, first.id))
   expect(codeOf(await skipSeriesDate(olga, id, first.date))).toBe('people-come')
   valued(await cancelEvent(olga, first.id, 'New Year.'))
-  await extendAllSeries()
+  await createMissingEventsOfAllSeries()
   expect(await datesOf(id)).toEqual(['2099-01-08', '2099-02-12', '2099-03-12', '2099-04-09'])
   valued(await edit({ startTime: '17:00' }))
   expect(await read(first.id)).toMatchObject({ status: 'cancelled', startTime: '18:00' })
@@ -302,10 +302,10 @@ it('keeps a skipped month free', async () => {
 it('creates later events by the hourly job, once, also with two processes', async () => {
   const { id } = await aSeries()
   await db().event.deleteMany({ where: { date: '2099-03-12' } })
-  await Promise.all([1, 2, 3].map(extendAllSeries))
+  await Promise.all([1, 2, 3].map(createMissingEventsOfAllSeries))
   expect(await datesOf(id)).toEqual(['2099-01-08', '2099-02-12', '2099-03-12'])
   await db().series.update({ where: { id }, data: { ahead: 5 } })
-  await extendAllSeries()
+  await createMissingEventsOfAllSeries()
   expect(await datesOf(id)).toHaveLength(5)
 })
 
@@ -469,7 +469,7 @@ it('sends a regular one email for their seats, one for a change, and one for the
   const end = { after: '2099-03-31', reason: 'We’re moving away.' }
   expect(valued(await previewSeriesEnd(olga, id, end)).readers).toBe('1 person going')
   valued(await endSeries(olga, id, end))
-  await extendAllSeries()
+  await createMissingEventsOfAllSeries()
   expect((await eventsOf(id)).map(({ status }) => status[0]).join('')).toBe('pppccccccccc')
   expect(await subjectsTo(ana)).toEqual([
     'Your seat is saved: Coffee Chat #07',
@@ -498,7 +498,7 @@ it('sends one email for seats at several events, with a calendar file for each',
 it('ends a series before its first date', async () => {
   const { olga, id } = await aSeries({ publishes: 'false' })
   valued(await endSeries(olga, id, { reason: 'Never mind.' }))
-  await extendAllSeries()
+  await createMissingEventsOfAllSeries()
   expect(await datesOf(id)).toEqual([])
 })
 
@@ -506,7 +506,7 @@ it('deletes a draft for good, and a series except for the event that a message l
   const { olga, id } = await aSeries({ publishes: 'false' })
   const [first, eventId] = await idsOf(id)
   valued(await deleteDraft(olga, first))
-  await extendAllSeries()
+  await createMissingEventsOfAllSeries()
   expect(await datesOf(id)).toEqual(['2099-02-12', '2099-03-12', '2099-04-09'])
   await db().guestMessage.create({
     data: { id: newId(), eventId, subject: 'Come', markdown: '', tree: {}, sendAt: new Date() },

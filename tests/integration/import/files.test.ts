@@ -3,7 +3,7 @@ import sharp from 'sharp'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { extendAllSeries } from '#lib/events/series/commands-occurrences'
+import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-occurrences'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/commands'
 import type { ImportOptions } from '#lib/import/schema'
@@ -53,7 +53,7 @@ it('publishes the contents of two simultaneous imports once, without emails or w
   const olga = await aMember('Olga', 'organizer')
   const both = await Promise.all([1, 2].map(() => importFile(olga, uploadOf({ ...site, ...weekly }), {})))
   expect(both.map((done) => valued(done).counts.new).sort()).toEqual([0, 17])
-  await extendAllSeries()
+  await createMissingEventsOfAllSeries()
   expect(await countAll()).toEqual([7, 1, 3, 1])
   expect(await db().event.count({ where: { status: 'published', uid: { not: null } } })).toBe(7)
   expect(await db().notes.findMany()).toMatchObject([{ status: 'published', publishedAt: new Date('2023-04-06') }])
@@ -191,7 +191,7 @@ it('puts old events and their notes behind the next event in the feed', async ()
 it('does not let a series create a date that was left out', async () => {
   const { items } = await run(weekly, { dryRun: true })
   await run(weekly, { skip: items.slice(-1).map(({ key }) => key) })
-  await extendAllSeries()
+  await createMissingEventsOfAllSeries()
   const dates = (await db().event.findMany({ orderBy: { date: 'asc' } })).map(
     ({ date }) => `${date.replaceAll('-', '')}T120000Z`,
   )
