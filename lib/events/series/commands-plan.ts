@@ -78,7 +78,7 @@ export const emptySeriesChanges = (): SeriesChanges => ({
  * Settings that were edited on a single event are kept. A skipped or canceled event gets the edit only when it is
  * restored.
  */
-export async function planSeriesChanges(
+export async function computeSeriesEventChanges(
   tx: Tx,
   series: Series,
   next: store.SeriesRow,

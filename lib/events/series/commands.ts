@@ -17,7 +17,7 @@ import {
   createMissingSeriesEvents,
   listTitlesWithSamePrefix,
 } from './commands-occurrences.ts'
-import { allDatesPassed, planSeriesChanges, toSeriesRow } from './commands-plan.ts'
+import { allDatesPassed, computeSeriesEventChanges, toSeriesRow } from './commands-plan.ts'
 import { dayInPeriod } from './rules-days.ts'
 import { applySeriesSettings } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
@@ -68,7 +68,7 @@ export async function editSeries(
     if (series.revision !== revision) return editConflict('saved this series')
     const next = toSeriesRow(input, series)
     if (!next.ok) return next
-    const plan = await planSeriesChanges(tx, series, next.value, now)
+    const plan = await computeSeriesEventChanges(tx, series, next.value, now)
     if (!plan.ok) return plan
     const { changes, events, removed, skipped } = plan.value
     await applyChanges(tx, actor, removed)

@@ -14,7 +14,7 @@ import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { planSeriesEnd } from './commands-end.ts'
 import { upcomingDays } from './commands-occurrences.ts'
-import { allDatesPassed, emptySeriesChanges, planSeriesChanges, toSeriesRow } from './commands-plan.ts'
+import { allDatesPassed, computeSeriesEventChanges, emptySeriesChanges, toSeriesRow } from './commands-plan.ts'
 import { isSkippedOrCanceled, patternOf } from './rules.ts'
 import { ownSettingsOf, settingGroupsOf } from './rules-settings.ts'
 import type { SeriesEnd, SeriesInput } from './schema.ts'
@@ -103,7 +103,7 @@ export async function previewSeriesEdit(
   if (!next.ok) return next
   if (id !== null && !series) return noSuchSeries()
   const now = new Date()
-  const plan = series ? await planSeriesChanges(db(), series, next.value, now) : ok(emptySeriesChanges())
+  const plan = series ? await computeSeriesEventChanges(db(), series, next.value, now) : ok(emptySeriesChanges())
   if (!plan.ok) return plan
   const { changes, events, skipped, removed, kept, exceptions } = plan.value
   const { timeZone, ahead } = next.value
