@@ -4,7 +4,7 @@ import { transaction } from '#lib/db/client'
 import { startAllDueAnnouncements } from '#lib/events/announcements/commands'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
-import { sendDueInvitations } from '#lib/events/series/commands-regulars'
+import { sendDueCalendarInvitations } from '#lib/events/series/commands-regulars'
 import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { type Reminder, reminders } from './rules.ts'
@@ -14,7 +14,7 @@ import { findRoleHoldersToRemind } from './store-role-holders.ts'
 
 /** The job `remind-guests`, every few minutes: sends the invitations and reminders that are due. Idempotent, also with two workers. */
 export async function remindGuests(): Promise<void> {
-  await sendDueInvitations()
+  await sendDueCalendarInvitations()
   await startAllDueAnnouncements()
   for (const reminder of reminders) {
     while ((await remindGuestBatch(reminder)) === mailBatchSize);

@@ -69,7 +69,7 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
  * Sends the calendar invitations that were delayed until a week before their event. They replace the one-week reminder.
  * Idempotent.
  */
-export async function sendDueInvitations(): Promise<void> {
+export async function sendDueCalendarInvitations(): Promise<void> {
   for (const eventId of await store.listInvitationsDue(reminderTimes.week.from))
     await transaction(async (tx) => {
       const seats = await lockSeats(tx, eventId)
