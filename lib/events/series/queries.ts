@@ -35,7 +35,7 @@ export async function getSeriesList(actor: Actor): Promise<Result<{ series: Seri
 
 /** A series for the API, with the same field names as a request to edit it. Blank fields are left out. */
 export async function getEditableSeries(actor: Actor, id: string): Promise<Result<EditableSeries>> {
-  const found = await getManagedSeries(actor, id)
+  const found = await getSeriesForOrganizer(actor, id)
   return found.ok ? ok(toEditableSeries(found.value)) : found
 }
 
@@ -43,7 +43,7 @@ export async function getEditableSeries(actor: Actor, id: string): Promise<Resul
 export type ManagedSeries = Series & { dates: SeriesDate[]; hasRsvps: boolean }
 
 /** A series for organizers. */
-export async function getManagedSeries(actor: Actor, id: string): Promise<Result<ManagedSeries>> {
+export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<Result<ManagedSeries>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const series = isId(id) ? await store.findSeries(id) : null
   if (!series) return noSuchSeries()

@@ -9,7 +9,7 @@ import { getEventsPage, getUpcomingEvents } from '#lib/events/queries-lists'
 import { requestRsvp, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { createSeries } from '#lib/events/series/commands'
-import { getManagedSeries } from '#lib/events/series/queries'
+import { getSeriesForOrganizer } from '#lib/events/series/queries'
 import { listSeries } from '#lib/events/series/store'
 import { findNextPublishedEvent } from '#lib/events/store-feedback'
 import { newId } from '#lib/ids'
@@ -71,7 +71,9 @@ describe('closing the board during the event', () => {
     await db().event.update({ where: { id: first?.id ?? '' }, data: thisHour() })
     await close(first?.id ?? '')
     expect(await listSeries()).toMatchObject([{ next: rest[0]?.startsAt, upcoming: 2 }])
-    expect(accepted(await getManagedSeries(organizer, id)).dates.map(({ event }) => event?.id)).toEqual(idsOf(rest))
+    expect(accepted(await getSeriesForOrganizer(organizer, id)).dates.map(({ event }) => event?.id)).toEqual(
+      idsOf(rest),
+    )
   })
 
   it('sends notes that were published meanwhile, and waits again if the board is reopened first', async () => {

@@ -13,7 +13,7 @@ import { getRsvpLinkPageData } from '#lib/events/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
 import { cancelRsvpAsMember, requestRsvp } from '#lib/events/rsvp/commands'
 import { createSeries, editSeries, publishDrafts } from '#lib/events/series/commands'
-import { getManagedSeries } from '#lib/events/series/queries'
+import { getSeriesForOrganizer } from '#lib/events/series/queries'
 import { newId } from '#lib/ids'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { aMember, anEvent, aPerson, codeOf, day, fromNow, hour, rsvpsOf, valued } from '#tests/support/factories'
@@ -170,7 +170,7 @@ describe('a series', () => {
     const { id } = valued(await createSeries(olga, weekly({ inviteDays: '7', summary: 'Hello.\n\n- Voting\n- Cake' })))
     expect(await invited()).toEqual(['ana'])
     expect((await mailbox(ana.email))[0]?.text).toContain('- Cake')
-    expect(valued(await getManagedSeries(olga, id)).dates.map(({ event }) => event?.unannounced)).toEqual([
+    expect(valued(await getSeriesForOrganizer(olga, id)).dates.map(({ event }) => event?.unannounced)).toEqual([
       false,
       true,
       true,
@@ -186,7 +186,7 @@ describe('a series', () => {
     const saved = []
     for (const [revision, change] of [{ inviteDays: '7' }, {}, { inviteDays: '' }].entries()) {
       valued(await editSeries(olga, id, revision, weekly(change)))
-      saved.push(valued(await getManagedSeries(olga, id)).inviteDays)
+      saved.push(valued(await getSeriesForOrganizer(olga, id)).inviteDays)
     }
     expect(saved).toEqual([7, 7, null])
     expect(await invited()).toEqual(['ana'])

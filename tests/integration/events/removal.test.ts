@@ -12,7 +12,7 @@ import { publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/se
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-occurrences'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
-import { getManagedSeries, previewSeriesEdit, previewSeriesEnd } from '#lib/events/series/queries'
+import { getSeriesForOrganizer, previewSeriesEdit, previewSeriesEnd } from '#lib/events/series/queries'
 import { getToDos } from '#lib/events/to-do'
 import { importFile } from '#lib/import/commands'
 import { seedEmptySite } from '#lib/sample/seed'
@@ -56,7 +56,7 @@ describe('a skipped date', () => {
       await getToDos(olga),
     ]
     expect(JSON.stringify(lists)).not.toContain(first)
-    expect(valued(await getManagedSeries(olga, id)).dates[0]).toMatchObject({
+    expect(valued(await getSeriesForOrganizer(olga, id)).dates[0]).toMatchObject({
       event: null,
       skippedEvent: { id: first, title: own.title },
     })

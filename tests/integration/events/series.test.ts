@@ -13,7 +13,7 @@ import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-occu
 import { seatRegulars, setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import {
   getEditableSeries,
-  getManagedSeries,
+  getSeriesForOrganizer,
   getSeriesList,
   listSeries,
   previewSeriesEdit,
@@ -242,7 +242,7 @@ it('skips a date, makes up for it, and restores it', async () => {
   expect(await datesOf(id)).toEqual(['2099-01-08', '2099-03-12', '2099-04-09'])
   const numbers = async () => (await eventsOf(id)).map(({ title }) => title.slice(-2))
   expect(await numbers()).toEqual(['07', '09', '10'])
-  const shown = valued(await getManagedSeries(olga, id)).dates.map(({ date, event }) => [date, event !== null])
+  const shown = valued(await getSeriesForOrganizer(olga, id)).dates.map(({ date, event }) => [date, event !== null])
   expect(shown).toEqual([
     ['2099-01-08', true],
     ['2099-02-12', false],
@@ -348,7 +348,7 @@ it('is for organizers', async () => {
   const { id } = await aSeries()
   for (const actor of [visitor, await aMember('Mia')]) {
     expect(codeOf(await previewSeriesEdit(actor, null, seriesInput()))).toBe('organizers-only')
-    expect(codeOf(await getManagedSeries(actor, id))).toBe('organizers-only')
+    expect(codeOf(await getSeriesForOrganizer(actor, id))).toBe('organizers-only')
     expect(await listSeries(actor)).toEqual([])
   }
 })

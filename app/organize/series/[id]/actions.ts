@@ -12,7 +12,7 @@ import { getCoverAndVenue } from '#lib/events/form/cover-venue'
 import { readEventForm } from '#lib/events/form/submit'
 import { editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
-import { getManagedSeries, previewSeriesEdit, previewSeriesEnd } from '#lib/events/series/queries'
+import { getSeriesForOrganizer, previewSeriesEdit, previewSeriesEnd } from '#lib/events/series/queries'
 import { seriesBody, seriesDateBody, seriesEndBody } from '#lib/events/series/schema'
 import { planFingerprint } from '#lib/events/series/view'
 import { parse } from '#lib/http/handler/parse'
@@ -52,7 +52,7 @@ export async function saveSeries(_before: SeriesState, form: FormData): Promise<
 
 /** After an edit conflict, merges the series that another organizer has saved into the form's values. */
 async function mergeWithSavedSeries(typed: FormValues, seriesId: string, failure: Failure): Promise<SeriesState> {
-  const found = await getManagedSeries(await currentActor(), seriesId)
+  const found = await getSeriesForOrganizer(await currentActor(), seriesId)
   if (!found.ok) return { failure: found.failure, values: typed, plan: null }
   const extras = await getCoverAndVenue(await currentActor(), { of: 'series', id: seriesId }, found.value.place)
   return stateAfterEditConflict(

@@ -14,7 +14,7 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { formatDay } from '#lib/date-format'
 import { zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/cover-venue'
-import { getManagedSeries } from '#lib/events/series/queries'
+import { getSeriesForOrganizer } from '#lib/events/series/queries'
 import { describePattern, patternOf } from '#lib/events/series/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
 import { paths } from '#lib/paths'
@@ -28,7 +28,7 @@ export default async function SeriesPage({
 }: PageProps<'/organize/series/[id]'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeSeries(id))
-  const found = await getManagedSeries(actor, id)
+  const found = await getSeriesForOrganizer(actor, id)
   if (!found.ok) return refusedPage(found.failure)
   const series = found.value
   const { done, at } = await searchParams
