@@ -8,7 +8,7 @@ import { checkDaylightSavingTimes, mergeSettings, toEventRow, wrongField } from 
 import { ok, type Result } from '#lib/result'
 import { computeSeriesTitleNumbers, datesWithoutEvent, listTitlesWithSamePrefix } from './commands-occurrences.ts'
 import { isSkippedOrCanceled } from './rules.ts'
-import { addDays, dayInPeriod, mapOldToNewDates, scheduleOf } from './rules-days.ts'
+import { addDays, mapOldToNewDates, scheduleOf, seriesDateInWeekOrMonth } from './rules-days.ts'
 import { applySeriesSettings, editedSettings, settingGroupsOf } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'
@@ -33,7 +33,7 @@ export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.Se
   const fields = { ...rest, place, joinUrl, capacity, ...mergeSettings(input, saved) }
   const schedule = scheduleOf({ repeat, weekday, until }, from, saved)
   const { rule, firstDate } = schedule
-  if (!dayInPeriod(schedule, firstDate))
+  if (!seriesDateInWeekOrMonth(schedule, firstDate))
     return wrongField('until', 'The series has no date before it ends. Choose a later last date.')
   const today = dayOf(new Date(), fields.timeZone)
   let last: string | undefined

@@ -18,7 +18,7 @@ import {
   listTitlesWithSamePrefix,
 } from './commands-occurrences.ts'
 import { allDatesPassed, computeSeriesEventChanges, toSeriesRow } from './commands-plan.ts'
-import { dayInPeriod } from './rules-days.ts'
+import { seriesDateInWeekOrMonth } from './rules-days.ts'
 import { applySeriesSettings } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'
@@ -93,7 +93,8 @@ export async function skipSeriesDate(actor: Actor, id: string, date: string): Pr
     const { series, now } = locked
     const event = (await store.listOccurrences(tx, id)).find(({ seriesDate }) => seriesDate === date)
     if (series.skipped.includes(date) || event?.skippedFrom) return ok(null)
-    if (!event && dayInPeriod(series, date) !== date) return wrongField('date', 'The series has no event on that date.')
+    if (!event && seriesDateInWeekOrMonth(series, date) !== date)
+      return wrongField('date', 'The series has no event on that date.')
     if (event && event.startsAt <= now) return fail('conflict', 'event-begun', 'This event has already started.')
     const [plan] = event ? await applyChanges(tx, actor, [{ event, removal: 'skip' }]) : []
     if (plan?.refusal) return { ok: false, failure: plan.refusal }

@@ -29,7 +29,7 @@ function patternDay(pattern: Pattern, day: string): string {
 }
 
 /** The date of a series in the week or month that contains `day`; null if it has none there. */
-export function dayInPeriod({ rule, firstDate }: Schedule, day: string): string | null {
+export function seriesDateInWeekOrMonth({ rule, firstDate }: Schedule, day: string): string | null {
   const pattern = patternOf(rule)
   const found = patternDay(pattern, day)
   const isOff = pattern.repeat === 'two-weekly' && (Date.parse(found) - Date.parse(firstDate)) % (14 * dayMs) !== 0
@@ -62,7 +62,7 @@ export function scheduleOf(
       : [saved.fromDate, saved.firstDate].includes(from)
   const firstDate = keepsStart ? patternDay(pattern, saved.firstDate) : firstDayFrom(pattern, from)
   const { until } = pattern
-  const last = until && until === was.until && dayInPeriod(saved, until) ? patternDay(pattern, until) : null
+  const last = until && until === was.until && seriesDateInWeekOrMonth(saved, until) ? patternDay(pattern, until) : null
   return {
     rule: recurrenceRuleOf({ ...pattern, until: until && last && last > until ? last : until }),
     firstDate,
@@ -83,10 +83,10 @@ export function mapOldToNewDates(
   settled: readonly string[],
 ): ReadonlyMap<string, string> {
   const days = [...upcoming, ...settled]
-  const moves = new Map(days.filter((day) => dayInPeriod(after, day) === day).map((day) => [day, day]))
+  const moves = new Map(days.filter((day) => seriesDateInWeekOrMonth(after, day) === day).map((day) => [day, day]))
   const taken = new Set(moves.values())
   for (const day of days) {
-    const next = dayInPeriod(after, day)
+    const next = seriesDateInWeekOrMonth(after, day)
     if (!next || taken.has(next)) continue
     if (!upcoming.includes(day) && !isMonthly(patternOf(before.rule)) && mondayOf(next) !== mondayOf(day)) continue
     moves.set(day, next)

@@ -5,7 +5,7 @@ import type { EventRow } from '#lib/events/store'
 import type { Result } from '#lib/result'
 import { joinWithAnd } from '#lib/wording'
 import type { SeriesFields } from './rules.ts'
-import { dayInPeriod, type Schedule } from './rules-days.ts'
+import { type Schedule, seriesDateInWeekOrMonth } from './rules-days.ts'
 import { titleInSeries } from './rules-titles.ts'
 
 const { separateSeats: _partOfOnlineSeats, ...others } = eventSettings
@@ -92,7 +92,8 @@ export function applySeriesSettings(
     }
   }
   // The series' date and time apply only if the date fits its rule and the new start is in the future.
-  const startsAt = day && dayInPeriod(series, day) === day ? startAndEndInstantsOf(merged())?.startsAt : null
+  const startsAt =
+    day && seriesDateInWeekOrMonth(series, day) === day ? startAndEndInstantsOf(merged())?.startsAt : null
   if (!startsAt || startsAt <= now) own.add('date').add('time')
   const next = merged()
   const place = settingAppliesToMode('place', next.mode) ? next.place : null

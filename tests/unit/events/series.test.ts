@@ -10,7 +10,7 @@ import {
   repeats,
   weekdays,
 } from '#lib/events/series/rules'
-import { addDays, dayInPeriod, mapOldToNewDates, scheduleOf } from '#lib/events/series/rules-days'
+import { addDays, mapOldToNewDates, scheduleOf, seriesDateInWeekOrMonth } from '#lib/events/series/rules-days'
 import {
   applySeriesSettings,
   editedSettings,
@@ -75,7 +75,7 @@ it('finds the same days as the recurrence rule, for every pattern', () => {
   for (const repeat of repeats)
     for (const weekday of weekdays) {
       const schedule = scheduleOf({ repeat, weekday, until: '2028-12-15' }, '2028-01-12')
-      const found = new Set(year.flatMap((day) => dayInPeriod(schedule, day) ?? []))
+      const found = new Set(year.flatMap((day) => seriesDateInWeekOrMonth(schedule, day) ?? []))
       expect([...found]).toEqual([...recurrenceDays(schedule.rule, schedule.firstDate)])
       expect(schedule.firstDate >= '2028-01-12').toBe(true)
     }
