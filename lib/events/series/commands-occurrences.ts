@@ -15,7 +15,7 @@ import { newId } from '#lib/ids'
 import { enqueueSeatRegulars } from './commands-regulars.ts'
 import { isSkippedOrCanceled } from './rules.ts'
 import type { SeriesDay } from './rules-days.ts'
-import { upcomingDay } from './rules-days.ts'
+import { upcomingStartAndEndOf } from './rules-days.ts'
 import { titlesInOrder } from './rules-titles.ts'
 import * as store from './store.ts'
 
@@ -27,7 +27,7 @@ export function* upcomingDays(
   now: Date,
 ): Generator<SeriesDay, undefined> {
   for (const date of recurrenceDays(series.rule, series.firstDate)) {
-    const day = upcomingDay(series, date, now)
+    const day = upcomingStartAndEndOf(series, date, now)
     if (day) yield day
   }
 }

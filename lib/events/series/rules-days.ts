@@ -99,7 +99,7 @@ export function mapOldToNewDates(
 export type SeriesDay = { date: string; startsAt: Date; endsAt: Date }
 
 /** A series' start and end on one date; null if the start has passed, or daylight saving skips either time. */
-export function upcomingDay(
+export function upcomingStartAndEndOf(
   series: { startTime: string; endTime: string; timeZone: string },
   date: string,
   now: Date,
