@@ -16,7 +16,7 @@ import { planSeriesEnd } from './commands-end.ts'
 import { upcomingDays } from './commands-occurrences.ts'
 import { allDatesPassed, computeSeriesEventChanges, emptySeriesChanges, toSeriesRow } from './commands-plan.ts'
 import { isSkippedOrCanceled, patternOf } from './rules.ts'
-import { ownSettingsOf, settingGroupsOf } from './rules-settings.ts'
+import { overriddenSettingsOf, settingGroupsOf } from './rules-settings.ts'
 import type { SeriesEnd, SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 import { type EditableSeries, type SeriesDate, type SeriesPlan, type SeriesView, toEditableSeries } from './view.ts'
@@ -67,8 +67,8 @@ export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<R
           status: event.status,
           endsAt: event.endsAt,
           going: going.get(event.id) ?? 0,
-          ownFields: settingGroupsOf(ownSettingsOf(event)),
-          ownSettings: ownSettingsOf(event),
+          ownFields: settingGroupsOf(overriddenSettingsOf(event)),
+          ownSettings: overriddenSettingsOf(event),
           begun: isRemovalBlocked('skip', ties.get(event.id) ?? []) || event.startsAt <= now,
           unannounced: unannounced.has(event.id),
           invitesAt: unannounced.get(event.id) ?? null,

@@ -37,7 +37,7 @@ function fieldsOf(name: OwnSetting): Field[] {
  * The settings that were overridden on this event. Overriding the date also overrides the time: an event that was moved
  * to Saturday noon must not follow the series to 7 PM.
  */
-export function ownSettingsOf({ ownFields }: { ownFields: readonly string[] }): OwnSetting[] {
+export function overriddenSettingsOf({ ownFields }: { ownFields: readonly string[] }): OwnSetting[] {
   return ownSettingNames.filter((name) => ownFields.includes(name) || (name === 'time' && ownFields.includes('date')))
 }
 
@@ -79,7 +79,9 @@ export function applySeriesSettings(
   now: Date,
   titles: readonly string[] = [],
 ): { row: Result<EventRow>; keeps: OwnSetting[] } {
-  const own = new Set(ownSettingsOf(event).filter((name) => name !== 'cover' && settingAppliesToMode(name, event.mode)))
+  const own = new Set(
+    overriddenSettingsOf(event).filter((name) => name !== 'cover' && settingAppliesToMode(name, event.mode)),
+  )
   // An event with its own place stays in person when the series moves online.
   if (own.has('place') && series.mode === 'online') own.add('mode')
   const values = { ...series, date: day ?? event.date, title: titleInSeries(series.title, event.title, titles) }

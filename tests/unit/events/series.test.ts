@@ -14,7 +14,7 @@ import { addDays, mapOldToNewDates, scheduleOf, seriesDateInWeekOrMonth } from '
 import {
   applySeriesSettings,
   editedSettings,
-  ownSettingsOf,
+  overriddenSettingsOf,
   settingGroupsOf,
   settingsPhrase,
 } from '#lib/events/series/rules-settings'
@@ -103,7 +103,7 @@ it('moves days to the new rule’s day in the same month or week, and leaves out
 })
 
 it('keeps the time of an event that has a date of its own', () => {
-  const own = ownSettingsOf({ ownFields: ['joinUrl', 'date'] })
+  const own = overriddenSettingsOf({ ownFields: ['joinUrl', 'date'] })
   expect([settingsPhrase(own), settingGroupsOf(own)]).toEqual(['date, time, and link', ['time', 'link']])
 })
 
