@@ -8,7 +8,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatDay, formatMonthAndDay } from '#lib/date-format'
-import { settingsPhrase } from '#lib/events/series/rules-settings'
+import { formatSettingNames } from '#lib/events/series/rules-settings'
 import type { SeriesDate } from '#lib/events/series/view'
 import { paths } from '#lib/paths'
 
@@ -85,7 +85,7 @@ function EventTitleCell({ date: { event, skippedEvent, timeZone } }: { date: Ser
         </span>
       ) : null}
       {event.ownSettings.length > 0 ? (
-        <span className="block text-fine text-muted">Has its own {settingsPhrase(event.ownSettings)}</span>
+        <span className="block text-fine text-muted">Has its own {formatSettingNames(event.ownSettings)}</span>
       ) : null}
     </span>
   )

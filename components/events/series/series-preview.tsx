@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { PreviewBeforeSave } from '#components/events/edit/confirm-change.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDay, formatEventTime } from '#lib/date-format'
-import { settingsPhrase } from '#lib/events/series/rules-settings'
+import { formatSettingNames } from '#lib/events/series/rules-settings'
 import { planFingerprint, type SeriesPlan } from '#lib/events/series/view'
 import { joinWithAnd } from '#lib/wording'
 
@@ -41,7 +41,7 @@ export function SeriesPreview({
         ))}
         {exceptions.map(({ id, title, startsAt, timeZone: zone, ownSettings }) => (
           <p key={id}>
-            <bdi>{title}</bdi> on {formatDay(new Date(startsAt), zone)} keeps its own {settingsPhrase(ownSettings)}.
+            <bdi>{title}</bdi> on {formatDay(new Date(startsAt), zone)} keeps its own {formatSettingNames(ownSettings)}.
           </p>
         ))}
       </div>

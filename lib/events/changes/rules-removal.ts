@@ -1,4 +1,4 @@
-import { type OwnSetting, overriddenSettingsOf, settingsPhrase } from '#lib/events/series/rules-settings'
+import { formatSettingNames, type OwnSetting, overriddenSettingsOf } from '#lib/events/series/rules-settings'
 import { type Failure, fail } from '#lib/result'
 import type { ChangeContext, Dependency, EventVersion } from './rules-context.ts'
 
@@ -51,7 +51,7 @@ const textSettings: readonly OwnSetting[] = ['title', 'summary', 'questions', 'c
 /** Labels for the texts that were written for this event alone, not for its series. */
 export function eventSpecificTextLabelsOf(event: EventVersion): string[] {
   return [
-    ...overriddenSettingsOf(event).flatMap((name) => (textSettings.includes(name) ? settingsPhrase([name]) : [])),
+    ...overriddenSettingsOf(event).flatMap((name) => (textSettings.includes(name) ? formatSettingNames([name]) : [])),
     ...(Array.isArray(event.links) && event.links.length > 0 ? ['links'] : []),
     ...(event.inviteNote ? ['invitation note'] : []),
   ]

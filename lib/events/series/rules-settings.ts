@@ -47,7 +47,7 @@ export function settingGroupsOf(names: readonly OwnSetting[]): SettingGroup[] {
 }
 
 /** The names of settings as a phrase, such as "title, place, and seats". */
-export function settingsPhrase(names: readonly OwnSetting[]): string {
+export function formatSettingNames(names: readonly OwnSetting[]): string {
   return joinWithAnd(names.map((name) => settings[name].words.own))
 }
 

@@ -14,9 +14,9 @@ import { addDays, mapOldToNewDates, scheduleOf, seriesDateInWeekOrMonth } from '
 import {
   applySeriesSettings,
   editedSettings,
+  formatSettingNames,
   overriddenSettingsOf,
   settingGroupsOf,
-  settingsPhrase,
 } from '#lib/events/series/rules-settings'
 import { seriesName, titleInSeries, titlesInOrder } from '#lib/events/series/rules-titles'
 
@@ -104,7 +104,7 @@ it('moves days to the new rule’s day in the same month or week, and leaves out
 
 it('keeps the time of an event that has a date of its own', () => {
   const own = overriddenSettingsOf({ ownFields: ['joinUrl', 'date'] })
-  expect([settingsPhrase(own), settingGroupsOf(own)]).toEqual(['date, time, and link', ['time', 'link']])
+  expect([formatSettingNames(own), settingGroupsOf(own)]).toEqual(['date, time, and link', ['time', 'link']])
 })
 
 it('keeps the settings that someone edited on an event, and no place for an online one', () => {
