@@ -9,7 +9,7 @@ import { saveCoverAndVenue } from '#lib/events/form/cover-venue'
 import type { CoverAndVenue } from '#lib/events/form/schema'
 import { findCover } from '#lib/events/pictures/store'
 import { createMissingSeriesEvents } from '#lib/events/series/commands-occurrences'
-import { editedSettings } from '#lib/events/series/rules-settings'
+import { findChangedSettings } from '#lib/events/series/rules-settings'
 import { lockSeriesOf, markSettingsOverridden, setSkippedDates } from '#lib/events/series/store'
 import { newId } from '#lib/ids'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
@@ -111,7 +111,11 @@ async function changeEvent(
     if (done?.refusal) return { ok: false, failure: done.refusal }
     // Compare with the title as typed, since automatic renumbering is not the organizer's edit.
     if (request.action === 'edit' && done?.after.seriesId)
-      await markSettingsOverridden(tx, id, editedSettings(done.before, { ...done.after, title: request.input.title }))
+      await markSettingsOverridden(
+        tx,
+        id,
+        findChangedSettings(done.before, { ...done.after, title: request.input.title }),
+      )
     const saved =
       request.action === 'edit' ? await saveCoverAndVenue(tx, { of: 'event', id }, request.input, extras) : ok(null)
     if (!saved.ok) return saved

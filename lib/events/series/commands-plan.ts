@@ -9,7 +9,7 @@ import { ok, type Result } from '#lib/result'
 import { computeSeriesTitleNumbers, datesWithoutEvent, listTitlesWithSamePrefix } from './commands-occurrences.ts'
 import { isSkippedOrCanceled } from './rules.ts'
 import { addDays, mapOldToNewDates, scheduleOf, seriesDateInWeekOrMonth } from './rules-days.ts'
-import { applySeriesSettings, editedSettings, settingGroupsOf } from './rules-settings.ts'
+import { applySeriesSettings, findChangedSettings, settingGroupsOf } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 import type { SeriesPlan } from './view.ts'
@@ -94,7 +94,7 @@ export async function computeSeriesEventChanges(
     ? mapOldToNewDates(series, next, daysIn(upcoming), [...daysIn(settled), ...series.skipped])
     : null
   const moved = (day: string) => moves?.get(day) ?? day
-  const changedSettings = editedSettings(series, { ...next, ...(isMoved && { date: 'another' }) })
+  const changedSettings = findChangedSettings(series, { ...next, ...(isMoved && { date: 'another' }) })
   const titles = await listTitlesWithSamePrefix(tx, next.title)
   const plan = { ...emptySeriesChanges(), skipped: series.skipped.map(moved) }
   plan.events.push(...settled.map((event) => ({ ...event, seriesDate: moved(event.seriesDate) })))
@@ -112,7 +112,7 @@ export async function computeSeriesEventChanges(
     const { row, keeps } = applySeriesSettings(event, next, seriesDate, now, titles)
     if (!row.ok) return row
     const { title, startsAt, endsAt, timeZone } = row.value
-    const isChanged = editedSettings(event, row.value).length > 0
+    const isChanged = findChangedSettings(event, row.value).length > 0
     if (isChanged) plan.changes.push({ event, row: row.value })
     if (keeps.some((name) => isChanged || changedSettings.includes(name)))
       plan.exceptions.push({

@@ -61,7 +61,7 @@ function settingAppliesToMode(name: OwnSetting, mode: unknown): boolean {
 type Values = Readonly<Partial<Record<Field, unknown>>>
 
 /** The settings that an edit changes. Those that don't apply to the new mode are ignored. */
-export function editedSettings(before: Values, after: Values): OwnSetting[] {
+export function findChangedSettings(before: Values, after: Values): OwnSetting[] {
   return ownSettingNames.filter(
     (name) => settingAppliesToMode(name, after.mode) && fieldsOf(name).some((field) => before[field] !== after[field]),
   )

@@ -3,7 +3,7 @@ import { unfilledRoleCountsOf } from '#lib/events/roles/rules'
 import { openRolesPhrase, rolesPhrase } from '#lib/events/roles/view'
 import { mergeSettings } from '#lib/events/rules-row'
 import { eventBody } from '#lib/events/schema'
-import { applySeriesSettings, editedSettings } from '#lib/events/series/rules-settings'
+import { applySeriesSettings, findChangedSettings } from '#lib/events/series/rules-settings'
 
 const noneWanted = { wantedModerators: 0, wantedNoteTakers: 0, wantedHosts: 0, wantedSpeakers: 0 }
 
@@ -34,7 +34,7 @@ it('follows the roles of a series, unless they were changed on the event', () =>
   const place = { mode: 'online' as const, place: null, joinUrl: null, capacity: null }
   const event = { title: 'Chat', summary: '', ...times, ...place, ...mergeSettings({ mode: 'online' }) }
   const series = { ...event, wantedHosts: 2, wantedSpeakers: 1, rule: 'FREQ=WEEKLY;BYDAY=TH', firstDate: times.date }
-  expect(editedSettings(event, series)).toEqual(['wantedHosts', 'wantedSpeakers'])
+  expect(findChangedSettings(event, series)).toEqual(['wantedHosts', 'wantedSpeakers'])
   const { row } = applySeriesSettings(
     { ...event, ownFields: ['wantedHosts'] } as never,
     series,

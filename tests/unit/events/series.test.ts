@@ -13,7 +13,7 @@ import {
 import { addDays, mapOldToNewDates, scheduleOf, seriesDateInWeekOrMonth } from '#lib/events/series/rules-days'
 import {
   applySeriesSettings,
-  editedSettings,
+  findChangedSettings,
   formatSettingNames,
   overriddenSettingsOf,
   settingGroupsOf,
@@ -121,7 +121,7 @@ it('keeps the settings that someone edited on an event, and no place for an onli
   }
   const schedule = { rule: 'FREQ=WEEKLY;BYDAY=FR', firstDate: '2027-01-01' }
   const series = { ...event, ...schedule, startTime: '17:00', mode: 'in-person', place: 'Library', joinUrl: null }
-  expect(editedSettings(event, series)).toEqual(['time', 'mode', 'place'])
+  expect(findChangedSettings(event, series)).toEqual(['time', 'mode', 'place'])
   const keeping = (...ownFields: string[]) =>
     applySeriesSettings({ ...event, ownFields } as never, series, '2027-01-15', new Date(0)).row
   expect(keeping('date')).toMatchObject({ value: { ...when, place: 'Library', joinUrl: null } })
