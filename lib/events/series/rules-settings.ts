@@ -6,7 +6,7 @@ import type { Result } from '#lib/result'
 import { joinWithAnd } from '#lib/wording'
 import type { SeriesFields } from './rules.ts'
 import { type Schedule, seriesDateInWeekOrMonth } from './rules-days.ts'
-import { titleInSeries } from './rules-titles.ts'
+import { numberedEventTitleOf } from './rules-titles.ts'
 
 const { separateSeats: _partOfOnlineSeats, ...others } = eventSettings
 
@@ -84,7 +84,7 @@ export function applySeriesSettings(
   )
   // An event with its own place stays in person when the series moves online.
   if (own.has('place') && series.mode === 'online') own.add('mode')
-  const values = { ...series, date: day ?? event.date, title: titleInSeries(series.title, event.title, titles) }
+  const values = { ...series, date: day ?? event.date, title: numberedEventTitleOf(series.title, event.title, titles) }
   const saved = eventRowOf(event)
   const merged = (): typeof saved => {
     const followed = ownSettingNames.filter((name) => !own.has(name) && settingAppliesToMode(name, series.mode))

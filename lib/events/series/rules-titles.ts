@@ -9,7 +9,7 @@ import {
  * The title of an existing event in a series: the series' title with the event's own number.
  * @param titles - the titles of other events
  */
-export function titleInSeries(title: string, own: string, titles: readonly string[]): string {
+export function numberedEventTitleOf(title: string, own: string, titles: readonly string[]): string {
   const [counted, number] = [editionNumberOf(title, titles), splitTitleAtNumber(own)?.number]
   return counted && number ? `${counted.before}${number}${counted.after}` : title
 }

@@ -18,7 +18,7 @@ import {
   overriddenSettingsOf,
   settingGroupsOf,
 } from '#lib/events/series/rules-settings'
-import { seriesName, titleInSeries, titlesInOrder } from '#lib/events/series/rules-titles'
+import { numberedEventTitleOf, seriesName, titlesInOrder } from '#lib/events/series/rules-titles'
 
 it('reads back every pattern that a form can make', () => {
   for (const repeat of repeats)
@@ -45,7 +45,7 @@ it.each([
   ['Chat', 'Chat #09', ['Chat #09'], 'Chat'],
 ])('gives an event of the series “%s” its title', (title, own, taken, expected) => {
   const [first] = titlesInOrder(title, [{ title: null, fixed: false }], taken)
-  expect(own === null ? first : titleInSeries(title, own, taken)).toBe(expected)
+  expect(own === null ? first : numberedEventTitleOf(title, own, taken)).toBe(expected)
 })
 
 it.each([
