@@ -16,7 +16,7 @@ import { enqueueSeatRegulars } from './commands-regulars.ts'
 import { isSkippedOrCanceled } from './rules.ts'
 import type { SeriesDay } from './rules-days.ts'
 import { upcomingStartAndEndOf } from './rules-days.ts'
-import { titlesInOrder } from './rules-titles.ts'
+import { numberTitlesInOrder } from './rules-titles.ts'
 import * as store from './store.ts'
 
 /**
@@ -90,7 +90,7 @@ export async function computeSeriesTitleNumbers(
     })
   const all = [...existing, ...days.map((date) => ({ date, title: null, fixed: false, saved: null }))]
   all.sort((one, other) => one.date.localeCompare(other.date))
-  const titles = titlesInOrder(series.title, all, others)
+  const titles = numberTitlesInOrder(series.title, all, others)
   const added = []
   for (const [at, { date, saved }] of all.entries()) {
     const title = titles[at] ?? series.title

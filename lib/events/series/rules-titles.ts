@@ -32,7 +32,11 @@ export type EventToNumber = { title: string | null; fixed: boolean }
  * @param events - in the order of their dates
  * @param others - the titles of events outside the series, whose numbers are taken
  */
-export function titlesInOrder(title: string, events: readonly EventToNumber[], others: readonly string[]): string[] {
+export function numberTitlesInOrder(
+  title: string,
+  events: readonly EventToNumber[],
+  others: readonly string[],
+): string[] {
   const titlesOf = (some: readonly EventToNumber[]) => some.flatMap((event) => event.title ?? [])
   const counted = editionNumberOf(title, [...others, ...titlesOf(events)])
   if (!counted) return events.map((event) => event.title ?? title)

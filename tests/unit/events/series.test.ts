@@ -18,7 +18,7 @@ import {
   overriddenSettingsOf,
   settingGroupsOf,
 } from '#lib/events/series/rules-settings'
-import { numberedEventTitleOf, seriesName, titlesInOrder } from '#lib/events/series/rules-titles'
+import { numberedEventTitleOf, numberTitlesInOrder, seriesName } from '#lib/events/series/rules-titles'
 
 it('reads back every pattern that a form can make', () => {
   for (const repeat of repeats)
@@ -44,7 +44,7 @@ it.each([
   ['Tea #07', 'Chat #09', ['Chat #09'], 'Tea #09'],
   ['Chat', 'Chat #09', ['Chat #09'], 'Chat'],
 ])('gives an event of the series “%s” its title', (title, own, taken, expected) => {
-  const [first] = titlesInOrder(title, [{ title: null, fixed: false }], taken)
+  const [first] = numberTitlesInOrder(title, [{ title: null, fixed: false }], taken)
   expect(own === null ? first : numberedEventTitleOf(title, own, taken)).toBe(expected)
 })
 
@@ -67,7 +67,7 @@ it.each([
   const events = before
     .split(' ')
     .map((one) => ({ title: one === 'new' ? null : `#${Number.parseInt(one, 10)}`, fixed: one.endsWith('!') }))
-  expect(titlesInOrder('#7', events, []).join(' ').replaceAll('#', '')).toBe(after)
+  expect(numberTitlesInOrder('#7', events, []).join(' ').replaceAll('#', '')).toBe(after)
 })
 
 it('finds the same days as the recurrence rule, for every pattern', () => {
