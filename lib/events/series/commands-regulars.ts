@@ -61,7 +61,7 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
     const why = next === eventId ? ({ regular: true } as const) : ({ later: true } as const)
     // A failure is ignored: it means that the event no longer takes RSVPs.
     const done = await seatOrWaitlistGuest(tx, seats, { personId, email: person.email, rsvpId: newId() }, why)
-    if (done.ok) await store.copyLatestTimeZone(tx, done.value.rsvpId, personId)
+    if (done.ok) await store.copyTimeZoneFromLatestRsvp(tx, done.value.rsvpId, personId)
   })
 }
 

@@ -45,7 +45,7 @@ export async function listRegularsWithoutRsvp(eventId: string): Promise<string[]
 }
 
 /** Copies the time zone from the person's latest RSVP, since a regular's RSVP is made without a browser. */
-export async function copyLatestTimeZone(tx: Tx, rsvpId: string, personId: string): Promise<void> {
+export async function copyTimeZoneFromLatestRsvp(tx: Tx, rsvpId: string, personId: string): Promise<void> {
   await tx.$executeRaw`
     UPDATE "Rsvp" r SET "timeZone" = (
       SELECT o."timeZone" FROM "Rsvp" o WHERE o."personId" = ${personId}::uuid AND o."timeZone" IS NOT NULL
