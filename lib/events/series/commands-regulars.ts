@@ -70,7 +70,7 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
  * Idempotent.
  */
 export async function sendDueCalendarInvitations(): Promise<void> {
-  for (const eventId of await store.listInvitationsDue(reminderTimes.week.from))
+  for (const eventId of await store.listEventsWithDueInvitations(reminderTimes.week.from))
     await transaction(async (tx) => {
       const seats = await lockSeats(tx, eventId)
       if (seats?.event.status !== 'published') return

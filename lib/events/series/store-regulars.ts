@@ -67,7 +67,7 @@ export async function listSeriesForMember(personId: string): Promise<Listed[]> {
 }
 
 /** The ids of events that start within this many ms and have guests whose invitation was delayed. */
-export async function listInvitationsDue(within: number): Promise<string[]> {
+export async function listEventsWithDueInvitations(within: number): Promise<string[]> {
   const rows = await db().$queryRaw<{ id: string }[]>`
     SELECT e."id" FROM "Event" e
      WHERE e."status" = 'published' AND e."overAt" > clock_timestamp() AND e."startsAt" <= clock_timestamp() + ${sqlInterval(within)}
