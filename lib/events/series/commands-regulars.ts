@@ -74,7 +74,7 @@ export async function sendDueCalendarInvitations(): Promise<void> {
     await transaction(async (tx) => {
       const seats = await lockSeats(tx, eventId)
       if (seats?.event.status !== 'published') return
-      const due = (await store.claimDueInvitations(tx, eventId)).map((rsvp) => ({
+      const due = (await store.dequeueDueInvitations(tx, eventId)).map((rsvp) => ({
         ...rsvp,
         why: rsvp.sequence < 0 ? ({ regular: true } as const) : {},
         sequence: rsvp.status === 'going' ? nextCalendarSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence,

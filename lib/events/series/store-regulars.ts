@@ -78,7 +78,7 @@ export async function listEventsWithDueInvitations(within: number): Promise<stri
 /**
  * Marks an event's delayed invitations as no longer due, and returns their RSVPs. The caller must lock the Event row.
  */
-export async function claimDueInvitations(tx: Tx, eventId: string): Promise<RsvpWithEmail[]> {
+export async function dequeueDueInvitations(tx: Tx, eventId: string): Promise<RsvpWithEmail[]> {
   return tx.rsvp.updateManyAndReturn({
     where: { eventId, invitationDue: true, status: { not: 'cancelled' } },
     data: { invitationDue: false },
