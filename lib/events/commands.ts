@@ -10,7 +10,7 @@ import type { CoverAndVenue } from '#lib/events/form/schema'
 import { findCover } from '#lib/events/pictures/store'
 import { createMissingSeriesEvents } from '#lib/events/series/commands-occurrences'
 import { findChangedSettings } from '#lib/events/series/rules-settings'
-import { lockSeriesOf, markSettingsOverridden, setSkippedDates } from '#lib/events/series/store'
+import { lockSeriesOfEvent, markSettingsOverridden, setSkippedDates } from '#lib/events/series/store'
 import { newId } from '#lib/ids'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { unusedSlug } from './commands-slugs.ts'
@@ -127,7 +127,7 @@ async function changeEvent(
 export async function deleteDraft(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
-    const series = await lockSeriesOf(tx, id)
+    const series = await lockSeriesOfEvent(tx, id)
     const seats = await store.lockSeats(tx, id)
     if (!seats) return noSuchEvent()
     const { event, now } = seats

@@ -14,7 +14,7 @@ import type { LockedSeats } from '#lib/events/seats/commands'
 import { hasGuests } from '#lib/events/seats/rules'
 import { computeSeriesTitleNumbers, listTitlesWithSamePrefix } from '#lib/events/series/commands-occurrences'
 import { applySeriesSettings } from '#lib/events/series/rules-settings'
-import { lockSeriesOf } from '#lib/events/series/store'
+import { lockSeriesOfEvent } from '#lib/events/series/store'
 import { lockSeats } from '#lib/events/store'
 import { editConflict, fail, ok, type Result } from '#lib/result'
 import type { Change } from './rules.ts'
@@ -37,7 +37,7 @@ export async function lockAndComputeEventChanges(
   id: string,
   request: ChangeRequest,
 ): Promise<Result<Change[]>> {
-  const series = await lockSeriesOf(tx, id)
+  const series = await lockSeriesOfEvent(tx, id)
   const seats = await lockSeats(tx, id)
   if (!seats) return noSuchEvent()
   const change =

@@ -97,7 +97,7 @@ export async function lockSeriesAndEvents(tx: Tx, id: string): Promise<{ series:
 }
 
 /** Locks the series that an event belongs to, then all events of that series. Null if the event is in no series. */
-export async function lockSeriesOf(tx: Tx, eventId: string): Promise<Series | null> {
+export async function lockSeriesOfEvent(tx: Tx, eventId: string): Promise<Series | null> {
   const event = await tx.event.findUnique({ where: { id: eventId }, select: { seriesId: true } })
   return (event?.seriesId && (await lockSeriesAndEvents(tx, event.seriesId))?.series) || null
 }
