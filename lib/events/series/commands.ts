@@ -72,7 +72,7 @@ export async function editSeries(
     if (!plan.ok) return plan
     const { changes, events, removed, skipped } = plan.value
     await applyChanges(tx, actor, removed)
-    await store.setSeriesDates(tx, events)
+    await store.setSeriesDateOfEvents(tx, events)
     await applyChanges(tx, actor, changes, choices)
     await createMissingSeriesEvents(tx, await store.updateSeries(tx, id, { ...next.value, skipped }, now), now)
     await startDueAnnouncements(tx, { seriesId: id })

@@ -103,7 +103,7 @@ export async function lockSeriesOfEvent(tx: Tx, eventId: string): Promise<Series
 }
 
 /** Saves the `seriesDate` of these events. */
-export async function setSeriesDates(tx: Tx, events: readonly Occurrence[]): Promise<void> {
+export async function setSeriesDateOfEvents(tx: Tx, events: readonly Occurrence[]): Promise<void> {
   await tx.$executeRaw`
     UPDATE "Event" e SET "seriesDate" = n.day
       FROM unnest(${events.map(({ id }) => id)}::uuid[], ${events.map(({ seriesDate }) => seriesDate)}::text[]) AS n(id, day)
