@@ -3,7 +3,7 @@ import { PreviewBeforeSave } from '#components/events/edit/confirm-change.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDay, formatEventTime } from '#lib/date-format'
 import { formatSettingNames } from '#lib/events/series/rules-settings'
-import { planFingerprint, type SeriesPlan } from '#lib/events/series/view'
+import { previewFingerprintOf, type SeriesPlan } from '#lib/events/series/view'
 import { joinWithAnd } from '#lib/wording'
 
 /** Previews what saving a series will do: its next dates, and the changes to its existing events. */
@@ -21,7 +21,7 @@ export function SeriesPreview({
   return (
     <PreviewBeforeSave
       title={again ? 'This has changed. Check it, then save.' : 'Not saved yet. Check the dates first.'}
-      seen={planFingerprint(plan)}
+      seen={previewFingerprintOf(plan)}
     >
       {dates.length === 0 ? <p>There are no more dates.</p> : null}
       <ol className="grid gap-1">

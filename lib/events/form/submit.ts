@@ -5,7 +5,7 @@ import { createSeries } from '#lib/events/series/commands'
 import { previewSeriesEdit } from '#lib/events/series/queries'
 import { seriesBody } from '#lib/events/series/schema'
 import type { SeriesPlan } from '#lib/events/series/view'
-import { planFingerprint } from '#lib/events/series/view'
+import { previewFingerprintOf } from '#lib/events/series/view'
 import { parse } from '#lib/http/handler/parse'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
 import type { Result } from '#lib/result'
@@ -58,6 +58,6 @@ export async function previewOrCreateSeries(
   if (!series.ok) return series
   const plan = await runAction((actor) => previewSeriesEdit(actor, null, series.value))
   if (!plan.ok) return plan
-  if (values.seen !== planFingerprint(plan.value)) return ok({ plan: plan.value })
+  if (values.seen !== previewFingerprintOf(plan.value)) return ok({ plan: plan.value })
   return runAction((actor) => createSeries(actor, series.value, copiedFrom.parse(values).copyOf, extras))
 }

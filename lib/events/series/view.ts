@@ -34,7 +34,7 @@ export type SeriesPlan = {
 }
 
 /** A fingerprint of a preview, to detect whether it has changed since the organizer saw it. */
-export function planFingerprint({ dates, changed, removed, kept, confirmation }: SeriesPlan): string {
+export function previewFingerprintOf({ dates, changed, removed, kept, confirmation }: SeriesPlan): string {
   return [
     ...dates.map(({ startsAt, endsAt }) => `${startsAt}/${endsAt}`),
     changed,

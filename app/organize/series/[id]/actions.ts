@@ -14,7 +14,7 @@ import { editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#l
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { getSeriesForOrganizer, previewSeriesEdit, previewSeriesEnd } from '#lib/events/series/queries'
 import { seriesBody, seriesDateBody, seriesEndBody } from '#lib/events/series/schema'
-import { planFingerprint } from '#lib/events/series/view'
+import { previewFingerprintOf } from '#lib/events/series/view'
 import { parse } from '#lib/http/handler/parse'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { runAction } from '#lib/http/run-action'
@@ -38,7 +38,7 @@ export async function saveSeries(_before: SeriesState, form: FormData): Promise<
   if (!series.ok) return refused(series.failure)
   const plan = await runAction((actor) => previewSeriesEdit(actor, which.value.id, series.value))
   if (!plan.ok) return refused(plan.failure)
-  if (values.seen !== planFingerprint(plan.value)) return { failure: null, values, plan: plan.value }
+  if (values.seen !== previewFingerprintOf(plan.value)) return { failure: null, values, plan: plan.value }
   const choices = parse(choicesBody, values)
   if (!choices.ok) return { failure: choices.failure, values, plan: plan.value }
   const saved = await runAction((actor) =>
