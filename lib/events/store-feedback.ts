@@ -17,7 +17,7 @@ const unthanked = (eventId: string) => Prisma.sql`
  * Marks up to `limit` guests as thanked, and returns them. It waits for locked rows instead of skipping them: the job
  * runs once, and an unmarked guest who also requested the notes would get that other email instead.
  */
-export async function claimUnthankedGuests(
+export async function markNextGuestsThanked(
   tx: Tx,
   eventId: string,
   limit: number,

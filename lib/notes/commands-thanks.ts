@@ -1,5 +1,5 @@
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
-import { claimUnthankedGuests, notesAreQueued } from '#lib/events/store-feedback'
+import { markNextGuestsThanked, notesAreQueued } from '#lib/events/store-feedback'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { sendRequestedNotes } from './requests.ts'
@@ -31,7 +31,7 @@ export async function sendQueuedThanksNow(eventId: string): Promise<void> {
 
 function enqueueThanksBatch(eventId: string): Promise<number> {
   return transaction(async (tx) => {
-    const guests = await claimUnthankedGuests(tx, eventId, mailBatchSize)
+    const guests = await markNextGuestsThanked(tx, eventId, mailBatchSize)
     const mails = guests.map(({ rsvpId, email: to }) => ({ kind: 'event-thanks' as const, to, payload: { rsvpId } }))
     await enqueueMails(tx, mails, { bulk: true })
     return guests.length
