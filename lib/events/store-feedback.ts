@@ -32,7 +32,7 @@ export async function markNextGuestsThanked(
 }
 
 /** How many guests would get the thank-you email. */
-export async function countUnthanked(eventId: string): Promise<number> {
+export async function countUnthankedGuests(eventId: string): Promise<number> {
   const rows = await db().$queryRaw<{ count: number }[]>`SELECT count(*)::int AS count FROM ${unthanked(eventId)}`
   return rows[0]?.count ?? 0
 }
@@ -48,7 +48,7 @@ export const notesAreQueued = Prisma.sql`EXISTS (SELECT FROM graphile_worker.job
 export async function readPendingThanks(eventId: string): Promise<PendingThanks | null> {
   const [row] = await db().$queryRaw<Omit<PendingThanks, 'guests'>[]>`
     SELECT ${waitingForNotes} AS "asked", ${notesAreQueued} AS "isQueued" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
-  return row ? { ...row, guests: await countUnthanked(eventId) } : null
+  return row ? { ...row, guests: await countUnthankedGuests(eventId) } : null
 }
 
 /** How many people have requested notes and not yet received them, by event id. */

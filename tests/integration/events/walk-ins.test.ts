@@ -6,7 +6,7 @@ import { getCheckInList } from '#lib/events/check-in/queries'
 import { seatGuest } from '#lib/events/guests/commands'
 import { getEvent, getEventWithGuestCounts } from '#lib/events/queries'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
-import { countUnthanked } from '#lib/events/store-feedback'
+import { countUnthankedGuests } from '#lib/events/store-feedback'
 import { getGuestsFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
 import { aMember, anEvent, codeOf, fromNow, hour, rsvpsOf, valued } from '#tests/support/factories'
@@ -68,7 +68,7 @@ it('counts and lists them after the event, and sends the notes to those with an 
   expect(valued(await getEventWithGuestCounts(olga, event.id)).came).toBe(1)
   valued(await addWalkIn(olga, event.id, { id: newId(), name: 'Di', email: 'di@example.org' }))
   expect(await getEvent(visitor, event.slug)).toMatchObject({ came: 2 })
-  expect(await countUnthanked(event.id)).toBe(1)
+  expect(await countUnthankedGuests(event.id)).toBe(1)
   const rows = valued(await getGuestsFile(olga, event.id)).text.split('\r\n')
   expect(rows.slice(1, 3)).toEqual([
     expect.stringMatching(/^Di,di@example\.org,going/),

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { countUnthanked } from '#lib/events/store-feedback'
+import { countUnthankedGuests } from '#lib/events/store-feedback'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { thankGuests } from '#lib/notes/commands-thanks'
@@ -87,7 +87,7 @@ it('emails no one else for a request, such as guests who were added after the pu
   await runDueJobs()
   const { id: personId } = await aMember('Ana')
   await db().rsvp.create({ data: { id: newId(), eventId: event.id, personId, status: 'going', queuedAt: new Date() } })
-  expect(await countUnthanked(event.id)).toBe(1)
+  expect(await countUnthankedGuests(event.id)).toBe(1)
   valued(await confirmNotesRequest(await event.ask(gus)))
   await runDueJobs()
   expect(await sent()).toEqual([`notes-sent ${gus}`])
