@@ -45,7 +45,7 @@ export const waitingForNotes = Prisma.sql`(SELECT count(DISTINCT q."email")::int
 export const notesAreQueued = Prisma.sql`EXISTS (SELECT FROM graphile_worker.jobs j WHERE j."key" = 'thanks:' || e."id")`
 
 /** Counts who still waits for an event's notes email; null if there is no such event. */
-export async function readPendingThanks(eventId: string): Promise<PendingThanks | null> {
+export async function readNotesEmailBacklog(eventId: string): Promise<PendingThanks | null> {
   const [row] = await db().$queryRaw<Omit<PendingThanks, 'guests'>[]>`
     SELECT ${waitingForNotes} AS "asked", ${notesAreQueued} AS "isQueued" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
   return row ? { ...row, guests: await countUnthankedGuests(eventId) } : null

@@ -4,7 +4,7 @@ import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import type { PendingThanks } from '#lib/events/schema-feedback'
 import { findEvent } from '#lib/events/store'
-import { readPendingThanks } from '#lib/events/store-feedback'
+import { readNotesEmailBacklog } from '#lib/events/store-feedback'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { isTooLateForReminder, type OptionalMail, optionalMails, reminderTime } from './rules.ts'
@@ -57,5 +57,5 @@ export async function getRemindersByEventId(
 
 /** How many people get the notes by email when they are next published or saved. Null for everyone but organizers. */
 export async function getThankYouRecipientCount(actor: Actor, eventId: string): Promise<PendingThanks | null> {
-  return mayEditEvents(actor) && isId(eventId) ? readPendingThanks(eventId) : null
+  return mayEditEvents(actor) && isId(eventId) ? readNotesEmailBacklog(eventId) : null
 }
