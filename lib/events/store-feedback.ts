@@ -60,7 +60,7 @@ export async function countOpenNotesRequests(tx: Tx): Promise<Map<string, number
 }
 
 /** Marks a guest as not thanked, if the notes were unpublished before sending. The next publication sends the email. */
-export async function resetThanked(tx: Tx, rsvpId: string): Promise<void> {
+export async function markGuestUnthanked(tx: Tx, rsvpId: string): Promise<void> {
   await tx.rsvp.updateMany({ where: { id: rsvpId }, data: { thankedAt: null } })
 }
 

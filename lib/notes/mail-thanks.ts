@@ -8,7 +8,7 @@ import { env } from '#lib/env'
 import { countAttendance, hasAttended } from '#lib/events/check-in/store-attendance'
 import { readEventCard } from '#lib/events/mail-parts'
 import { feedbackExpiry, feedbackTokenScope } from '#lib/events/schema-feedback'
-import { findGuest, findNextPublishedEvent, resetThanked } from '#lib/events/store-feedback'
+import { findGuest, findNextPublishedEvent, markGuestUnthanked } from '#lib/events/store-feedback'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
 import { textOf } from '#lib/markdown/excerpt'
@@ -80,7 +80,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     if (!seated && !came) return null
     const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
     if (notes?.status !== 'published' || event.status !== 'published') {
-      await resetThanked(db(), rsvpId)
+      await markGuestUnthanked(db(), rsvpId)
       return null
     }
     const site = await getSite(visitor)
