@@ -12,7 +12,7 @@ export async function getLatestEvent(actor: Actor): Promise<EventView | null> {
 /** The title for a copy of an event, with the next free number in its series. */
 export async function getTitleForEventCopy(actor: Actor, title: string): Promise<string> {
   const series = isOrganizer(actor) ? splitTitleAtNumber(title) : null
-  return series ? titleWithNextFreeNumber(title, await rows.listTitles(series.before)) : title
+  return series ? titleWithNextFreeNumber(title, await rows.listTitlesStartingWith(series.before)) : title
 }
 
 /**

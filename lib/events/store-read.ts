@@ -181,7 +181,7 @@ export async function listEventsById(ids: readonly string[]): Promise<EventView[
 }
 
 /** Titles that start with `beginning`, ignoring case. */
-export async function listTitles(beginning: string, tx: Tx = db()): Promise<string[]> {
+export async function listTitlesStartingWith(beginning: string, tx: Tx = db()): Promise<string[]> {
   const where = { title: { startsWith: beginning.replace(/[\\%_]/g, '\\$&'), mode: 'insensitive' as const } }
   return (await tx.event.findMany({ where, select: { title: true } })).map(({ title }) => title)
 }

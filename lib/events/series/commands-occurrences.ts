@@ -9,7 +9,7 @@ import { eventRowOf, toEventRow } from '#lib/events/rules-row'
 import { splitTitleAtNumber } from '#lib/events/rules-title-numbers'
 import type { EventMode } from '#lib/events/schema'
 import { createEvent, publishEventRow, sharedPrivacy } from '#lib/events/store'
-import { listTitles } from '#lib/events/store-read'
+import { listTitlesStartingWith } from '#lib/events/store-read'
 import { storeEventUids } from '#lib/events/uids'
 import { newId } from '#lib/ids'
 import { enqueueSeatRegulars } from './commands-regulars.ts'
@@ -54,7 +54,7 @@ export function datesWithoutEvent(series: Series, events: readonly Slot[], now: 
 
 /** The titles of all events that have the same text before their number as this one. */
 export function listTitlesWithSamePrefix(tx: Tx, title: string): Promise<string[]> {
-  return listTitles(splitTitleAtNumber(title)?.before ?? title, tx)
+  return listTitlesStartingWith(splitTitleAtNumber(title)?.before ?? title, tx)
 }
 
 /**
