@@ -41,7 +41,7 @@ export async function createEvent(
     const id = newId()
     const slug = await unusedSlug(tx, id, input)
     const cover = copyOf ? await findCover(tx, { of: 'event', id: copyOf }) : {}
-    const privacy = copyOf ? await store.sharedPrivacy(tx, { id: copyOf }) : {}
+    const privacy = copyOf ? await store.readCommonPrivacySettings(tx, { id: copyOf }) : {}
     if (!(await store.createEvent(tx, { ...row.value, ...cover, ...privacy, id, slug })))
       throw new Error('A free address was taken.')
     await storeEventUids(tx, calendarHost(), id)

@@ -217,7 +217,7 @@ export async function findRsvpWithPerson(eventId: string, personId: string) {
 }
 
 /** The privacy settings that all matching events share, for a new event to copy. All are off if no event matches. */
-export async function sharedPrivacy(
+export async function readCommonPrivacySettings(
   tx: Tx,
   where: { id: string } | { seriesId: string },
 ): Promise<Pick<Event, 'chathamHouse' | 'notesHidden'>> {

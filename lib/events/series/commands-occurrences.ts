@@ -8,7 +8,7 @@ import { calendarHost } from '#lib/events/queries-calendar'
 import { eventRowOf, toEventRow } from '#lib/events/rules-row'
 import { splitTitleAtNumber } from '#lib/events/rules-title-numbers'
 import type { EventMode } from '#lib/events/schema'
-import { createEvent, publishEventRow, sharedPrivacy } from '#lib/events/store'
+import { createEvent, publishEventRow, readCommonPrivacySettings } from '#lib/events/store'
 import { listTitlesStartingWith } from '#lib/events/store-read'
 import { storeEventUids } from '#lib/events/uids'
 import { newId } from '#lib/ids'
@@ -112,7 +112,7 @@ export async function createMissingSeriesEvents(tx: Tx, series: Series, now: Dat
   const { changes, added } = await computeSeriesTitleNumbers(tx, series, now, { days })
   await applyChanges(tx, null, changes)
   const made: string[] = []
-  const privacy = await sharedPrivacy(tx, copyOf ? { id: copyOf } : { seriesId: series.id })
+  const privacy = await readCommonPrivacySettings(tx, copyOf ? { id: copyOf } : { seriesId: series.id })
   for (const day of added) made.push(await createOccurrence(tx, series, { ...day, ...privacy }, now))
   return made
 }
