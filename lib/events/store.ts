@@ -227,7 +227,7 @@ export async function readCommonPrivacySettings(
 }
 
 /** The email addresses of an event’s moderators, including invited ones who have not signed in yet. */
-export async function moderatorAddresses(tx: Tx, eventId: string): Promise<string[]> {
+export async function listModeratorEmails(tx: Tx, eventId: string): Promise<string[]> {
   const where = { removedAt: null, moderates: { some: { eventId } } }
   const people = await tx.person.findMany({ where, select: { email: true }, orderBy: { id: 'asc' } })
   const invited = await tx.moderatorInvitation.findMany({ where: { eventId }, select: { email: true } })

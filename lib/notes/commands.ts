@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { noSuchEvent } from '#lib/events/rules'
-import { moderatorAddresses } from '#lib/events/store'
+import { listModeratorEmails } from '#lib/events/store'
 import { isId } from '#lib/ids'
 import { enqueueMails } from '#lib/mail/outbox'
 import { pictureIdOf } from '#lib/markdown/links'
@@ -80,7 +80,7 @@ async function emailEditors(
   const eventId = event.id
   const where = { eventRoles: { some: { eventId, role: 'note-taker' } } }
   const takers = (await tx.person.findMany({ where, select: { email: true } })).map(({ email }) => email)
-  const editors = new Set([...(await organizerAddresses(tx)), ...(await moderatorAddresses(tx, eventId)), ...takers])
+  const editors = new Set([...(await organizerAddresses(tx)), ...(await listModeratorEmails(tx, eventId)), ...takers])
   await enqueueMails(
     tx,
     [...editors].map((to) => ({ kind: 'notes-drafted', to, payload: { eventId, saved } })),

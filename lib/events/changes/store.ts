@@ -5,7 +5,7 @@ import { hasAttendance } from '#lib/events/check-in/store-attendance'
 import { listRoleRecipients } from '#lib/events/roles/store'
 import { mergeEditedQuestions, questionsOf } from '#lib/events/rules-questions'
 import { listActiveRsvps } from '#lib/events/seats/store-rsvps'
-import { moderatorAddresses } from '#lib/events/store'
+import { listModeratorEmails } from '#lib/events/store'
 import { notify } from '#lib/realtime/port'
 import type { Change } from './rules.ts'
 import type { ChangeContext, EventVersion, RoleHolder } from './rules-context.ts'
@@ -13,7 +13,7 @@ import { listUnansweredInvitees, readDependentRecordKinds } from './store-depend
 
 /** Everyone with a role at an event, also moderators who have not signed in yet. */
 async function listAllRoleHolders(tx: Tx, eventId: string): Promise<RoleHolder[]> {
-  const moderators = (await moderatorAddresses(tx, eventId)).map((email) => ({ email, role: 'moderator' as const }))
+  const moderators = (await listModeratorEmails(tx, eventId)).map((email) => ({ email, role: 'moderator' as const }))
   return [...moderators, ...(await listRoleRecipients(tx, eventId))]
 }
 
