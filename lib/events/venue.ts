@@ -115,7 +115,7 @@ export async function getEditablePlace(actor: Actor, eventId: string): Promise<R
 }
 
 /** How to join online, and the door code, for guests with a seat, the event's moderators, and organizers. */
-export async function getEventAccess(actor: Actor, eventId: string): Promise<EventAccess | null> {
+export async function getMeetingLinkAndDoorCode(actor: Actor, eventId: string): Promise<EventAccess | null> {
   return actor.kind === 'member' ? readEventAccess(eventId, isOrganizer(actor) ? null : actor.id) : null
 }
 

@@ -8,7 +8,7 @@ import { getCheckInList } from '#lib/events/check-in/queries'
 import { getGuests } from '#lib/events/guests/queries'
 import { getEvent } from '#lib/events/queries'
 import { questionsOf } from '#lib/events/rules-questions'
-import { getEventAccess } from '#lib/events/venue'
+import { getMeetingLinkAndDoorCode } from '#lib/events/venue'
 import { guestRows } from '#lib/export/rules-guests'
 import { Breach } from '#tests/season/breach'
 import { calendarOf, invitationTokens, type Mail } from '#tests/season/inbox'
@@ -168,7 +168,7 @@ async function checkPages(world: World, event: StoredEvent): Promise<void> {
       world,
       person,
       [event],
-      JSON.stringify(await getEventAccess(person, event.id)),
+      JSON.stringify(await getMeetingLinkAndDoorCode(person, event.id)),
       `the page of ${labelOf(event)}`,
     )
 }

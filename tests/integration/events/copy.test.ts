@@ -13,7 +13,7 @@ import { getTitleForEventCopy } from '#lib/events/queries-lists'
 import { volunteerForRole } from '#lib/events/roles/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
-import { getDirections, getEventAccess, saveVenue } from '#lib/events/venue'
+import { getDirections, getMeetingLinkAndDoorCode, saveVenue } from '#lib/events/venue'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 
 const typed = {
@@ -67,7 +67,7 @@ it('copies all that an organizer set up for an event, but none of its people and
   valued(await volunteerForRole(ana, id, 'host'))
   await db().event.update({ where: { id }, data: { approves: true } })
   valued(await assignModerator(olga, id, mo.email))
-  expect(await getEventAccess(ana, id)).toMatchObject({ doorCode: 'QX-7788' })
+  expect(await getMeetingLinkAndDoorCode(ana, id)).toMatchObject({ doorCode: 'QX-7788' })
 
   const made = await copy(olga, id)
   const [before, after] = [await read(id), await read(made.id)]
@@ -90,7 +90,7 @@ it('copies all that an organizer set up for an event, but none of its people and
   expect(valued(await getEventWithGuestCounts(olga, made.id))).toMatchObject({ parties: [], moderators: [] })
   expect(await db().eventRole.count({ where: { eventId: made.id } })).toBe(0)
   for (const who of [visitor, ana, mo]) {
-    expect(await getEventAccess(who, made.id)).toBeNull()
+    expect(await getMeetingLinkAndDoorCode(who, made.id)).toBeNull()
     expect(JSON.stringify(await getEvent(who, slug))).not.toMatch(/secret-room|QX-7788/)
   }
   expect(codeOf(await getEventWithGuestCounts(mo, made.id))).not.toBe('ok')

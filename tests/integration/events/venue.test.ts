@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { editEvent } from '#lib/events/commands'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
-import { getDirections, getEventAccess, getVenue, saveVenue } from '#lib/events/venue'
+import { getDirections, getMeetingLinkAndDoorCode, getVenue, saveVenue } from '#lib/events/venue'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 import { deliver, mailbox } from '#tests/support/mails'
 
@@ -18,10 +18,10 @@ it('gives the door code to guests with a seat, by email and on the page, and dir
   valued(await saveVenue(olga, { id: event.id, directions, doorCode: 'tulip#4' }))
   valued(await rsvpAsMember(ana, event.id))
   const known = { joinUrl: null, joinDetails: null, doorCode: 'tulip#4' }
-  expect(await getEventAccess(ana, event.id)).toEqual(known)
-  expect(await getEventAccess(olga, event.id)).toEqual(known)
-  for (const actor of [mia, visitor]) expect(await getEventAccess(actor, event.id)).toBeNull()
-  expect(await getEventAccess(ana, next.id)).toBeNull()
+  expect(await getMeetingLinkAndDoorCode(ana, event.id)).toEqual(known)
+  expect(await getMeetingLinkAndDoorCode(olga, event.id)).toEqual(known)
+  for (const actor of [mia, visitor]) expect(await getMeetingLinkAndDoorCode(actor, event.id)).toBeNull()
+  expect(await getMeetingLinkAndDoorCode(ana, next.id)).toBeNull()
   expect(await getDirections(visitor, next)).toBe(directions)
   await deliver()
   const [mail] = await mailbox(ana.email)
@@ -30,7 +30,7 @@ it('gives the door code to guests with a seat, by email and on the page, and dir
   expect(mail?.html).toContain('src="data:image/png;base64,')
   for (const { content } of mail?.attachments ?? []) expect(content).not.toContain('tulip')
   valued(await cancelRsvpAsMember(ana, event.id))
-  expect(await getEventAccess(ana, event.id)).toBeNull()
+  expect(await getMeetingLinkAndDoorCode(ana, event.id)).toBeNull()
 })
 
 it('gives guests with a seat in person or online only what they need for that', async () => {
@@ -40,9 +40,13 @@ it('gives guests with a seat in person or online only what they need for that', 
   valued(await rsvpAsMember(ana, event.id, { mode: 'in-person' }))
   valued(await rsvpAsMember(bo, event.id, { mode: 'online' }))
   const online = { joinUrl: event.joinUrl, joinDetails: 'Passcode: mocha' }
-  expect(await getEventAccess(ana, event.id)).toEqual({ joinUrl: null, joinDetails: null, doorCode: 'tulip#4' })
-  expect(await getEventAccess(bo, event.id)).toEqual({ ...online, doorCode: null })
-  expect(await getEventAccess(olga, event.id)).toEqual({ ...online, doorCode: 'tulip#4' })
+  expect(await getMeetingLinkAndDoorCode(ana, event.id)).toEqual({
+    joinUrl: null,
+    joinDetails: null,
+    doorCode: 'tulip#4',
+  })
+  expect(await getMeetingLinkAndDoorCode(bo, event.id)).toEqual({ ...online, doorCode: null })
+  expect(await getMeetingLinkAndDoorCode(olga, event.id)).toEqual({ ...online, doorCode: 'tulip#4' })
   await deliver()
   const told = async ({ email }: { email: string }) => {
     const [mail] = await mailbox(email)
@@ -65,7 +69,7 @@ it('says how to join until an hour after the end, because meetings run over', as
       where: { id: event.id },
       data: { endsAt, startsAt: new Date(endsAt.getTime() - 3_600_000) },
     })
-    return (await getEventAccess(ana, event.id))?.joinUrl
+    return (await getMeetingLinkAndDoorCode(ana, event.id))?.joinUrl
   }
   expect(await endedFor(59)).toBe(event.joinUrl)
   expect(await endedFor(61)).toBeUndefined()

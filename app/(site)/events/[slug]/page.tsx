@@ -37,7 +37,7 @@ import { getEvent, getEventWithGuestCounts, getMyRsvpLink } from '#lib/events/qu
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'
 import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo'
 import { placeLabelForViewer } from '#lib/events/schema-venue'
-import { getDirections, getEventAccess } from '#lib/events/venue'
+import { getDirections, getMeetingLinkAndDoorCode } from '#lib/events/venue'
 import { asAttended, asPublished, describeEvent, isPast } from '#lib/events/view'
 import { keepQuery } from '#lib/http/keep-query'
 import { getHighlights } from '#lib/notes/queries-highlights'
@@ -117,7 +117,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     currentFormDraft('rsvp', draft),
     currentFormDraft('rsvp-again', draft),
     getMyRsvpLink(actor, event),
-    event.mine || event.moderates || isOrganizer(actor) ? getEventAccess(actor, event.id) : null,
+    event.mine || event.moderates || isOrganizer(actor) ? getMeetingLinkAndDoorCode(actor, event.id) : null,
     getMyJoinPath(actor, event),
     over ? '' : getDirections(actor, asAttended(event)),
     over ? null : getVenuePhoto(actor, asAttended(event)),
