@@ -123,7 +123,7 @@ export async function getMeetingLinkAndDoorCode(actor: Actor, eventId: string): 
  * How to join online, and the door code, for a seated guest identified by an RSVP link. `joinUrl` is their personal
  * link.
  */
-export async function getLinkAccess(_actor: Actor, link: RsvpLinkView): Promise<EventAccess | null> {
+export async function getJoinDetailsByRsvpLink(_actor: Actor, link: RsvpLinkView): Promise<EventAccess | null> {
   if (link.state !== 'going' || link.personId === null) return null
   const access = await readEventAccess(link.event.id, link.personId)
   return access && { ...access, joinUrl: await findPersonalMeetingPath(link.event.id, link.personId) }

@@ -19,7 +19,7 @@ import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getAddToCalendarLinks, getRsvpLinkPageData } from '#lib/events/queries'
 import { reminderTime } from '#lib/events/reminders/rules'
 import { placeLabelForViewer } from '#lib/events/schema-venue'
-import { getDirections, getLinkAccess } from '#lib/events/venue'
+import { getDirections, getJoinDetailsByRsvpLink } from '#lib/events/venue'
 import { asAttended, isPast, placeInWords } from '#lib/events/view'
 import { markTokenPage } from '#lib/http/context'
 import { statusOf } from '#lib/http/handler/problem'
@@ -47,7 +47,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
     ? await getCarryOverTopicsForRsvp(actor, { eventId: event.id, personId, mayActForGuest })
     : null
   const draft = await currentFormDraft('rsvp-link', draftId)
-  const access = await getLinkAccess(actor, link.value)
+  const access = await getJoinDetailsByRsvpLink(actor, link.value)
   const directions = access ? await getDirections(actor, attended) : ''
   const calendarLinks = past ? null : await getAddToCalendarLinks(actor, link.value)
   const photo = access ? await getVenuePhoto(actor, attended) : null
