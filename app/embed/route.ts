@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { getUpcomingEvents } from '#lib/events/queries-lists'
-import { embeddedEventCount, embedPage } from '#lib/events/view-embed'
+import { embeddedEventCount, renderEmbedPage } from '#lib/events/view-embed'
 import { feedResponse } from '#lib/http/feed'
 import { externalSiteName, getSite } from '#lib/site/queries'
 
@@ -13,7 +13,7 @@ export function GET(request: Request): Promise<Response> {
     const theme = new URL(request.url).searchParams.get('theme')
     return {
       type: 'text/html; charset=utf-8',
-      text: embedPage(named, events, { siteUrl: env().siteUrl, theme, now: new Date() }),
+      text: renderEmbedPage(named, events, { siteUrl: env().siteUrl, theme, now: new Date() }),
     }
   })
 }

@@ -53,7 +53,7 @@ function itemOf(event: EventView, { hourCycle }: Site, siteUrl: string, now: Dat
  * The HTML of `/embed`, which lists upcoming events in an iframe. Its links open in a new tab, since no other page may
  * be framed. `theme` is "dark" or "auto"; any other value means light.
  */
-export function embedPage(
+export function renderEmbedPage(
   site: Site,
   events: readonly EventView[],
   { siteUrl, theme, now }: { siteUrl: string; theme: string | null; now: Date },
