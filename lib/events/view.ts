@@ -82,7 +82,7 @@ export function describeEvent(event: EventPageView, length: number): string {
 }
 
 /** The event as the viewer attends it: with a separate seat, it is shown as only in person or only online. */
-export function asAttended(event: EventPageView): EventPageView {
+export function withViewerAttendanceMode(event: EventPageView): EventPageView {
   const mode = event.mine?.state === 'going' ? event.mine.mode : null
   return mode === null ? event : { ...event, mode, place: mode === 'online' ? null : event.place }
 }

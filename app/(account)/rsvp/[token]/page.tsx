@@ -20,7 +20,7 @@ import { getAddToCalendarLinks, getRsvpLinkPageData } from '#lib/events/queries'
 import { reminderTime } from '#lib/events/reminders/rules'
 import { placeLabelForViewer } from '#lib/events/schema-venue'
 import { getDirections, getJoinDetailsByRsvpLink } from '#lib/events/venue'
-import { asAttended, isPast, placeInWords } from '#lib/events/view'
+import { isPast, placeInWords, withViewerAttendanceMode } from '#lib/events/view'
 import { markTokenPage } from '#lib/http/context'
 import { statusOf } from '#lib/http/handler/problem'
 import { newId } from '#lib/ids'
@@ -37,7 +37,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const link = await getRsvpLinkPageData(actor, token)
   if (!link.ok) return brokenLinkPage({ lead: link.failure.message }, statusOf(link.failure))
   const { event } = link.value
-  const attended = asAttended(event)
+  const attended = withViewerAttendanceMode(event)
   const past = isPast(event, new Date())
   const board = await getPublicTopicsOfEvent(actor, event.id)
   const { personId, mayActForGuest, state } = link.value

@@ -38,7 +38,7 @@ import { getEventRoles, getTalks } from '#lib/events/roles/queries'
 import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo'
 import { placeLabelForViewer } from '#lib/events/schema-venue'
 import { getDirections, getMeetingLinkAndDoorCode } from '#lib/events/venue'
-import { asAttended, asPublished, describeEvent, isPast } from '#lib/events/view'
+import { asPublished, describeEvent, isPast, withViewerAttendanceMode } from '#lib/events/view'
 import { keepQuery } from '#lib/http/keep-query'
 import { getHighlights } from '#lib/notes/queries-highlights'
 import { getEventWarmUp } from '#lib/notes/queries-warm-up'
@@ -119,8 +119,8 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     getMyRsvpLink(actor, event),
     event.mine || event.moderates || isOrganizer(actor) ? getMeetingLinkAndDoorCode(actor, event.id) : null,
     getMyJoinPath(actor, event),
-    over ? '' : getDirections(actor, asAttended(event)),
-    over ? null : getVenuePhoto(actor, asAttended(event)),
+    over ? '' : getDirections(actor, withViewerAttendanceMode(event)),
+    over ? null : getVenuePhoto(actor, withViewerAttendanceMode(event)),
     getEventRoles(actor, event.id),
     over ? null : getMyUndoCancelPreview(actor, event),
     getTalks(actor, found),
@@ -203,8 +203,8 @@ export default async function EventPage({ params, searchParams }: Props): Promis
               )}
             </DateTimeRow>
             <LocationRow
-              event={asAttended(event)}
-              words={placeLabelForViewer(asAttended(event), past, { state: event.mine?.state, access })}
+              event={withViewerAttendanceMode(event)}
+              words={placeLabelForViewer(withViewerAttendanceMode(event), past, { state: event.mine?.state, access })}
               map={!over}
             />
           </>
