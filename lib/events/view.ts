@@ -88,7 +88,7 @@ export function withViewerAttendanceMode(event: EventPageView): EventPageView {
 }
 
 /** A draft as its guests will see it. */
-export function asPublished(event: EventPageView): EventPageView {
+export function previewDraftAsPublished(event: EventPageView): EventPageView {
   return { ...event, status: 'published', mine: null, moderates: false }
 }
 

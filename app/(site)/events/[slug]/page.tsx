@@ -38,7 +38,7 @@ import { getEventRoles, getTalks } from '#lib/events/roles/queries'
 import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo'
 import { placeLabelForViewer } from '#lib/events/schema-venue'
 import { getDirections, getMeetingLinkAndDoorCode } from '#lib/events/venue'
-import { asPublished, describeEvent, isPast, withViewerAttendanceMode } from '#lib/events/view'
+import { describeEvent, isPast, previewDraftAsPublished, withViewerAttendanceMode } from '#lib/events/view'
 import { keepQuery } from '#lib/http/keep-query'
 import { getHighlights } from '#lib/notes/queries-highlights'
 import { getEventWarmUp } from '#lib/notes/queries-warm-up'
@@ -89,7 +89,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   // Only organizers can load a draft event. They see it as guests will once it is published.
   const draftEvent = found.status === 'draft' ? await getEventWithGuestCounts(actor, found.id) : null
   const preview = draftEvent?.ok ? draftEvent.value : null
-  const event = preview ? asPublished(found) : found
+  const event = preview ? previewDraftAsPublished(found) : found
   const { draft, sent, said } = await searchParams
   const past = isPast(event, new Date())
   const cancelled = event.status === 'cancelled'
