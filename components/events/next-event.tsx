@@ -6,7 +6,7 @@ import { EmptyCup } from '#components/ui/empty.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
-import { type EventView, placeInWords } from '#lib/events/view'
+import { type EventView, formatShortPlace } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { EventCover } from './event-cover.tsx'
 import { DateTimeRow } from './event-date-time.tsx'
@@ -39,7 +39,7 @@ export function NextEvent({
             <TextLink href={paths.event(event.slug)}>{event.title}</TextLink>
           </h2>
           <DateTimeRow event={event} readerZone={readerZone} />
-          <LocationRow event={event} words={placeInWords(event)} map={false} />
+          <LocationRow event={event} words={formatShortPlace(event)} map={false} />
           <div className="next-event-foot">
             <p className="people-row">
               {showsAvatars ? <Avatars names={names} total={event.going} most={3} /> : null}

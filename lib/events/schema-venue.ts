@@ -5,7 +5,7 @@ import { operation } from '#lib/http/handler/operation'
 import { checkbox, id, label, optional, optionalBoolean, prose, revisionNumber } from '#lib/text'
 import type { EventMode } from './schema.ts'
 import { eventParams } from './schema-organizers.ts'
-import { placeInWords, placeLabel } from './view.ts'
+import { formatShortPlace, placeLabel } from './view.ts'
 
 /** A place's directions and door code. Organizers edit both; only guests with a seat see the door code. */
 export type Venue = { directions: string; doorCode: string | null; revision: number }
@@ -20,7 +20,7 @@ export function mapUrl(place: string): string {
 
 /** The short name of an event's place, for cards: "Café Central" for "Café Central, 100 Pine St". */
 export function placeName({ mode, place }: { mode: EventMode; place: string | null }): string {
-  return placeInWords({ mode, place: place?.split(', ')[0] ?? null })
+  return formatShortPlace({ mode, place: place?.split(', ')[0] ?? null })
 }
 
 /** Splits a place label into the place's name, the separator after it, and the rest. */
@@ -40,7 +40,7 @@ export function placeLabelForViewer(
 ): string {
   const hasLeft = seat.state !== undefined && seat.state !== 'unconfirmed' && !isActiveRsvp(seat.state)
   return !past && (seat.access?.joinUrl || hasLeft)
-    ? placeInWords(event)
+    ? formatShortPlace(event)
     : placeLabel(event, past, seat.state === 'going')
 }
 

@@ -4,7 +4,7 @@ import { escapeHtml } from '#lib/html'
 import { paths } from '#lib/paths'
 import { accentShades } from '#lib/site/rules-accent'
 import type { SiteView } from '#lib/site/view'
-import { type EventView, placeInWords } from './view.ts'
+import { type EventView, formatShortPlace } from './view.ts'
 
 export const embeddedEventCount = 3
 
@@ -46,7 +46,7 @@ function itemOf(event: EventView, { hourCycle }: Site, siteUrl: string, now: Dat
   return `<li><a href="${escapeHtml(siteUrl + paths.event(event.slug))}" target="_blank">
 <img src="${escapeHtml(picture)}" alt=""${cover ? ' class="whole"' : ''}><div><strong dir="auto">${escapeHtml(event.title)}</strong>
 <small><time datetime="${event.startsAt}">${escapeHtml(formatDayWithYearIfFar(start, timeZone, now))}</time></small>
-<small>${escapeHtml(time)}<bdi>${escapeHtml(placeInWords(event))}</bdi></small></div></a></li>`
+<small>${escapeHtml(time)}<bdi>${escapeHtml(formatShortPlace(event))}</bdi></small></div></a></li>`
 }
 
 /**

@@ -93,7 +93,7 @@ export function previewDraftAsPublished(event: EventPageView): EventPageView {
 }
 
 /** An event's place as short text, such as "Café Central, or online". It says nothing about the link to join. */
-export function placeInWords({ mode, place }: { mode: EventMode; place: string | null }): string {
+export function formatShortPlace({ mode, place }: { mode: EventMode; place: string | null }): string {
   if (mode === 'in-person') return place ?? 'In person'
   return mode === 'online' || !place ? 'Online' : `${place}, or online`
 }

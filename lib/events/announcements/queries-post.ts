@@ -6,7 +6,7 @@ import { env } from '#lib/env'
 import { mayEditEvents } from '#lib/events/policy'
 import type { EventMode } from '#lib/events/schema'
 import { findEvent } from '#lib/events/store'
-import { placeInWords } from '#lib/events/view'
+import { formatShortPlace } from '#lib/events/view'
 import { isId } from '#lib/ids'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { paths } from '#lib/paths'
@@ -22,7 +22,7 @@ export async function getSocialMediaPost(actor: Actor, id: string): Promise<stri
   if (!event || !checkMayAnnounceEvent(event, new Date()).ok) return null
   const { hourCycle } = await getSite(visitor)
   const when = formatEventTime({ ...event, hasTime: event.startTime !== null }, hourCycle)
-  const where = placeInWords({ ...event, mode: event.mode as EventMode })
+  const where = formatShortPlace({ ...event, mode: event.mode as EventMode })
   return [
     `${event.title}\n${when}\n${where}`,
     toPlainText(event.summaryTree as unknown as Root, env().siteUrl),

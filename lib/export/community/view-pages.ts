@@ -1,5 +1,5 @@
 import { formatDay, formatEventTime, type HourCycle, zoneName } from '#lib/date-format'
-import { placeInWords } from '#lib/events/view'
+import { formatShortPlace } from '#lib/events/view'
 import { pictureIdOf } from '#lib/markdown/links'
 import type { Rendered } from '#lib/markdown/render'
 import type { LinkSource } from '#lib/resources/mentions/view'
@@ -167,7 +167,7 @@ export function staticEventPage(event: EventRow, hourCycle: HourCycle): StaticPa
     lead: event.status === 'cancelled' ? `This event was canceled. ${event.cancelReason ?? ''}`.trim() : '',
     facts: [
       ['When', formatEventTime(times, hourCycle, true)],
-      ['Where', placeInWords(event)],
+      ['Where', formatShortPlace(event)],
       ['Came', came === null ? null : formatCount(came, 'person', 'people')],
     ],
     data: { date },

@@ -17,7 +17,7 @@ import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getCarryOverTopicTitles } from '#lib/board/queries-carry'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { getInvitation } from '#lib/events/announcements/invitation'
-import { isPast, placeInWords } from '#lib/events/view'
+import { formatShortPlace, isPast } from '#lib/events/view'
 import { markTokenPage } from '#lib/http/context'
 import { statusOf } from '#lib/http/handler/problem'
 import { getPreviousEventHighlights } from '#lib/notes/queries-highlights'
@@ -59,7 +59,7 @@ export default async function InvitationPage({
         facts={
           <>
             <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
-            <LocationRow event={event} words={placeInWords(event)} map={!over} />
+            <LocationRow event={event} words={formatShortPlace(event)} map={!over} />
           </>
         }
         people={<EventPeople event={event} site={site} gathering={gathering} past={past} />}

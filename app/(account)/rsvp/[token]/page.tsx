@@ -20,7 +20,7 @@ import { getAddToCalendarLinks, getRsvpLinkPageData } from '#lib/events/queries'
 import { reminderTime } from '#lib/events/reminders/rules'
 import { placeLabelForViewer } from '#lib/events/schema-venue'
 import { getDirections, getJoinDetailsByRsvpLink } from '#lib/events/venue'
-import { isPast, placeInWords, withViewerAttendanceMode } from '#lib/events/view'
+import { formatShortPlace, isPast, withViewerAttendanceMode } from '#lib/events/view'
 import { markTokenPage } from '#lib/http/context'
 import { statusOf } from '#lib/http/handler/problem'
 import { newId } from '#lib/ids'
@@ -58,7 +58,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
     <Page width="narrow">
       <RsvpHeader kicker="Your RSVP" event={event}>
         <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
-        {confirmed ? null : <LocationRow event={event} words={placeInWords(event)} map={false} />}
+        {confirmed ? null : <LocationRow event={event} words={formatShortPlace(event)} map={false} />}
       </RsvpHeader>
       <RsvpLinkCard
         token={token}
