@@ -3,7 +3,7 @@ import { attendanceCount, boardDependentAttendance } from '#lib/events/check-in/
 import { calendarHost } from '#lib/events/queries-calendar'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { readLogo } from '#lib/site/store'
-import { type ListName, listNames, manifest, manifestFile, pictureFile } from './schema.ts'
+import { type ListName, listNames, manifest, manifestFile, picturePathOf } from './schema.ts'
 import { readPicture } from './store.ts'
 import * as store from './store-private.ts'
 import { listEvents, listPages } from './store-public.ts'
@@ -56,7 +56,7 @@ async function* recordFiles(tx: Tx): AsyncGenerator<ExportFile> {
   for (const { id } of used)
     for (const size of ['large', 'small'] as const) {
       const content = await readPicture(tx, id, size)
-      if (content) yield { path: pictureFile(id, size), content }
+      if (content) yield { path: picturePathOf(id, size), content }
     }
 }
 

@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 import { findLinkTargets, resolveTreeLinks } from '#lib/resources/mentions/store'
 import { readLogo, readSite, readSiteTexts } from '#lib/site/store'
 import { defaultSite } from '#lib/site/view'
-import { pictureFile } from './schema.ts'
+import { picturePathOf } from './schema.ts'
 import { readPicture } from './store.ts'
 import * as store from './store-public.ts'
 import { type ExportFile, logoFile, streamBatches } from './view.ts'
@@ -62,7 +62,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   if (logo) yield { path: logoFile(logo.type), content: logo.bytes }
   for (const id of pictures) {
     const content = await readPicture(tx, id, 'large')
-    if (content) yield { path: pictureFile(id), content }
+    if (content) yield { path: picturePathOf(id), content }
   }
 }
 

@@ -356,6 +356,6 @@ export const sqlTables = {
 } as const satisfies Record<ListName, string>
 
 /** The path of a picture, below public/ or private/. */
-export function pictureFile(pictureId: string, size: 'large' | 'small' = 'large'): string {
+export function picturePathOf(pictureId: string, size: 'large' | 'small' = 'large'): string {
   return `pictures/${pictureId}${size === 'small' ? '.small' : ''}.webp`
 }

@@ -2,7 +2,7 @@ import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { toHtml } from 'hast-util-to-html'
 import { h } from 'hastscript'
 import { pictureIdOf } from '#lib/markdown/links'
-import { pictureFile } from './schema.ts'
+import { picturePathOf } from './schema.ts'
 import { type Item, nonEmptySections, type Picture, pathToRoot, type Section, type StaticPage } from './view-pages.ts'
 
 // Pages are built as syntax trees and then serialized, so that user text is always escaped (rule 11).
@@ -89,7 +89,7 @@ function renderSection(section: Section, context: Context): ElementContent[] {
 }
 
 function renderPicture({ id, alt }: Picture, up: string): Element {
-  return h('img', { src: up + pictureFile(id), alt, loading: 'lazy' })
+  return h('img', { src: up + picturePathOf(id), alt, loading: 'lazy' })
 }
 
 function renderListItem({ id, title, url, path, facts, line }: Item, up: string): Element {

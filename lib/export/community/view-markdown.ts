@@ -2,7 +2,7 @@ import { stringify } from 'yaml'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { pictureMarkdown } from '#lib/markdown/links'
-import { pictureFile } from './schema.ts'
+import { picturePathOf } from './schema.ts'
 import { type Item, nonEmptySections, type Picture, pathToRoot, type Section, type StaticPage } from './view-pages.ts'
 
 const escapeLinkText = (text: string) => text.replace(/\s+/g, ' ').replace(/[\\[\]*_`<&~]/g, '\\$&')
@@ -29,12 +29,12 @@ function sectionMarkdown(section: Section, up: string): string {
   if ('items' in section) return section.items.map((item) => itemLine(item, up)).join('\n')
   if ('pictures' in section) return section.pictures.map((picture) => pictureLine(picture, up)).join('\n\n')
   return withoutHiddenComments(section.text)
-    .replace(/(?<=\]\(|\]: )\/pictures\/([\da-f-]{36})/g, (_, id: string) => up + pictureFile(id))
+    .replace(/(?<=\]\(|\]: )\/pictures\/([\da-f-]{36})/g, (_, id: string) => up + picturePathOf(id))
     .trim()
 }
 
 function pictureLine({ id, alt }: Picture, up: string): string {
-  return pictureMarkdown({ url: up + pictureFile(id), alt })
+  return pictureMarkdown({ url: up + picturePathOf(id), alt })
 }
 
 function itemLine({ title, url, path, facts, line }: Item, up: string): string {

@@ -7,7 +7,7 @@ import {
   manifest,
   manifestFile,
   optionalLists,
-  pictureFile,
+  picturePathOf,
   recordSchemas,
   siteRecord,
 } from '#lib/export/community/schema'
@@ -83,7 +83,7 @@ async function readExportFiles(fileOf: (name: string) => SourceFile): Promise<Re
   const flaw = findIntegrityError(lists)
   if (flaw) throw new DamagedExportError(originOf(flaw.list, flaw.at), flaw.cause)
   const pictures = lists.pictures.map(({ id, ...size }) => {
-    return { id, ...size, large: fileOf(pictureFile(id)), small: fileOf(pictureFile(id, 'small')) }
+    return { id, ...size, large: fileOf(picturePathOf(id)), small: fileOf(picturePathOf(id, 'small')) }
   })
   const people = [lists.people, lists.subscribers, lists['opt-outs'], lists.bounces]
   return ok({
