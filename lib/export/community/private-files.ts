@@ -22,7 +22,10 @@ export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
   if (logo) yield { path: logoFile(logo.type), content: logo.bytes }
   yield* recordFiles(tx)
   yield { path: 'people.csv', content: streamBatches(store.listPeople(tx), peopleCsv) }
-  yield { path: 'subscribers.csv', content: streamBatches(store.listRecords(tx, 'subscribers'), subscriptionsCsv) }
+  yield {
+    path: 'subscribers.csv',
+    content: streamBatches(store.readTableInBatches(tx, 'subscribers'), subscriptionsCsv),
+  }
   yield { path: 'rsvps.csv', content: streamBatches(store.listRsvps(tx), rsvpsCsv) }
   for await (const batch of listEvents(tx, 'drafts', attendanceCount))
     yield* batch.map((event) =>
@@ -40,10 +43,12 @@ function draftFile(name: string, staticPage: StaticPage): ExportFile {
 
 /** Yields one JSON file per list of records (people.json, events.json, …), then the pictures that they refer to. */
 async function* recordFiles(tx: Tx): AsyncGenerator<ExportFile> {
-  const unused = new Map((await Array.fromAsync(store.listRecords(tx, 'pictures'))).flat().map((one) => [one.id, one]))
+  const unused = new Map(
+    (await Array.fromAsync(store.readTableInBatches(tx, 'pictures'))).flat().map((one) => [one.id, one]),
+  )
   const all = [...unused.values()]
   async function* linesOf(name: ListName): AsyncGenerator<string[]> {
-    for await (const batch of store.listRecords(tx, name, boardDependentAttendance)) {
+    for await (const batch of store.readTableInBatches(tx, name, boardDependentAttendance)) {
       const lines = batch.map((record) => JSON.stringify(toExportRecord(record)))
       for (const [id] of lines.join().matchAll(/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/g)) unused.delete(id)
       yield lines

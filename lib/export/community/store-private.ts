@@ -126,7 +126,7 @@ export type RecordRow<Name extends ListName> = RecordOf<Name> & { shown?: { fiel
  * Reads the records of one exported table in batches, always in the same order.
  * @param came - for boards: the SQL for how many people came to the event `e`
  */
-export function listRecords<Name extends ListName>(
+export function readTableInBatches<Name extends ListName>(
   tx: Tx,
   name: Name,
   came = Prisma.sql`NULL`,
