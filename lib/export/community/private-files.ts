@@ -7,7 +7,7 @@ import { type ListName, listNames, manifest, manifestFile, picturePathOf } from 
 import { readPicture } from './store.ts'
 import * as store from './store-private.ts'
 import { listEvents, listPages } from './store-public.ts'
-import { type ExportFile, logoFile, streamBatches } from './view.ts'
+import { type ExportFile, logoFileNameOf, streamBatches } from './view.ts'
 import { markdownOf } from './view-markdown.ts'
 import { fileNameOf, type StaticPage, staticEventPage, staticLibraryPage } from './view-pages.ts'
 import { peopleCsv, rsvpsCsv, subscriptionsCsv } from './view-spreadsheets.ts'
@@ -18,8 +18,8 @@ const prettyJson = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`
 export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const site = await store.readSiteRecord(tx)
   const logo = await readLogo(tx)
-  yield { path: 'site.json', content: prettyJson(site && { ...site, logo: logo && logoFile(logo.type) }) }
-  if (logo) yield { path: logoFile(logo.type), content: logo.bytes }
+  yield { path: 'site.json', content: prettyJson(site && { ...site, logo: logo && logoFileNameOf(logo.type) }) }
+  if (logo) yield { path: logoFileNameOf(logo.type), content: logo.bytes }
   yield* recordFiles(tx)
   yield { path: 'people.csv', content: streamBatches(store.listPeople(tx), peopleCsv) }
   yield {

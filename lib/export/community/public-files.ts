@@ -11,7 +11,7 @@ import { defaultSite } from '#lib/site/view'
 import { picturePathOf } from './schema.ts'
 import { readPicture } from './store.ts'
 import * as store from './store-public.ts'
-import { type ExportFile, logoFile, streamBatches } from './view.ts'
+import { type ExportFile, logoFileNameOf, streamBatches } from './view.ts'
 import { internalPathOf, type PageLayout, picturesOf, renderPageHtml } from './view-html.ts'
 import { markdownOf } from './view-markdown.ts'
 import {
@@ -39,7 +39,11 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
     await store.listResources(tx),
     await store.listTags(tx),
   )
-  const layout: PageLayout = { name: site.name, logo: logo && logoFile(logo.type), smallPrint: staticLegalPages(texts) }
+  const layout: PageLayout = {
+    name: site.name,
+    logo: logo && logoFileNameOf(logo.type),
+    smallPrint: staticLegalPages(texts),
+  }
   const known = filesByFixedPath(library, layout)
   const pictures = new Set<string>()
 
@@ -59,7 +63,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   for await (const batch of store.listPages(tx, 'published')) yield* filesOf(batch.map(staticLibraryPage))
   yield { path: 'calendar.ics', content: calendarOf(site.name, events) }
   yield { path: 'style.css', content: staticStylesheetOf(site.accent) }
-  if (logo) yield { path: logoFile(logo.type), content: logo.bytes }
+  if (logo) yield { path: logoFileNameOf(logo.type), content: logo.bytes }
   for (const id of pictures) {
     const content = await readPicture(tx, id, 'large')
     if (content) yield { path: picturePathOf(id), content }

@@ -18,7 +18,7 @@ To bring the community into another Quorum site, import this folder or its ZIP f
 `
 
 /** The file name of a logo of this media type. */
-export function logoFile(type: string): string {
+export function logoFileNameOf(type: string): string {
   return `logo.${type.replace('image/', '')}`
 }
 
