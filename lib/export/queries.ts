@@ -19,7 +19,11 @@ import type { ExportFormat } from './schema.ts'
 export type BoardFile = { name: string; type: string; text: string }
 
 /** Exports a board as a file, limited to what this viewer may see. */
-export async function getBoardFile(claim: Claim, boardId: string, format: ExportFormat): Promise<Result<BoardFile>> {
+export async function getBoardExportFile(
+  claim: Claim,
+  boardId: string,
+  format: ExportFormat,
+): Promise<Result<BoardFile>> {
   const board = await getBoard(claim, boardId)
   if (!board.ok) return board
   const meeting = await readBoardEvent(db(), boardId)

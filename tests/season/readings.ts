@@ -11,7 +11,7 @@ import { getAllGuests, getLatestGuests } from '#lib/events/guests/queries'
 import { getEvent, getEventWithGuestCounts } from '#lib/events/queries'
 import { getEventRoles } from '#lib/events/roles/queries'
 import { writeExportFiles } from '#lib/export/community/commands'
-import { getBoardFile, getGuestsFile } from '#lib/export/queries'
+import { getBoardExportFile, getGuestsFile } from '#lib/export/queries'
 import { getActionsForBoard } from '#lib/notes/actions'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { getTextHistory, getVersion } from '#lib/notes/editor'
@@ -75,8 +75,8 @@ const sources: Record<string, Source> = {
   'the board’s export': {
     read: async ({ claim, event }) => {
       const [json, markdown] = await Promise.all([
-        getBoardFile(claim, event.id, 'json'),
-        getBoardFile(claim, event.id, 'md'),
+        getBoardExportFile(claim, event.id, 'json'),
+        getBoardExportFile(claim, event.id, 'md'),
       ])
       return [json.ok && JSON.parse(json.value.text), markdown]
     },

@@ -4,7 +4,7 @@ import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { getEvent, getMeetingUrl } from '#lib/events/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { getBoardFile } from '#lib/export/queries'
+import { getBoardExportFile } from '#lib/export/queries'
 import { exportFormats } from '#lib/export/schema'
 import { accepted, aGuest, aTopic, stranger, watch } from '#tests/support/board'
 import { aMember, anEvent, valued } from '#tests/support/factories'
@@ -44,7 +44,7 @@ it('has the link in no view, stream or export of the board', async () => {
     reader.close()
     await reader.ended
     texts.push(JSON.stringify([reader.seen, accepted(await getBoard(claim, event.id))]))
-    for (const format of exportFormats) texts.push(accepted(await getBoardFile(claim, event.id, format)).text)
+    for (const format of exportFormats) texts.push(accepted(await getBoardExportFile(claim, event.id, format)).text)
   }
   for (const actor of [visitor, ana, olga]) texts.push(JSON.stringify(await getEvent(actor, event.slug)))
   expect(texts.every((text) => text.length > 100)).toBe(true)

@@ -3,7 +3,7 @@ import { joinBoard } from '#lib/board/commands'
 import type { Claim } from '#lib/board/identity'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
-import { getBoardFile } from '#lib/export/queries'
+import { getBoardExportFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { accepted, aGuest, aMember, aTopic, codeOf, joins, run, watch } from '#tests/support/board'
@@ -25,7 +25,7 @@ async function aPrivateMeeting() {
   /** Whether the board and its export have the note. They must agree. */
   const reads = async (claim: Claim) => {
     const onBoard = JSON.stringify(accepted(await getBoard(claim, id))).includes(secret)
-    expect(accepted(await getBoardFile(claim, id, 'json')).text.includes(secret)).toBe(onBoard)
+    expect(accepted(await getBoardExportFile(claim, id, 'json')).text.includes(secret)).toBe(onBoard)
     return onBoard
   }
   const opensPage = async ({ claim }: { claim: Claim }) =>

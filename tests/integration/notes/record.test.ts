@@ -5,7 +5,7 @@ import { setPrivacy } from '#lib/board/privacy'
 import { getBoard } from '#lib/board/queries'
 import { getEarlierTopics } from '#lib/board/queries-carry'
 import { db, transaction } from '#lib/db/client'
-import { getBoardFile } from '#lib/export/queries'
+import { getBoardExportFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { draftFromBoard, publishNotes } from '#lib/notes/commands'
@@ -46,7 +46,7 @@ async function aMeetingWith(settings: { notesHidden?: true; chathamHouse?: true;
 }
 
 const filesFor = async (claim: typeof stranger, eventId: string) =>
-  Promise.all(formats.map(async (format) => accepted(await getBoardFile(claim, eventId, format)).text))
+  Promise.all(formats.map(async (format) => accepted(await getBoardExportFile(claim, eventId, format)).text))
 
 it('keeps the notes of a board from people who did not take part, also on an open stream', async () => {
   const { eventId, bo, olga } = await aMeetingWith({ votesEach: 3 })

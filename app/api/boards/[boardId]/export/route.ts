@@ -1,12 +1,12 @@
 import { readSessionAndGuestCookies } from '#lib/board/identity'
 import { exportBoard } from '#lib/export/api'
-import { getBoardFile } from '#lib/export/queries'
+import { getBoardExportFile } from '#lib/export/queries'
 import { handle } from '#lib/http/handler/handle'
 
 /** Downloads the board as a file, with only what the caller may see. */
 export const GET = handle(exportBoard, async ({ request, params: { boardId }, query }) => {
   const claim = await readSessionAndGuestCookies(request.headers.get('cookie'), boardId)
-  const file = await getBoardFile(claim, boardId, query.format)
+  const file = await getBoardExportFile(claim, boardId, query.format)
   if (!file.ok) return file
   const { name, type, text } = file.value
   const headers = {
