@@ -42,7 +42,7 @@ export async function getBoardExportFile(
 }
 
 /** An event's guest list as a CSV file. For organizers, since it has email addresses. */
-export async function getGuestsFile(
+export async function getGuestListCsv(
   actor: Actor,
   eventId: string,
   columns: GuestColumns = 'all',

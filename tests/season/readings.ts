@@ -11,7 +11,7 @@ import { getAllGuests, getLatestGuests } from '#lib/events/guests/queries'
 import { getEvent, getEventWithGuestCounts } from '#lib/events/queries'
 import { getEventRoles } from '#lib/events/roles/queries'
 import { writeExportFiles } from '#lib/export/community/commands'
-import { getBoardExportFile, getGuestsFile } from '#lib/export/queries'
+import { getBoardExportFile, getGuestListCsv } from '#lib/export/queries'
 import { getActionsForBoard } from '#lib/notes/actions'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { getTextHistory, getVersion } from '#lib/notes/editor'
@@ -127,7 +127,7 @@ const sources: Record<string, Source> = {
   },
   'the guest list': {
     read: ({ actor, event }) =>
-      Promise.all([getAllGuests(actor, event.id), getWalkIns(actor, event.id), getGuestsFile(actor, event.id)]),
+      Promise.all([getAllGuests(actor, event.id), getWalkIns(actor, event.id), getGuestListCsv(actor, event.id)]),
     differsBy: amongHosts,
   },
   'the check-in page': { read: ({ actor, event }) => getCheckInList(actor, event.id), differsBy: amongHosts },

@@ -6,7 +6,7 @@ import { addGuest, removeGuest } from '#lib/events/guests/commands'
 import { getGuests, getRemovableGuest } from '#lib/events/guests/queries'
 import { guestListQuery } from '#lib/events/guests/schema'
 import { getGuestList } from '#lib/events/queries-organizers'
-import { getGuestsFile } from '#lib/export/queries'
+import { getGuestListCsv } from '#lib/export/queries'
 import { newId } from '#lib/ids'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 import { deliver, mailbox } from '#tests/support/mails'
@@ -61,7 +61,7 @@ it('keeps email addresses from moderators, also in searches', async () => {
   const unaddressed = { guests: [{ name: 'Ana', email: null }] }
   expect(valued(await getCheckInList(mo, event.id))).toMatchObject(unaddressed)
   expect(valued(await getGuestList(mo, event.id))).toMatchObject(unaddressed)
-  expect(codeOf(await getGuestsFile(mo, event.id))).toBe('organizers-only')
+  expect(codeOf(await getGuestListCsv(mo, event.id))).toBe('organizers-only')
 })
 
 it('tells a removed guest the reason, and offers nobody else for removal', async () => {
@@ -83,12 +83,12 @@ it('tells a removed guest the reason, and offers nobody else for removal', async
 it('writes a guest list for other programs, without formulas', async () => {
   const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
   valued(await addGuest(olga, event.id, { name: '=1+1 José', email: 'jose@example.org' }))
-  const { name, text } = valued(await getGuestsFile(olga, event.id))
+  const { name, text } = valued(await getGuestListCsv(olga, event.id))
   expect(name).toBe(`guests-${event.slug}.csv`)
   const [header, row] = text.split('\r\n')
   expect(header).toBe('\ufeffname,email,status,joins,brings,RSVP’d at (UTC),checked in at (UTC),answers,state')
   expect(row).toMatch(/^'=1\+1 José,jose@example\.org,going,,0,\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,,,going$/)
-  expect(codeOf(await getGuestsFile(await aMember('Mia'), event.id))).toBe('organizers-only')
+  expect(codeOf(await getGuestListCsv(await aMember('Mia'), event.id))).toBe('organizers-only')
 })
 
 it('has each state and answer once in the short guest list', async () => {
@@ -96,7 +96,7 @@ it('has each state and answer once in the short guest list', async () => {
   valued(await addGuest(olga, event.id, { name: 'Ana', email: 'ana@example.org' }))
   await db().rsvp.updateMany({ data: { status: 'cancelled', answers: [{ question: 'Lunch?', answer: 'Soup' }] } })
   await db().walkIn.create({ data: { id: newId(), eventId: event.id, name: 'Bo', cameAt: new Date() } })
-  const [header, ana, bo] = valued(await getGuestsFile(olga, event.id, 'short')).text.split('\r\n')
+  const [header, ana, bo] = valued(await getGuestListCsv(olga, event.id, 'short')).text.split('\r\n')
   expect(header).toBe('\ufeffname,email,state,joins,brings,RSVP’d at (UTC),checked in at (UTC),Lunch?')
   expect(ana).toMatch(/^Ana,ana@example\.org,removed,,0,[\d :-]+,,Soup$/)
   expect(bo).toMatch(/^Bo,,no RSVP,/)

@@ -21,7 +21,7 @@ import { getApprovalCounts } from '#lib/events/rsvp/approval'
 import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
 import { approveRsvps } from '#lib/events/seats/commands'
-import { getGuestsFile } from '#lib/export/queries'
+import { getGuestListCsv } from '#lib/export/queries'
 import { newId } from '#lib/ids'
 import { getCalendarToken } from '#lib/people/calendar'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -107,7 +107,7 @@ it('shows the same state in lists, counts, the export, calendars and emails', as
   expect([...(await getApprovalCounts(olga))]).toEqual([[event.id, 1]])
   expect([...(await getApprovalCounts(guests.going))]).toEqual([])
 
-  const lines = valued(await getGuestsFile(olga, event.id))
+  const lines = valued(await getGuestListCsv(olga, event.id))
     .text.trim()
     .split('\r\n')
   expect(lines.map((line) => line.split(',')).map((cells) => `${cells[2]}/${cells[8]}`)).toEqual([

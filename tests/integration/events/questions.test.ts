@@ -9,7 +9,7 @@ import { getEditableEvent, getGuestList } from '#lib/events/queries-organizers'
 import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody, type RsvpAction } from '#lib/events/schema'
 import { createSeries, editSeries } from '#lib/events/series/commands'
-import { getGuestsFile } from '#lib/export/queries'
+import { getGuestListCsv } from '#lib/export/queries'
 import { aMember, anEvent, aRequest, codeOf, valued } from '#tests/support/factories'
 import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
@@ -40,7 +40,7 @@ it('asks guests the organizer’s questions, and shows the organizer their answe
 
 /** The rows of the export, with the name and the columns of the questions. */
 async function exported(organizer: Member, eventId: string): Promise<string[][]> {
-  const rows = parse(valued(await getGuestsFile(organizer, eventId)).text, { bom: true })
+  const rows = parse(valued(await getGuestListCsv(organizer, eventId)).text, { bom: true })
   return rows.map((cells) => cells.toSpliced(1, 8))
 }
 

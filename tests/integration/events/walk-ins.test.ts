@@ -7,7 +7,7 @@ import { seatGuest } from '#lib/events/guests/commands'
 import { getEvent, getEventWithGuestCounts } from '#lib/events/queries'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { countUnthankedGuests } from '#lib/events/store-feedback'
-import { getGuestsFile } from '#lib/export/queries'
+import { getGuestListCsv } from '#lib/export/queries'
 import { newId } from '#lib/ids'
 import { aMember, anEvent, codeOf, fromNow, hour, rsvpsOf, valued } from '#tests/support/factories'
 import { queued } from '#tests/support/mails'
@@ -69,7 +69,7 @@ it('counts and lists them after the event, and sends the notes to those with an 
   valued(await addWalkIn(olga, event.id, { id: newId(), name: 'Di', email: 'di@example.org' }))
   expect(await getEvent(visitor, event.slug)).toMatchObject({ came: 2 })
   expect(await countUnthankedGuests(event.id)).toBe(1)
-  const rows = valued(await getGuestsFile(olga, event.id)).text.split('\r\n')
+  const rows = valued(await getGuestListCsv(olga, event.id)).text.split('\r\n')
   expect(rows.slice(1, 3)).toEqual([
     expect.stringMatching(/^Di,di@example\.org,going/),
     expect.stringMatching(/^Cy,,no RSVP,/),

@@ -1,5 +1,5 @@
 import { exportGuests } from '#lib/export/api'
-import { getGuestsFile, getGuestsWorkbook } from '#lib/export/queries'
+import { getGuestListCsv, getGuestsWorkbook } from '#lib/export/queries'
 import { excelType } from '#lib/export/schema'
 import { handle } from '#lib/http/handler/handle'
 import { limitDataExports } from '#lib/http/limits'
@@ -13,7 +13,7 @@ export const GET = handle(exportGuests, async ({ actor, params: { eventId }, que
     const file = await getGuestsWorkbook(actor, eventId, columns)
     return file.ok ? attachmentResponse(file.value.name, excelType, new Uint8Array(file.value.bytes)) : file
   }
-  const file = await getGuestsFile(actor, eventId, columns)
+  const file = await getGuestListCsv(actor, eventId, columns)
   return file.ok ? attachmentResponse(file.value.name, 'text/csv; charset=utf-8', file.value.text) : file
 })
 
