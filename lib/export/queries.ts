@@ -74,7 +74,7 @@ async function getGuestListWithWalkIns(actor: Actor, eventId: string): Promise<R
 }
 
 /** All subscribers as a CSV file, for organizers. */
-export async function getSubscribersFile(actor: Actor): Promise<Result<string>> {
+export async function getSubscribersCsv(actor: Actor): Promise<Result<string>> {
   const all = await getAllSubscribers(actor)
   return all.ok ? ok(subscribersCsv(all.value)) : all
 }

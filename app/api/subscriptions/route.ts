@@ -1,5 +1,5 @@
 import { exportSubscribers } from '#lib/export/api'
-import { getSubscribersFile } from '#lib/export/queries'
+import { getSubscribersCsv } from '#lib/export/queries'
 import { handle } from '#lib/http/handler/handle'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitDataExports, limitEmailRequests } from '#lib/http/limits'
@@ -27,7 +27,7 @@ export const POST = handleForm(
 export const GET = handle(exportSubscribers, async ({ actor }) => {
   const limited = actor.kind === 'member' ? await limitDataExports(actor.id) : ok(null)
   if (!limited.ok) return limited
-  const file = await getSubscribersFile(actor)
+  const file = await getSubscribersCsv(actor)
   if (!file.ok) return file
   const headers = {
     'content-type': 'text/csv; charset=utf-8',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
-import { getSubscribersFile } from '#lib/export/queries'
+import { getSubscribersCsv } from '#lib/export/queries'
 import { saveProfile } from '#lib/people/commands'
 import { applySubscriptionLinkAction, requestSubscription } from '#lib/people/subscriptions/commands'
 import { getSubscribers } from '#lib/people/subscriptions/queries'
@@ -25,7 +25,7 @@ it('lists, finds and exports subscribers by the name of their account, if it has
   expect(await found('')).toEqual(['Bo Neil', 'Robin Lima'])
   expect([await found('robin'), await found('formerly'), await found('%')]).toEqual([['Robin Lima'], [], []])
   const files = asText(await exported())
-  for (const text of [valued(await getSubscribersFile(olga)), files['private/subscribers.csv']])
+  for (const text of [valued(await getSubscribersCsv(olga)), files['private/subscribers.csv']])
     expect(text).toMatch(/^(?=.*Robin Lima)(?=.*Bo Neil)/s)
   expect(JSON.stringify(files)).not.toContain('Formerly Known')
 })

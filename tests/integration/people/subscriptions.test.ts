@@ -6,7 +6,7 @@ import { blockPerson } from '#lib/events/commands-block'
 import { getRsvpLinkPageData } from '#lib/events/queries'
 import { requestRsvp } from '#lib/events/rsvp/commands'
 import { rsvpBody } from '#lib/events/schema'
-import { getSubscribersFile } from '#lib/export/queries'
+import { getSubscribersCsv } from '#lib/export/queries'
 import { newId } from '#lib/ids'
 import { answerAddressChange, requestAddressChange } from '#lib/people/address'
 import {
@@ -168,7 +168,7 @@ it('lets organizers search, remove and download subscribers', async () => {
   const search = async (q: string) => valued(await getSubscribers(olga, subscribersQuery.parse({ q }))).found
   expect([await search('NA@'), await search('%'), await search('bo')]).toEqual([1, 0, 0])
 
-  const file = valued(await getSubscribersFile(olga))
+  const file = valued(await getSubscribersCsv(olga))
   expect(file.split('\r\n')).toEqual([
     '\ufeffemail,state,asked at (UTC),through,confirmed at (UTC),confirmed from,ended at (UTC),name,imported from',
     expect.stringMatching(/^bo@example\.org,unsubscribed,[\d-]{10} [\d:]{8},Home page,[\d-]{10} [\d:]{8},,[\d-]{10} /),
@@ -177,7 +177,7 @@ it('lets organizers search, remove and download subscribers', async () => {
   ])
   for (const actor of [visitor, await aMember('Mia')]) {
     expect(codeOf(await getSubscribers(actor, everyone))).toBe('organizers-only')
-    expect(codeOf(await getSubscribersFile(actor))).toBe('organizers-only')
+    expect(codeOf(await getSubscribersCsv(actor))).toBe('organizers-only')
     expect(codeOf(await removeSubscriber(actor, subscribers[0]?.id ?? ''))).toBe('organizers-only')
   }
   for (let times = 0; times < 2; times++) valued(await removeSubscriber(olga, subscribers[0]?.id ?? ''))
@@ -189,7 +189,7 @@ it('escapes formulas in the CSV file', async () => {
   const now = new Date()
   const agreed = { source: 'home', askedAt: now, confirmedAt: now }
   await db().subscription.create({ data: { id: newId(), email: '+cmd@example.org', ...agreed } })
-  expect(valued(await getSubscribersFile(await aMember('Olga', 'organizer')))).toContain("\r\n'+cmd@example.org,")
+  expect(valued(await getSubscribersCsv(await aMember('Olga', 'organizer')))).toContain("\r\n'+cmd@example.org,")
 })
 
 it('keeps an active subscription, however old it is', async () => {
