@@ -11,7 +11,7 @@ import { paths } from '#lib/paths'
 import { getAllSubscribers } from '#lib/people/subscriptions/queries'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { exportedBoardOf, toCsv, toMarkdown } from './rules-board.ts'
-import { toSpreadsheet } from './rules-csv.ts'
+import { toSpreadsheetSafeCsv } from './rules-csv.ts'
 import { type GuestColumns, type GuestList, guestTable } from './rules-guests.ts'
 import { subscribersCsv } from './rules-subscribers.ts'
 import type { ExportFormat } from './schema.ts'
@@ -49,7 +49,7 @@ export async function getGuestListCsv(
 ): Promise<Result<{ name: string; text: string }>> {
   const list = await getGuestListWithWalkIns(actor, eventId)
   return list.ok
-    ? ok({ name: `guests-${list.value.slug}.csv`, text: toSpreadsheet(...guestTable(list.value, columns)) })
+    ? ok({ name: `guests-${list.value.slug}.csv`, text: toSpreadsheetSafeCsv(...guestTable(list.value, columns)) })
     : list
 }
 

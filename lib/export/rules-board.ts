@@ -4,7 +4,7 @@ import { withOwnTopics } from '#lib/board/view/own-topics'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { type DraftTopic, draftMarkdown } from '#lib/notes/rules'
-import { toSpreadsheet } from './rules-csv.ts'
+import { toSpreadsheetSafeCsv } from './rules-csv.ts'
 import type { BoardCopy, TopicCopy } from './schema.ts'
 
 type VisibleBoard = Pick<BoardView, 'stage' | 'phase' | 'settings' | 'topics' | 'lines' | 'closing' | 'people'> & {
@@ -105,7 +105,7 @@ export function toCsv({ topics, closing }: BoardCopy): string {
     }
   })
   const last = closing ? [{ details: closingRoundTitle, takeaways: closing.map(({ text }) => text).join('\n') }] : []
-  return toSpreadsheet([...rows, ...last], columns)
+  return toSpreadsheetSafeCsv([...rows, ...last], columns)
 }
 
 const columns = [

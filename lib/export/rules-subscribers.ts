@@ -1,5 +1,5 @@
 import { type Subscriber, sourceLabel } from '#lib/people/subscriptions/view'
-import { spreadsheetTime, toSpreadsheet } from './rules-csv.ts'
+import { spreadsheetTime, toSpreadsheetSafeCsv } from './rules-csv.ts'
 
 const columns = [
   ...['email', 'state', 'asked at (UTC)', 'through'],
@@ -22,5 +22,5 @@ export function subscribersCsv(subscribers: readonly Subscriber[]): string {
     name: one.name,
     'imported from': one.importedFrom,
   }))
-  return toSpreadsheet(rows, columns)
+  return toSpreadsheetSafeCsv(rows, columns)
 }

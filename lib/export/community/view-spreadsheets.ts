@@ -1,5 +1,5 @@
 import { guestState } from '#lib/events/guests/rules'
-import { spreadsheetTime, toSpreadsheet } from '#lib/export/rules-csv'
+import { spreadsheetTime, toSpreadsheetSafeCsv } from '#lib/export/rules-csv'
 import { rsvpStateLabels } from '#lib/export/rules-guests'
 import { subscribersCsv } from '#lib/export/rules-subscribers'
 import type { Subscriber } from '#lib/people/subscriptions/view'
@@ -37,7 +37,7 @@ export function peopleCsv(people: readonly PersonRow[]): string {
     tags: person.tags.join(', '),
     'joined at (UTC)': timeCellOf(person.createdAt),
   }))
-  return toSpreadsheet(rows, ['email', 'name', 'state', 'role', 'tags', 'joined at (UTC)'])
+  return toSpreadsheetSafeCsv(rows, ['email', 'name', 'state', 'role', 'tags', 'joined at (UTC)'])
 }
 
 /** Subscribers as CSV, in the same format as the download on the Subscribers page. */
@@ -73,5 +73,5 @@ export function rsvpsCsv(rsvps: readonly RsvpRow[]): string {
     'checked in at (UTC)': timeCellOf(rsvp.cameAt),
     answers: rsvp.answers.map(({ question, answer }) => `${question} ${answer}`).join('\n'),
   }))
-  return toSpreadsheet(rows, rsvpColumns)
+  return toSpreadsheetSafeCsv(rows, rsvpColumns)
 }

@@ -1,7 +1,7 @@
 import { parse } from 'csv-parse/sync'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { toSpreadsheet } from '#lib/export/rules-csv'
+import { toSpreadsheetSafeCsv } from '#lib/export/rules-csv'
 
 const cell = fc.oneof(
   fc.string({ unit: fc.constantFrom(...',;"\'\r\n\t =+-@.[]\\a0é☕') }),
@@ -17,7 +17,7 @@ it('keeps any cells and headers in their place, and lets none start a formula', 
       const rows = lines.map((line) => Object.fromEntries(columns.map((column, at) => [column, line[at]])))
       // As a spreadsheet that accepts every usual separator.
       const separators = { delimiter: [',', ';', '\t'], record_delimiter: ['\r\n', '\n', '\r'] }
-      expect(parse(toSpreadsheet(rows, columns), { bom: true, ...separators })).toEqual(
+      expect(parse(toSpreadsheetSafeCsv(rows, columns), { bom: true, ...separators })).toEqual(
         [columns, ...lines].map((line) => line.map((text) => text.replace(/^[=+\-@\t\r＝＋－＠]/, "'$&"))),
       )
     }),
