@@ -7,7 +7,7 @@ import { enqueueMails } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
 import { organizerAddresses } from '#lib/people/store-organizers'
 import { getSite } from '#lib/site/queries'
-import { longHealthTimeoutMs, readHealthFacts } from './queries.ts'
+import { longHealthTimeoutMs, readHealthMeasurements } from './queries.ts'
 import { canEmailOrganizers, findProblems } from './rules.ts'
 import { markProblemReported, saveProblems } from './store.ts'
 
@@ -22,7 +22,7 @@ const recoveryMs = 15 * minute
  * down.
  */
 export async function alertOrganizers(now: Date): Promise<void> {
-  const { facts } = await readHealthFacts(longHealthTimeoutMs, now)
+  const { facts } = await readHealthMeasurements(longHealthTimeoutMs, now)
   if (facts.database !== 'up') return
   const problems = findProblems(facts)
   const before = (ms: number) => new Date(now.getTime() - ms)

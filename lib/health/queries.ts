@@ -36,7 +36,7 @@ export const longHealthTimeoutMs = 10_000
 type Readings = { facts: HealthFacts; queue: QueueRow | undefined; backup: BackupFacts | null }
 
 /** Reads the state of the database, disk, queue and backups, without retries. A database slower than `timeoutMs` counts as down. */
-export async function readHealthFacts(timeoutMs: number, now: Date): Promise<Readings> {
+export async function readHealthMeasurements(timeoutMs: number, now: Date): Promise<Readings> {
   const { data, backups } = env()
   const uptime = Math.floor(process.uptime())
   const orNull = <T>(promise: Promise<T>) => withTimeout(promise, timeoutMs)
@@ -64,7 +64,7 @@ export async function readHealthFacts(timeoutMs: number, now: Date): Promise<Rea
 
 /** Runs the checks. A `degraded` site has failed a check but serves requests. A `stopping` or `down` site serves none. */
 export async function readHealth(timeoutMs = 2_000, now = new Date()): Promise<Health> {
-  const { facts, queue, backup } = await readHealthFacts(timeoutMs, now)
+  const { facts, queue, backup } = await readHealthMeasurements(timeoutMs, now)
   const problems = findProblems(facts)
   return {
     status: !queue ? 'down' : isStopping() ? 'stopping' : problems.length > 0 ? 'degraded' : 'ok',
