@@ -63,7 +63,7 @@ export async function readHealthMeasurements(timeoutMs: number, now: Date): Prom
 }
 
 /** Runs the checks. A `degraded` site has failed a check but serves requests. A `stopping` or `down` site serves none. */
-export async function readHealth(timeoutMs = 2_000, now = new Date()): Promise<Health> {
+export async function runHealthChecks(timeoutMs = 2_000, now = new Date()): Promise<Health> {
   const { facts, queue, backup } = await readHealthMeasurements(timeoutMs, now)
   const problems = findProblems(facts)
   return {
@@ -80,7 +80,7 @@ export async function readHealth(timeoutMs = 2_000, now = new Date()): Promise<H
 
 /** The failed health checks. Empty unless the actor is an organizer. */
 export async function getHealthProblems(actor: Actor): Promise<Problem[]> {
-  return isOrganizer(actor) ? (await readHealth(longHealthTimeoutMs)).problems : []
+  return isOrganizer(actor) ? (await runHealthChecks(longHealthTimeoutMs)).problems : []
 }
 
 /** Whether the site makes daily backups, and when the last successful one was made. Only organizers get the time. */

@@ -3,7 +3,7 @@ import { connectionPoolsByName, db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { type Meters, meters } from '#lib/metrics/meters'
 import { countOpenStreams } from '#lib/realtime/streams'
-import { readHealth } from './queries.ts'
+import { runHealthChecks } from './queries.ts'
 import { checkNames } from './rules.ts'
 
 /** Whether an Authorization header has METRICS_TOKEN. Needs no database, so that monitoring works during an outage. */
@@ -37,7 +37,7 @@ function measurePools({ pool: connections, poolWaiting }: Meters): void {
  */
 async function measureSite(all: Meters): Promise<void> {
   const { database, writes, problems, freeBytes, lastBackup, worker, jobs, oldestJob, emails } = all
-  const health = await readHealth()
+  const health = await runHealthChecks()
   const { queue } = health
   const counts = queue ? await countEmails().catch(() => ({})) : {}
   database.set(queue ? 1 : 0)

@@ -1,6 +1,6 @@
 import { isOrganizer, visitor } from '#lib/auth/actor'
 import { actorOfCookieHeader } from '#lib/auth/session'
-import { readHealth } from '#lib/health/queries'
+import { runHealthChecks } from '#lib/health/queries'
 import { requestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
 import * as api from '#lib/site/api'
@@ -10,7 +10,7 @@ import * as api from '#lib/site/api'
  * stopping.
  */
 export const GET = handle(api.readHealth, async ({ request }) => {
-  const health = await readHealth()
+  const health = await runHealthChecks()
   const { status } = health
   const shown: api.ShownHealth = (await maySeeHealthDetails(request)) ? health : { status }
   const serves = status === 'ok' || status === 'degraded'

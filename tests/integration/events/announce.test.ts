@@ -7,7 +7,7 @@ import { getAnnouncement, getAnnouncementState } from '#lib/events/announcements
 import { getSocialMediaPost } from '#lib/events/announcements/queries-post'
 import { cancelEvent } from '#lib/events/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { readHealth } from '#lib/health/queries'
+import { runHealthChecks } from '#lib/health/queries'
 import { newId } from '#lib/ids'
 import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
 import { unsubscribe } from '#lib/people/subscriptions/commands'
@@ -94,7 +94,7 @@ it('gives way to other emails, and does not count as a delay', async () => {
      ORDER BY j.priority, j.run_at`
   expect(first.map(({ kind }) => kind)).toEqual(['rsvp-confirmed', 'event-announced'])
   await db().$executeRaw`UPDATE graphile_worker._private_jobs SET run_at = now() - interval '1 hour' WHERE priority > 0`
-  expect((await readHealth(60_000)).queue?.oldest).toBeLessThan(60)
+  expect((await runHealthChecks(60_000)).queue?.oldest).toBeLessThan(60)
 })
 
 it('leaves out attendees and people who have unsubscribed, even just before sending', async () => {

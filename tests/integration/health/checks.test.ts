@@ -17,7 +17,7 @@ import { subscriberFooter } from '#lib/events/mail-parts'
 import { alertOrganizers } from '#lib/health/alerts'
 import { backUpIfDue } from '#lib/health/daily-backup'
 import { startHealthMonitor } from '#lib/health/monitor'
-import { getBackupStatus, getHealthProblems, readHealth } from '#lib/health/queries'
+import { getBackupStatus, getHealthProblems, runHealthChecks } from '#lib/health/queries'
 import { renderMetrics } from '#lib/health/scrape'
 import { livenessLockNamespace } from '#lib/jobs/liveness'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -47,7 +47,7 @@ const use = (change: Partial<Env>) => setEnv({ ...env(), ...change })
 const backUp = (minutes: number, signal = new AbortController().signal) => backUpIfDue(after(minutes), signal)
 const backups = () => join(folder, 'backups')
 const files = () => (fs.existsSync(backups()) ? fs.readdirSync(backups()) : [])
-const problemsAfter = async (minutes: number) => (await readHealth(60_000, after(minutes))).problems
+const problemsAfter = async (minutes: number) => (await runHealthChecks(60_000, after(minutes))).problems
 
 /** Puts a file where the folder belongs, which stops root too. Returns the repair. */
 function blockFolder(): () => void {
@@ -81,7 +81,7 @@ describe('the daily backup', () => {
     await Promise.all([backUp(0), backUp(0), backUp(0)])
     await backUp(24 * hour - 1)
     expect(files()).toEqual([expect.stringMatching(/Z-daily\.backup\.gz$/)])
-    expect(await readHealth(60_000)).toMatchObject({ status: 'ok', lastBackupAt: after(0).toISOString() })
+    expect(await runHealthChecks(60_000)).toMatchObject({ status: 'ok', lastBackupAt: after(0).toISOString() })
     expect((await renderMetrics()).text).toContain(`\nquorum_last_backup_timestamp_seconds ${start / 1000}\n`)
     await backUp(24 * hour)
     expect(files()).toHaveLength(2)
@@ -217,7 +217,7 @@ describe('refused email', () => {
     const replies = await useSmtp({ login: '535 wrong password' })
     await email('ana')
     expect(await problemsAfter(4)).toEqual([])
-    expect(await readHealth(60_000, after(6))).toMatchObject({
+    expect(await runHealthChecks(60_000, after(6))).toMatchObject({
       status: 'degraded',
       problems: [{ check: 'mail', advice: expect.stringContaining('MAIL_URL') }],
     })

@@ -3,7 +3,7 @@ import { Client } from 'pg'
 import { afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { sessionCookie } from '#lib/auth/session'
 import { db, disconnect, transaction } from '#lib/db/client'
-import { readHealth } from '#lib/health/queries'
+import { runHealthChecks } from '#lib/health/queries'
 import { renderMetrics } from '#lib/health/scrape'
 import { withContext } from '#lib/http/context'
 import { markStopping } from '#lib/http/server/stopping'
@@ -22,7 +22,7 @@ let worker: RunningWorker | undefined
 const begin = () => startWorker({ 'board-closed': async () => undefined })
 
 /** With time for a busy machine. Only the route keeps the real limit. */
-const healthNow = () => readHealth(60_000)
+const healthNow = () => runHealthChecks(60_000)
 
 afterEach(async () => {
   vi.restoreAllMocks()
@@ -187,7 +187,7 @@ it('is down if the database is unavailable or does not respond', async () => {
 it('does not blame the database while this process is too busy to read its answer', async () => {
   // Opens its connections.
   await healthNow()
-  const asked = readHealth(3_000)
+  const asked = runHealthChecks(3_000)
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3_100)
   expect(await asked).toMatchObject({ database: 'up' })
 })

@@ -7,7 +7,7 @@ import { db, disconnect, transaction } from '#lib/db/client'
 import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
 import { env, setEnv } from '#lib/env'
-import { readHealth } from '#lib/health/queries'
+import { runHealthChecks } from '#lib/health/queries'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { type RunningWorker, startWorker, type Workers } from '#lib/jobs/worker'
@@ -106,7 +106,7 @@ it.each([
   await soon(async () => expect(await jobs()).toEqual([]))
   expect(await db().outgoingMail.count({ where: { sentAt: null } })).toBe(0)
   // The worker's sign of life has a connection of its own.
-  await expect.poll(() => readHealth()).toMatchObject({ status: 'ok', worker: 'up' })
+  await expect.poll(() => runHealthChecks()).toMatchObject({ status: 'ok', worker: 'up' })
 })
 
 it('resumes after the database was down when a job finished, and runs that job again', async () => {
