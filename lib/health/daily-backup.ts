@@ -5,7 +5,7 @@ import { measureDisk } from '#lib/db/disk'
 import { env } from '#lib/env'
 import { log } from '#lib/log'
 import { lowDiskThreshold } from './rules.ts'
-import { claimBackup, releaseBackupClaim } from './store.ts'
+import { acquireBackupLease, releaseBackupClaim } from './store.ts'
 
 const minute = 60_000
 /**
@@ -24,7 +24,7 @@ export async function backUpIfDue(now: Date, signal: AbortSignal): Promise<void>
   if (backups === 'off' || !data?.lasts) return
   const after = (ms: number) => new Date(now.getTime() + ms)
   const until = after(claimMs)
-  if (!(await claimBackup(now, until, after(backupInterval.command + claimMs)))) return
+  if (!(await acquireBackupLease(now, until, after(backupInterval.command + claimMs)))) return
   try {
     const folder = backupFolderOf(data.folder)
     const disk = (await measureDisk(folder)) ?? (await measureDisk(data.folder))

@@ -56,7 +56,7 @@ export function readBackupState(): Promise<BackupState | null> {
  * Claims the backup for this worker until `until`, if it is due. Returns true for only one of several workers.
  * @param latest - a due time after this was set by a wrong clock, and is ignored
  */
-export async function claimBackup(now: Date, until: Date, latest: Date): Promise<boolean> {
+export async function acquireBackupLease(now: Date, until: Date, latest: Date): Promise<boolean> {
   const claimed = await db().$executeRaw`
     INSERT INTO "BackupState" AS s ("dueAt") VALUES (${until})
     ON CONFLICT ("id") DO UPDATE SET "dueAt" = ${until} WHERE s."dueAt" <= ${now} OR s."dueAt" > ${latest}`
