@@ -5,7 +5,7 @@ import { measureDisk } from '#lib/db/disk'
 import { env } from '#lib/env'
 import { log } from '#lib/log'
 import { lowDiskThreshold } from './rules.ts'
-import { acquireBackupLease, releaseBackupClaim } from './store.ts'
+import { acquireBackupLease, releaseBackupLease } from './store.ts'
 
 const minute = 60_000
 /**
@@ -33,9 +33,9 @@ export async function backUpIfDue(now: Date, signal: AbortSignal): Promise<void>
     const { file, bytes } = await saveDailyBackup(folder, directUrl, { spare, signal })
     log().info({ file, bytes }, 'made the daily backup')
   } catch (error) {
-    if (signal.aborted) return releaseBackupClaim(until, { dueAt: now })
+    if (signal.aborted) return releaseBackupLease(until, { dueAt: now })
     log().error({ err: error }, 'the daily backup failed')
-    return releaseBackupClaim(until, { dueAt: after(retryMs), error: (error as Error).message })
+    return releaseBackupLease(until, { dueAt: after(retryMs), error: (error as Error).message })
   }
   await recordBackup(directUrl, 'worker', now)
 }

@@ -67,7 +67,7 @@ export async function acquireBackupLease(now: Date, until: Date, latest: Date): 
  * Releases the claim that lasts until `until`, after a failed or aborted backup. Does nothing if `npm run backup` has
  * run since.
  */
-export async function releaseBackupClaim(until: Date, data: { dueAt: Date; error?: string }): Promise<void> {
+export async function releaseBackupLease(until: Date, data: { dueAt: Date; error?: string }): Promise<void> {
   await db().backupState.updateMany({ where: { dueAt: until }, data })
 }
 
