@@ -16,7 +16,7 @@ export type StreamConnection = {
  * Wraps a response to write straight to its socket. `response.write` would pass each piece through Next's compression
  * and encode it as a chunk again for each client, which costs as much as sending it.
  */
-export function connectionOf(response: ServerResponse): StreamConnection {
+export function streamConnectionOf(response: ServerResponse): StreamConnection {
   return {
     isOpen: () => response.headersSent && response.socket !== null,
     write: (bytes) => {

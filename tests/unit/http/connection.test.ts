@@ -3,7 +3,7 @@ import { createServer, type ServerResponse } from 'node:http'
 import { type AddressInfo, connect } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { expect, it, onTestFinished } from 'vitest'
-import { connectionOf } from '#lib/http/connection'
+import { streamConnectionOf } from '#lib/http/connection'
 
 const long = 'ü'.repeat(200)
 
@@ -21,7 +21,7 @@ async function aServer(): Promise<{ port: number; next: () => Promise<ServerResp
 }
 
 function finish(response: ServerResponse): void {
-  connectionOf(response).write(Buffer.from(long))
+  streamConnectionOf(response).write(Buffer.from(long))
   response.end(' three')
 }
 
@@ -45,7 +45,7 @@ it('counts what a client does not read, and ignores writes after it has gone', a
   const socket = connect(port, '127.0.0.1').pause()
   socket.write('GET / HTTP/1.1\r\nHost: x\r\n\r\n')
   const response = await next()
-  const connection = connectionOf(response)
+  const connection = streamConnectionOf(response)
   const megabyte = new Uint8Array(1_000_000)
   // More than the system's buffers hold.
   for (let count = 0; count < 100; count++) connection.write(megabyte)

@@ -3,7 +3,7 @@ import { readSessionAndGuestCookies } from '#lib/board/identity'
 import { openBoardStream } from '#lib/board/stream'
 import { parseStreamPosition } from '#lib/board/view/stream-position'
 import { identifyBrowser } from '#lib/http/browser'
-import { connectionOf } from '#lib/http/connection'
+import { streamConnectionOf } from '#lib/http/connection'
 import { requestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
 
@@ -34,7 +34,7 @@ export const GET = handle(watchBoard, async ({ request, params, query, address }
     address,
     place: parseStreamPosition(query.since ?? request.headers.get('last-event-id')),
     signal: request.signal,
-    connection: connectionOf(requestContext().response),
+    connection: streamConnectionOf(requestContext().response),
   })
   return stream.ok ? new Response(stream.value, { headers }) : stream
 })
