@@ -9,7 +9,7 @@ import { QuickSearch } from '#components/search/quick-search.tsx'
 import { HourCycleProvider } from '#components/ui/hour-cycle.tsx'
 import { currentTheme } from '#lib/auth/current-request'
 import { env } from '#lib/env'
-import { requestContext } from '#lib/http/context'
+import { requireRequestContext } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import { externalSiteName } from '#lib/site/queries'
@@ -80,7 +80,7 @@ export default async function RootLayout({ children }: { children: ReactNode }):
         <link rel="alternate" type="application/atom+xml" title="Events and notes" href={paths.atomFeed()} />
         <link rel="alternate" type="application/feed+json" title="Events and notes" href={paths.jsonFeed()} />
         <link rel="alternate" type="text/calendar" title="Events" href={paths.calendar()} />
-        <TimeZoneScript nonce={requestContext().nonce} />
+        <TimeZoneScript nonce={requireRequestContext().nonce} />
       </head>
       <body className="flex min-h-dvh flex-col">
         <BrowserTranslationGuard />

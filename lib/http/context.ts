@@ -38,7 +38,7 @@ export function withContext<T>(context: RequestContext, work: () => T): T {
 }
 
 /** The current request. Throws outside of one. */
-export function requestContext(): RequestContext {
+export function requireRequestContext(): RequestContext {
   const context = requests.getStore()
   if (!context) throw new Error('There is no current request: this must run inside one that our own server handles.')
   return context
@@ -51,13 +51,13 @@ export function currentContext(): RequestContext | undefined {
 
 /** Sets the status of the page being rendered, such as a 404 with a body. Call it before anything is sent. */
 export function setStatus(code: number): void {
-  const { response } = requestContext()
+  const { response } = requireRequestContext()
   if (!response.headersSent) response.statusCode = code
 }
 
 /** Sets a response header of the page being rendered. */
 export function setHeader(name: string, value: string): void {
-  const { response } = requestContext()
+  const { response } = requireRequestContext()
   if (!response.headersSent) response.setHeader(name, value)
 }
 

@@ -10,7 +10,7 @@ import type { ProfileState } from '#components/people/profile-form.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import { regularSwitch } from '#lib/events/series/schema'
-import { requestContext } from '#lib/http/context'
+import { requireRequestContext } from '#lib/http/context'
 import { cookieName } from '#lib/http/cookies'
 import { parse } from '#lib/http/handler/parse'
 import { limitEmailRequests } from '#lib/http/limits'
@@ -45,7 +45,7 @@ export async function askForAddress(_before: FormState, form: FormData): Promise
   const values = formValues(form)
   const input = parse(addressBody, values)
   if (!input.ok) return { failure: input.failure, values }
-  const limited = await limitEmailRequests(requestContext().address)
+  const limited = await limitEmailRequests(requireRequestContext().address)
   if (!limited.ok) return { failure: limited.failure, values }
   const done = await runAction((actor) => requestAddressChange(actor, input.value))
   if (!done.ok) return { failure: done.failure, values }

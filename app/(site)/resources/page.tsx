@@ -9,7 +9,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import type { Actor } from '#lib/auth/actor'
 import { currentActor } from '#lib/auth/current-request'
-import { requestContext } from '#lib/http/context'
+import { requireRequestContext } from '#lib/http/context'
 import { limitTypeaheadRequests } from '#lib/http/lookups'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
@@ -92,7 +92,10 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
 /** Searches the library. Has the same rate limit as the search page. */
 async function searchLibraryWithLimit(actor: Actor, typed: string): Promise<Filter | null> {
   if (typed.trim() === '') return null
-  const limited = await limitTypeaheadRequests(actor.kind === 'member' ? actor.id : null, requestContext().address)
+  const limited = await limitTypeaheadRequests(
+    actor.kind === 'member' ? actor.id : null,
+    requireRequestContext().address,
+  )
   if (!limited.ok) return { ids: new Set(), similar: false, problem: limited.failure.message }
   return filterListBySearch(actor, typed, ['resource', 'page'])
 }

@@ -7,7 +7,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { currentActor } from '#lib/auth/current-request'
-import { requestContext } from '#lib/http/context'
+import { requireRequestContext } from '#lib/http/context'
 import { limitTypeaheadRequests } from '#lib/http/lookups'
 import { paths } from '#lib/paths'
 import { searchSite } from '#lib/search/queries'
@@ -59,6 +59,9 @@ export default async function SearchPage({ searchParams }: PageProps<'/search'>)
 
 async function searchWithRateLimit(typed: string, page: number) {
   const actor = await currentActor()
-  const limited = await limitTypeaheadRequests(actor.kind === 'member' ? actor.id : null, requestContext().address)
+  const limited = await limitTypeaheadRequests(
+    actor.kind === 'member' ? actor.id : null,
+    requireRequestContext().address,
+  )
   return limited.ok ? searchSite(actor, typed, page) : limited
 }

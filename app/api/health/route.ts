@@ -1,7 +1,7 @@
 import { isOrganizer, visitor } from '#lib/auth/actor'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { runHealthChecks } from '#lib/health/queries'
-import { requestContext } from '#lib/http/context'
+import { requireRequestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
 import * as api from '#lib/site/api'
 
@@ -22,6 +22,6 @@ export const GET = handle(api.readHealth, async ({ request }) => {
 
 /** Only requests from localhost and from organizers get details. While the database is down, only localhost does. */
 async function maySeeHealthDetails(request: Request): Promise<boolean> {
-  if (requestContext().loopback) return true
+  if (requireRequestContext().loopback) return true
   return isOrganizer(await actorOfCookieHeader(request.headers.get('cookie')).catch(() => visitor))
 }

@@ -1,12 +1,12 @@
 import { hasMetricsToken, renderMetrics } from '#lib/health/scrape'
-import { requestContext } from '#lib/http/context'
+import { requireRequestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
 import { fail } from '#lib/result'
 import * as api from '#lib/site/api'
 
 /** Metrics for Prometheus, for the site's own machine or a client with METRICS_TOKEN. */
 export const GET = handle(api.readMetrics, async ({ request }) => {
-  if (!requestContext().loopback && !hasMetricsToken(request.headers.get('authorization')))
+  if (!requireRequestContext().loopback && !hasMetricsToken(request.headers.get('authorization')))
     return fail('unauthenticated', 'wrong-secret', 'Send the secret in METRICS_TOKEN as a bearer token.')
   const { text, contentType } = await renderMetrics()
   return new Response(text, { headers: { 'content-type': contentType, 'cache-control': 'no-store' } })

@@ -2,7 +2,7 @@ import type { z } from 'zod'
 import type { Actor } from '#lib/auth/actor'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { type Browser, identifyBrowser } from '#lib/http/browser'
-import { requestContext } from '#lib/http/context'
+import { requireRequestContext } from '#lib/http/context'
 import { limitFormDrafts } from '#lib/http/limits'
 import { externalRedirectPage, rateLimitPage, withErrorPage } from '#lib/http/server/plain-pages'
 import { type Failure, fail, ok, type Result } from '#lib/result'
@@ -89,7 +89,7 @@ export async function redirectToForm<P extends Schema, B extends z.ZodType>(
   )
   const url = new URL(spec.back(params, short), 'http://here')
   const back = () => `${url.pathname}${url.search}${url.hash}`
-  const limited = await limitFormDrafts(requestContext().address)
+  const limited = await limitFormDrafts(requireRequestContext().address)
   if (!limited.ok) return rateLimitPage(limited.failure, back(), null)
   const draftValues = Object.fromEntries(
     Object.entries(values)
@@ -131,7 +131,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     const cookie = request.headers.get('cookie')
     const browser = identifyBrowser(cookie)
     const body = parseOptional(spec.body, data)
-    const { address } = requestContext()
+    const { address } = requireRequestContext()
     const done = body.ok
       ? await work({ actor: await actorOfCookieHeader(cookie), request, address, browser, params, body: body.value })
       : body

@@ -4,7 +4,7 @@ import { type Actor, visitor } from '#lib/auth/actor'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { isOutage, outageMessage } from '#lib/db/outage'
 import { env } from '#lib/env'
-import { requestContext } from '#lib/http/context'
+import { requireRequestContext } from '#lib/http/context'
 import { limitTokenRequests } from '#lib/http/limits'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
 import { withErrorPage } from '#lib/http/server/plain-pages'
@@ -91,7 +91,7 @@ async function handleRequest<P extends Schema, Q extends Schema, B extends Schem
   if (!body.ok) return problemResponse(body.failure)
   const caller = await callerOf(spec, request)
   if (!caller.ok) return problemResponse(caller.failure)
-  const { address } = requestContext()
+  const { address } = requireRequestContext()
   const done = await work({
     actor: caller.value,
     request,

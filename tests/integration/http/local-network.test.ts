@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers'
 import { afterEach, describe, expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { type Env, env, setEnv } from '#lib/env'
-import { requestContext } from '#lib/http/context'
+import { requireRequestContext } from '#lib/http/context'
 import { makeRequestHandler } from '#lib/http/server/request-handler'
 import { needs } from '#tests/support/needs'
 import { askRaw } from '#tests/support/raw'
@@ -29,7 +29,7 @@ const here = { params: Promise.resolve({}) }
 const page = (render: () => unknown): Answering => {
   return async () => {
     await render()
-    return new Response('a page', { status: requestContext().response.statusCode })
+    return new Response('a page', { status: requireRequestContext().response.statusCode })
   }
 }
 const role = { params: Promise.resolve({ role: 'organizer' }), searchParams: Promise.resolve({}) }

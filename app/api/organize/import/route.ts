@@ -1,6 +1,6 @@
 import { finished } from 'node:stream'
 import { isOrganizer } from '#lib/auth/actor'
-import { requestContext } from '#lib/http/context'
+import { requireRequestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
 import { streamProgressResponse } from '#lib/http/handler/progress'
 import { runActionAs } from '#lib/http/run-action'
@@ -10,7 +10,7 @@ import { type Progress, progressType } from '#lib/import/view'
 
 /** Imports files or a pasted list, or previews the import. */
 export const POST = handle(runImport, ({ actor, request, body: { text = '', file, fileName = '', ...options } }) => {
-  const { response } = requestContext()
+  const { response } = requireRequestContext()
   const clientLeft = new AbortController()
   finished(response, () => clientLeft.abort())
   // Importing thousands of notes takes longer than the socket's idle timeout. The transaction has a timeout of its own.

@@ -4,7 +4,7 @@ import { openBoardStream } from '#lib/board/stream'
 import { parseStreamPosition } from '#lib/board/view/stream-position'
 import { identifyBrowser } from '#lib/http/browser'
 import { streamConnectionOf } from '#lib/http/connection'
-import { requestContext } from '#lib/http/context'
+import { requireRequestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
 
 export const dynamic = 'force-dynamic'
@@ -34,7 +34,7 @@ export const GET = handle(watchBoard, async ({ request, params, query, address }
     address,
     place: parseStreamPosition(query.since ?? request.headers.get('last-event-id')),
     signal: request.signal,
-    connection: streamConnectionOf(requestContext().response),
+    connection: streamConnectionOf(requireRequestContext().response),
   })
   return stream.ok ? new Response(stream.value, { headers }) : stream
 })
