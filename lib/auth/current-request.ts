@@ -1,7 +1,7 @@
 import { cookies, headers } from 'next/headers'
 import { cache } from 'react'
 import { browserHashOf } from '#lib/http/browser'
-import { currentContext } from '#lib/http/context'
+import { findRequestContext } from '#lib/http/context'
 import { type Draft, readCookielessDraft, readDraft } from '#lib/http/handler/drafts'
 import { themeOf } from '#lib/http/theme'
 import type { Theme } from '#lib/http/themes'
@@ -11,7 +11,7 @@ import { actorOfCookieHeader } from './session.ts'
 /** The actor of this request, read once. For pages and server actions only. */
 export const currentActor: () => Promise<Actor> = cache(async () => {
   const header = (await headers()).get('cookie')
-  const context = currentContext()
+  const context = findRequestContext()
   if (context) context.identified = true
   return actorOfCookieHeader(header)
 })

@@ -26,7 +26,7 @@ if (!shared.__quorumRequests) {
   shared.__quorumRequests = new AsyncLocalStorage()
   // Flag the current request on a database outage, so that its page answers 503 instead of 500.
   outageChannel.subscribe((error) => {
-    const context = currentContext()
+    const context = findRequestContext()
     if (context) Object.assign(context, { outage: true, diskFull: isDiskFull(error) })
   })
 }
@@ -45,7 +45,7 @@ export function requireRequestContext(): RequestContext {
 }
 
 /** The current request; undefined outside of one. */
-export function currentContext(): RequestContext | undefined {
+export function findRequestContext(): RequestContext | undefined {
   return requests.getStore()
 }
 

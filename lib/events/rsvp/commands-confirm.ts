@@ -6,7 +6,7 @@ import { type Answer, answersToFormFields, didFormShowQuestions, questionsOf } f
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { findRsvps, lockSeats } from '#lib/events/store'
-import { currentContext } from '#lib/http/context'
+import { findRequestContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
 import { removedPerson } from '#lib/people/rules'
 import { createSessions, lockPeopleByEmail, type NewSession } from '#lib/people/store'
@@ -58,7 +58,7 @@ export async function confirmRsvp(
   if (!link.ok) return link
   const { request, email, eventId } = link.value
   if (!request) return fail('conflict', 'already-confirmed', 'You’ve already confirmed this.')
-  const [name, address] = [answers.name ?? request.name, currentContext()?.address ?? null]
+  const [name, address] = [answers.name ?? request.name, findRequestContext()?.address ?? null]
   return confirmBatched(eventId, { ...visit, actor, answers, token, requestId: request.id, email, name, address })
 }
 

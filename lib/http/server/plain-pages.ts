@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http'
 import { escapeHtml } from '#lib/html'
-import { currentContext } from '#lib/http/context'
+import { findRequestContext } from '#lib/http/context'
 import { problemText, problemType, statusOf } from '#lib/http/handler/problem'
 import type { HeaderOf } from '#lib/http/origin'
 import { headerOf, isApiUrl } from '#lib/http/request'
@@ -17,7 +17,7 @@ function plainHtml(title: string, body: string): string {
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="robots" content="noindex">
 <title>${title}</title>
-<style nonce="${currentContext()?.nonce ?? ''}">
+<style nonce="${findRequestContext()?.nonce ?? ''}">
   :root { color-scheme: light dark }
   body { max-width: 34rem; margin: 20vh auto 0; padding: 0 1.5rem; font: 1.125rem/1.6 system-ui, sans-serif }
   h1 { line-height: 1.2 }

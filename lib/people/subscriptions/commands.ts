@@ -2,7 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { checkToken, readToken } from '#lib/auth/token'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
-import { currentContext } from '#lib/http/context'
+import { findRequestContext } from '#lib/http/context'
 import { enqueueMail } from '#lib/mail/outbox'
 import { removedPerson } from '#lib/people/rules'
 import { lockExistingPerson, lockPerson } from '#lib/people/store'
@@ -35,7 +35,7 @@ export async function requestSubscription(input: {
 export async function subscribeConfirmed(
   tx: Tx,
   agreement: Omit<store.ConsentProof, 'confirmedAt' | 'confirmedFrom'>,
-  confirmedFrom: string | null = currentContext()?.address ?? null,
+  confirmedFrom: string | null = findRequestContext()?.address ?? null,
 ): Promise<void> {
   await store.upsertSubscription(tx, { ...agreement, confirmedAt: await readDatabaseTime(tx), confirmedFrom })
 }
