@@ -62,7 +62,7 @@ export function setHeader(name: string, value: string): void {
 }
 
 /** For pages opened from emailed links: keeps them out of search indexes, and their tokens out of Referer headers. */
-export function markTokenPage(): void {
+export function setTokenPagePrivacyHeaders(): void {
   setHeader('X-Robots-Tag', 'noindex')
   setHeader('Referrer-Policy', 'same-origin')
   setHeader('Cache-Control', 'no-store')

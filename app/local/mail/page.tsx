@@ -4,7 +4,7 @@ import { notFoundPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { LocalMailbox } from '#components/mail/local-mailbox.tsx'
 import { Pager } from '#components/organize/pager.tsx'
-import { markTokenPage } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { requireLocalRequest } from '#lib/http/local'
 import { getLocalMailPage } from '#lib/mail/queries'
 import { paths } from '#lib/paths'
@@ -15,7 +15,7 @@ export const metadata: Metadata = { title: 'Mailbox' }
 /** The local mailbox: all emails that the site would have sent. Only in local mode, and on the same machine. */
 export default async function LocalMailPage({ searchParams }: PageProps<'/local/mail'>): Promise<ReactNode> {
   if (!requireLocalRequest().ok) return notFoundPage()
-  markTokenPage()
+  setTokenPagePrivacyHeaders()
   const asked = await searchParams
   const { mails, page, pages } = await getLocalMailPage(pageNumber.parse(asked.page))
   const pageHref = (to: number) => `${paths.localMail()}?page=${to}`

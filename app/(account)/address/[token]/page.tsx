@@ -5,14 +5,14 @@ import { Page } from '#components/layout/page.tsx'
 import { ConfirmEmailChange } from '#components/people/address/confirm-email-change.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
-import { markTokenPage } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getAddressChange } from '#lib/people/queries-account'
 
 export const metadata: Metadata = { title: 'Change your email address' }
 
 export default async function AddressPage({ params, searchParams }: PageProps<'/address/[token]'>): Promise<ReactNode> {
-  markTokenPage()
+  setTokenPagePrivacyHeaders()
   const { token } = await params
   const link = await getAddressChange(await currentActor(), token)
   const draft = await currentFormDraft('address-change', (await searchParams).draft)

@@ -6,7 +6,7 @@ import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getEvent } from '#lib/events/queries'
-import { markTokenPage } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { getFeedbackLink } from '#lib/notes/feedback'
 
 export const metadata: Metadata = { title: 'Your feedback' }
@@ -16,7 +16,7 @@ export default async function FeedbackPage({
   params,
   searchParams,
 }: PageProps<'/feedback/[token]'>): Promise<ReactNode> {
-  markTokenPage()
+  setTokenPagePrivacyHeaders()
   const { token } = await params
   const actor = await currentActor()
   const link = await getFeedbackLink(actor, token)

@@ -18,7 +18,7 @@ import { getCarryOverTopicTitles } from '#lib/board/queries-carry'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { getInvitation } from '#lib/events/announcements/invitation'
 import { formatShortPlace, isPast } from '#lib/events/view'
-import { markTokenPage } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { statusOf } from '#lib/http/handler/problem'
 import { getPreviousEventHighlights } from '#lib/notes/queries-highlights'
 import { resolveLinks } from '#lib/resources/mentions/queries'
@@ -31,7 +31,7 @@ export default async function InvitationPage({
   params,
   searchParams,
 }: PageProps<'/invitation/[token]'>): Promise<ReactNode> {
-  markTokenPage()
+  setTokenPagePrivacyHeaders()
   const { token } = await params
   const actor = await currentActor()
   const found = await getInvitation(actor, token)

@@ -7,7 +7,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getJoinLink } from '#lib/events/join'
-import { markTokenPage } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Join online' }
@@ -17,7 +17,7 @@ export const metadata: Metadata = { title: 'Join online' }
  * and records that the guest came.
  */
 export default async function JoinPage({ params, searchParams }: PageProps<'/j/[token]'>): Promise<ReactNode> {
-  markTokenPage()
+  setTokenPagePrivacyHeaders()
   const { token } = await params
   const link = await getJoinLink(await currentActor(), token)
   if (!link) return brokenLinkPage({ lead: 'Part of it may be missing. Open it from our last email about the event.' })

@@ -9,7 +9,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
-import { markTokenPage } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { getNotesLink } from '#lib/notes/requests'
 import { paths } from '#lib/paths'
 
@@ -20,7 +20,7 @@ export default async function NotesRequestPage({
   params,
   searchParams,
 }: PageProps<'/notes-request/[token]'>): Promise<ReactNode> {
-  markTokenPage()
+  setTokenPagePrivacyHeaders()
   const { token } = await params
   const link = await getNotesLink(await currentActor(), token)
   if (!link)

@@ -8,7 +8,7 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
-import { markTokenPage } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getOfferLink } from '#lib/people/offers/queries'
 import { offerFormFor } from '#lib/people/offers/view-forms'
@@ -17,7 +17,7 @@ export const metadata: Metadata = { title: 'Your offer' }
 
 /** Asks to confirm an offer to help before it goes to the organizers. Opening the page changes nothing (rule 5). */
 export default async function OfferLinkPage({ params, searchParams }: PageProps<'/offer/[token]'>): Promise<ReactNode> {
-  markTokenPage()
+  setTokenPagePrivacyHeaders()
   const { token } = await params
   const offer = await getOfferLink(await currentActor(), token)
   if (!offer)

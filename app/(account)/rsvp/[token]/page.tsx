@@ -21,7 +21,7 @@ import { reminderTime } from '#lib/events/reminders/rules'
 import { placeLabelForViewer } from '#lib/events/schema-venue'
 import { getDirections, getJoinDetailsByRsvpLink } from '#lib/events/venue'
 import { formatShortPlace, isPast, withViewerAttendanceMode } from '#lib/events/view'
-import { markTokenPage } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { statusOf } from '#lib/http/handler/problem'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
@@ -30,7 +30,7 @@ export const metadata: Metadata = { title: 'Your RSVP' }
 
 /** The page behind the link in an RSVP email. Opening it changes nothing; only its buttons do (rule 5). */
 export default async function RsvpPage({ params, searchParams }: PageProps<'/rsvp/[token]'>): Promise<ReactNode> {
-  markTokenPage()
+  setTokenPagePrivacyHeaders()
   const { token } = await params
   const { done, draft: draftId, change } = await searchParams
   const actor = await currentActor()

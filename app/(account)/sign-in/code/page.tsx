@@ -9,14 +9,14 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentBrowserHash, currentFormDraft } from '#lib/auth/current-request'
 import { env } from '#lib/env'
-import { markTokenPage } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getSignInRequest } from '#lib/people/queries'
 
 export const metadata: Metadata = { title: 'Enter your code' }
 
 export default async function SignInCodePage({ searchParams }: PageProps<'/sign-in/code'>): Promise<ReactNode> {
-  markTokenPage()
+  setTokenPagePrivacyHeaders()
   const { request, draft: draftId } = await searchParams
   const browser = await currentBrowserHash()
   const open = await getSignInRequest(await currentActor(), request, browser)

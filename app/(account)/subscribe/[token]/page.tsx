@@ -9,7 +9,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
-import { markTokenPage } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getSubscribeLink } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/current'
@@ -21,7 +21,7 @@ export default async function ConfirmPage({
   params,
   searchParams,
 }: PageProps<'/subscribe/[token]'>): Promise<ReactNode> {
-  markTokenPage()
+  setTokenPagePrivacyHeaders()
   const { token } = await params
   const [link, site] = await Promise.all([getSubscribeLink(await currentActor(), token), currentSite()])
   if (!link)

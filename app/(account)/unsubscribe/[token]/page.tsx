@@ -4,7 +4,7 @@ import { brokenLinkPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { UnsubscribeCard } from '#components/people/subscriptions/unsubscribe-card.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
-import { markTokenPage } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getUnsubscribeLink } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/current'
@@ -19,7 +19,7 @@ export default async function UnsubscribePage({
   params,
   searchParams,
 }: PageProps<'/unsubscribe/[token]'>): Promise<ReactNode> {
-  markTokenPage()
+  setTokenPagePrivacyHeaders()
   const { token } = await params
   const [link, site] = await Promise.all([getUnsubscribeLink(await currentActor(), token), currentSite()])
   if (!link)

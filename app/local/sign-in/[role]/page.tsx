@@ -5,7 +5,7 @@ import { notFoundPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { markTokenPage } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { requireLocalRequest } from '#lib/http/local'
 import { paths } from '#lib/paths'
 import { getLocalPerson } from '#lib/people/queries'
@@ -21,7 +21,7 @@ export default async function LocalSignInPage({ params }: PageProps<'/local/sign
   const site = await currentSite()
   if (!person && role === 'organizer' && site.stage === 'empty') redirect(paths.welcome())
   if (!person) return <NoAccountYet role={role} />
-  markTokenPage()
+  setTokenPagePrivacyHeaders()
   return (
     <Page width="narrow">
       <PageHeader

@@ -8,7 +8,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
-import { markTokenPage } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getSignInLink } from '#lib/people/queries'
 
@@ -18,7 +18,7 @@ export default async function SignInLinkPage({
   params,
   searchParams,
 }: PageProps<'/sign-in/link/[token]'>): Promise<ReactNode> {
-  markTokenPage()
+  setTokenPagePrivacyHeaders()
   const { token } = await params
   const actor = await currentActor()
   const link = await getSignInLink(actor, token)
