@@ -9,7 +9,7 @@ import { type Failure, fail, ok, type Result } from '#lib/result'
 import { bodyKind, readBody } from './body.ts'
 import { saveRejectedForm } from './drafts.ts'
 import { fieldNames } from './fields.ts'
-import { checkOrigin, checkParams, parseOptional, type SchemaOutput, unexpectedErrorResponse } from './handle.ts'
+import { checkOrigin, checkParams, parseIfSchemaGiven, type SchemaOutput, unexpectedErrorResponse } from './handle.ts'
 import type { Handler, Operation } from './operation.ts'
 import { problemResponse } from './problem.ts'
 
@@ -130,7 +130,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
   const answer = async (request: Request, params: SchemaOutput<P>, kind: 'json' | 'form', data: unknown) => {
     const cookie = request.headers.get('cookie')
     const browser = identifyBrowser(cookie)
-    const body = parseOptional(spec.body, data)
+    const body = parseIfSchemaGiven(spec.body, data)
     const { address } = requireRequestContext()
     const done = body.ok
       ? await work({ actor: await actorOfCookieHeader(cookie), request, address, browser, params, body: body.value })

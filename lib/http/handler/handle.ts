@@ -43,12 +43,12 @@ export async function checkParams<P extends Schema>(
   schema: P,
   given: Promise<unknown>,
 ): Promise<Result<SchemaOutput<P>>> {
-  const parsed = parseOptional(schema, await given)
+  const parsed = parseIfSchemaGiven(schema, await given)
   return parsed.ok ? parsed : fail('not-found', 'not-found', 'We can’t find that page.')
 }
 
 /** Validates data; without a schema the result is undefined. */
-export function parseOptional<S extends Schema>(schema: S, data: unknown): Result<SchemaOutput<S>> {
+export function parseIfSchemaGiven<S extends Schema>(schema: S, data: unknown): Result<SchemaOutput<S>> {
   return (schema ? parse(schema, data) : ok(undefined)) as Result<SchemaOutput<S>>
 }
 
@@ -57,10 +57,10 @@ async function checkBody<B extends Schema>(
   schema: B,
   maxBytes?: number,
 ): Promise<Result<SchemaOutput<B>>> {
-  if (!schema) return parseOptional(schema, null)
+  if (!schema) return parseIfSchemaGiven(schema, null)
   if (bodyKind(request) !== 'json') return fail('unsupported', 'json-only', 'Please send application/json.')
   const data = await readBody(request, 'json', maxBytes)
-  return data.ok ? parseOptional(schema, data.value) : data
+  return data.ok ? parseIfSchemaGiven(schema, data.value) : data
 }
 
 /** Identifies the caller by their access token, or else by their session. */
@@ -85,7 +85,7 @@ async function handleRequest<P extends Schema, Q extends Schema, B extends Schem
   const params = await checkParams(spec.params as P, given)
   if (!params.ok) return problemResponse(params.failure)
   const url = new URL(request.url)
-  const query = parseOptional(spec.query as Q, Object.fromEntries(url.searchParams))
+  const query = parseIfSchemaGiven(spec.query as Q, Object.fromEntries(url.searchParams))
   if (!query.ok) return problemResponse(query.failure)
   const body = await checkBody(request, spec.body as B, spec.maxBytes)
   if (!body.ok) return problemResponse(body.failure)
