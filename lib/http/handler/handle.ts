@@ -13,7 +13,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { bodyKind, readBody } from './body.ts'
 import type { Handler, Operation } from './operation.ts'
 import { parse } from './parse.ts'
-import { problemResponse, problemText, problemType } from './problem.ts'
+import { problemResponse, problemType, serializeProblemJson } from './problem.ts'
 
 type Schema = z.ZodType | undefined
 
@@ -115,7 +115,7 @@ export function unexpectedErrorResponse(error: unknown): Response {
       message: outageMessage(error),
       retryAfter: 5,
     })
-  const body = problemText(500, {
+  const body = serializeProblemJson(500, {
     code: 'internal',
     message: 'Something went wrong on our side. Try again in a minute.',
   })

@@ -11,7 +11,7 @@ export function statusOf(failure: Failure): number {
  * The body of an `application/problem+json` (RFC 9457). `detail` holds the message for people; `title` repeats it for
  * programs that show only that.
  */
-export function problemText(
+export function serializeProblemJson(
   status: number,
   { code, message, fields }: Pick<Failure, 'code' | 'message' | 'fields'>,
 ): string {
@@ -24,5 +24,5 @@ export function problemResponse(failure: Failure): Response {
   const status = statusOf(failure)
   const headers = new Headers({ 'content-type': problemType, 'cache-control': 'no-store' })
   if (failure.retryAfter !== undefined) headers.set('retry-after', String(Math.ceil(failure.retryAfter)))
-  return new Response(problemText(status, failure), { status, headers })
+  return new Response(serializeProblemJson(status, failure), { status, headers })
 }

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http'
 import { escapeHtml } from '#lib/html'
 import { findRequestContext } from '#lib/http/context'
-import { problemText, problemType, statusOf } from '#lib/http/handler/problem'
+import { problemType, serializeProblemJson, statusOf } from '#lib/http/handler/problem'
 import type { HeaderOf } from '#lib/http/origin'
 import { headerOf, isApiUrl } from '#lib/http/request'
 import type { Failure } from '#lib/result'
@@ -114,6 +114,6 @@ export function errorBodyFor(
 ): { type: string; body: string } {
   if (expectsHtmlPage(request.method, (name) => headerOf(request, name)))
     return { type: htmlType, body: errorPageHtml(message, request.method) }
-  if (isApiUrl(request.url ?? '/')) return { type: problemType, body: problemText(status, { code, message }) }
+  if (isApiUrl(request.url ?? '/')) return { type: problemType, body: serializeProblemJson(status, { code, message }) }
   return { type: 'text/plain; charset=utf-8', body: `${message}\n` }
 }
