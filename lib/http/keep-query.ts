@@ -1,5 +1,5 @@
 /** Appends the current page's query string to a URL, so that a redirect preserves it. */
-export function keepQuery(address: string, query: Record<string, string | string[] | undefined>): string {
+export function withCurrentQueryString(address: string, query: Record<string, string | string[] | undefined>): string {
   const pairs = Object.entries(query).flatMap(([name, value = []]) => [value].flat().map((one) => [name, one]))
   return pairs.length > 0 ? `${address}?${new URLSearchParams(pairs)}` : address
 }

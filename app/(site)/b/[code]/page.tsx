@@ -6,7 +6,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { getSlugByJoinCode } from '#lib/board/queries'
 import { setStatus } from '#lib/http/context'
-import { keepQuery } from '#lib/http/keep-query'
+import { withCurrentQueryString } from '#lib/http/keep-query'
 import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Join a board', robots: { index: false } }
@@ -15,7 +15,7 @@ export const metadata: Metadata = { title: 'Join a board', robots: { index: fals
 export default async function JoinByCodePage({ params, searchParams }: PageProps<'/b/[code]'>): Promise<ReactNode> {
   const { code } = await params
   const slug = await getSlugByJoinCode(await currentActor(), code)
-  if (slug) redirect(keepQuery(paths.board(slug), { table: (await searchParams).table }))
+  if (slug) redirect(withCurrentQueryString(paths.board(slug), { table: (await searchParams).table }))
   setStatus(404)
   return (
     <Page width="text">

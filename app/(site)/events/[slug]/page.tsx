@@ -39,7 +39,7 @@ import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo'
 import { placeLabelForViewer } from '#lib/events/schema-venue'
 import { getDirections, getMeetingLinkAndDoorCode } from '#lib/events/venue'
 import { describeEvent, isPast, previewDraftAsPublished, withViewerAttendanceMode } from '#lib/events/view'
-import { keepQuery } from '#lib/http/keep-query'
+import { withCurrentQueryString } from '#lib/http/keep-query'
 import { getHighlights } from '#lib/notes/queries-highlights'
 import { getEventWarmUp } from '#lib/notes/queries-warm-up'
 import { paths } from '#lib/paths'
@@ -85,7 +85,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const { slug } = await params
   const found = await readEvent(slug)
   if (!found) return notFoundPage('We can’t find that event. It may have moved or been removed.')
-  if (found.slug !== slug) redirect(keepQuery(paths.event(found.slug), await searchParams))
+  if (found.slug !== slug) redirect(withCurrentQueryString(paths.event(found.slug), await searchParams))
   // Only organizers can load a draft event. They see it as guests will once it is published.
   const draftEvent = found.status === 'draft' ? await getEventWithGuestCounts(actor, found.id) : null
   const preview = draftEvent?.ok ? draftEvent.value : null

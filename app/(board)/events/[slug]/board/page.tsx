@@ -15,7 +15,7 @@ import { env } from '#lib/env'
 import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
 import { getMyJoinPath } from '#lib/events/join'
 import { getEvent, getMeetingUrl } from '#lib/events/queries'
-import { keepQuery } from '#lib/http/keep-query'
+import { withCurrentQueryString } from '#lib/http/keep-query'
 import { sharedUrl } from '#lib/http/shared-url'
 import { getActionsForBoard } from '#lib/notes/actions'
 import { isNoteTaker } from '#lib/notes/queries-editors'
@@ -41,7 +41,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   const actor = await currentActor()
   const { slug: asked } = await params
   const event = await readEvent(asked)
-  if (event && event.slug !== asked) redirect(keepQuery(paths.board(event.slug), await searchParams))
+  if (event && event.slug !== asked) redirect(withCurrentQueryString(paths.board(event.slug), await searchParams))
   const claim = event ? await readSessionAndGuestCookies(await currentCookies(), event.id) : null
   const board = event && claim ? await getBoard(claim, event.id) : null
   if (!event || !claim || !board?.ok)

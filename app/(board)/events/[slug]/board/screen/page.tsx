@@ -8,7 +8,7 @@ import { currentActor, currentTheme } from '#lib/auth/current-request'
 import { getBoard } from '#lib/board/queries'
 import { env } from '#lib/env'
 import { getEvent } from '#lib/events/queries'
-import { keepQuery } from '#lib/http/keep-query'
+import { withCurrentQueryString } from '#lib/http/keep-query'
 import { sharedUrl } from '#lib/http/shared-url'
 import { getNextDate } from '#lib/notes/requests'
 import { paths } from '#lib/paths'
@@ -28,7 +28,7 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
   const { slug: asked } = await params
   const { table } = await searchParams
   const event = await getEvent(visitor, asked)
-  if (event && event.slug !== asked) redirect(keepQuery(paths.wallScreen(event.slug), { table }))
+  if (event && event.slug !== asked) redirect(withCurrentQueryString(paths.wallScreen(event.slug), { table }))
   const board = event ? await getBoard({ sessionId: null, guest: null }, event.id) : null
   if (!event || !board?.ok)
     return (
