@@ -136,7 +136,7 @@ export async function countWrongJoinCode(boardId: string, address: string): Prom
 }
 
 /** Limits reports under the code of conduct, per client address. */
-export function limitReports(address: string): Promise<Result<null>> {
+export function limitConductReports(address: string): Promise<Result<null>> {
   return consumeByAddress('report', address)
 }
 

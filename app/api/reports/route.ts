@@ -1,5 +1,5 @@
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitReports } from '#lib/http/limits'
+import { limitConductReports } from '#lib/http/limits'
 import { paths } from '#lib/paths'
 import { sendReport } from '#lib/people/api'
 import { fileReport } from '#lib/people/reports'
@@ -10,7 +10,7 @@ export const POST = handleForm(
   sendReport,
   { name: 'report', back: () => `${paths.conduct()}#report`, long: ['what'] },
   async ({ actor, address, body }) => {
-    const limited = await limitReports(address)
+    const limited = await limitConductReports(address)
     if (!limited.ok) return limited
     const done = await fileReport(actor, body)
     return done.ok ? ok({ to: paths.reportSent(), status: 202, json: {} }) : done

@@ -2,7 +2,13 @@ import { afterAll, describe, expect, it } from 'vitest'
 import * as saved from '#lib/db/backup/file'
 import { db, transaction } from '#lib/db/client'
 import { saveRejectedForm } from '#lib/http/handler/drafts'
-import { closeRateLimiters, limitBoardJoins, limitEmailRequests, limitFormDrafts, limitReports } from '#lib/http/limits'
+import {
+  closeRateLimiters,
+  limitBoardJoins,
+  limitConductReports,
+  limitEmailRequests,
+  limitFormDrafts,
+} from '#lib/http/limits'
 import { newId } from '#lib/ids'
 import { requestSignIn } from '#lib/people/commands'
 import { createSession } from '#lib/people/store'
@@ -184,7 +190,8 @@ describe('the table matches the code', () => {
   })
 
   it('for reports: their keys match no other form of the same client', async () => {
-    for (const limit of [limitReports, limitBoardJoins, limitEmailRequests, limitFormDrafts]) await limit('203.0.113.7')
+    for (const limit of [limitConductReports, limitBoardJoins, limitEmailRequests, limitFormDrafts])
+      await limit('203.0.113.7')
     const marks = (await db().rateLimit.findMany()).map(({ key }) => key.split(':').at(-1))
     expect(new Set(marks).size).toBe(4)
   })
