@@ -156,7 +156,7 @@ export function limitServerActions(personId: string): Promise<Result<null>> {
 }
 
 /** Limits API requests, per access token. */
-export function limitTokenRequests(tokenId: string): Promise<Result<null>> {
+export function limitApiRequestsPerToken(tokenId: string): Promise<Result<null>> {
   return consumeById('token', tokenId)
 }
 

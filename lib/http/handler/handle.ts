@@ -5,7 +5,7 @@ import { actorOfCookieHeader } from '#lib/auth/session'
 import { isOutage, outageMessage } from '#lib/db/outage'
 import { env } from '#lib/env'
 import { requireRequestContext } from '#lib/http/context'
-import { limitTokenRequests } from '#lib/http/limits'
+import { limitApiRequestsPerToken } from '#lib/http/limits'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
 import { withErrorPage } from '#lib/http/server/plain-pages'
 import { log } from '#lib/log'
@@ -70,7 +70,7 @@ async function callerOf({ identify, byToken }: Pick<Operation, 'identify' | 'byT
   const actor = await actorOfToken(token)
   if (actor?.kind !== 'member')
     return fail('unauthenticated', 'bad-token', 'This access token doesn’t work. It may have been revoked.')
-  const limited = await limitTokenRequests(actor.sessionId)
+  const limited = await limitApiRequestsPerToken(actor.sessionId)
   return limited.ok ? ok(actor) : limited
 }
 
