@@ -176,7 +176,7 @@ export function limitExternalFetches(personId: string): Promise<Result<null>> {
 }
 
 /** Rate-limits the actions taken through the emailed link of one RSVP. */
-export function limitRsvpLink(rsvpId: string): Promise<Result<null>> {
+export function limitRsvpLinkActions(rsvpId: string): Promise<Result<null>> {
   return consumeById('link', rsvpId)
 }
 

@@ -3,7 +3,7 @@ import { runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { limitConcurrency } from '#lib/db/concurrency'
 import { mayLinkActForGuest } from '#lib/events/rules'
 import type { RsvpAction } from '#lib/events/schema'
-import { limitRsvpLink } from '#lib/http/limits'
+import { limitRsvpLinkActions } from '#lib/http/limits'
 import { newId } from '#lib/ids'
 import { removedPerson } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
@@ -81,7 +81,7 @@ async function changeRsvp(
     const link = await resolveRsvpLink(tx, token)
     if (!link.ok) return link
     const { rsvp, eventId } = link.value
-    const limited = rsvp && (await limitRsvpLink(rsvp.id))
+    const limited = rsvp && (await limitRsvpLinkActions(rsvp.id))
     if (limited?.ok === false) return limited
     const person = rsvp && (await lockPerson(tx, rsvp.personId))
     if (!person) return fail('conflict', 'not-confirmed', 'Confirm your RSVP first.')
@@ -104,7 +104,7 @@ async function carryOverOrDropTopic(
     const link = await resolveRsvpLink(tx, token)
     if (!link.ok) return link
     const { rsvp, eventId } = link.value
-    const limited = rsvp && (await limitRsvpLink(rsvp.id))
+    const limited = rsvp && (await limitRsvpLinkActions(rsvp.id))
     if (limited?.ok === false) return limited
     const person = rsvp && (await lockPerson(tx, rsvp.personId))
     if (!person || rsvp.status === 'cancelled') return fail('conflict', 'not-confirmed', 'Confirm your RSVP first.')
