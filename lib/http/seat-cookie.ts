@@ -4,7 +4,7 @@ import { cookieName, readCookie, setCookie } from './cookies.ts'
 // email does.
 
 /** The Set-Cookie line that remembers an invitation, until a week after its event. */
-export function seatCookie(event: { id: string; endsAt: Date }, token: string): string {
+export function makeInvitationCookie(event: { id: string; endsAt: Date }, token: string): string {
   return setCookie(`seat-${event.id}`, token, (event.endsAt.getTime() - Date.now()) / 1000 + 7 * 86_400)
 }
 

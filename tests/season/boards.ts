@@ -3,7 +3,7 @@ import { readSessionAndGuestCookies as claimInCookies, guestCookie } from '#lib/
 import { type BoardCommandInput, boardCommand } from '#lib/board/model/schema'
 import { type BoardPage, getBoard } from '#lib/board/queries'
 import { linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'
-import { seatCookie } from '#lib/http/seat-cookie'
+import { makeInvitationCookie } from '#lib/http/seat-cookie'
 import { newId } from '#lib/ids'
 import { fail, type Result } from '#lib/result'
 import { hasStarted, isOn, meetingOf } from '#tests/season/meetings'
@@ -38,7 +38,7 @@ export async function join({ world, user, event }: UserScene, watching = false):
     const [cookie = ''] = guestCookie(event.id, participantId).split(';')
     user.guestIds.set(event.id, (await claimInCookies(cookie, event.id)).guest ?? '')
     // Their browser remembers the seat that they saved with someone else's invitation.
-    const [seat = ''] = user.forwarded ? seatCookie(event, user.forwarded.token).split(';') : []
+    const [seat = ''] = user.forwarded ? makeInvitationCookie(event, user.forwarded.token).split(';') : []
     await linkCookieRsvpToParticipant(seat, event.id, participantId)
   }
   const meeting = meetingOf(world, event)

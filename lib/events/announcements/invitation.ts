@@ -10,7 +10,7 @@ import { checkEventAcceptsRsvps, invalidLinkError, noSuchEvent, rsvpLinkExpiry, 
 import { wrongField } from '#lib/events/rules-row'
 import { findEvent, findEventBySlug, findRsvp, findRsvps, lockSeats } from '#lib/events/store'
 import { readEventById } from '#lib/events/store-read'
-import { clearSeatCookie, readSeatCookie, seatCookie } from '#lib/http/seat-cookie'
+import { clearSeatCookie, makeInvitationCookie, readSeatCookie } from '#lib/http/seat-cookie'
 import { newId } from '#lib/ids'
 import { removedPerson } from '#lib/people/rules'
 import { findPersonByEmail, lockPeopleByEmail, savePerson } from '#lib/people/store'
@@ -88,7 +88,7 @@ async function readGuest(
 export async function invitationCookiesFor(actor: Actor, tokenText: string): Promise<string[]> {
   const invited = actor.kind === 'visitor' && (await resolveInvitation(tokenText))
   const event = invited && (await findEvent(invited.eventId))
-  return event ? [seatCookie(event, tokenText)] : []
+  return event ? [makeInvitationCookie(event, tokenText)] : []
 }
 
 /** The visitor's RSVP to this event, found by the invitation cookie. Null if there is none or it has ended. */

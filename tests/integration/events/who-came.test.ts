@@ -11,7 +11,7 @@ import { getGuests } from '#lib/events/guests/queries'
 import { countMessageRecipients } from '#lib/events/messages/store'
 import { getEvent } from '#lib/events/queries'
 import { feedbackExpiry, feedbackTokenScope } from '#lib/events/schema-feedback'
-import { seatCookie } from '#lib/http/seat-cookie'
+import { makeInvitationCookie } from '#lib/http/seat-cookie'
 import { newId } from '#lib/ids'
 import { getEventRatings, submitFeedback } from '#lib/notes/feedback'
 import { accepted, aGuest, aMember, aTopic, codeOf, joins, run } from '#tests/support/board'
@@ -92,7 +92,7 @@ describe('the count', () => {
     const { email } = await seated('Sam')
     const subscriber = { id: newId(), email, source: 'footer', askedAt: new Date(), confirmedAt: new Date() }
     await db().subscription.create({ data: subscriber })
-    const cookies = header(seatCookie(event, invitationToken(event, subscriber)))
+    const cookies = header(makeInvitationCookie(event, invitationToken(event, subscriber)))
     await linkCookieRsvpToParticipant(cookies, event.id, (await aGuest(event.id, 'Sam')).guest ?? '')
     await close()
     expect(await came()).toBe(3)
