@@ -9,7 +9,7 @@ export function makeInvitationCookie(event: { id: string; endsAt: Date }, token:
 }
 
 /** The Set-Cookie line that deletes an event's seat cookie. */
-export function clearSeatCookie(eventId: string): string {
+export function expiredInvitationCookie(eventId: string): string {
   return setCookie(`seat-${eventId}`, '', 0)
 }
 

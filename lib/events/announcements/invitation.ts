@@ -10,7 +10,7 @@ import { checkEventAcceptsRsvps, invalidLinkError, noSuchEvent, rsvpLinkExpiry, 
 import { wrongField } from '#lib/events/rules-row'
 import { findEvent, findEventBySlug, findRsvp, findRsvps, lockSeats } from '#lib/events/store'
 import { readEventById } from '#lib/events/store-read'
-import { clearSeatCookie, makeInvitationCookie, readSeatCookie } from '#lib/http/seat-cookie'
+import { expiredInvitationCookie, makeInvitationCookie, readSeatCookie } from '#lib/http/seat-cookie'
 import { newId } from '#lib/ids'
 import { removedPerson } from '#lib/people/rules'
 import { findPersonByEmail, lockPeopleByEmail, savePerson } from '#lib/people/store'
@@ -120,7 +120,7 @@ export async function linkCookieRsvpToParticipant(
 /** The Set-Cookie header that clears the invitation cookie, for the “Not you?” button. The RSVP stays. */
 export async function clearInvitationCookie(slug: string): Promise<Result<string>> {
   const event = await findEventBySlug(slug)
-  return event && event.status !== 'draft' ? ok(clearSeatCookie(event.id)) : noSuchEvent()
+  return event && event.status !== 'draft' ? ok(expiredInvitationCookie(event.id)) : noSuchEvent()
 }
 
 /** Simplifies an RSVP's state for the invitation page, which must not reveal who ended the RSVP. */

@@ -1,11 +1,12 @@
 import { leaveBoard } from '#lib/board/api'
 import { clearGuestCookie } from '#lib/board/identity'
 import { handle } from '#lib/http/handler/handle'
-import { clearSeatCookie } from '#lib/http/seat-cookie'
+import { expiredInvitationCookie } from '#lib/http/seat-cookie'
 
 /** Handles the “Not you?” button: clears this browser's guest and seat cookies. The board doesn't change. */
 export const POST = handle(leaveBoard, async ({ params: { boardId } }) => {
   const headers = new Headers({ 'cache-control': 'no-store' })
-  for (const cookie of [clearGuestCookie(boardId), clearSeatCookie(boardId)]) headers.append('set-cookie', cookie)
+  for (const cookie of [clearGuestCookie(boardId), expiredInvitationCookie(boardId)])
+    headers.append('set-cookie', cookie)
   return Response.json({ done: true }, { headers })
 })
