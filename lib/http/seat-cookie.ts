@@ -14,7 +14,7 @@ export function expiredInvitationCookie(eventId: string): string {
 }
 
 /** Reads the token in an event's seat cookie, without verifying it. */
-export function readSeatCookie(header: string | null, eventId: string): string | null {
+export function readInvitationCookie(header: string | null, eventId: string): string | null {
   return readCookie(header, `seat-${eventId}`)
 }
 

@@ -10,7 +10,7 @@ import { checkEventAcceptsRsvps, invalidLinkError, noSuchEvent, rsvpLinkExpiry, 
 import { wrongField } from '#lib/events/rules-row'
 import { findEvent, findEventBySlug, findRsvp, findRsvps, lockSeats } from '#lib/events/store'
 import { readEventById } from '#lib/events/store-read'
-import { expiredInvitationCookie, makeInvitationCookie, readSeatCookie } from '#lib/http/seat-cookie'
+import { expiredInvitationCookie, makeInvitationCookie, readInvitationCookie } from '#lib/http/seat-cookie'
 import { newId } from '#lib/ids'
 import { removedPerson } from '#lib/people/rules'
 import { findPersonByEmail, lockPeopleByEmail, savePerson } from '#lib/people/store'
@@ -97,7 +97,7 @@ export async function getRsvpFromInvitationCookie(
   cookies: string | null,
   eventId: string,
 ): Promise<RememberedSeat | null> {
-  const tokenText = actor.kind === 'visitor' && readSeatCookie(cookies, eventId)
+  const tokenText = actor.kind === 'visitor' && readInvitationCookie(cookies, eventId)
   const invited = tokenText && (await resolveInvitation(tokenText))
   if (!invited || invited.eventId !== eventId) return null
   const { name, state } = await readGuest(eventId, invited)
@@ -110,7 +110,7 @@ export async function linkCookieRsvpToParticipant(
   eventId: string,
   participantId: string,
 ): Promise<void> {
-  const tokenText = readSeatCookie(cookies, eventId)
+  const tokenText = readInvitationCookie(cookies, eventId)
   const invited = tokenText && (await resolveInvitation(tokenText))
   const person = invited && invited.eventId === eventId && (await findPersonByEmail(db(), invited.email))
   const rsvp = person && (await findRsvp(db(), eventId, person.id))
