@@ -19,6 +19,6 @@ export function readInvitationCookie(header: string | null, eventId: string): st
 }
 
 /** Whether a Cookie header has the seat cookie (a remembered invitation token) of any event. */
-export function hasSeatCookie(header: string | null): boolean {
+export function hasInvitationCookie(header: string | null): boolean {
   return header?.includes(cookieName('seat-')) ?? false
 }

@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { RequestContext } from '#lib/http/context'
 import { readCookie } from '#lib/http/cookies'
 import { matchesEtag } from '#lib/http/feed'
-import { hasSeatCookie } from '#lib/http/seat-cookie'
+import { hasInvitationCookie } from '#lib/http/seat-cookie'
 import { themeOf } from '#lib/http/theme'
 import type { Theme } from '#lib/http/themes'
 import { isTrackingParameter } from '#lib/tracking'
@@ -120,7 +120,7 @@ function pageCacheKeyOf({ method, url = '', headers }: IncomingMessage, loopback
   const { path, isPicture } = found
   if (isPicture) return { path, theme: 'system', loopback: false }
   const cookie = headers.cookie ?? null
-  if (headers.authorization !== undefined || readCookie(cookie, 'session') !== null || hasSeatCookie(cookie))
+  if (headers.authorization !== undefined || readCookie(cookie, 'session') !== null || hasInvitationCookie(cookie))
     return null
   return { path, theme: themeOf(cookie), loopback }
 }
