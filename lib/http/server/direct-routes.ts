@@ -15,7 +15,7 @@ const routes = shared.__quorumDirectRoutes
  * Registers a POST route to be called without Next. The route must not use Next's APIs, and its responses must be
  * short.
  */
-export function serveDirectly(route: Route): void {
+export function registerRouteBypassingNext(route: Route): void {
   if (route.operation?.method !== 'POST') throw new Error('Only the handler of a POST can be served directly.')
   routes.set(route, new RegExp(`^${route.operation.path.replaceAll(/\{(\w+)\}/g, '(?<$1>\\w[\\w.-]*)')}$`))
 }

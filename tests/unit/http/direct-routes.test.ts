@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { defaultBodyLimit } from '#lib/http/handler/body'
 import { operation } from '#lib/http/handler/operation'
-import { serveDirectly, withDirectRoutes } from '#lib/http/server/direct-routes'
+import { registerRouteBypassingNext, withDirectRoutes } from '#lib/http/server/direct-routes'
 
 const handler = withDirectRoutes(async (request, response) => {
   await once(request.resume(), 'end')
@@ -21,7 +21,7 @@ beforeAll(async () => {
     return Response.json(said, { status: 409, headers })
   }
   const path = '/api/cups/{cupId}/sips'
-  serveDirectly(
+  registerRouteBypassingNext(
     Object.assign(echo, { operation: operation({ method: 'POST', path, tag: '', summary: '', answers: {} }) }),
   )
   await once(server.listen(0, '127.0.0.1'), 'listening')

@@ -2,11 +2,11 @@ import { commandBoard } from '#lib/board/api'
 import { runBoardCommand } from '#lib/board/commands'
 import { readSessionAndGuestCookies } from '#lib/board/identity'
 import { handle } from '#lib/http/handler/handle'
-import { serveDirectly } from '#lib/http/server/direct-routes'
+import { registerRouteBypassingNext } from '#lib/http/server/direct-routes'
 
 /** Runs a participant's command. Answers after the commit, with the board's new version. */
 export const POST = handle(commandBoard, async ({ request, address, params: { boardId }, body }) =>
   runBoardCommand(await readSessionAndGuestCookies(request.headers.get('cookie'), boardId), boardId, body, address),
 )
 
-serveDirectly(POST)
+registerRouteBypassingNext(POST)
