@@ -2,7 +2,7 @@ import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os'
 import type { Env } from '#lib/env'
 
 /** The URL of a local-mode site on the LAN. Null if HOST does not open it to the network. */
-export function networkUrl(env: Env, networks: typeof networkInterfaces = networkInterfaces): string | null {
+export function lanSiteUrl(env: Env, networks: typeof networkInterfaces = networkInterfaces): string | null {
   const open = env.mode === 'local' && (env.host === '0.0.0.0' || env.host === '::')
   const address = open ? lanAddress(networks()) : undefined
   return address ? `http://${address}:${env.port}` : null
@@ -10,7 +10,7 @@ export function networkUrl(env: Env, networks: typeof networkInterfaces = networ
 
 /** The URL to share with others: the one on the LAN if there is one, or else the site's own. */
 export function sharedUrl(env: Env): string {
-  return networkUrl(env) ?? env.siteUrl
+  return lanSiteUrl(env) ?? env.siteUrl
 }
 
 function lanAddress(networks: NodeJS.Dict<NetworkInterfaceInfo[]>): string | undefined {

@@ -1,7 +1,7 @@
 import type { networkInterfaces } from 'node:os'
 import { renderUnicodeCompact } from 'uqr'
 import type { Env } from '#lib/env'
-import { networkUrl } from '#lib/http/shared-url'
+import { lanSiteUrl } from '#lib/http/shared-url'
 
 /** The startup message of `npm start`: the site's URL and, in local mode, the sign-in links. */
 export function startupBanner(env: Env, networks?: typeof networkInterfaces): string {
@@ -25,7 +25,7 @@ export function siteLinks(env: Env, networks?: typeof networkInterfaces): string
     rows.push(['sign in as a member', `${env.siteUrl}/local/sign-in/member`])
     rows.push(['mailbox', `${env.siteUrl}/local/mail`])
   }
-  const shared = networkUrl(env, networks)
+  const shared = lanSiteUrl(env, networks)
   if (shared) rows.push(['from this network', shared])
   const width = Math.max(...rows.map(([label]) => label.length))
   const lines = rows.map(([label, value]) => `  ${label.padEnd(width)}  ${value}`)
