@@ -9,7 +9,7 @@ export function lanSiteUrl(env: Env, networks: typeof networkInterfaces = networ
 }
 
 /** The URL to share with others: the one on the LAN if there is one, or else the site's own. */
-export function sharedUrl(env: Env): string {
+export function shareableSiteUrl(env: Env): string {
   return lanSiteUrl(env) ?? env.siteUrl
 }
 

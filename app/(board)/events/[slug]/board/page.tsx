@@ -16,7 +16,7 @@ import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitatio
 import { getMyJoinPath } from '#lib/events/join'
 import { getEvent, getMeetingUrl } from '#lib/events/queries'
 import { withCurrentQueryString } from '#lib/http/keep-query'
-import { sharedUrl } from '#lib/http/shared-url'
+import { shareableSiteUrl } from '#lib/http/shared-url'
 import { getActionsForBoard } from '#lib/notes/actions'
 import { isNoteTaker } from '#lib/notes/queries-editors'
 import { getFrequentTopics } from '#lib/notes/queries-similar'
@@ -93,7 +93,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
         next,
         logoUrl,
         callUrl: joinPath ?? callUrl,
-        joinAddress: joinCode && sharedUrl(env()) + paths.joinBoard(joinCode),
+        joinAddress: joinCode && shareableSiteUrl(env()) + paths.joinBoard(joinCode),
       }}
       afterward={
         // Guests with a seat don't need this form: they get the notes with the thank-you email.

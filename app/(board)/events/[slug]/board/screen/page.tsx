@@ -9,7 +9,7 @@ import { getBoard } from '#lib/board/queries'
 import { env } from '#lib/env'
 import { getEvent } from '#lib/events/queries'
 import { withCurrentQueryString } from '#lib/http/keep-query'
-import { sharedUrl } from '#lib/http/shared-url'
+import { shareableSiteUrl } from '#lib/http/shared-url'
 import { getNextDate } from '#lib/notes/requests'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
@@ -48,7 +48,7 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
     ...view
   } = board.value
   const viewer = { member: null, moderator: false, going: false }
-  const address = sharedUrl(env()) + (joinCode ? paths.joinBoard(joinCode) : paths.board(event.slug))
+  const address = shareableSiteUrl(env()) + (joinCode ? paths.joinBoard(joinCode) : paths.board(event.slug))
   const { slug, title, startsAt, endsAt, hasTime, timeZone } = event
   return (
     <WallScreen
