@@ -57,7 +57,7 @@ function enqueueRender<T>(work: () => Promise<T>): Promise<T> | null {
 }
 
 /** Renders a picture as PNG with the site's fonts. */
-export async function drawPicture(element: ReactElement, size = pictureSize): Promise<ArrayBuffer> {
+export async function renderPreviewPng(element: ReactElement, size = pictureSize): Promise<ArrayBuffer> {
   fonts ??= readFonts()
   return new ImageResponse(element, { ...size, fonts: await fonts }).arrayBuffer()
 }
@@ -79,7 +79,7 @@ export async function respondWithPicture(
     .slice(0, 22)
   const headers = { etag: `"${key}"`, 'cache-control': 'public, max-age=300' }
   if (clientHasEtag(request, headers.etag)) return new Response(null, { status: 304, headers })
-  const picture = pictureCache(key, () => enqueueRender(async () => drawPicture(await draw(), size)))
+  const picture = pictureCache(key, () => enqueueRender(async () => renderPreviewPng(await draw(), size)))
   return picture
     ? new Response(await picture, { headers: { ...headers, 'content-type': 'image/png' } })
     : busyResponse()

@@ -3,7 +3,7 @@ import sharp from 'sharp'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { eventPreviewContent, notesPreviewContent } from '#components/events/event-picture.ts'
 import { type LinkPreviewContent, LinkPreviewImage, toDrawableText } from '#components/ui/link-preview-image.tsx'
-import { drawPicture } from '#lib/images/link-preview'
+import { renderPreviewPng } from '#lib/images/link-preview'
 
 const facts: LinkPreviewContent = {
   kicker: 'Distributed Systems Coffee Chat',
@@ -30,7 +30,7 @@ beforeEach(() => {
 afterEach(() => vi.unstubAllGlobals())
 
 async function draw(change: Partial<LinkPreviewContent>): Promise<Buffer> {
-  const png = Buffer.from(await drawPicture(LinkPreviewImage({ ...facts, ...change })))
+  const png = Buffer.from(await renderPreviewPng(LinkPreviewImage({ ...facts, ...change })))
   expect(png.subarray(1, 4).toString()).toBe('PNG')
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1200, 630])
   expect(asked).toEqual([])
