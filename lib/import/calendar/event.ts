@@ -29,7 +29,7 @@ function descriptionOf(event: ical.Component, line: number, reading: ReaderConte
 }
 
 /** Returns a function that builds the entry's event for a given start time. */
-export function eventBuilder(
+export function makeEventBuilder(
   { event, line, start: first }: CalendarEntry,
   zones: CalendarZones,
   reading: ReaderContext,

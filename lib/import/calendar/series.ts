@@ -5,7 +5,7 @@ import { dateInWords } from '#lib/import/dates'
 import type { Item, PlannedEvent, PlannedSeries, ReaderContext } from '#lib/import/model'
 import { seriesEventsAhead } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
-import { type CalendarEntry, eventBuilder, propertyText } from './event.ts'
+import { type CalendarEntry, makeEventBuilder, propertyText } from './event.ts'
 import { expandRecurrence, findSeriesPattern } from './recurrence.ts'
 import { type CalendarTime, type CalendarZones, calendarTimesOf } from './times.ts'
 
@@ -58,7 +58,7 @@ export async function readRecurringEntry(
   const changed = new Map(
     changes.map((change) => [idOf(calendarTimesOf(change.event, 'recurrence-id')[0] ?? change.start), change]),
   )
-  const eventAt = eventBuilder(main, zones, reading)
+  const eventAt = makeEventBuilder(main, zones, reading)
   const occurrences: Occurrence[] = []
   for (const moment of starts) {
     await yieldIfBusy()
@@ -69,11 +69,15 @@ export async function readRecurringEntry(
     const isExcluded = excluded.has(id) || excluded.has(moment.date)
     occurrences.push({
       planned,
-      actual: change ? eventBuilder(change, zones, reading)(change.start, planned.key) : isExcluded ? null : planned,
+      actual: change
+        ? makeEventBuilder(change, zones, reading)(change.start, planned.key)
+        : isExcluded
+          ? null
+          : planned,
     })
   }
   const unmatchedChanges = [...changed.values()].map((change) =>
-    eventBuilder(change, zones, reading)(change.start, `${key}:${change.start.date}`),
+    makeEventBuilder(change, zones, reading)(change.start, `${key}:${change.start.date}`),
   )
 
   const upcoming = occurrences.filter(({ planned }) => planned.date > today)

@@ -1,5 +1,5 @@
 import ical from 'ical.js'
-import { type CalendarEntry, eventBuilder, isPrivateEntry, propertyText } from '#lib/import/calendar/event'
+import { type CalendarEntry, isPrivateEntry, makeEventBuilder, propertyText } from '#lib/import/calendar/event'
 import { readRecurringEntry } from '#lib/import/calendar/series'
 import { CalendarZones, calendarTimesOf } from '#lib/import/calendar/times'
 import type { Item, ReaderContext } from '#lib/import/model'
@@ -53,14 +53,16 @@ async function readEntriesWithSameUid(
     (a, b) => Number(propertyText(b.event, 'sequence')) - Number(propertyText(a.event, 'sequence')),
   )
   if (!main)
-    return changes.map((change) => eventBuilder(change, zones, reading)(change.start, `${key}:${change.start.date}`))
+    return changes.map((change) =>
+      makeEventBuilder(change, zones, reading)(change.start, `${key}:${change.start.date}`),
+    )
   if (isPrivateEntry(main.event)) for (const { event } of changes) event.updatePropertyWithValue('class', 'PRIVATE')
   for (const { line } of older)
     reading.warn(line, `This event has the same UID as the one in line ${main.line}, so we left it out.`)
   const repeats = changes.length > 0 || main.event.hasProperty('rrule') || main.event.hasProperty('rdate')
   return repeats
     ? readRecurringEntry(main, changes, key, zones, reading)
-    : [eventBuilder(main, zones, reading)(main.start, key)]
+    : [makeEventBuilder(main, zones, reading)(main.start, key)]
 }
 
 /**
