@@ -1,4 +1,4 @@
-import { planExport } from '#lib/import/community/plan'
+import { planImportOfExport } from '#lib/import/community/plan'
 import type { ExportPlan } from '#lib/import/community/view'
 import { decideOutcomes, skipMatcher } from '#lib/import/content/outcomes'
 import { readContent, type SiteContext } from '#lib/import/content/read'
@@ -36,7 +36,7 @@ export function readPlan(
   return catchUnreadable<Plan>(async () => {
     const root = findExport(source.files.map(({ path }) => path))
     if (root !== null) {
-      const read = await planExport(source, root, options)
+      const read = await planImportOfExport(source, root, options)
       return read.ok ? ok({ ...blank, ...read.value }) : read
     }
     if (source.files.some(({ path }) => officeMarkerFile.test(path)))

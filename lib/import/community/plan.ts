@@ -7,7 +7,7 @@ import { peopleWarningsOf } from './rules.ts'
 import type { ExportPlan } from './view.ts'
 
 /** Plans the import of the export in the folder `root`, with warnings for the organizer. */
-export async function planExport(
+export async function planImportOfExport(
   source: Source,
   root: string,
   options: ImportOptions,
