@@ -118,7 +118,7 @@ async function findExistingKeys(tx: Tx, { rows, peopleKey, lists }: CommunityPla
   for (const key of found) known.add(key)
   for (const topic of lists.topics)
     if (known.has(importKeyOf.event({ id: topic.eventId }))) known.add(importKeyOf.topic(topic))
-  if (await store.hasNoContent(tx)) return known
+  if (await store.isSiteEmpty(tx)) return known
   const texts = await readSiteTexts(tx)
   for (const text of lists.texts) if (texts[text.key].markdown !== '') known.add(importKeyOf.text(text))
   return known.add(importKeyOf.site)

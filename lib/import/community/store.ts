@@ -23,7 +23,7 @@ export async function lockPeopleAgainstDeletion(tx: Tx, emails: string[]): Promi
 }
 
 /** Whether the site has no events, resources or pages yet. */
-export async function hasNoContent(tx: Tx): Promise<boolean> {
+export async function isSiteEmpty(tx: Tx): Promise<boolean> {
   const [row] = await tx.$queryRaw<{ bare: boolean }[]>`
     SELECT NOT (EXISTS (SELECT FROM "Event") OR EXISTS (SELECT FROM "Resource") OR EXISTS (SELECT FROM "Entry")) AS "bare"`
   return row?.bare ?? false
