@@ -80,7 +80,7 @@ async function writeCommunity(
     const logo = await readLogoFile(community.logo)
     if (!logo.ok) return logo
     const { logo: _file, ...settings } = community.site
-    await store.replaceSite(tx, settings)
+    await store.replaceSiteSettings(tx, settings)
     await saveLogo(tx, logo.value, new Date())
     // Clear the texts that the export lacks, or this site's default texts would show in their place.
     for (const key of siteTextKeys)

@@ -73,7 +73,7 @@ export async function readPersonIds(tx: Tx): Promise<Map<string, string>> {
 }
 
 /** Replaces the site's settings. If the site was not set up yet, its setup stage becomes `starting`. */
-export async function replaceSite(tx: Tx, site: Omit<SiteRecord, 'logo'>): Promise<void> {
+export async function replaceSiteSettings(tx: Tx, site: Omit<SiteRecord, 'logo'>): Promise<void> {
   await tx.site.upsert({
     where: { id: 1 },
     create: { ...site, stage: 'starting' },
