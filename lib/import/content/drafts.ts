@@ -32,7 +32,7 @@ export const isPrivateName = (name: string): boolean => /^(?:private?|confidenti
  * Returns why a file is private, going by its front matter or first lines; null if it is public. An unknown value
  * counts as private. Deletes the visibility keys from `data`.
  */
-export function extractPrivacyReason(data: FrontMatter, firstLines: readonly string[], now: Date): string | null {
+export function extractReasonFileIsPrivate(data: FrontMatter, firstLines: readonly string[], now: Date): string | null {
   const findEntry = (test: (key: string, value: string) => boolean) =>
     [...data].find(([key, { values }]) => values.some((value) => test(key, value)))
   const isPublished = findEntry((key, value) => publicKey.test(key) && trueValue.test(value))
