@@ -1,6 +1,6 @@
 import { planImportOfExport } from '#lib/import/community/plan'
 import type { ExportPlan } from '#lib/import/community/view'
-import { decideOutcomes, skipMatcher } from '#lib/import/content/outcomes'
+import { decideOutcomes, makeSkipOptionMatcher } from '#lib/import/content/outcomes'
 import { readContent, type SiteContext } from '#lib/import/content/read'
 import { catchUnreadable, refusalAt } from '#lib/import/files/refusal'
 import { extensionlessTextFile, formatOf } from '#lib/import/formats/detect'
@@ -59,7 +59,7 @@ export function readPlan(
         problems[0] ?? { file: source.name ?? '', line: null, message: 'We found nothing to import here.' },
       )
     blank.source = { ...source, files: [...source.files, ...pictures.values()] }
-    const isSkipped = skipMatcher(options.skip)
+    const isSkipped = makeSkipOptionMatcher(options.skip)
     const open = Map.groupBy(
       questions.filter(({ file }) => !isSkipped({ file, line: null })),
       ({ name }) => name,

@@ -1,4 +1,4 @@
-import { skipMatcher } from '#lib/import/content/outcomes'
+import { makeSkipOptionMatcher } from '#lib/import/content/outcomes'
 import { readExport } from '#lib/import/formats/quorum'
 import type { Problem, Source } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
@@ -17,7 +17,7 @@ export async function planImportOfExport(
   const read = await readExport(source.files, root)
   if (!read.ok) return read
   const community = read.value
-  const isSkipped = skipMatcher(options.skip)
+  const isSkipped = makeSkipOptionMatcher(options.skip)
   const verdicts = community.rows.map((item) => ({
     item,
     outcome: isSkipped(item) ? ('excluded' as const) : ('new' as const),

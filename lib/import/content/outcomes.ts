@@ -10,7 +10,7 @@ import { markSameMeetings, mergeEventFacts } from './same-meeting.ts'
 import { assignUniqueTitles, resolveFileLinks } from './titles.ts'
 
 /** Returns a test for whether the import option `skip` names an item: by key, kind, `file:line`, file, or folder. */
-export function skipMatcher(
+export function makeSkipOptionMatcher(
   skip: readonly string[] = [],
 ): (item: Pick<ExportedItem, 'file' | 'line'> & Partial<ExportedItem>) => boolean {
   const names = new Set(skip.map((name) => name.replace(/^\.\/|\/$/g, '')))
@@ -30,7 +30,7 @@ export async function decideOutcomes(
   problems: Problem[],
   privateFiles: ReadonlyMap<string, string>,
 ): Promise<Verdict[]> {
-  const isSkipped = skipMatcher(options.skip)
+  const isSkipped = makeSkipOptionMatcher(options.skip)
   const wanted = all.filter((item) => !isSkipped(item))
   await extractCallDetails(wanted, { now, mode: options.mode }, problems)
   const leftOut = unpublishPrivateItems(wanted, privateFiles, { asDrafts: options.draft ?? false, now }, problems)
