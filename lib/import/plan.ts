@@ -1,6 +1,6 @@
 import { planImportOfExport } from '#lib/import/community/plan'
 import type { ExportPlan } from '#lib/import/community/view'
-import { decideOutcomes, makeSkipOptionMatcher } from '#lib/import/content/outcomes'
+import { decideItemsToImport, makeSkipOptionMatcher } from '#lib/import/content/outcomes'
 import { readContent, type SiteContext } from '#lib/import/content/read'
 import { catchUnreadable, refusalAt } from '#lib/import/files/refusal'
 import { extensionlessTextFile, formatOf } from '#lib/import/formats/detect'
@@ -64,7 +64,7 @@ export function readPlan(
       questions.filter(({ file }) => !isSkipped({ file, line: null })),
       ({ name }) => name,
     )
-    const verdicts = await decideOutcomes(items, options, site.now, problems, privateFiles)
+    const verdicts = await decideItemsToImport(items, options, site.now, problems, privateFiles)
     return ok({ ...blank, verdicts, problems, files, questions: [...open.values()].flatMap(([first]) => first ?? []) })
   })
 }

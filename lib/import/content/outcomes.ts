@@ -23,7 +23,7 @@ export function makeSkipOptionMatcher(
 }
 
 /** Merges duplicate items and decides which can be imported. Reports each change in `problems`. */
-export async function decideOutcomes(
+export async function decideItemsToImport(
   all: Item[],
   options: ImportOptions,
   now: Date,
