@@ -20,7 +20,7 @@ import { fillInTagDefinitions } from '#lib/resources/tags'
 import { fail, ok, type Result } from '#lib/result'
 import { lockSite } from '#lib/site/store'
 import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSeries } from './events.ts'
-import { pictureSaver } from './pictures.ts'
+import { makePictureSaver } from './pictures.ts'
 import { excludeInvalidSuggestions, resourceRow, writeResources } from './resources.ts'
 import { skipExistingSiteTexts, writeSiteTexts } from './texts.ts'
 import { unwrapOrAbort, type WriteContext } from './writing.ts'
@@ -72,7 +72,7 @@ export async function importItems(
   if (unplaced) problems.push({ file: unplaced.item.file, line: null, message: noBoard })
 
   const writing = { tx, now: await readDatabaseTime(tx), draft: options.draft ?? false }
-  const savePictures = pictureSaver(tx, plan.source, problems)
+  const savePictures = makePictureSaver(tx, plan.source, problems)
   const total = verdicts.filter(({ outcome }) => outcome === 'new').length
   let done = 0
   const advance = async (count: number) => {

@@ -9,7 +9,7 @@ import { createPicture } from '#lib/site/pictures/store'
 import { updateMarkdownFields } from './titles.ts'
 
 /** Returns a function that stores each picture in an item's texts once, and rewrites the texts to the stored URLs. */
-export function pictureSaver(tx: Tx, source: Source, problems: Problem[]): (item: Item) => Promise<void> {
+export function makePictureSaver(tx: Tx, source: Source, problems: Problem[]): (item: Item) => Promise<void> {
   const files = new Map(source.files.map((file) => [file.path, file]))
   const urls = new Map<string, string | null>()
 
