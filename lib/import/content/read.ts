@@ -39,7 +39,7 @@ const repositoryFile =
   /(?:^|\/)(?:(?:contributing|licen[cs]e|copying|changelog|\w*[-_]?template)\.\w+|(?:package|package-lock|tsconfig)\.json|robots\.txt)$|(?:^|\/)_?(?:templates|layouts|includes)\//i
 
 /** Whether `file` is `path` itself or inside that folder. An empty `path` matches every file. */
-export function isWithin(file: string, path: string): boolean {
+export function isWithinPath(file: string, path: string): boolean {
   return path === '' || file === path || file.startsWith(path.endsWith('/') ? path : `${path}/`)
 }
 
@@ -71,7 +71,7 @@ export async function readContent(
     const asked = new Set<Question['name']>()
     const reading: ReaderContext = {
       ...{ file, root: source.name ?? '', now: site.now, dayFirst, timeZone: zone ?? site.timeZone },
-      inVault: source.vaults.some((vault) => isWithin(file, vault)),
+      inVault: source.vaults.some((vault) => isWithinPath(file, vault)),
       find: (target) => (content.pictures.has(target) ? target : find(target, file)),
       warn: (line, message) => void content.problems.push({ file, line, message }),
       markPrivate: (reason) => void content.privateFiles.set(file, reason),
@@ -85,7 +85,7 @@ export async function readContent(
         content.questions.push({ name, file, line, message })
       },
     }
-    const chosen = options.as?.findLast(({ path }) => isWithin(file, path))?.kind
+    const chosen = options.as?.findLast(({ path }) => isWithinPath(file, path))?.kind
     const { items = [], as = null } =
       (await formatOf(source.name === null && !formatOf(file, text) ? '.txt' : file, text)?.read(
         text,
@@ -150,7 +150,7 @@ function skipReasonOf(file: string, size: number, { vaults }: Source): string | 
   if (pictureFile.test(file)) return ''
   if (/\.xlsx$/i.test(file)) return 'If this is a list of people, import it by itself, and say whether they agreed.'
   if (!hasKnownExtension(file)) return 'We don’t read this kind of file, so we left it out.'
-  if (repositoryFile.test(file) && !vaults.some((vault) => isWithin(file, vault)))
+  if (repositoryFile.test(file) && !vaults.some((vault) => isWithinPath(file, vault)))
     return 'This seems to be about the files, not the community. To import it, choose it by itself.'
   return size > maxBytes ? tooManyBytes : null
 }
