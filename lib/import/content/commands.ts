@@ -21,7 +21,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { lockSite } from '#lib/site/store'
 import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSeries } from './events.ts'
 import { makePictureSaver } from './pictures.ts'
-import { excludeInvalidSuggestions, resourceRow, writeResources } from './resources.ts'
+import { excludeInvalidSuggestions, toResourceInput, writeResources } from './resources.ts'
 import { skipExistingSiteTexts, writeSiteTexts } from './texts.ts'
 import { unwrapOrAbort, type WriteContext } from './writing.ts'
 
@@ -177,7 +177,7 @@ async function compareWithSite(tx: Tx, verdicts: readonly Verdict[], problems: P
     const batch = resources.slice(at, at + batchSize)
     const found = await findResources(
       tx,
-      batch.map(({ item }) => resourceRow(item)),
+      batch.map(({ item }) => toResourceInput(item)),
     )
     for (const [index, verdict] of batch.entries()) if (found[index]) verdict.outcome = 'known'
   }

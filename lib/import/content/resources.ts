@@ -6,7 +6,7 @@ import { addManyResources, type NewResource } from '#lib/resources/store-batch'
 import { addManySuggestions, deleteSettledSuggestions } from '#lib/resources/suggestions'
 
 /** Converts an imported link to the input for adding a resource to the library. */
-export function resourceRow({ title, url, type, author, year, description, tags }: PlannedResource): NewResource {
+export function toResourceInput({ title, url, type, author, year, description, tags }: PlannedResource): NewResource {
   const kind = type ?? guessKind(url ?? '', title, description)
   return { title, url: url ?? null, kind, author: author ?? null, year: year ?? null, line: description, tags }
 }
@@ -24,7 +24,7 @@ export function excludeInvalidSuggestions(verdicts: readonly Verdict<PlannedReso
 /** Adds resources to the library. Those with a `status` become suggestions for organizers to review instead. */
 export async function writeResources(tx: Tx, verdicts: readonly Verdict<PlannedResource>[]): Promise<void> {
   const { open = [], waiting = [] } = Object.groupBy(verdicts, ({ item }) => (item.status ? 'waiting' : 'open'))
-  const rowsOf = (some: typeof verdicts) => some.map(({ item }) => resourceRow(item))
+  const rowsOf = (some: typeof verdicts) => some.map(({ item }) => toResourceInput(item))
   const saved = await addManyResources(tx, rowsOf(open))
   for (const [at, verdict] of open.entries())
     if (!saved[at]?.added) Object.assign(verdict, { outcome: 'repeated', note: 'Another link leads to the same page.' })
