@@ -6,7 +6,7 @@ import { yieldIfBusy } from '#lib/import/yielding'
 import { unpublishPrivateItems } from './drafts.ts'
 import { fitToSiteLimits } from './fit-to-limits.ts'
 import { checkOldServiceLinks } from './old-links.ts'
-import { assignSameKeyToSameMeetings, mergeEventFacts } from './same-meeting.ts'
+import { assignSameKeyToSameMeetings, mergeDuplicateEventFields } from './same-meeting.ts'
 import { assignUniqueTitles, resolveFileLinks } from './titles.ts'
 
 /** Returns a test for whether the import option `skip` names an item: by key, kind, `file:line`, file, or folder. */
@@ -101,6 +101,6 @@ function mergeDuplicate(first: Item, again: Item): void {
   if (first.kind === 'event' && again.kind === 'event') {
     first.notes = both(first.notes, again.notes) || undefined
     first.summary = both(first.summary, again.summary)
-    mergeEventFacts(first, again)
+    mergeDuplicateEventFields(first, again)
   }
 }

@@ -38,7 +38,7 @@ export function assignSameKeyToSameMeetings(events: readonly PlannedEvent[]): vo
 }
 
 /** Merges a duplicate's title, time, place, status and links into `first`. The caller merges description and notes. */
-export function mergeEventFacts(first: PlannedEvent, again: PlannedEvent): void {
+export function mergeDuplicateEventFields(first: PlannedEvent, again: PlannedEvent): void {
   if (!comparableTitleOf(first) || (comparableTitleOf(again) && again.title.length < first.title.length))
     Object.assign(first, { title: again.title, hasPlaceholderTitle: again.hasPlaceholderTitle })
   if (!first.startTime && again.startTime)
