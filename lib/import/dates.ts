@@ -124,7 +124,7 @@ export function findDateInPath(path: string): FoundDate | null {
 /**
  * The order of each unambiguous date in a text: true for day first (31/01/2024), false for month first (01/31/2024).
  */
-export function dateOrdersIn(text: string): boolean[] {
+export function detectDayMonthOrders(text: string): boolean[] {
   return [...text.matchAll(new RegExp(yearLastDate, 'g'))].flatMap(([, one, , other]) => {
     const [first = 0, second = 0] = [one, other].map(Number)
     return Math.min(first, second) <= 12 && Math.max(first, second) > 12 && Math.max(first, second) <= 31

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util'
-import { dateOrdersIn, zonesIn } from '#lib/import/dates'
+import { detectDayMonthOrders, zonesIn } from '#lib/import/dates'
 import { fileFinder } from '#lib/import/files/finder'
 import { UnreadableError } from '#lib/import/files/refusal'
 import { formatOf, hasKnownExtension } from '#lib/import/formats/detect'
@@ -139,7 +139,7 @@ async function loadTexts(source: Source, { problems, pictures }: Content) {
     }
     texts.push({ file, text: stripVTControlCharacters(text) })
     if (textFile.test(file) || source.name === null)
-      for (const order of dateOrdersIn(`${file} ${text.replace(/https?:\S+/g, '')}`)) orders.add(order)
+      for (const order of detectDayMonthOrders(`${file} ${text.replace(/https?:\S+/g, '')}`)) orders.add(order)
     for (const zone of zonesIn(text)) zones.add(zone)
   }
   return { texts, orders, zones }
