@@ -237,13 +237,13 @@ export function zonesIn(text: string): string[] {
 }
 
 /** Formats a date like "March 2, 2024". */
-export function dateInWords(date: string): string {
+export function formatLongDate(date: string): string {
   return longDate.format(new Date(`${date}T12:00Z`))
 }
 
 /** Formats a date's month like "March 2024". */
 export function monthInWords(date: string): string {
-  return dateInWords(date).replace(/ \d+,/, '')
+  return formatLongDate(date).replace(/ \d+,/, '')
 }
 
 const longDate = new Intl.DateTimeFormat('en-US', { dateStyle: 'long', timeZone: 'UTC' })

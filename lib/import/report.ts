@@ -3,7 +3,7 @@ import type { ExportRow } from '#lib/import/community/view'
 import { countUndecided, type PersonEntry } from '#lib/import/people/rules'
 import { entryKinds } from '#lib/resources/view-entry'
 import { formatCount } from '#lib/wording'
-import { dateInWords } from './dates.ts'
+import { formatLongDate } from './dates.ts'
 import type { Item, ItemKind, Problem, Verdict } from './model.ts'
 import { outcomes } from './model.ts'
 import type { Plan } from './plan.ts'
@@ -95,7 +95,7 @@ function detailsOf(item: Item): (string | false | undefined)[] {
       return [item.text.slice(0, 80).replace(/\s+/g, ' ') + (item.text.length > 80 ? '…' : '')]
     case 'event':
       return [
-        dateInWords(item.date),
+        formatLongDate(item.date),
         item.startTime && `${item.startTime} – ${item.endTime ?? '?'} ${item.timeZone}`,
         item.mode === 'online' ? 'Online' : item.place,
         item.notes && (item.notesHeld ? 'With notes as a draft' : 'With notes'),
@@ -108,7 +108,7 @@ function detailsOf(item: Item): (string | false | undefined)[] {
     case 'entry':
       return [
         entryKinds[item.type],
-        item.day ? dateInWords(item.day) : 'Dated today',
+        item.day ? formatLongDate(item.day) : 'Dated today',
         item.tags.join(', '),
         item.status && 'Draft',
       ]

@@ -1,5 +1,5 @@
 import type ical from 'ical.js'
-import { dateInWords } from '#lib/import/dates'
+import { formatLongDate } from '#lib/import/dates'
 import { locationOf } from '#lib/import/formats/location'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/convert'
 import type { PlannedEvent, ReaderContext } from '#lib/import/model'
@@ -69,7 +69,7 @@ export function makeEventBuilder(
     return {
       ...{ kind: 'event', key, file: reading.file, line, title, status, timeZone, fromCalendar: true },
       ...where,
-      ...(isLong && { summary: `Until ${dateInWords(to.date)}.\n\n${where.summary}`.trim() }),
+      ...(isLong && { summary: `Until ${formatLongDate(to.date)}.\n\n${where.summary}`.trim() }),
       ...(start.time !== null && {
         startTime: from.time,
         endTime: isLong ? '23:59' : length > 0 ? to.time : undefined,

@@ -1,7 +1,7 @@
 import type ical from 'ical.js'
 import { dayOf } from '#lib/dates'
 import { addDays } from '#lib/events/series/rules-days'
-import { dateInWords } from '#lib/import/dates'
+import { formatLongDate } from '#lib/import/dates'
 import type { Item, PlannedEvent, PlannedSeries, ReaderContext } from '#lib/import/model'
 import { seriesEventsAhead } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
@@ -88,7 +88,7 @@ export async function readRecurringEntry(
   )
   if (!series) {
     if (goesOn)
-      reading.warn(line, `A series can’t repeat like “${title}”, so we made events up to ${dateInWords(horizon)}.`)
+      reading.warn(line, `A series can’t repeat like “${title}”, so we made events up to ${formatLongDate(horizon)}.`)
     return [...occurrences.flatMap(({ actual }) => actual ?? []), ...unmatchedChanges]
   }
   const later = new Set(upcoming.filter(({ planned, actual }) => actual === planned).slice(seriesEventsAhead))

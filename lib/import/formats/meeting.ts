@@ -1,7 +1,6 @@
 import type { RootContent } from 'mdast'
 import { dayOf } from '#lib/dates'
 import {
-  dateInWords,
   eventTimeOf,
   type FoundDate,
   findDate,
@@ -9,6 +8,7 @@ import {
   findDateWithoutYear,
   findTimes,
   findYear,
+  formatLongDate,
   monthInWords,
   resolveDate,
 } from '#lib/import/dates'
@@ -80,7 +80,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
   if (inPath && !inPath.dates.includes(date))
     reading.warn(
       found.line,
-      `The text says ${dateInWords(date)}, and the name says ${inPath.text}. We went by the text.`,
+      `The text says ${formatLongDate(date)}, and the name says ${inPath.text}. We went by the text.`,
     )
   takeFrontMatter(data, 'event_date', 'start', 'when')
   takeFrontMatter(data, 'date', 'datum')
@@ -168,7 +168,7 @@ function meetingTitleOf(text: string, date: string, found: FoundDate, community 
   const title = trimmedTextOf([{ text: closed.replace(/(?:(?:^| )(?:on|of|for|from|in|at|@|am|vom))+$/i, '') }])
   const [, number, words] = /^#?(\d{1,3})\b[.:)\s\p{Pd}]*(.*)/u.exec(title) ?? []
   if (number && (community || !words)) return { title: `${name} #${number}${words ? `: ${words}` : ''}` }
-  const when = found.onlyMonth ? `in ${monthInWords(date)}` : `on ${dateInWords(date)}`
+  const when = found.onlyMonth ? `in ${monthInWords(date)}` : `on ${formatLongDate(date)}`
   return isGenericTitle(title) ? { title: `${name} ${when}`, hasPlaceholderTitle: name === 'Meetup' } : { title }
 }
 
@@ -195,7 +195,7 @@ function plannedEventOf(
   if (onlyMonth)
     reading.warn(
       line,
-      `“${title}” has only a month, so it becomes a draft on ${dateInWords(date)}. Set its day, then publish it.`,
+      `“${title}” has only a month, so it becomes a draft on ${formatLongDate(date)}. Set its day, then publish it.`,
     )
   // Paragraphs that are only a link become the event's links if they are at the top or the end of the text.
   const heading = blocks.findIndex(({ type }) => type === 'heading')
