@@ -242,7 +242,7 @@ export function formatLongDate(date: string): string {
 }
 
 /** Formats a date's month like "March 2024". */
-export function monthInWords(date: string): string {
+export function formatMonthAndYear(date: string): string {
   return formatLongDate(date).replace(/ \d+,/, '')
 }
 

@@ -9,7 +9,7 @@ import {
   findTimes,
   findYear,
   formatLongDate,
-  monthInWords,
+  formatMonthAndYear,
   resolveDate,
 } from '#lib/import/dates'
 import { toSiteMarkdown } from '#lib/import/markdown/convert'
@@ -168,7 +168,7 @@ function meetingTitleOf(text: string, date: string, found: FoundDate, community 
   const title = trimmedTextOf([{ text: closed.replace(/(?:(?:^| )(?:on|of|for|from|in|at|@|am|vom))+$/i, '') }])
   const [, number, words] = /^#?(\d{1,3})\b[.:)\s\p{Pd}]*(.*)/u.exec(title) ?? []
   if (number && (community || !words)) return { title: `${name} #${number}${words ? `: ${words}` : ''}` }
-  const when = found.onlyMonth ? `in ${monthInWords(date)}` : `on ${formatLongDate(date)}`
+  const when = found.onlyMonth ? `in ${formatMonthAndYear(date)}` : `on ${formatLongDate(date)}`
   return isGenericTitle(title) ? { title: `${name} ${when}`, hasPlaceholderTitle: name === 'Meetup' } : { title }
 }
 
