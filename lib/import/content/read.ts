@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
 import { detectDayMonthOrders, zonesIn } from '#lib/import/dates'
-import { fileFinder } from '#lib/import/files/finder'
+import { makeLinkedFileResolver } from '#lib/import/files/finder'
 import { UnreadableError } from '#lib/import/files/refusal'
 import { formatOf, hasKnownExtension } from '#lib/import/formats/detect'
 import { decodeText } from '#lib/import/formats/text'
@@ -62,7 +62,7 @@ export async function readContent(
   // Ambiguous dates and times use the date order or time zone of the other files, if those all agree.
   const dayFirst = options.dates ? options.dates === 'day-first' : (onlyValueOf(orders) ?? null)
   const zone = options.timeZone ?? onlyValueOf(zones)
-  const find = fileFinder(source.files.map(({ path }) => path))
+  const find = makeLinkedFileResolver(source.files.map(({ path }) => path))
   const counts = Object.fromEntries(itemKinds.map((kind) => [kind, 0])) as Report['added']
   for (const [at, { file, text }] of texts.entries()) {
     await yieldIfBusy()

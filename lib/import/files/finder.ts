@@ -7,7 +7,7 @@ const extensions = ['', '.md', '.markdown', '.txt', '/README.md', '/index.md']
  * Returns a function that resolves a link to a file: relative to the linking file, to the root, or, as Obsidian does,
  * by the end of its path.
  */
-export function fileFinder(paths: readonly string[]): (target: string, from: string) => string | null {
+export function makeLinkedFileResolver(paths: readonly string[]): (target: string, from: string) => string | null {
   const byEnd = new Map<string, string>()
   for (const path of paths.toSorted((a, b) => b.length - a.length)) {
     const parts = path.toLowerCase().split('/')
