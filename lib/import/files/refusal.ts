@@ -6,7 +6,7 @@ import { type Failure, fail, type Result } from '#lib/result'
 export type LocatedFailure = Failure & { problem?: Problem }
 
 /** Refuses the whole import because of one problem in its files. */
-export function refusalAt(problem: Problem, code = 'unreadable-file'): { ok: false; failure: LocatedFailure } {
+export function refuseImportAt(problem: Problem, code = 'unreadable-file'): { ok: false; failure: LocatedFailure } {
   const message = problem.file ? `${formatOrigin(problem)}: ${problem.message}` : problem.message
   const { failure } = fail(code === 'import-too-large' ? 'too-large' : 'invalid', code, message)
   return { ok: false, failure: { ...failure, problem } }
@@ -14,10 +14,10 @@ export function refusalAt(problem: Problem, code = 'unreadable-file'): { ok: fal
 
 /** Aborts an import from nested code that can't return a `Result`, such as while unpacking a damaged archive. */
 export class UnreadableError extends Error {
-  readonly refusal: ReturnType<typeof refusalAt>
+  readonly refusal: ReturnType<typeof refuseImportAt>
   constructor(file: string, message: string, code?: 'import-too-large') {
     super(message)
-    this.refusal = refusalAt({ file, line: null, message }, code)
+    this.refusal = refuseImportAt({ file, line: null, message }, code)
   }
 }
 
