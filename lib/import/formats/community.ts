@@ -34,7 +34,7 @@ const sitePartPatterns: readonly [RegExp, SitePart][] = [
 ]
 
 /** The part of the site, such as `about` or `conduct`, that a heading or file name stands for; undefined if none. */
-export function sitePartOf(title: string): SitePart | undefined {
+export function siteSectionOfHeading(title: string): SitePart | undefined {
   const words = trimmedTextOf([
     {
       text: title
@@ -58,9 +58,9 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
   const addText = (field: PlannedText['field'], text: string, line: number) =>
     items.push({ kind: 'text', key: `text:${field}`, file, line, title: textLabels[field], field, text })
 
-  const ofFile = sitePartOf(baseNameOf(file))
+  const ofFile = siteSectionOfHeading(baseNameOf(file))
   const [top] = root.children
-  const isName = !ofFile && top !== undefined && !sitePartOf(top.title) && !findDate(top.title)
+  const isName = !ofFile && top !== undefined && !siteSectionOfHeading(top.title) && !findDate(top.title)
   const name = isName ? top.title : ofFile ? '' : (takeFrontMatter(data, 'title')?.text ?? '')
   if (name) addText('name', name, top?.line ?? 1)
   const community = name || 'Meetup'
@@ -109,13 +109,14 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
     const dateLine = isWhole ? undefined : dated.get(section)
     // A date in the body doesn't turn the whole README, or a part such as About, into an event.
     const isPart = () =>
-      (section === top && isName) || (outer !== 'events' && (sitePartOf(section.title) ?? 'events') !== 'events')
+      (section === top && isName) ||
+      (outer !== 'events' && (siteSectionOfHeading(section.title) ?? 'events') !== 'events')
     const event =
       dateLine &&
       (dateLine.line === section.line || !isPart()) &&
       meetingOfSection(section, dateLine, document, community)
     if (event) return void items.push(event)
-    const named = isWhole ? undefined : sitePartOf(section.title)
+    const named = isWhole ? undefined : siteSectionOfHeading(section.title)
     const part = named ?? outer
     const often = part === 'frequency' && frequencyPattern.exec(section.blocks.map(textOf).join(' '))?.[0]
     if (often) addText('frequency', often.toLowerCase(), section.line)

@@ -3,7 +3,7 @@ import { findYear } from '#lib/import/dates'
 import { baseNameOf, type Document, parseDocument, sectionsIn } from '#lib/import/markdown/document'
 import type { Item, ReaderContext, TextKind } from '#lib/import/model'
 import { textKindLabels } from '#lib/import/view'
-import { readCommunityReadme, sitePartOf } from './community.ts'
+import { readCommunityReadme, siteSectionOfHeading } from './community.ts'
 import { isLinkList, readLinkList } from './link-list.ts'
 import { isGenericTitle, readMeeting, readMeetings } from './meeting.ts'
 import {
@@ -42,7 +42,7 @@ function guessTextKind(document: Document, { dated }: Meetings): TextKind {
     values('attendees', 'participants', 'venue').length > 0 ||
     (data.has('location') && /\bnotes\b/i.test(`${file} ${titles}`))
   if (hasDate && data.has('title')) return isMeeting || (inMeetingFolder && file.includes('/')) ? 'notes' : 'page'
-  const parts = new Set(sectionsIn(root).map(({ title }) => sitePartOf(title)))
+  const parts = new Set(sectionsIn(root).map(({ title }) => siteSectionOfHeading(title)))
   const ownParts = (['about', 'format', 'credits', 'call', 'frequency', 'events'] as const).filter((part) =>
     parts.has(part),
   )
@@ -55,7 +55,8 @@ function guessTextKind(document: Document, { dated }: Meetings): TextKind {
   if (isHome && hasMeetings && introduces) return 'community'
   if (hasDate || hasMeetings) return 'notes'
   if (isLinkList(document)) return 'links'
-  if (isHome || ownParts.length >= 2 || /^(?!resources$)./.test(sitePartOf(baseNameOf(file)) ?? '')) return 'community'
+  if (isHome || ownParts.length >= 2 || /^(?!resources$)./.test(siteSectionOfHeading(baseNameOf(file)) ?? ''))
+    return 'community'
   return inMeetingFolder && file.includes('/') ? 'notes' : 'page'
 }
 
@@ -95,7 +96,7 @@ export async function readMarkdown(
   reading: ReaderContext,
   chosen?: TextKind,
 ): Promise<{ as: TextKind; items: Item[] }> {
-  const document = await parseDocument(text, reading, sitePartOf)
+  const document = await parseDocument(text, reading, siteSectionOfHeading)
   const meetings = await findMeetings(document)
   const as = chosen ?? guessTextKind(document, meetings)
   const items = await readers[as](document, meetings)
