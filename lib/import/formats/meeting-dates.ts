@@ -44,7 +44,7 @@ const unrelatedDateLabel = /^(?:next|due|deadline|created|last (?:edited|updated
 /**
  * Finds the date, time and place at the top of a text, in lines, list items or table rows like "When: March 2, 2024".
  */
-export function labeledFactsIn(blocks: readonly RootContent[]): LabeledFacts {
+export function findLabeledDateTimeAndPlace(blocks: readonly RootContent[]): LabeledFacts {
   const facts: LabeledFacts = {}
   const top = blocks.slice(0, 8)
   const end = top.findIndex((block, at) => at > 0 && block.type === 'heading' && unrelatedDateLabel.test(textOf(block)))
@@ -96,7 +96,7 @@ function monthOfName(name: string, year?: number): FoundDate | null {
 export function dateOfFile({ data, blocks, reading }: Document): DateLine | null {
   const front = (...names: string[]) =>
     names.flatMap((name) => data.get(name) ?? []).map(({ values, line }) => ({ text: values.join(' '), line }))
-  const facts = labeledFactsIn(blocks)
+  const facts = findLabeledDateTimeAndPlace(blocks)
   const [labeled, opening] = [front('event_date', 'start', 'when', 'date', 'datum'), openingLinesOf(blocks)]
   const titles = [...front('title'), ...opening.slice(0, 1)]
   const ofPath = (written: FoundDate | null | undefined) => written && { text: '', line: null, written }
@@ -139,7 +139,7 @@ function isOnlyDate({ text, written }: DateLine): boolean {
 /** A section's own date: in its heading, in a labeled line, or alone in its first line. */
 function dateOfSection({ title, line, blocks }: Section, above: DateContext): DateLine | null {
   const heading = { text: title, line }
-  const { date, time } = labeledFactsIn(blocks)
+  const { date, time } = findLabeledDateTimeAndPlace(blocks)
   const withDay = (text: string) => findDate(text) ?? findDayInContext(text, above)
   const first = firstLineWithDate(openingLinesOf(blocks).slice(0, 1), withDay)
   const listsDates = () =>

@@ -33,8 +33,8 @@ import { eventModeIn, locationOf } from './location.ts'
 import {
   type DateLine,
   dateOfFile,
+  findLabeledDateTimeAndPlace,
   type LabeledFacts,
-  labeledFactsIn,
   type Meetings,
   meetingWords,
   openingLinesOf,
@@ -72,7 +72,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const inPath = findDateInPath(`${reading.root}/${reading.file}`)
   const date = found && resolveDate(found.written, found.line, reading, inPath)
   if (!date) return null
-  if (found.line !== null && found.line === labeledFactsIn(blocks).created?.line)
+  if (found.line !== null && found.line === findLabeledDateTimeAndPlace(blocks).created?.line)
     reading.warn(
       found.line,
       'We found only the day on which this page was created, and took it for the day of the meeting.',
@@ -84,7 +84,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
     )
   takeFrontMatter(data, 'event_date', 'start', 'when')
   takeFrontMatter(data, 'date', 'datum')
-  const inText = labeledFactsIn(blocks)
+  const inText = findLabeledDateTimeAndPlace(blocks)
   const end = takeFrontMatter(data, 'end_time', 'endtime', 'end')
   const time = takeFrontMatter(data, 'time', 'start_time', 'starttime') ?? inText.time
   const facts = {
@@ -277,7 +277,7 @@ export function meetingOfSection(
   // Drop trailing horizontal rules, which only separate this meeting from the next.
   const all = blocksIn(section)
   const blocks = all.slice(0, all.findLastIndex(({ type }) => type !== 'thematicBreak') + 1)
-  const facts = labeledFactsIn(section.blocks)
+  const facts = findLabeledDateTimeAndPlace(section.blocks)
   const hasTime = facts.date && findTimes(facts.date.text, date)
   const event = plannedEventOf(document, {
     ...meetingTitleOf(section.title, date, found.written, community),
