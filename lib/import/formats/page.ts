@@ -10,7 +10,7 @@ import { leadingSentences } from '#lib/import/sentences'
 import { truncateText } from '#lib/text'
 
 /** Removes `lead` from the start of a text, since a page already shows its description above the text. */
-export function withoutLead(markdown: string, lead: string): string {
+export function withoutLeadingDescription(markdown: string, lead: string): string {
   const rest = markdown.startsWith(lead) ? markdown.slice(lead.length) : ''
   return (/^\s/.test(rest) && rest.trim()) || markdown
 }
@@ -49,7 +49,7 @@ export function readPage(document: Document): Item[] {
     tags: [...tagsIn(data, inVault), ...(inVault ? hashtagsIn(blocks) : [])],
     ideas: isNote ? questionsIn(blocks) : [],
   }
-  entry.markdown = [coverOf(document), unusedFrontMatterList(data), withoutLead(text, entry.description)]
+  entry.markdown = [coverOf(document), unusedFrontMatterList(data), withoutLeadingDescription(text, entry.description)]
     .filter(Boolean)
     .join('\n\n')
   const lines = isNote && !inVault ? blocks.flatMap((block) => linesIn(block, document)) : []

@@ -6,7 +6,7 @@ import { leadingSentences } from '#lib/import/sentences'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import type { ResourceKind } from '#lib/resources/view'
 import { type CurveStage, stageOrder } from '#lib/resources/view-tags'
-import { plannedPageOf, withoutLead } from './page.ts'
+import { plannedPageOf, withoutLeadingDescription } from './page.ts'
 import { resourceKindOfHeading } from './resource.ts'
 
 const curve = /^(?:(?:position|place) on the )?adoption curve\b:? ?(.*)/i
@@ -74,7 +74,7 @@ export function readTopicPage(document: Document): Item[] {
     ...(/[[\]|#]/.test(resource.title) ? [] : [`[[${resource.title}]]`]),
   ])
   const lead = leadingSentences(definition[0] ?? '')
-  const markdown = withoutLead([...definition.map(escapeMarkdown), ...quoted].join('\n\n'), lead)
+  const markdown = withoutLeadingDescription([...definition.map(escapeMarkdown), ...quoted].join('\n\n'), lead)
   return [
     {
       ...plannedPageOf(file, 'topic', title, markdown),
