@@ -5,7 +5,7 @@ import { readContent, type SiteContext } from '#lib/import/content/read'
 import { catchUnreadable, refuseImportAt } from '#lib/import/files/refusal'
 import { extensionlessTextFile, formatOf } from '#lib/import/formats/detect'
 import { isLinkTable } from '#lib/import/formats/link-table'
-import { findExport } from '#lib/import/formats/quorum'
+import { findExportRootFolder } from '#lib/import/formats/quorum'
 import { decodeText } from '#lib/import/formats/text'
 import type { PeopleList } from '#lib/import/people/list'
 import { readPeople } from '#lib/import/people/read'
@@ -34,7 +34,7 @@ export function readPlan(
 ): Promise<Result<Plan>> {
   const blank: Plan = { source, people: null, verdicts: [], problems: [], questions: [], files: [] }
   return catchUnreadable<Plan>(async () => {
-    const root = findExport(source.files.map(({ path }) => path))
+    const root = findExportRootFolder(source.files.map(({ path }) => path))
     if (root !== null) {
       const read = await planImportOfExport(source, root, options)
       return read.ok ? ok({ ...blank, ...read.value }) : read

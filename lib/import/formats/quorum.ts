@@ -21,7 +21,7 @@ import { ok, type Result } from '#lib/result'
 // Reads the export of a Quorum site. Only its folder private/ is needed, since that has everything.
 
 /** Finds the root folder of an export among these paths: '' or a path with a trailing slash. Null if there is none. */
-export function findExport(paths: readonly string[]): string | null {
+export function findExportRootFolder(paths: readonly string[]): string | null {
   const found = paths.find((path) => path === manifestFile || path.endsWith(`/${manifestFile}`))
   if (found === undefined) return null
   const folder = found.slice(0, -manifestFile.length)
