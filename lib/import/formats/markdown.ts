@@ -15,7 +15,7 @@ import {
   meetingWords,
 } from './meeting-dates.ts'
 import { readPage } from './page.ts'
-import { isTopicPage, readTopicPage } from './topic-page.ts'
+import { isTechnologyPage, readTopicPage } from './topic-page.ts'
 
 const meetingFolder = /(?:^|[/_ -])(?:meet-?ups?|meetings?|minutes|events|sessions)(?:[_ -]\w+)?\//i
 const blogFolder = /(?:^|\/)_?(?:posts|blog|articles|news)\//i
@@ -29,7 +29,7 @@ function guessTextKind(document: Document, { dated }: Meetings): TextKind {
   if (reading.inVault) return 'page'
   if (values('type', 'layout', 'category', 'categories').some((word) => /^(?:event|meetup|meeting)s?$/i.test(word)))
     return 'notes'
-  if (isTopicPage(document)) return 'topic'
+  if (isTechnologyPage(document)) return 'topic'
   const dates = [dateOfFile(document), ...dated.values()].map((dateLine) => dateLine?.written)
   // Dates without a day don't prove a meeting: blogs and link lists are also organized by month.
   const onlyMonths = dates.every((date) => !date || date.onlyMonth)

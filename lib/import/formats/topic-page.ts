@@ -14,7 +14,7 @@ const curve = /^(?:(?:position|place) on the )?adoption curve\b:? ?(.*)/i
 /**
  * Whether a text describes one technology: it gives its stage on the adoption curve, or lists presentations about it.
  */
-export function isTopicPage({ body }: Document): boolean {
+export function isTechnologyPage({ body }: Document): boolean {
   return /^[#* ]{0,9}(?:(?:position|place) on the adoption curve|presentations about )/im.test(body)
 }
 
