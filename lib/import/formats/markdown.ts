@@ -15,7 +15,7 @@ import {
   meetingWords,
 } from './meeting-dates.ts'
 import { readPage } from './page.ts'
-import { isTechnologyPage, readTopicPage } from './topic-page.ts'
+import { isTechnologyPage, readTechnologyPage } from './topic-page.ts'
 
 const meetingFolder = /(?:^|[/_ -])(?:meet-?ups?|meetings?|minutes|events|sessions)(?:[_ -]\w+)?\//i
 const blogFolder = /(?:^|\/)_?(?:posts|blog|articles|news)\//i
@@ -87,7 +87,7 @@ const readers: Record<TextKind, (document: Document, meetings: Meetings) => Item
   notes: readNotes,
   links: readLinkList,
   page: readPage,
-  topic: readTopicPage,
+  topic: readTechnologyPage,
 }
 
 /** Reads Markdown or plain text as the chosen kind, or else as the guessed kind. */

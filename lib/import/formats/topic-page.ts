@@ -22,7 +22,7 @@ export function isTechnologyPage({ body }: Document): boolean {
  * Reads a page about one subject as a library page, a tag with its definition, and resources for its talks and
  * interviews.
  */
-export function readTopicPage(document: Document): Item[] {
+export function readTechnologyPage(document: Document): Item[] {
   const { file, warn } = document.reading
   const lines = document.blocks.flatMap((block): Line[] =>
     block.type === 'heading'
