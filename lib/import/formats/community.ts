@@ -2,7 +2,7 @@ import type { List, RootContent } from 'mdast'
 import { findDate } from '#lib/import/dates'
 import { linkedFileOf, toSiteMarkdown } from '#lib/import/markdown/convert'
 import { baseNameOf, type Document, lineOf, type Section, textOf } from '#lib/import/markdown/document'
-import { takeFrontMatter } from '#lib/import/markdown/front-matter'
+import { popFrontMatterField } from '#lib/import/markdown/front-matter'
 import { hasLink, isInternalLinkLine, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Item, PlannedText } from '#lib/import/model'
 import { textLabels } from '#lib/import/view'
@@ -61,7 +61,7 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
   const ofFile = siteSectionOfHeading(baseNameOf(file))
   const [top] = root.children
   const isName = !ofFile && top !== undefined && !siteSectionOfHeading(top.title) && !findDate(top.title)
-  const name = isName ? top.title : ofFile ? '' : (takeFrontMatter(data, 'title')?.text ?? '')
+  const name = isName ? top.title : ofFile ? '' : (popFrontMatterField(data, 'title')?.text ?? '')
   if (name) addText('name', name, top?.line ?? 1)
   const community = name || 'Meetup'
 

@@ -24,7 +24,7 @@ import {
   type Section,
   textOf,
 } from '#lib/import/markdown/document'
-import { takeFrontMatter, unusedFrontMatterList } from '#lib/import/markdown/front-matter'
+import { popFrontMatterField, unusedFrontMatterList } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Link, PlannedEvent } from '#lib/import/model'
 import { limits } from '#lib/import/view'
@@ -82,15 +82,15 @@ export function readMeeting(document: Document): PlannedEvent | null {
       found.line,
       `The text says ${formatLongDate(date)}, and the name says ${inPath.text}. We went by the text.`,
     )
-  takeFrontMatter(data, 'event_date', 'start', 'when')
-  takeFrontMatter(data, 'date', 'datum')
+  popFrontMatterField(data, 'event_date', 'start', 'when')
+  popFrontMatterField(data, 'date', 'datum')
   const inText = findLabeledDateTimeAndPlace(blocks)
-  const end = takeFrontMatter(data, 'end_time', 'endtime', 'end')
-  const time = takeFrontMatter(data, 'time', 'start_time', 'starttime') ?? inText.time
+  const end = popFrontMatterField(data, 'end_time', 'endtime', 'end')
+  const time = popFrontMatterField(data, 'time', 'start_time', 'starttime') ?? inText.time
   const facts = {
     date: found,
     time,
-    place: takeFrontMatter(data, 'location', 'venue', 'place', 'where') ?? inText.place,
+    place: popFrontMatterField(data, 'location', 'venue', 'place', 'where') ?? inText.place,
   }
 
   const isAnnouncement = isAnnouncementFile(document, facts.place !== undefined)
@@ -103,7 +103,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
     (isOnlyTop ||
       ((!inText.date || isHeading) &&
         (first.text.includes(found.written.text) || (isHeading && meetingWords.test(first.text)))))
-  const named = takeFrontMatter(data, 'title', 'name')?.text
+  const named = popFrontMatterField(data, 'title', 'name')?.text
   const usesFirst = isTitle && (!named || named === first.text)
   // If each meeting has its own folder with a README, the folder's name is the title.
   const folder = /^(?:readme|index)$/i.test(baseNameOf(reading.file)) ? reading.file.split('/').at(-2) : undefined
@@ -136,7 +136,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const cover = coverOf(document)
   for (const [key, { name, values }] of links)
     if (data.delete(key)) event.links.push({ label: linkLabelOf(name), url: values.join('') })
-  const lead = takeFrontMatter(data, 'description', 'summary')?.text
+  const lead = popFrontMatterField(data, 'description', 'summary')?.text
   const extra = unusedFrontMatterList(data)
   const join = (...parts: (string | undefined)[]) => parts.filter(Boolean).join('\n\n')
   return {

@@ -3,7 +3,7 @@ import { findDate, findDateInPath, findLabeledDate, resolveDate } from '#lib/imp
 import { toSiteMarkdown } from '#lib/import/markdown/convert'
 import { coverOf } from '#lib/import/markdown/cover'
 import { baseNameOf, type Document, textOf } from '#lib/import/markdown/document'
-import { type FrontMatter, takeFrontMatter, unusedFrontMatterList } from '#lib/import/markdown/front-matter'
+import { type FrontMatter, popFrontMatterField, unusedFrontMatterList } from '#lib/import/markdown/front-matter'
 import { hasLink, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Item, PlannedEntry } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
@@ -30,7 +30,7 @@ export function readPage(document: Document): Item[] {
   const { file, inVault } = reading
   const isNote = inVault || (!data.has('title') && (/\.te?xt$/i.test(file) || document.body.includes('[[')))
   const [first] = blocks
-  const named = takeFrontMatter(data, 'title')?.text
+  const named = popFrontMatterField(data, 'title')?.text
   const heading =
     first?.type === 'heading' && first.depth === 1 && root.children.length === 1 ? textOf(first).trim() : ''
   const lead = openingTextOf(blocks)
@@ -41,11 +41,11 @@ export function readPage(document: Document): Item[] {
     ...plannedPageOf(file, isNote ? 'study-notes' : 'article', title, ''),
     // Generate no description for study notes, since their first lines rarely summarize them.
     description:
-      takeFrontMatter(data, 'description', 'summary', 'excerpt', 'subtitle')?.text ??
+      popFrontMatterField(data, 'description', 'summary', 'excerpt', 'subtitle')?.text ??
       (isNote ? '' : descriptionOf(blocks)),
-    author: takeFrontMatter(data, 'author', 'authors')?.text,
+    author: popFrontMatterField(data, 'author', 'authors')?.text,
     day: dayOfPage(document),
-    aliases: takeFrontMatter(data, 'aliases', 'alias')?.values ?? [],
+    aliases: popFrontMatterField(data, 'aliases', 'alias')?.values ?? [],
     tags: [...tagsIn(data, inVault), ...(inVault ? hashtagsIn(blocks) : [])],
     ideas: isNote ? questionsIn(blocks) : [],
   }
@@ -96,7 +96,7 @@ function titleOfFile(file: string, lead: string): string {
 }
 
 function dayOfPage({ data, reading }: Document): string | undefined {
-  const dateField = takeFrontMatter(data, 'date', 'pubdate', 'publishdate', 'published_at', 'created')
+  const dateField = popFrontMatterField(data, 'date', 'pubdate', 'publishdate', 'published_at', 'created')
   const inPath = findDateInPath(reading.file)
   const written = dateField ? findLabeledDate(dateField.text) : inPath
   if (dateField && !written)
@@ -105,8 +105,8 @@ function dayOfPage({ data, reading }: Document): string | undefined {
 }
 
 function tagsIn(data: FrontMatter, inVault: boolean): string[] {
-  const tags = takeFrontMatter(data, 'tags', 'tag', 'keywords')?.values ?? []
-  const categories = takeFrontMatter(data, 'categories', 'category')?.values ?? []
+  const tags = popFrontMatterField(data, 'tags', 'tag', 'keywords')?.values ?? []
+  const categories = popFrontMatterField(data, 'categories', 'category')?.values ?? []
   // In Jekyll and Obsidian, a single value can be a space-separated list.
   const split = (values: string[]) =>
     values.flatMap((value) =>

@@ -1,5 +1,5 @@
 import { baseNameOf, type Document, lineOf, textOf } from '#lib/import/markdown/document'
-import { takeFrontMatter } from '#lib/import/markdown/front-matter'
+import { popFrontMatterField } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Item, PlannedResource } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
@@ -29,7 +29,7 @@ export function readTechnologyPage(document: Document): Item[] {
       ? [{ line: lineOf(block), runs: [{ text: textOf(block) }], under: [], listed: false }]
       : linesIn(block, document),
   )
-  const named = takeFrontMatter(document.data, 'title')?.text
+  const named = popFrontMatterField(document.data, 'title')?.text
   const title = named ?? (trimmedTextOf(lines.shift()?.runs ?? []) || baseNameOf(file))
   const [definition, resources] = [[] as string[], [] as PlannedResource[]]
   const interviews: { resource: PlannedResource; title: string; text: string[] }[] = []

@@ -1,10 +1,10 @@
 import { toSiteMarkdown } from './convert.ts'
 import type { Document } from './document.ts'
-import { takeFrontMatter } from './front-matter.ts'
+import { popFrontMatterField } from './front-matter.ts'
 
 /** The picture that the front matter names, as Markdown; empty if there is none. */
 export function coverOf(document: Document): string {
-  const cover = takeFrontMatter(
+  const cover = popFrontMatterField(
     document.data,
     'image',
     'cover',

@@ -60,7 +60,7 @@ function stringValuesIn(value: unknown, depth: number): string[] {
 }
 
 /** Removes and returns the value of the first of these keys that exists, so that only unused keys stay in `data`. */
-export function takeFrontMatter(
+export function popFrontMatterField(
   data: FrontMatter,
   ...names: string[]
 ): { text: string; values: string[]; line: number } | undefined {
