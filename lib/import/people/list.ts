@@ -9,7 +9,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { emailAddress, prose } from '#lib/text'
 import type { PersonEntry } from './rules.ts'
 import { findHeader, guessColumns } from './rules-columns.ts'
-import { type ColumnStatuses, readStatuses, takesPrecedence, valueKeyOf } from './rules-statuses.ts'
+import { type ColumnStatuses, normalizeCellValue, readStatuses, takesPrecedence } from './rules-statuses.ts'
 import { columnRulesOf, statusColumnRulesOf, statusIn } from './rules-words.ts'
 import type { StatusColumn } from './view.ts'
 
@@ -85,8 +85,8 @@ async function readStatusColumns(
     const cells = rows.map((row) => row.cells[at] ?? '')
     const read = readStatuses(cells, reading, decisions, Boolean(eventId))
     if (!read) continue
-    const listed = new Set(read.values.map(({ value }) => valueKeyOf(value)))
-    const stray = decisions.find(({ value }) => value !== undefined && !listed.has(valueKeyOf(value)))
+    const listed = new Set(read.values.map(({ value }) => normalizeCellValue(value)))
+    const stray = decisions.find(({ value }) => value !== undefined && !listed.has(normalizeCellValue(value)))
     if (stray) return fail('invalid', 'no-such-value', `Column ${column} has no value “${stray.value}”.`)
     found.push({ column, header: shorten(title, 200), ...read })
   }
@@ -97,7 +97,7 @@ async function readStatusColumns(
 function rowStatusOf(cells: readonly string[], columns: readonly ReadColumn[]): RowStatus {
   return columns.reduce((statusInfo, { column, header, statuses }) => {
     const cell = cells[column - 1] ?? ''
-    const status = statuses.get(valueKeyOf(cell)) ?? 'unknown'
+    const status = statuses.get(normalizeCellValue(cell)) ?? 'unknown'
     if (!takesPrecedence(status, statusInfo.status)) return statusInfo
     const place = header ? `“${shorten(header)}”` : `Column ${column}`
     return { status, note: `${place} is ${cell ? `“${shorten(cell)}”` : 'empty'}` }

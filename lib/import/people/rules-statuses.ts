@@ -20,7 +20,7 @@ const isDate = (cell: string) => cell.length <= 60 && dateForms.some((form) => f
 const isPlainWords = (cell: string) => !/@|:\/\/|^[[{]/.test(cell) && !(/\d/.test(cell) && /^\P{L}*$|^\w*$/u.test(cell))
 
 /** Normalizes a cell for comparison: lower case, and empty for blanks such as "n/a". */
-export function valueKeyOf(cell: string): string {
+export function normalizeCellValue(cell: string): string {
   return isBlank(cell) ? '' : cell.slice(0, longestValue).toWellFormed().toLowerCase()
 }
 
@@ -29,7 +29,7 @@ type Tally = { value: string; count: number }
 function countValues(cells: readonly string[]): Map<string, Tally> {
   const values = new Map<string, Tally>()
   for (const cell of cells) {
-    const key = valueKeyOf(cell)
+    const key = normalizeCellValue(cell)
     const seen = values.get(key)
     if (seen) seen.count++
     else values.set(key, { value: key && cell.slice(0, longestValue).toWellFormed(), count: 1 })
@@ -109,7 +109,9 @@ export function readStatuses(
   }))
   if (!isStatus && decisions.length === 0 && guesses.every(({ guessed }) => !guessed || guessed[0] === 'yes'))
     return null
-  const decided = new Map(decisions.map(({ value, means }) => [value === undefined ? null : valueKeyOf(value), means]))
+  const decided = new Map(
+    decisions.map(({ value, means }) => [value === undefined ? null : normalizeCellValue(value), means]),
+  )
   const hasMany = guesses.filter(({ guessed }) => guessed?.[1] !== anyDate).length > maxListed
   const listed = new Map<string, StatusValue>()
   const statuses = new Map<string, Status>()
@@ -117,10 +119,15 @@ export function readStatuses(
     const [usual, part] = guessed ?? [isStatus ? 'unknown' : 'yes', anyOther]
     const label = !decided.has(key) && (hasMany || part === anyDate) ? part : value
     const known = usual !== 'unknown'
-    const status = decided.get(valueKeyOf(label)) ?? (known ? usual : (decided.get(null) ?? usual))
+    const status = decided.get(normalizeCellValue(label)) ?? (known ? usual : (decided.get(null) ?? usual))
     const means = status === 'unknown' ? null : status === 'unsubscribed' ? 'no' : status
-    const before = listed.get(valueKeyOf(label))
-    listed.set(valueKeyOf(label), { value: before?.value ?? label, count: count + (before?.count ?? 0), known, means })
+    const before = listed.get(normalizeCellValue(label))
+    listed.set(normalizeCellValue(label), {
+      value: before?.value ?? label,
+      count: count + (before?.count ?? 0),
+      known,
+      means,
+    })
     statuses.set(key, status)
   }
   const values = [...listed.values()].sort((a, b) => b.count - a.count)
