@@ -9,7 +9,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { emailAddress, prose } from '#lib/text'
 import type { PersonEntry } from './rules.ts'
 import { findHeader, guessColumns } from './rules-columns.ts'
-import { type ColumnStatuses, normalizeCellValue, readStatuses, takesPrecedence } from './rules-statuses.ts'
+import { type ColumnStatuses, isHigherPriorityStatus, normalizeCellValue, readStatuses } from './rules-statuses.ts'
 import { columnRulesOf, statusColumnRulesOf, statusIn } from './rules-words.ts'
 import type { StatusColumn } from './view.ts'
 
@@ -98,7 +98,7 @@ function rowStatusOf(cells: readonly string[], columns: readonly ReadColumn[]): 
   return columns.reduce((statusInfo, { column, header, statuses }) => {
     const cell = cells[column - 1] ?? ''
     const status = statuses.get(normalizeCellValue(cell)) ?? 'unknown'
-    if (!takesPrecedence(status, statusInfo.status)) return statusInfo
+    if (!isHigherPriorityStatus(status, statusInfo.status)) return statusInfo
     const place = header ? `“${shorten(header)}”` : `Column ${column}`
     return { status, note: `${place} is ${cell ? `“${shorten(cell)}”` : 'empty'}` }
   }, defaultStatus)
@@ -147,7 +147,7 @@ async function personEntriesOf(
     entries.push(first ? { ...entry, outcome: 'repeated', note: `Same address as line ${first.line}` } : entry)
     if (first) {
       first.name ||= entry.name
-      if (takesPrecedence(entry.status, first.status, Boolean(eventId)))
+      if (isHigherPriorityStatus(entry.status, first.status, Boolean(eventId)))
         Object.assign(first, { status: entry.status, note: entry.note })
     } else if (entry.outcome === 'new') firsts.set(entry.email, entry)
   }

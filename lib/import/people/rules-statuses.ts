@@ -144,7 +144,7 @@ const precedenceInRow: Status[] = ['unsubscribed', 'no', 'unknown', 'unconfirmed
 const precedenceAcrossRows: Status[] = ['unsubscribed', 'yes', 'waitlist', 'to-approve', 'unconfirmed', 'no', 'unknown']
 
 /** Whether a status takes precedence over another status of the same person. */
-export function takesPrecedence(one: Status, other: Status, amongTickets = false): boolean {
+export function isHigherPriorityStatus(one: Status, other: Status, amongTickets = false): boolean {
   const order = amongTickets ? precedenceAcrossRows : precedenceInRow
   return order.indexOf(one) < order.indexOf(other)
 }
