@@ -1,23 +1,25 @@
 import { headerSearchRows, looksLikeEmail, maxBy, type Row } from '#lib/import/formats/rules'
 import type { Columns } from '#lib/import/view'
-import { columnRulesOf, lettersOf, normalizedWords, statusIn } from './rules-words.ts'
+import { columnRulesOf, lettersOf, parseNormalizedWordList, statusIn } from './rules-words.ts'
 
-const emailWords = normalizedWords(
+const emailWords = parseNormalizedWordList(
   'mail, correo, courriel, e-post, sähköposti, почт, пошт, メール, 邮箱, 邮件, 郵件, 이메일, بريد, ईमेल',
 )
 
 const headerWords = {
-  email: normalizedWords('email, email address, e-mail-adresse, adresse e-mail, correo electrónico'),
-  name: normalizedWords(`name, full name, display name, first and last name, vor- und nachname, nom, nom complet, nombre,
+  email: parseNormalizedWordList('email, email address, e-mail-adresse, adresse e-mail, correo electrónico'),
+  name: parseNormalizedWordList(`name, full name, display name, first and last name, vor- und nachname, nom, nom complet, nombre,
     nombre completo, nombre y apellidos, nome, nome completo, naam, namn, navn, nimi, imię i nazwisko, ad soyad, имя, фио,
     名前, お名前, 氏名, 姓名, 이름, الاسم, नाम`),
-  firstName: normalizedWords(
+  firstName: parseNormalizedWordList(
     'first name, first, given name, vorname, prénom, voornaam, förnamn, fornavn, etunimi, imię',
   ),
   lastName:
-    normalizedWords(`last name, last, surname, family name, nachname, nom de famille, apellido, apellidos, cognome, sobrenome,
+    parseNormalizedWordList(`last name, last, surname, family name, nachname, nom de famille, apellido, apellidos, cognome, sobrenome,
     achternaam, efternamn, etternavn, efternavn, sukunimi, nazwisko, фамилия`),
-  status: normalizedWords('status, approval status, state, rsvp, rsvp status, attending, statut, estado, stato'),
+  status: parseNormalizedWordList(
+    'status, approval status, state, rsvp, rsvp status, attending, statut, estado, stato',
+  ),
 }
 
 const normalizeHeader = (header: string) =>

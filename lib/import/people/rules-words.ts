@@ -15,11 +15,12 @@ export function lettersOf(text: string): string {
 }
 
 /** Splits a comma-separated list, and normalizes each entry with `lettersOf`. */
-export function normalizedWords(list: string): string[] {
+export function parseNormalizedWordList(list: string): string[] {
   return list.split(',').map(lettersOf)
 }
 
-const withMeaning = <T>(meaning: T, list: string) => normalizedWords(list).map((word) => [word, meaning] as const)
+const withMeaning = <T>(meaning: T, list: string) =>
+  parseNormalizedWordList(list).map((word) => [word, meaning] as const)
 
 const statusWords = new Map<string, Status>([
   ...withMeaning<Status>(
@@ -111,7 +112,7 @@ const isProfileFieldWord =
 /**
  * Headers in Substack's, Mailchimp's and Quorum's exports that sound like a status, but describe payment or sign-up.
  */
-const misleadingHeaders = normalizedWords('active_subscription, OPTIN_TIME, confirmed from')
+const misleadingHeaders = parseNormalizedWordList('active_subscription, OPTIN_TIME, confirmed from')
 
 /** How to interpret a column's cells, going by its header. */
 export type ColumnRules = {
