@@ -10,7 +10,7 @@ import { emailAddress, prose } from '#lib/text'
 import type { PersonEntry } from './rules.ts'
 import { findHeader, guessColumns } from './rules-columns.ts'
 import { type ColumnStatuses, isHigherPriorityStatus, normalizeCellValue, readStatuses } from './rules-statuses.ts'
-import { columnRulesOf, statusColumnRulesOf, statusIn } from './rules-words.ts'
+import { columnRulesOf, personStatusOfCell, statusColumnRulesOf } from './rules-words.ts'
 import type { StatusColumn } from './view.ts'
 
 /** The people in a file, before they are compared with the site. */
@@ -115,7 +115,7 @@ export async function peopleFromText(text: string, options: ListOptions): Promis
   // Refuse an overlong list early, by counting @ signs. Allow two per person, since a name can repeat the address.
   if (text.split('@', 2 * maxRows + 2).length > 2 * maxRows + 1) return listTooLong()
   // A line can carry a status, as in `ana@example.org (unsubscribed)`.
-  const statusOf = (words: string) => statusIn(words, Boolean(options.eventId))
+  const statusOf = (words: string) => personStatusOfCell(words, Boolean(options.eventId))
   const withStatus = ({ name, address }: Mailbox, remark: string): Mailbox & RowStatus => {
     const mark = statusOf(name) ? name : remark
     const status = statusOf(mark)

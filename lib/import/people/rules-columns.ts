@@ -1,6 +1,6 @@
 import { headerSearchRows, looksLikeEmail, maxBy, type Row } from '#lib/import/formats/rules'
 import type { Columns } from '#lib/import/view'
-import { columnRulesOf, lettersOf, parseNormalizedWordList, statusIn } from './rules-words.ts'
+import { columnRulesOf, lettersOf, parseNormalizedWordList, personStatusOfCell } from './rules-words.ts'
 
 const emailWords = parseNormalizedWordList(
   'mail, correo, courriel, e-post, sähköposti, почт, пошт, メール, 邮箱, 邮件, 郵件, 이메일, بريد, ईमेल',
@@ -78,7 +78,7 @@ export function guessColumns(headers: readonly string[], rows: readonly Row[], w
   const exact = titled('email')
   const weight = (column: number) => (exact.includes(column) ? 100 : mentionsEmail(headers[column - 1] ?? '') ? 10 : 1)
   const email = maxBy(all, (column) => count(column, (cell) => /[^\s/]@\S/.test(cell)) * weight(column)) ?? 0
-  const namesStatus = (column: number) => count(column, (cell) => statusIn(cell, true) !== undefined) > 0
+  const namesStatus = (column: number) => count(column, (cell) => personStatusOfCell(cell, true) !== undefined) > 0
   const status =
     titled('status').find((column) => namesStatus(column) || columnRulesOf(headers[column - 1] ?? '', true).yes) ??
     all.find((column) => columnRulesOf(headers[column - 1] ?? '', true).isStatus && count(column, Boolean) > 0) ??

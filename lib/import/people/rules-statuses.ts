@@ -1,4 +1,4 @@
-import { type ColumnRules, findOptOutWords, type Status, statusIn, yesOrNoIn } from './rules-words.ts'
+import { type ColumnRules, findOptOutWords, personStatusOfCell, type Status, yesOrNoIn } from './rules-words.ts'
 import { anyDate, anyOther, type Decision, longestValue, type StatusValue } from './view.ts'
 
 /** The most values that the preview lists for a column. Beyond that, unknown values are grouped as one. */
@@ -45,7 +45,7 @@ function couldBeStatus({ asks, inverts }: ColumnRules, values: Map<string, Tally
   const mostly = (test: (value: string) => boolean) =>
     filled.filter(({ value }) => test(value)).length >= filled.length / 2
   if (asks === 'unless-codes' && mostly((value) => /^[A-Z]{2}$/.test(value))) return false
-  const statuses = filled.map(({ value }) => statusIn(value, forGuests))
+  const statuses = filled.map(({ value }) => personStatusOfCell(value, forGuests))
   const isFew = filled.length <= maxListed
   if (isFew && statuses.some((status) => status && status !== 'yes')) return true
   // A column in which every row has the same value is unlikely to be a status.
@@ -72,7 +72,7 @@ function guessStatus(
   if (!value) return [(isStatus && columnRules.empty) || 'yes', '']
   // If the cell lists several tags, one such as "unsubscribed" decides the status.
   for (const part of value.split(/[,;|]/)) {
-    const status = statusIn(part, forGuests)
+    const status = personStatusOfCell(part, forGuests)
     if (status && isNegativeStatus(status)) return [status, part.trim()]
   }
   if (!isStatus) {
@@ -84,7 +84,7 @@ function guessStatus(
   const [start = ''] = columnRules.empty ? value.split(/[,!]/) : [value]
   const answer = yesOrNoIn(start)
   if (answer !== undefined) return [(answer ? columnRules.yes : columnRules.no) ?? 'unknown', start]
-  const status = statusIn(value, forGuests)
+  const status = personStatusOfCell(value, forGuests)
   return status && !columnRules.inverts ? [status, value] : null
 }
 

@@ -47,7 +47,7 @@ const statusWords = new Map<string, Status>([
 ])
 
 /** The status that a cell's word means, whatever its column; undefined if the word is unknown. */
-export function statusIn(cell: string, forGuests: boolean): Status | undefined {
+export function personStatusOfCell(cell: string, forGuests: boolean): Status | undefined {
   const word = /[\d?]/.test(cell) ? '' : lettersOf(cell)
   const status = statusWords.get(word)
   if (forGuests) return status
