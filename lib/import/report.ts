@@ -1,6 +1,6 @@
 import { describePattern } from '#lib/events/series/rules'
 import type { ExportRow } from '#lib/import/community/view'
-import { countUndecided, type PersonEntry } from '#lib/import/people/rules'
+import { countPeopleWithUnmappedStatus, type PersonEntry } from '#lib/import/people/rules'
 import { entryKinds } from '#lib/resources/view-entry'
 import { formatCount } from '#lib/wording'
 import { formatLongDate } from './dates.ts'
@@ -66,7 +66,7 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
     headers: plan.people?.headers ?? [],
     columns: plan.people?.columns ?? { email: 0, name: 0, lastName: 0, status: 0 },
     statusColumns: plan.people?.statusColumns ?? [],
-    undecided: countUndecided(plan.people?.entries ?? []),
+    undecided: countPeopleWithUnmappedStatus(plan.people?.entries ?? []),
     counts: Object.fromEntries(
       outcomes.map((outcome) => [
         outcome,

@@ -62,7 +62,7 @@ export function decidePersonOutcome(
 }
 
 /** How many people have a status value whose meaning the organizer hasn't decided yet. */
-export function countUndecided(entries: readonly PersonEntry[]): number {
+export function countPeopleWithUnmappedStatus(entries: readonly PersonEntry[]): number {
   return entries.filter(({ outcome, status }) => outcome === 'new' && status === 'unknown').length
 }
 
@@ -71,7 +71,7 @@ export function undecidedStatusWarning(
   entries: readonly PersonEntry[],
   columns: readonly StatusColumn[],
 ): string | null {
-  const count = countUndecided(entries)
+  const count = countPeopleWithUnmappedStatus(entries)
   if (count === 0) return null
   const places = columns.flatMap(({ column, header, values }) => {
     const open = values.filter(({ means }) => !means).map(({ value }) => (value ? `“${value}”` : 'an empty cell'))
