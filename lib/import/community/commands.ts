@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import type { Lists } from '#lib/export/community/schema'
 import { newId } from '#lib/ids'
 import type { Problem } from '#lib/import/model'
-import { findRetiredAddresses, readSkipReasons } from '#lib/import/people/store'
+import { findDeletedOrChangedAddresses, readSkipReasons } from '#lib/import/people/store'
 import { findImportedKeys, recordImportedKeys } from '#lib/import/store'
 import type { Progress } from '#lib/import/view'
 import { formerKeyRank, mergedKeyRank } from '#lib/resources/mentions/rules'
@@ -57,7 +57,7 @@ export async function importCommunity(
  */
 async function findRetiredEmails(tx: Tx, lists: Lists): Promise<Set<string>> {
   const before = new Map(lists['retired-emails'].map(({ hash, retiredAt }) => [hash, new Date(retiredAt)]))
-  const retired = await findRetiredAddresses(tx, [...emailsIn(lists)])
+  const retired = await findDeletedOrChangedAddresses(tx, [...emailsIn(lists)])
   return new Set(retired.filter(({ hash, retiredAt }) => retiredAt > (before.get(hash) ?? 0)).map(({ email }) => email))
 }
 

@@ -25,7 +25,7 @@ export async function importPeople(
   if (!destination.ok) return destination
   const { target, free, mode } = destination.value
   const skipReasons = await store.readSkipReasons(tx, emails, eventId, consent === 'ask')
-  for (const { email } of await store.findRetiredAddresses(tx, await store.emailsWithoutAccount(tx, emails)))
+  for (const { email } of await store.findDeletedOrChangedAddresses(tx, await store.emailsWithoutAccount(tx, emails)))
     if (!skipReasons.has(email)) skipReasons.set(email, 'retired')
   const checked = listed.map((entry) =>
     decidePersonOutcome(entry, skipReasons.get(entry.email), target, consent === 'ask'),

@@ -15,7 +15,7 @@ export async function emailsWithoutAccount(tx: Tx, emails: string[]): Promise<st
 }
 
 /** Finds the email addresses whose owner deleted their account or changed address. `hash` is in hex. */
-export function findRetiredAddresses(
+export function findDeletedOrChangedAddresses(
   tx: Tx,
   emails: string[],
 ): Promise<{ email: string; hash: string; retiredAt: Date }[]> {
