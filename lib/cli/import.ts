@@ -4,7 +4,7 @@ import { isId } from '#lib/ids'
 import { openPath } from '#lib/import/files/open'
 import type { LocatedFailure } from '#lib/import/files/refusal'
 import type { Problem, Source } from '#lib/import/model'
-import { readPlan } from '#lib/import/plan'
+import { readFilesIntoPlan } from '#lib/import/plan'
 import { reportOf } from '#lib/import/report'
 import { type ImportOptions, importOptions } from '#lib/import/schema'
 import { columnKinds, type Progress, type Report } from '#lib/import/view'
@@ -101,7 +101,7 @@ function parseMeansOption(flag: string): object {
 }
 
 async function runWithoutSite(source: Source, options: ImportOptions): Promise<Result<Report>> {
-  const plan = await readPlan(source, options, { now: new Date(), timeZone: 'UTC' }, progressPrinter())
+  const plan = await readFilesIntoPlan(source, options, { now: new Date(), timeZone: 'UTC' }, progressPrinter())
   return plan.ok ? ok(reportOf(plan.value)) : plan
 }
 

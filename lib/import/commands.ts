@@ -10,7 +10,7 @@ import { checkConsent } from '#lib/import/people/rules'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readSite } from '#lib/site/store'
 import type { Source } from './model.ts'
-import { type Plan, readPlan } from './plan.ts'
+import { type Plan, readFilesIntoPlan } from './plan.ts'
 import { type Comparison, reportOf } from './report.ts'
 import type { ImportOptions } from './schema.ts'
 import { beginImport } from './store.ts'
@@ -53,7 +53,7 @@ export async function importSource(
 ): Promise<Result<Report>> {
   if (actor && !isOrganizer(actor)) return notAnOrganizer()
   const site = { now: await readDatabaseTime(db()), timeZone: (await readSite(db()))?.timeZone ?? 'UTC' }
-  const read = await readPlan(source, options, site, onProgress)
+  const read = await readFilesIntoPlan(source, options, site, onProgress)
   if (!read.ok) return read
   const plan = read.value
   const ready = options.dryRun ? ok(null) : plan.people ? checkConsent(options) : checkQuestionsAnswered(plan)

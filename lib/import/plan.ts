@@ -26,7 +26,7 @@ export type Plan = {
 }
 
 /** Reads files into a plan of what to import. Refuses them if they contain nothing to import. */
-export function readPlan(
+export function readFilesIntoPlan(
   source: Source,
   options: ImportOptions,
   site: SiteContext,

@@ -1,7 +1,7 @@
 import { strToU8, zipSync } from 'fflate'
 import { openUpload } from '#lib/import/files/open'
 import type { Item, ItemKind, Source } from '#lib/import/model'
-import { readPlan } from '#lib/import/plan'
+import { readFilesIntoPlan } from '#lib/import/plan'
 import { reportOf } from '#lib/import/report'
 import type { ImportOptions } from '#lib/import/schema'
 import type { Result } from '#lib/result'
@@ -30,7 +30,7 @@ export async function readSource(
   options: ImportOptions = {},
   now = new Date('2025-06-01T12:00Z'),
 ) {
-  const plan = accepted(await readPlan(accepted(source), options, { now, timeZone: 'UTC' }))
+  const plan = accepted(await readFilesIntoPlan(accepted(source), options, { now, timeZone: 'UTC' }))
   const items = plan.verdicts.filter(({ outcome }) => outcome === 'new').map(({ item }) => item)
   const all = <K extends ItemKind>(kind: K) =>
     items.filter((item): item is Extract<Item, { kind: K }> => item.kind === kind)

@@ -6,7 +6,7 @@ import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/commands'
 import { importItems } from '#lib/import/content/commands'
 import { openUpload } from '#lib/import/files/open'
-import { readPlan } from '#lib/import/plan'
+import { readFilesIntoPlan } from '#lib/import/plan'
 import type { ImportOptions } from '#lib/import/schema'
 import { publishNotes, saveNotes, saveNotesDraft, startNotes } from '#lib/notes/commands'
 import { resetDatabase } from '#tests/support/database'
@@ -97,7 +97,7 @@ it('needs as many statements for a batch of notes as for 2', async () => {
 it('writes each row once', async () => {
   const { name, bytes } = uploadOf(notesFiles(2))
   const source = valued(await openUpload(name, bytes))
-  const plan = valued(await readPlan(source, { skip: ['resources'] }, { now: new Date(), timeZone: 'UTC' }))
+  const plan = valued(await readFilesIntoPlan(source, { skip: ['resources'] }, { now: new Date(), timeZone: 'UTC' }))
   const once = { Event: 2, Notes: 2, TextVersion: 2, NotesTopic: 6, Mention: 10, SearchItem: 10 }
   await transaction(async (tx) => {
     const countWrites = () => tx.$queryRaw<{ table: string; count: number }[]>`
