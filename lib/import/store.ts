@@ -34,7 +34,7 @@ export type KnownEvent = {
 }
 
 /** The events on these days, except skipped dates of a series. `hasNotes` is false for an empty draft. */
-export function listEventsOn(tx: Tx, dates: readonly string[]): Promise<KnownEvent[]> {
+export function listEventsOnDates(tx: Tx, dates: readonly string[]): Promise<KnownEvent[]> {
   return tx.$queryRaw`
     SELECT e."id", e."title", e."date", e."startTime", e."status" = 'cancelled' AS "isCancelled",
            coalesce(n."markdown" ~ '\\S' OR n."photos" <> '[]', false) AS "hasNotes"

@@ -9,7 +9,7 @@ import { type CompleteEvent, createEvents } from '#lib/events/store'
 import { countOpenNotesRequests } from '#lib/events/store-feedback'
 import { newId } from '#lib/ids'
 import type { PlannedEvent, PlannedSeries, Problem, Verdict } from '#lib/import/model'
-import { type KnownEvent, listEventsOn } from '#lib/import/store'
+import { type KnownEvent, listEventsOnDates } from '#lib/import/store'
 import { seriesEventsAhead } from '#lib/import/view'
 import { renderMarkdown } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
@@ -35,7 +35,7 @@ export async function matchEventsWithSite(
   problems: Problem[],
 ): Promise<EventTargets> {
   const byDay = Map.groupBy(
-    await listEventsOn(
+    await listEventsOnDates(
       tx,
       verdicts.map(({ item }) => item.date),
     ),
