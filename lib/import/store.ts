@@ -43,7 +43,10 @@ export function listEventsOnDates(tx: Tx, dates: readonly string[]): Promise<Kno
 }
 
 /** The events whose boards can take topics: `eventId` first, then the upcoming ones, soonest first. */
-export function listBoards(tx: Tx, eventId: string | null): Promise<{ id: string; title: string; date: string }[]> {
+export function listBoardsAcceptingTopics(
+  tx: Tx,
+  eventId: string | null,
+): Promise<{ id: string; title: string; date: string }[]> {
   return tx.$queryRaw`
     SELECT e."id", e."title", e."date" FROM "Event" e LEFT JOIN "Board" b ON b."id" = e."id"
      WHERE e."status" <> 'cancelled' AND e."skippedFrom" IS NULL

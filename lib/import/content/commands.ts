@@ -58,7 +58,7 @@ export async function importItems(
   const problems: Problem[] = []
   const eventTargets = await compareWithSite(tx, verdicts, problems)
   const withdrawn = obsoleteCallWarnings(plan, eventTargets)
-  const boards = newItemsOfKind(verdicts, 'topic').length > 0 ? await store.listBoards(tx, eventId) : []
+  const boards = newItemsOfKind(verdicts, 'topic').length > 0 ? await store.listBoardsAcceptingTopics(tx, eventId) : []
   const [board] = boards
   if (newItemsOfKind(verdicts, 'topic').length > 0 && eventId && board?.id !== eventId) return noSuchEvent()
   const withoutBoard = board ? [] : newItemsOfKind(verdicts, 'topic')
