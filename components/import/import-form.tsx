@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { ErrorSummary } from '#components/organize/error-summary.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { ImportOptions } from '#lib/import/schema'
-import { formatAddedCounts, type Progress, peopleCount, type Report } from '#lib/import/view'
+import { formatAddedCounts, formatPeopleCount, type Progress, type Report } from '#lib/import/view'
 import type { Failure } from '#lib/result'
 import { ImportSummary } from './import-summary.tsx'
 import { DetectedValueOverrideFields, ImportOptionCheckboxes, ImportQuestionFields } from './item-fields.tsx'
@@ -103,7 +103,8 @@ export function ImportForm({
       >
         <fieldset disabled={busy === 'import'} className="grid min-w-0 gap-6">
           <h2 ref={focus} tabIndex={-1} className="heading text-lead outline-none">
-            We found {isPeople ? peopleCount(report.found.people) : formatAddedCounts(report.added) || 'nothing new'}
+            We found{' '}
+            {isPeople ? formatPeopleCount(report.found.people) : formatAddedCounts(report.added) || 'nothing new'}
           </h2>
           {isPeople ? (
             <PeoplePreview {...fields} errors={failure?.fields} separateSeats={separateSeats} onText={updateOptions} />
@@ -122,7 +123,7 @@ export function ImportForm({
             {hasNew ? (
               <Button type="submit" disabled={busy !== null}>
                 {isPeople
-                  ? `${options.consent === 'ask' ? 'Email' : 'Import'} ${peopleCount(report.counts.new)}`
+                  ? `${options.consent === 'ask' ? 'Email' : 'Import'} ${formatPeopleCount(report.counts.new)}`
                   : 'Import'}
               </Button>
             ) : null}

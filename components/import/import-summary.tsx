@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#lib/import/schema'
-import { formatAddedCounts, peopleCount, type Report } from '#lib/import/view'
+import { formatAddedCounts, formatPeopleCount, type Report } from '#lib/import/view'
 import { paths } from '#lib/paths'
 import { SkippedItemsAndWarnings } from './item-lists.tsx'
 import { PeopleByImportResult } from './preview.tsx'
@@ -31,7 +31,7 @@ export function ImportSummary({
     <>
       <Notice
         tone="success"
-        title={`${asks ? 'We’re emailing' : 'Imported'} ${isPeople ? peopleCount(counts.new) : formatAddedCounts(added) || 'what was new'}.`}
+        title={`${asks ? 'We’re emailing' : 'Imported'} ${isPeople ? formatPeopleCount(counts.new) : formatAddedCounts(added) || 'what was new'}.`}
       >
         {asks ? 'They join the list when they confirm.' : 'We didn’t send any email.'}
       </Notice>

@@ -8,7 +8,7 @@ import {
   type StatusColumn,
   type StatusValue,
 } from '#lib/import/people/view'
-import { peopleCount } from '#lib/import/view'
+import { formatPeopleCount } from '#lib/import/view'
 
 const others = { unconfirmed: 'Only if asked first', no: 'Leave out' }
 const subscriberLabels = { yes: 'Import', ...others }
@@ -89,7 +89,7 @@ export function StatusMappingFields({
                   label={
                     <span className="wrap-anywhere">
                       <bdi>{valueLabels.get(value.value) ?? `“${value.value}”`}</bdi>{' '}
-                      <span className="font-normal whitespace-nowrap text-muted">{peopleCount(value.count)}</span>
+                      <span className="font-normal whitespace-nowrap text-muted">{formatPeopleCount(value.count)}</span>
                     </span>
                   }
                   value={chosen(one.column, value)}

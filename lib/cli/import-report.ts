@@ -5,11 +5,11 @@ import {
   columnLabels,
   formatAddedCounts,
   formatOrigin,
+  formatPeopleCount,
   itemCount,
   itemKinds,
   maxListedRows,
   outcomeLabels,
-  peopleCount,
   type Report,
 } from '#lib/import/view'
 
@@ -35,20 +35,21 @@ export function formatReport(report: Report, options: ImportOptions, usesSite: b
 }
 
 function summaryLine({ counts, added }: Report, { consent }: ImportOptions, isPeople: boolean): string {
-  if (isPeople && consent === 'ask') return `The site emails your request to ${peopleCount(counts.new)} while it runs.`
-  return `Imported ${isPeople ? peopleCount(counts.new) : formatAddedCounts(added) || 'nothing new'}. No email was sent.`
+  if (isPeople && consent === 'ask')
+    return `The site emails your request to ${formatPeopleCount(counts.new)} while it runs.`
+  return `Imported ${isPeople ? formatPeopleCount(counts.new) : formatAddedCounts(added) || 'nothing new'}. No email was sent.`
 }
 
 function peopleLines({ found, problems, headers, columns, statusColumns, undecided, rows }: Report): string[] {
   return [
-    `Found ${peopleCount(found.people)}.`,
+    `Found ${formatPeopleCount(found.people)}.`,
     ...columnKinds
       .filter((kind) => columns[kind])
       .map((kind) => `${columnLabels[kind]}: column ${columns[kind]} (${headers[columns[kind] - 1]})`),
     ...statusColumns.flatMap(({ column, header, values }) => [
       `Values in column ${column}${header && ` (${header})`}:`,
       ...values.map(
-        ({ value, count, means }) => `  ${value || '(empty)'}: ${peopleCount(count)}, ${means ?? 'not decided'}`,
+        ({ value, count, means }) => `  ${value || '(empty)'}: ${formatPeopleCount(count)}, ${means ?? 'not decided'}`,
       ),
     ]),
     ...rows

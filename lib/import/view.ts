@@ -109,7 +109,7 @@ export type Progress = { done: number; total: number; reading?: true }
 export const progressType = 'application/x-ndjson'
 
 /** Formats a count like "1 person" or "1,200 people". */
-export function peopleCount(count: number): string {
+export function formatPeopleCount(count: number): string {
   return formatCount(count, 'person', 'people')
 }
 

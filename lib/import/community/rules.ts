@@ -2,7 +2,7 @@ import { describePattern, patternOf } from '#lib/events/series/rules'
 import type { ListName, Lists, RecordOf, SiteRecord } from '#lib/export/community/schema'
 import { dayInWords } from '#lib/export/community/view-pages'
 import type { ItemKind, Origin, Problem } from '#lib/import/model'
-import { peopleCount, textLabels } from '#lib/import/view'
+import { formatPeopleCount, textLabels } from '#lib/import/view'
 import { type ExportRow, importKeyOf } from './view.ts'
 
 const statusWords = { draft: 'Draft', cancelled: 'Canceled', published: null }
@@ -86,8 +86,8 @@ export function peopleWarningsOf(lists: Lists, retired: number, file: string): P
   const { size } = emailsIn(lists)
   const organizers = lists.people.filter(({ role }) => role === 'organizer').map(({ email }) => email)
   return [
-    size > 0 && `This also brings ${peopleCount(size)}, with their RSVPs and subscriptions.`,
-    retired > 0 && `We leave out ${peopleCount(retired)} who deleted their data or changed their address here.`,
+    size > 0 && `This also brings ${formatPeopleCount(size)}, with their RSVPs and subscriptions.`,
+    retired > 0 && `We leave out ${formatPeopleCount(retired)} who deleted their data or changed their address here.`,
     organizers.length > 0 && `Unless they have an account here, these become organizers: ${organizers.join(', ')}.`,
   ].flatMap((message) => (message ? { file, line: null, message } : []))
 }

@@ -1,6 +1,6 @@
 import type { Outcome } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
-import { peopleCount, type ReportRow } from '#lib/import/view'
+import { formatPeopleCount, type ReportRow } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { joinWithAnd } from '#lib/wording'
 import type { Status } from './rules-words.ts'
@@ -77,7 +77,7 @@ export function undecidedStatusWarning(
     const open = values.filter(({ means }) => !means).map(({ value }) => (value ? `“${value}”` : 'an empty cell'))
     return open.length > 0 ? `${joinWithAnd(open)} in column ${column}${header && ` (${header})`}` : []
   })
-  return `We leave out ${peopleCount(count)} until you say what these values mean: ${places.join('; ')}.`
+  return `We leave out ${formatPeopleCount(count)} until you say what these values mean: ${places.join('; ')}.`
 }
 
 /**
