@@ -1,8 +1,8 @@
 import { lazy, type ReactNode, Suspense, useState } from 'react'
 import { outcomes } from '#lib/import/model'
 import {
+  formatItemCount,
   formatOrigin,
-  itemCount,
   itemKinds,
   maxListedRows,
   outcomeLabels,
@@ -127,7 +127,7 @@ export function NewItems({
     return (
       <CollapsibleList
         key={kind}
-        title={(chosen[kind] < all ? `${chosen[kind]} of ` : '') + itemCount(all, kind)}
+        title={(chosen[kind] < all ? `${chosen[kind]} of ` : '') + formatItemCount(all, kind)}
         open={kinds.length === 1}
       >
         {all > 1 ? (

@@ -4,9 +4,9 @@ import {
   columnKinds,
   columnLabels,
   formatAddedCounts,
+  formatItemCount,
   formatOrigin,
   formatPeopleCount,
-  itemCount,
   itemKinds,
   maxListedRows,
   outcomeLabels,
@@ -74,7 +74,7 @@ function itemLines(
     )
     if (shown.length === 0 && added[kind] === 0) return []
     return [
-      `${itemCount(added[kind], kind)}${kind === 'topic' && board ? ` for “${board.title}” on ${board.date}` : ''}`,
+      `${formatItemCount(added[kind], kind)}${kind === 'topic' && board ? ` for “${board.title}” on ${board.date}` : ''}`,
       ...shown.map(
         ({ title, detail, note, file, line }) =>
           `  ${[title, note || detail].filter(Boolean).join(' · ')} (${line === null ? file : `${file}:${line}`})`,

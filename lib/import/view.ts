@@ -114,13 +114,13 @@ export function formatPeopleCount(count: number): string {
 }
 
 /** Formats a count like "1 page" or "1,200 pages". */
-export function itemCount(count: number, kind: ItemKind): string {
+export function formatItemCount(count: number, kind: ItemKind): string {
   return formatCount(count, kindNames[kind].one, kindNames[kind].many)
 }
 
 /** Formats counts like "3 events, 1 page, and 12 resources"; empty if all are zero. */
 export function formatAddedCounts(added: Report['added']): string {
-  return joinWithAnd(itemKinds.filter((kind) => added[kind] > 0).map((kind) => itemCount(added[kind], kind)))
+  return joinWithAnd(itemKinds.filter((kind) => added[kind] > 0).map((kind) => formatItemCount(added[kind], kind)))
 }
 
 /** Formats a file and line like "notes.md, line 3". */
