@@ -3,7 +3,7 @@ import { Checkbox, Select } from '#components/ui/field.tsx'
 import { cityOfTimeZone, formatDay } from '#lib/date-format'
 import { type TextKind, textKinds } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
-import { formatOrigin, type Report, textKindLabels } from '#lib/import/view'
+import { formatFileAndLine, type Report, textKindLabels } from '#lib/import/view'
 import { CollapsibleList } from './item-lists.tsx'
 
 type Props = { report: Report; options: ImportOptions; onChange: (part: ImportOptions) => void }
@@ -27,7 +27,7 @@ export function ImportQuestionFields({
           name="dates"
           required
           label={dates.message}
-          hint={`It’s in ${formatOrigin(dates)}. Your answer counts for all files.`}
+          hint={`It’s in ${formatFileAndLine(dates)}. Your answer counts for all files.`}
           value={options.dates ?? ''}
           onChange={({ target }) => onChange({ dates: target.value as ImportOptions['dates'] })}
         >
@@ -42,7 +42,7 @@ export function ImportQuestionFields({
         <Select
           name="timeZone"
           label={zone.message}
-          hint={`It’s in ${formatOrigin(zone)}. Your answer counts for all files.`}
+          hint={`It’s in ${formatFileAndLine(zone)}. Your answer counts for all files.`}
           value={options.timeZone}
           onChange={({ target }) => onChange({ timeZone: target.value })}
         >

@@ -1,8 +1,8 @@
 import { lazy, type ReactNode, Suspense, useState } from 'react'
 import { outcomes } from '#lib/import/model'
 import {
+  formatFileAndLine,
   formatItemCount,
-  formatOrigin,
   itemKinds,
   maxListedRows,
   outcomeLabels,
@@ -45,7 +45,7 @@ function ItemDetails({ item }: { item: ReportItem }): ReactNode {
   return (
     <span className="block text-muted">
       {[item.detail, item.note].filter(Boolean).join(' · ')}
-      <span className="block">From {formatOrigin(item)}</span>
+      <span className="block">From {formatFileAndLine(item)}</span>
     </span>
   )
 }
@@ -181,7 +181,7 @@ export function SkippedItemsAndWarnings({ report: { items, counts, problems } }:
           {remarks.map(({ problem, at }) => (
             <li key={at}>
               {problem.message}
-              <span className="block text-muted">{formatOrigin(problem)}</span>
+              <span className="block text-muted">{formatFileAndLine(problem)}</span>
             </li>
           ))}
         </CollapsibleList>

@@ -4,8 +4,8 @@ import {
   columnKinds,
   columnLabels,
   formatAddedCounts,
+  formatFileAndLine,
   formatItemCount,
-  formatOrigin,
   formatPeopleCount,
   itemKinds,
   maxListedRows,
@@ -84,5 +84,5 @@ function itemLines(
   })
   const offers = dryRun && canReplaceLinks
   const offer = offers ? ['Add --replace-links to link to this site’s own pages instead.'] : []
-  return [...listed, '', ...problems.map((problem) => `${formatOrigin(problem)}: ${problem.message}`), ...offer]
+  return [...listed, '', ...problems.map((problem) => `${formatFileAndLine(problem)}: ${problem.message}`), ...offer]
 }

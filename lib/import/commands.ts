@@ -14,7 +14,7 @@ import { type Plan, readFilesIntoPlan } from './plan.ts'
 import { type Comparison, reportOf } from './report.ts'
 import type { ImportOptions } from './schema.ts'
 import { beginImport } from './store.ts'
-import { formatOrigin, type Progress, type Report } from './view.ts'
+import { formatFileAndLine, type Progress, type Report } from './view.ts'
 import { runAbortablePreview } from './yielding.ts'
 
 type OnProgress = (progress: Progress) => void
@@ -72,7 +72,7 @@ export async function importSource(
 function checkQuestionsAnswered({ questions }: Plan): Result<null> {
   if (questions.length === 0) return ok(null)
   const fields = Object.fromEntries(
-    questions.map((question) => [question.name, [`${formatOrigin(question)}: ${question.message}`]]),
+    questions.map((question) => [question.name, [`${formatFileAndLine(question)}: ${question.message}`]]),
   )
   return fail('invalid', 'answer-needed', Object.values(fields).flat().join(' '), { fields })
 }

@@ -124,7 +124,7 @@ export function formatAddedCounts(added: Report['added']): string {
 }
 
 /** Formats a file and line like "notes.md, line 3". */
-export function formatOrigin({ file, line }: Origin): string {
+export function formatFileAndLine({ file, line }: Origin): string {
   return line === null ? file : file ? `${file}, line ${line}` : `Line ${line}`
 }
 

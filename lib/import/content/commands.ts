@@ -11,7 +11,7 @@ import type { Plan } from '#lib/import/plan'
 import type { Comparison } from '#lib/import/report'
 import type { ImportOptions } from '#lib/import/schema'
 import * as store from '#lib/import/store'
-import { formatOrigin, type Progress } from '#lib/import/view'
+import { formatFileAndLine, type Progress } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { renderArticle } from '#lib/markdown/article'
 import { upsertEntry } from '#lib/resources/commands-entries'
@@ -138,8 +138,10 @@ const noBoard = 'Topics need the board of an upcoming event. Create the event fi
 /** Finds the warnings "only guests see the call" that are obsolete, since the event exists and gets only the notes. */
 function obsoleteCallWarnings({ verdicts, problems }: Plan, eventTargets: EventTargets): Set<Problem> {
   const keys = new Set([...eventTargets].flatMap(([{ key }, { exists: isThere }]) => (isThere ? key : [])))
-  const origins = new Set(verdicts.flatMap(({ item }) => (keys.has(item.key) ? formatOrigin(item) : [])))
-  return new Set(problems.filter((problem) => origins.has(formatOrigin(problem)) && problem.code === 'guests-only'))
+  const origins = new Set(verdicts.flatMap(({ item }) => (keys.has(item.key) ? formatFileAndLine(item) : [])))
+  return new Set(
+    problems.filter((problem) => origins.has(formatFileAndLine(problem)) && problem.code === 'guests-only'),
+  )
 }
 
 /** Marks items as `known` if they were imported before or the site has them. Returns where each event is saved. */

@@ -1,7 +1,7 @@
 import { extractCallDetails } from '#lib/import/calls/items'
 import type { ExportedItem, Item, Problem, Verdict } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
-import { formatOrigin, kindNames } from '#lib/import/view'
+import { formatFileAndLine, kindNames } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { unpublishPrivateItems } from './drafts.ts'
 import { fitToSiteLimits } from './fit-to-limits.ts'
@@ -53,11 +53,11 @@ export async function decideItemsToImport(
         return { item, outcome: 'excluded', note: 'It can’t be a draft, and its file isn’t for the public yet.' }
       const first = firsts.get(item.key)
       if (first?.kind === 'text' && item.kind === 'text' && first.text !== item.text)
-        return { item, outcome: 'excluded', note: `We took this text from ${formatOrigin(first)}.` }
+        return { item, outcome: 'excluded', note: `We took this text from ${formatFileAndLine(first)}.` }
       if (first) mergeDuplicate(first, item)
       else firsts.set(item.key, item)
       return first
-        ? { item, outcome: 'repeated', note: `Same as ${formatOrigin(first)}` }
+        ? { item, outcome: 'repeated', note: `Same as ${formatFileAndLine(first)}` }
         : { item, outcome: 'new', note: '' }
     })
   for (const problem of checkOldServiceLinks([...firsts.values()], options.replaceLinks ?? false, now))

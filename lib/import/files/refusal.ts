@@ -1,5 +1,5 @@
 import type { Problem } from '#lib/import/model'
-import { formatOrigin } from '#lib/import/view'
+import { formatFileAndLine } from '#lib/import/view'
 import { type Failure, fail, type Result } from '#lib/result'
 
 /** A refusal with the file and line that caused it. */
@@ -7,7 +7,7 @@ export type LocatedFailure = Failure & { problem?: Problem }
 
 /** Refuses the whole import because of one problem in its files. */
 export function refuseImportAt(problem: Problem, code = 'unreadable-file'): { ok: false; failure: LocatedFailure } {
-  const message = problem.file ? `${formatOrigin(problem)}: ${problem.message}` : problem.message
+  const message = problem.file ? `${formatFileAndLine(problem)}: ${problem.message}` : problem.message
   const { failure } = fail(code === 'import-too-large' ? 'too-large' : 'invalid', code, message)
   return { ok: false, failure: { ...failure, problem } }
 }
