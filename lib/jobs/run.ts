@@ -39,7 +39,7 @@ const recordMs = 3_000
  * Starts graphile-worker on this pool. Without `completeJobBatchDelay: 0`, version 0.18.0 does not record the last job
  * of a graceful stop, so that job would run again.
  */
-export async function startWorkerRun(pool: pg.Pool, locks: LivenessLocks, taskList: TaskList): Promise<WorkerRun> {
+export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, taskList: TaskList): Promise<WorkerRun> {
   const events: WorkerEvents = new EventEmitter()
   const ids: string[] = []
   const hold = (id: string) => {

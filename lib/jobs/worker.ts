@@ -6,7 +6,7 @@ import { env } from '#lib/env'
 import { log } from '#lib/log'
 import { LivenessLocks, unlockJobsOfDeadWorkers } from './liveness.ts'
 import type { TaskName, Tasks } from './queue.ts'
-import { startWorkerRun, type WorkerRun } from './run.ts'
+import { startGraphileRunner, type WorkerRun } from './run.ts'
 
 /** One attempt at a job: its number, and whether it is the last. */
 export type Attempt = { attempt: number; last: boolean }
@@ -64,7 +64,7 @@ export async function startWorker(workers: Partial<Workers>): Promise<RunningWor
   const timers = [setTimeout(sweep, 6_000), setInterval(sweep, 30_000)]
   const pool = newPool(directUrl, 'quorum-jobs', 5)
   const tasks = toGraphileTaskList(workers)
-  const supervisor = new Supervisor(() => startWorkerRun(pool, locks, tasks))
+  const supervisor = new Supervisor(() => startGraphileRunner(pool, locks, tasks))
   await supervisor.start()
   return {
     stop: async (withinMs = stopTimeoutMs) => {
