@@ -41,7 +41,7 @@ export async function resendFailedMails(actor: Actor): Promise<Result<null>> {
 }
 
 /** Immediately retries all emails that are waiting for another attempt. Only for organizers. Idempotent. */
-export async function tryWaitingMails(actor: Actor): Promise<Result<null>> {
+export async function retryMailsAsOrganizer(actor: Actor): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {
     if ((await retryJobsNow(tx, 'send-mail')) > 0)

@@ -21,7 +21,13 @@ import { type EventInput, eventBody } from '#lib/events/schema'
 import { createSeries, editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { newId } from '#lib/ids'
-import { resendFailedMails, resendMail, sendTestMail, tryWaitingMails, unblockEmailAddress } from '#lib/mail/commands'
+import {
+  resendFailedMails,
+  resendMail,
+  retryMailsAsOrganizer,
+  sendTestMail,
+  unblockEmailAddress,
+} from '#lib/mail/commands'
 import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { addOrganizer, setRole } from '#lib/people/commands'
 import { setTags } from '#lib/people/commands-tags'
@@ -309,7 +315,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   tryWaitingMails: async () => {
     await db().$executeRaw`SELECT graphile_worker.add_job('send-mail', run_at := now() + interval '1 hour')`
     await db().$executeRaw`UPDATE graphile_worker._private_jobs SET attempts = 1`
-    return { run: tryWaitingMails, act: 'mails-tried', subjectId: null, again: 'ok' }
+    return { run: retryMailsAsOrganizer, act: 'mails-tried', subjectId: null, again: 'ok' }
   },
   sendTestMail: async () => {
     return { run: sendTestMail, act: 'test-mail-sent', subjectId: anyId(), again: 'ok, again' }

@@ -5,7 +5,13 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { runAction } from '#lib/http/run-action'
-import { resendFailedMails, resendMail, sendTestMail, tryWaitingMails, unblockEmailAddress } from '#lib/mail/commands'
+import {
+  resendFailedMails,
+  resendMail,
+  retryMailsAsOrganizer,
+  sendTestMail,
+  unblockEmailAddress,
+} from '#lib/mail/commands'
 import { addressChoice, mailChoice } from '#lib/mail/schema'
 import { paths } from '#lib/paths'
 
@@ -26,7 +32,7 @@ export async function allAgain(): Promise<FormState> {
 
 /** Retries all waiting emails now. */
 export async function tryNow(): Promise<FormState> {
-  const done = await runAction(tryWaitingMails)
+  const done = await runAction(retryMailsAsOrganizer)
   if (!done.ok) return { failure: done.failure, values: {} }
   redirectWithConfirmation(paths.organizeMail(), 'mails-tried')
 }

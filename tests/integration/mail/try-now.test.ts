@@ -3,7 +3,7 @@ import { startJobWorker } from '#lib/cli/serve/serve'
 import { db, transaction } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { enqueueJob } from '#lib/jobs/queue'
-import { sendTestMail, tryWaitingMails } from '#lib/mail/commands'
+import { retryMailsAsOrganizer, sendTestMail } from '#lib/mail/commands'
 import { enqueueMail } from '#lib/mail/outbox'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { type SmtpServer, startSmtp } from '#tests/support/smtp'
@@ -52,8 +52,8 @@ it('makes only refused emails due, and takes back one attempt however often it i
     .$executeRaw`UPDATE graphile_worker._private_jobs SET locked_at = now(), locked_by = 'one' WHERE attempts = 3`
   await enqueueJob(db(), 'check-links', {}, { key: 'other', runAt: new Date(Date.now() + 3_600_000) })
   await db().$executeRaw`UPDATE graphile_worker._private_jobs SET attempts = 7 WHERE key = 'other'`
-  expect(codeOf(await tryWaitingMails(await aMember('Mia')))).toBe('organizers-only')
-  expect((await Promise.all([1, 2, 3].map(() => tryWaitingMails(olga)))).map(codeOf)).toEqual(['ok', 'ok', 'ok'])
+  expect(codeOf(await retryMailsAsOrganizer(await aMember('Mia')))).toBe('organizers-only')
+  expect((await Promise.all([1, 2, 3].map(() => retryMailsAsOrganizer(olga)))).map(codeOf)).toEqual(['ok', 'ok', 'ok'])
   expect(await mailJobs()).toEqual([
     { attempts: 4, later: false },
     { attempts: 0, later: true },
@@ -80,10 +80,10 @@ it('tries at a start and at a press without using up the last attempt, and sends
     ])
   await aWorker()
   await waitsAfter(1)
-  valued(await tryWaitingMails(olga))
+  valued(await retryMailsAsOrganizer(olga))
   await waitsAfter(2)
   smtp.replies.login = '235 welcome'
-  await Promise.all([tryWaitingMails(olga), tryWaitingMails(olga)])
+  await Promise.all([retryMailsAsOrganizer(olga), retryMailsAsOrganizer(olga)])
   await expect.poll(mailJobs).toEqual([{ attempts: 0, later: true }])
   expect(recipients()).toEqual(['ana'])
 })
