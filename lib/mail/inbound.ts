@@ -7,7 +7,7 @@ import { type BouncedMail, type InboundPost, type InboundStatus, refusalAdvice }
 import { findBouncedMailId, listFailuresSinceLastDelivery, markBounced, suppressRecipient } from './store-suppressed.ts'
 
 /** Records when the mail provider last posted to the inbound hook, which Organize shows. */
-export async function recordInboundPost(tx: Tx, posted: InboundPost): Promise<void> {
+export async function recordInboundWebhookCall(tx: Tx, posted: InboundPost): Promise<void> {
   const now = await readDatabaseTime(tx)
   if (posted.kind === 'refused') await saveInboundHook(tx, { refusedAt: now, refusal: posted.refusal })
   else await saveInboundHook(tx, posted.kind === 'email' ? { emailAt: now } : { reportAt: now })

@@ -6,7 +6,7 @@ import { rsvpToken } from '#lib/events/queries-calendar'
 import type { InboundBody } from '#lib/http/inbound'
 import { isId } from '#lib/ids'
 import { log } from '#lib/log'
-import { processBounce, recordInboundPost } from '#lib/mail/inbound'
+import { processBounce, recordInboundWebhookCall } from '#lib/mail/inbound'
 import { enqueueMail } from '#lib/mail/outbox'
 import { parseInboundPost, refusalAdvice } from '#lib/mail/rules-inbound'
 import { fail, ok, type Result } from '#lib/result'
@@ -26,7 +26,7 @@ export async function receiveMail({ text, contentType, cut }: InboundBody): Prom
     log().info('the inbound hook ignored a body that is too large')
     return ok('ignored')
   }
-  await transaction((tx) => recordInboundPost(tx, posted))
+  await transaction((tx) => recordInboundWebhookCall(tx, posted))
   if (posted.kind === 'refused') {
     const { refusal, confirmUrl } = posted
     log().warn(
