@@ -95,7 +95,7 @@ const report = (bounces: BouncedMail[]): InboundPost => ({ kind: 'report', bounc
  * Parses the body of a request to the inbound hook. Detects the format from the content, because Content-Type is often
  * wrong: curl labels a raw message as a form, and Amazon SNS labels JSON as text.
  */
-export async function parseInboundPost(body: string, contentType: string): Promise<InboundPost> {
+export async function parseInboundWebhookBody(body: string, contentType: string): Promise<InboundPost> {
   if (/^\s*[[{]/.test(body)) return fromJson(parseJson(body))
   if (!/^multipart\/form-data/i.test(contentType) && isEmail(body)) return fromRaw(body)
   const form = await new Response(body, { headers: { 'content-type': contentType } }).formData().catch(() => null)

@@ -8,7 +8,7 @@ import { isId } from '#lib/ids'
 import { log } from '#lib/log'
 import { processBounce, recordInboundWebhookCall } from '#lib/mail/inbound'
 import { enqueueMail } from '#lib/mail/outbox'
-import { parseInboundPost, refusalAdvice } from '#lib/mail/rules-inbound'
+import { parseInboundWebhookBody, refusalAdvice } from '#lib/mail/rules-inbound'
 import { fail, ok, type Result } from '#lib/result'
 import { cancelRsvpByLink, undoCancelByLink } from './commands.ts'
 
@@ -20,7 +20,7 @@ export type InboundOutcome = 'canceled' | 'restored' | 'noted' | 'bounced' | 'ig
  * Duplicates and replies that arrive out of order change nothing.
  */
 export async function receiveMail({ text, contentType, cut }: InboundBody): Promise<Result<InboundOutcome>> {
-  const posted = await parseInboundPost(text, contentType)
+  const posted = await parseInboundWebhookBody(text, contentType)
   if (posted.kind === 'refused' && cut) {
     // Anyone can send a large email, so this is not recorded as a fault of the webhook.
     log().info('the inbound hook ignored a body that is too large')

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { parseCalendarReply } from '#lib/calendar/reply'
 import { isDeadAddress } from '#lib/mail/rules-bounce'
-import { parseInboundPost } from '#lib/mail/rules-inbound'
+import { parseInboundWebhookBody } from '#lib/mail/rules-inbound'
 import { damaged, fuzz } from '#tests/support/fuzz'
 import {
   aBounce,
@@ -26,7 +26,7 @@ const no = aReply({
   at: new Date('2027-01-07T10:00Z'),
 })
 const replies = { ...rawPosts(no), ...parsedPosts(no) }
-const read = ({ body, type }: Post) => parseInboundPost(body, type)
+const read = ({ body, type }: Post) => parseInboundWebhookBody(body, type)
 
 it.each(Object.entries(replies))('reads a calendar reply from %s', async (_provider, post) => {
   const posted = await read(post)
@@ -86,7 +86,7 @@ it('reads any email promptly, and never blames the provider for it', async () =>
     .replace('text/calendar', 'text/plain')
   const pieces = ['--part\r\n', '=?utf-8?q?', '=\r\n', '(', ',', 'a:', '\r\n ', '; a*0*=', '<a ', '<!--', '&#']
   await fuzz(damaged([no, html, aBounce(id)], pieces, 100_000), 120, async (raw) => {
-    expect((await parseInboundPost(`Received: by example.org\r\n${raw}`, 'message/rfc822')).kind).toBe('email')
+    expect((await parseInboundWebhookBody(`Received: by example.org\r\n${raw}`, 'message/rfc822')).kind).toBe('email')
   })
 })
 
