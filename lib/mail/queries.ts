@@ -21,7 +21,7 @@ import {
   listLocalMail,
   type MailCount,
 } from './store.ts'
-import { listSuppressed, type SuppressedRecipient } from './store-suppressed.ts'
+import { listSuppressedAddresses, type SuppressedRecipient } from './store-suppressed.ts'
 
 export type FailedMail = FailedRow & { mayResend: boolean }
 
@@ -53,7 +53,7 @@ export type { SuppressedRecipient } from './store-suppressed.ts'
 
 /** The addresses that we no longer email. For organizers. */
 export async function getSuppressedAddresses(actor: Actor): Promise<SuppressedRecipient[]> {
-  return isOrganizer(actor) ? listSuppressed() : []
+  return isOrganizer(actor) ? listSuppressedAddresses() : []
 }
 
 /** The delivery status of an email. */

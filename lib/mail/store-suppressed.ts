@@ -50,7 +50,7 @@ export async function unsuppressAddress(tx: Tx, email: string): Promise<boolean>
 export type SuppressedRecipient = { email: string; reason: string; createdAt: Date }
 
 /** The addresses to which we no longer send, latest first. Earlier releases paused some subscriptions without a reason. */
-export async function listSuppressed(): Promise<SuppressedRecipient[]> {
+export async function listSuppressedAddresses(): Promise<SuppressedRecipient[]> {
   return db().$queryRaw<SuppressedRecipient[]>`
     SELECT "email", coalesce(a."reason", 'The mail server refused an email to this subscriber.') AS "reason",
            coalesce(a."createdAt", s."endedAt") AS "createdAt"
