@@ -14,7 +14,7 @@ import {
 import {
   countLocalMail,
   countMails,
-  countResendable,
+  countResendableMails,
   type FailedRow,
   findMail,
   listFailedMails,
@@ -31,7 +31,7 @@ export async function getFailedMails(
   page = 1,
 ): Promise<Result<{ mails: FailedMail[]; page: number; pages: number; resendable: number }>> {
   if (!isOrganizer(actor)) return organizersOnly('see this')
-  const [found, resendable] = await Promise.all([listFailedMails(page), countResendable()])
+  const [found, resendable] = await Promise.all([listFailedMails(page), countResendableMails()])
   return ok({
     ...found,
     resendable,

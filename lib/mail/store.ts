@@ -50,7 +50,7 @@ const resendable = () => Prisma.sql`
   AND "recipient" NOT IN (SELECT "email" FROM "SuppressedAddress")`
 
 /** How many emails `reopenFailedMails` would reopen. */
-export async function countResendable(): Promise<number> {
+export async function countResendableMails(): Promise<number> {
   const rows = await db().$queryRaw<{ count: number }[]>`
     SELECT count(*)::int AS count FROM "OutgoingMail" WHERE ${resendable()}`
   return rows[0]?.count ?? 0
