@@ -32,7 +32,7 @@ export async function resendMail(actor: Actor, mailId: string): Promise<Result<n
 export async function resendFailedMails(actor: Actor): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {
-    const ids = await store.reopenFailedMails(tx)
+    const ids = await store.resetFailedMailsForResend(tx)
     const jobs = ids.map((mailId) => ({ payload: { mailId }, key: `mail:${mailId}` }))
     await enqueueJobs(tx, 'send-mail', jobs, { bulk: true })
     if (ids.length > 0) await recordAuditEntry(tx, actor, { act: 'mails-sent-again', subject: 'mail' })

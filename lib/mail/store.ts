@@ -49,7 +49,7 @@ const resendable = () => Prisma.sql`
   "failedAt" IS NOT NULL AND "droppedAt" IS NULL AND "kind" <> ALL(${signInKinds}::text[])
   AND "recipient" NOT IN (SELECT "email" FROM "SuppressedAddress")`
 
-/** How many emails `reopenFailedMails` would reopen. */
+/** How many emails `resetFailedMailsForResend` would reopen. */
 export async function countResendableMails(): Promise<number> {
   const rows = await db().$queryRaw<{ count: number }[]>`
     SELECT count(*)::int AS count FROM "OutgoingMail" WHERE ${resendable()}`
@@ -57,7 +57,7 @@ export async function countResendableMails(): Promise<number> {
 }
 
 /** Clears the failure of all emails that can be resent. Returns their ids, oldest first. */
-export async function reopenFailedMails(tx: Tx): Promise<string[]> {
+export async function resetFailedMailsForResend(tx: Tx): Promise<string[]> {
   const rows = await tx.$queryRaw<{ id: string }[]>`
     WITH reopened AS (
       UPDATE "OutgoingMail" SET "failedAt" = NULL, "lastError" = NULL, "errorCause" = NULL, "errorSetting" = NULL,
