@@ -124,7 +124,7 @@ export async function listFailedMails(wanted: number): Promise<{ mails: FailedRo
 }
 
 /** Adds an email to the local mailbox. Idempotent by Message-ID. */
-export async function putLocalMail(mail: {
+export async function addToLocalMailbox(mail: {
   id: string
   recipient: string
   subject: string

@@ -3,7 +3,7 @@ import { env } from '#lib/env'
 import type { RenderedMail } from './kinds.ts'
 import { parseNameAndAddress } from './rules.ts'
 import type { MailSetting } from './rules-delivery.ts'
-import { type LocalAttachment, putLocalMail } from './store.ts'
+import { addToLocalMailbox, type LocalAttachment } from './store.ts'
 
 const shared = globalThis as { __quorumMail?: Transporter; __quorumBroadcast?: Transporter }
 
@@ -92,7 +92,7 @@ export async function deliverMail(mailId: string, to: string, mail: RenderedMail
       'Message-ID': messageId(mailId),
       ...extraHeaders(mail),
     }
-    await putLocalMail({ id: mailId, recipient: to, subject, text, html, attachments: calendars, headers })
+    await addToLocalMailbox({ id: mailId, recipient: to, subject, text, html, attachments: calendars, headers })
     return null
   }
   // Postmark replaces our Message-ID, so this header carries the email's id into Postmark's bounce reports.
