@@ -17,7 +17,7 @@ const sourceOf = (node: Md.Node, { markdown }: Context) => markdown.slice(startO
 const keyOf = (node: Md.Node & Md.Association) => `${node.type.startsWith('footnote')} ${node.identifier}`
 
 /** Rewrites a syntax tree in place wherever Markdown would drop or change what the author typed. */
-export function keepAsTyped(tree: Md.Root, markdown: string, kind: TextKind): void {
+export function preserveTypedText(tree: Md.Root, markdown: string, kind: TextKind): void {
   rewrite(tree, { markdown, kind, definitions: usedDefinitions(tree, kind), inLink: false })
 }
 

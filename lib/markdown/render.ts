@@ -6,7 +6,7 @@ import remarkParse from 'remark-parse'
 import remarkRehype from 'remark-rehype'
 import { type Processor, unified } from 'unified'
 import { fail, ok, type Result } from '#lib/result'
-import { keepAsTyped, type TextKind } from './as-typed.ts'
+import { preserveTypedText, type TextKind } from './as-typed.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
 import { hasTooManyNodes, isTooSlowToParse } from './limits.ts'
 import { linkSchemes, storedPictureUrl } from './links.ts'
@@ -73,8 +73,8 @@ export function renderWithProcessor(
   if (isTooSlowToParse(text)) return tooNestedFailure()
   const source = parser.parse(text)
   if (hasTooManyNodes(source)) return tooNestedFailure()
-  keepAsTyped(source, text, kind)
-  // Check again, because `keepAsTyped` has widened tables and replaced references with their URLs.
+  preserveTypedText(source, text, kind)
+  // Check again, because `preserveTypedText` has widened tables and replaced references with their URLs.
   if (hasTooManyNodes(source)) return tooNestedFailure()
   const tree = processor.runSync(source)
   return hasTooManyNodes(tree) ? tooNestedFailure() : ok({ markdown: text, tree: dropPositions(tree) })
