@@ -93,7 +93,7 @@ function dropPositions(tree: Root): Root {
 }
 
 /** Like `renderMarkdown`, for built-in texts such as seeds. Throws if the text is rejected, which would be a bug. */
-export function mustRender(markdown: string, kind: TextKind = 'text'): Rendered {
+export function renderMarkdownOrThrow(markdown: string, kind: TextKind = 'text'): Rendered {
   const rendered = renderMarkdown(markdown, kind)
   if (!rendered.ok) throw new Error(rendered.failure.message)
   return rendered.value

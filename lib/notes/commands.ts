@@ -6,7 +6,7 @@ import { listModeratorEmails } from '#lib/events/store'
 import { isId } from '#lib/ids'
 import { enqueueMails } from '#lib/mail/outbox'
 import { pictureIdOf } from '#lib/markdown/links'
-import { mustRender, type Rendered, renderMarkdown } from '#lib/markdown/render'
+import { type Rendered, renderMarkdown, renderMarkdownOrThrow } from '#lib/markdown/render'
 import { organizerAddresses } from '#lib/people/store-organizers'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readPictureSizes } from '#lib/site/pictures/store'
@@ -99,7 +99,7 @@ export function renderDraft(topics: readonly DraftTopic[], closing: readonly str
     const draft = renderMarkdown(draftMarkdown(topics, style, closing))
     if (draft.ok) return draft.value
   }
-  return mustRender(fallbackDraft)
+  return renderMarkdownOrThrow(fallbackDraft)
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { createSite, createSiteTexts } from '#lib/site/store'
 import { type SiteTextKey, type SiteTexts, siteTextKeys } from '#lib/site/view'
 import { defaultSiteTexts } from '#lib/site/view-default-texts'
@@ -14,5 +14,7 @@ export async function createEmptySite(tx: Tx, name: string): Promise<boolean> {
 
 /** Renders the default or sample site texts that ship with Quorum. */
 export function renderTexts(texts: Record<SiteTextKey, string>): SiteTexts {
-  return Object.fromEntries(siteTextKeys.map((key) => [key, mustRender(unwrapLines(texts[key]))])) as SiteTexts
+  return Object.fromEntries(
+    siteTextKeys.map((key) => [key, renderMarkdownOrThrow(unwrapLines(texts[key]))]),
+  ) as SiteTexts
 }

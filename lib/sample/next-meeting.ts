@@ -7,7 +7,7 @@ import { env } from '#lib/env'
 import { mergeSettings } from '#lib/events/rules-row'
 import { createMissingSeriesEvents, upcomingDays } from '#lib/events/series/commands-occurrences'
 import { createSeries, lockSeriesAndEvents } from '#lib/events/series/store'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { readSite } from '#lib/site/store'
 import { meetings } from '#prisma/seed/meetings'
 import { cafe, sampleEventNotice } from '#prisma/seed/site'
@@ -86,7 +86,7 @@ async function createSampleSeries(tx: Tx, soonest: Date): Promise<Series> {
   return createSeries(tx, {
     id: seriesId,
     title: title + number,
-    summary: mustRender(summary).markdown,
+    summary: renderMarkdownOrThrow(summary).markdown,
     mode: 'online',
     ...when,
     firstDate: first?.date ?? firstDate,

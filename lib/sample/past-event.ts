@@ -4,7 +4,7 @@ import { mergeSettings } from '#lib/events/rules-row'
 import { type CompleteEvent, createEvents } from '#lib/events/store'
 import { lockSlugs, readTakenSlugs } from '#lib/events/store-slugs'
 import { newId } from '#lib/ids'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
 import type { SeedEvent } from '#prisma/seed/types'
 import { unwrapLines } from '#prisma/seed/unwrap-lines'
@@ -32,7 +32,7 @@ function timesOf({ date, startTime, endTime, timeZone }: Seed): Times {
 
 function eventRowOf(event: Seed & Times): CompleteEvent {
   const { id, slug, title, date, startTime, endTime, timeZone, startsAt, endsAt, mode, place, links } = event
-  const { markdown: summary, tree: summaryTree } = mustRender(unwrapLines(event.summary))
+  const { markdown: summary, tree: summaryTree } = renderMarkdownOrThrow(unwrapLines(event.summary))
   return {
     ...{ id, slug, title, summary, summaryTree, mode, links, status: 'published', revision: 1 },
     ...{ date, startTime, endTime, timeZone, startsAt, endsAt },
@@ -45,7 +45,7 @@ export async function seedNotes(tx: Tx, events: readonly (Times & { notes: strin
   await upsertManyNotes(
     tx,
     events.flatMap(({ id, endsAt, notes }) =>
-      notes ? { eventId: id, text: mustRender(notes), publishedAt: endsAt } : [],
+      notes ? { eventId: id, text: renderMarkdownOrThrow(notes), publishedAt: endsAt } : [],
     ),
   )
 }

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import * as store from './store.ts'
 import { defaultSite, type SiteTexts, type SiteView, siteTextKind } from './view.ts'
 import { defaultConduct } from './view-conduct.ts'
@@ -31,7 +31,9 @@ export function externalSiteName(site: Pick<SiteView, 'name' | 'stage'>): string
 /** The site’s longer texts. All but the code of conduct can be empty. */
 export async function getSiteTexts(_actor: Actor): Promise<SiteTexts> {
   const texts = await store.readSiteTexts(db())
-  return texts.conduct.markdown ? texts : { ...texts, conduct: mustRender(defaultConduct, siteTextKind('conduct')) }
+  return texts.conduct.markdown
+    ? texts
+    : { ...texts, conduct: renderMarkdownOrThrow(defaultConduct, siteTextKind('conduct')) }
 }
 
 /** The logo; null if there is none. */

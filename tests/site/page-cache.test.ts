@@ -3,7 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { pageTtlMs } from '#lib/http/server/page-cache'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { insert, joinedAsGuest, leaveSite, meeting, reachSite, type Site, signedIn } from '#tests/support/roles/world'
 import { type SecondProcess, startSecondProcess } from '#tests/support/second-process'
 import { siteUrl } from '#tests/support/shared-site'
@@ -84,7 +84,7 @@ test('after any change, and as time passes, each server’s kept page equals a f
   // The notes link to a resource and to a page of the library, which links back.
   const [resource, entry] = [randomUUID(), randomUUID()]
   const url = `https://example.org/${resource}`
-  const text = (markdown: string) => [markdown, JSON.stringify(mustRender(markdown).tree)]
+  const text = (markdown: string) => [markdown, JSON.stringify(renderMarkdownOrThrow(markdown).tree)]
   await insert(site, 'Resource', { id: resource, slug: resource, title: 'A paper', kind: 'paper', line: '', url })
   const blank = {
     description: '',

@@ -4,7 +4,7 @@ import { createSeries } from '#lib/events/series/commands'
 import { writeExportFiles } from '#lib/export/community/commands'
 import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
 import { upsertEntry } from '#lib/resources/commands-entries'
 import { fillInTagDefinitions } from '#lib/resources/tags'
@@ -48,7 +48,7 @@ async function aPicture(color: string): Promise<string> {
 
 const summary = (markdown: string) => ({
   summary: markdown,
-  summaryTree: JSON.parse(JSON.stringify(mustRender(markdown).tree)),
+  summaryTree: JSON.parse(JSON.stringify(renderMarkdownOrThrow(markdown).tree)),
 })
 
 /**
@@ -86,11 +86,15 @@ export async function aCommunity() {
       votesEach: 5,
     })
     await saveLogo(tx, { bytes: Uint8Array.from(await drawing('navy')), type: 'image/png' }, new Date())
-    await saveSiteText(tx, 'about', mustRender('We meet for [tea](/events/spring-tea), not in [Organize](/organize).'))
+    await saveSiteText(
+      tx,
+      'about',
+      renderMarkdownOrThrow('We meet for [tea](/events/spring-tea), not in [Organize](/organize).'),
+    )
     // As an earlier release stored it.
     await saveSiteText(tx, 'conduct', {
       markdown: 'Be kind. <!-- UNLISTED comment -->',
-      tree: mustRender('Be kind.').tree,
+      tree: renderMarkdownOrThrow('Be kind.').tree,
     })
   })
   const series = valued(await createSeries(olga, seriesInput({ joinUrl: 'https://example.org/PRIVATE-series' })))
@@ -145,17 +149,28 @@ async function someEvents({ cover, inText, photo, ofDraft, ofVenue }: Pictures) 
     const markdown = `## Clocks\n\n![A sketch](/pictures/${inText})\n\nSee [[On time]], [[Time and clocks]] and [[Half done|our plan]].\n\n<script>alert(1)</script>\n\n## Actions\n\n- [x] Buy tea`
     const photos = [{ url: `/pictures/${photo}`, alt: 'The table', width: 900, height: 300 }]
     const extras = { photos, came: 12, recordingUrl: 'https://example.org/recording', slidesUrl: null }
-    await upsertManyNotes(tx, [{ eventId: past.id, text: mustRender(markdown), publishedAt: then.endsAt, extras }])
+    await upsertManyNotes(tx, [
+      { eventId: past.id, text: renderMarkdownOrThrow(markdown), publishedAt: then.endsAt, extras },
+    ])
     const unpublished = {
       photos: [{ ...photos[0], url: `/pictures/${ofDraft}`, alt: 'PRIVATE photo', width: 900, height: 300 }],
       came: 4711,
       slidesUrl: 'https://example.org/PRIVATE-slides',
     }
     await upsertManyNotes(tx, [
-      { eventId: next.id, text: mustRender('## PRIVATE draft notes'), publishedAt: null, extras: unpublished },
+      {
+        eventId: next.id,
+        text: renderMarkdownOrThrow('## PRIVATE draft notes'),
+        publishedAt: null,
+        extras: unpublished,
+      },
     ])
     await upsertManyNotes(tx, [
-      { eventId: draft.id, text: mustRender('PRIVATE notes of a withdrawn event'), publishedAt: then.endsAt },
+      {
+        eventId: draft.id,
+        text: renderMarkdownOrThrow('PRIVATE notes of a withdrawn event'),
+        publishedAt: then.endsAt,
+      },
     ])
   })
   return { past, next, draft }

@@ -1,7 +1,7 @@
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { createNotes, updateNotes } from '#lib/notes/store'
 import { createEntry } from '#lib/resources/store-entries'
 import { slugFrom } from '#lib/slugs'
@@ -13,7 +13,7 @@ type Made = { id: string; slug: string }
 export async function notesOn(date: string, markdown: string): Promise<Made> {
   const [startsAt, endsAt] = [new Date(`${date}T18:00Z`), new Date(`${date}T19:00Z`)]
   const event = await anEvent({ slug: date, title: `Chat of ${date}`, date, startsAt, endsAt })
-  await transaction((tx) => createNotes(tx, event.id, mustRender('')))
+  await transaction((tx) => createNotes(tx, event.id, renderMarkdownOrThrow('')))
   await rewrite(event, markdown)
   return event
 }
@@ -21,7 +21,12 @@ export async function notesOn(date: string, markdown: string): Promise<Made> {
 /** Saves and publishes the notes of an event. */
 export async function rewrite({ id }: Made, markdown: string): Promise<void> {
   const { revision } = await db().notes.findUniqueOrThrow({ where: { eventId: id } })
-  const change = { text: mustRender(markdown), status: 'published', publishedAt: new Date(), now: new Date() } as const
+  const change = {
+    text: renderMarkdownOrThrow(markdown),
+    status: 'published',
+    publishedAt: new Date(),
+    now: new Date(),
+  } as const
   await transaction((tx) => updateNotes(tx, id, revision, change), db(), { timeout: 120_000 })
 }
 

@@ -2,7 +2,7 @@ import { zipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { db, transaction } from '#lib/db/client'
 import { importFile } from '#lib/import/commands'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { draftFromBoard, publishNotes, upsertManyNotes } from '#lib/notes/commands'
 import { seedEmptySite } from '#lib/sample/seed'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
@@ -68,7 +68,11 @@ it('publishes them if the event’s board is not under the rule and has no notes
 it('publishes neither empty notes nor notes under the rule, whoever puts them', async () => {
   const [ruled, empty] = [await aMeeting(), await aMeeting()]
   await db().event.update({ where: { id: ruled.eventId }, data: { chathamHouse: true } })
-  const put = (eventId: string, text: string) => ({ eventId, text: mustRender(text), publishedAt: new Date() })
+  const put = (eventId: string, text: string) => ({
+    eventId,
+    text: renderMarkdownOrThrow(text),
+    publishedAt: new Date(),
+  })
   await transaction((tx) => upsertManyNotes(tx, [put(ruled.eventId, markdown), put(empty.eventId, ' ')]))
   expect(await db().notes.findMany()).toMatchObject(Array(2).fill({ status: 'draft', publishedAt: null }))
 })

@@ -4,7 +4,7 @@ import { db, transaction } from '#lib/db/client'
 import { json } from '#lib/db/json'
 import { announcementMail } from '#lib/events/announcements/mail'
 import { renderMail } from '#lib/mail/layout'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
 import { notesMailBlocks } from '#lib/notes/mail-thanks'
 import { readEventWithNotes } from '#lib/notes/store'
@@ -21,7 +21,7 @@ async function aChat(days: number, markdown: string) {
   ]
   const event = await anEvent({ title: 'Coffee chat', date, startsAt: fromNow(-days * day - hour), endsAt })
   await transaction((tx) =>
-    upsertManyNotes(tx, [{ eventId: event.id, text: mustRender(markdown), publishedAt: endsAt }]),
+    upsertManyNotes(tx, [{ eventId: event.id, text: renderMarkdownOrThrow(markdown), publishedAt: endsAt }]),
   )
   return event
 }
@@ -38,7 +38,7 @@ it('links emailed notes to what their page links to', async () => {
 
 it('links an invitation to what the event’s page links to, after something else has taken the name', async () => {
   const earlier = await aChat(9, '## Clocks')
-  const { markdown: summary, tree } = mustRender('As we said [[Coffee chat|last time]].')
+  const { markdown: summary, tree } = renderMarkdownOrThrow('As we said [[Coffee chat|last time]].')
   const event = await anEvent({ title: 'Clocks again', summary, summaryTree: json(tree) })
   await aChat(1, '## Raft')
   const { searchParams } = lastTimeIn(await announcementMail(event, null, []))

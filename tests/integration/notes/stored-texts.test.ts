@@ -4,13 +4,13 @@ import { db } from '#lib/db/client'
 import { json } from '#lib/db/json'
 import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { renderStoredTexts, textTables } from '#lib/notes/stored-texts'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { anEvent } from '#tests/support/factories'
 import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
 
-const treeOf = (markdown: string) => json(mustRender(markdown).tree)
+const treeOf = (markdown: string) => json(renderMarkdownOrThrow(markdown).tree)
 
 it('renders all stored texts again, with the search index and the topics of notes', async () => {
   const markdown = '## List<String>\n\nDoors\nPizza'
@@ -23,13 +23,13 @@ it('renders all stored texts again, with the search index and the topics of note
   await db().entry.create({ data: { id: newId(), ...page, sources: [], ideas: [], ...old } })
 
   await renderStoredTexts()
-  const text = mustRender(markdown)
+  const text = renderMarkdownOrThrow(markdown)
   expect(await db().event.findMany()).toEqual([{ ...event, summaryTree: text.tree }])
   expect(await db().notes.findMany()).toMatchObject([{ ...text, revision: 0 }])
   expect(await db().guestMessage.findMany()).toMatchObject([text])
   expect(await db().siteText.findMany({ orderBy: { key: 'asc' } })).toMatchObject([
     text,
-    mustRender(markdown, 'article'),
+    renderMarkdownOrThrow(markdown, 'article'),
   ])
   expect(await db().entry.findMany()).toMatchObject([mustRenderArticle(markdown)])
   expect(await db().notesTopic.findMany()).toMatchObject([{ title: 'List<String>' }])
@@ -57,5 +57,5 @@ it('runs after a backup of an earlier release is restored', async () => {
   await switchDatabase(url)
   await db().notes.updateMany({ data: { markdown: 'List<String>' } })
   await runDueJobs()
-  expect(await db().notes.findMany()).toMatchObject([mustRender('List<String>')])
+  expect(await db().notes.findMany()).toMatchObject([renderMarkdownOrThrow('List<String>')])
 })

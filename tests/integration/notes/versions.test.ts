@@ -4,7 +4,7 @@ import { type Actor, visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { setActionDone } from '#lib/notes/actions'
 import {
   draftFromBoard,
@@ -259,7 +259,7 @@ it('puts notes and pages for an import, without emails, and keeps the text that 
   const { markdown: _markdown, ...entry } = anEntry
   for (const markdown of ['First', 'Second'])
     await transaction(async (tx) => {
-      await upsertManyNotes(tx, [{ eventId, text: mustRender(markdown), publishedAt, extras: { came: 9 } }])
+      await upsertManyNotes(tx, [{ eventId, text: renderMarkdownOrThrow(markdown), publishedAt, extras: { came: 9 } }])
       await upsertEntry(tx, {
         ...entry,
         id,

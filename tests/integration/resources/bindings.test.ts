@@ -6,7 +6,7 @@ import { db, transaction } from '#lib/db/client'
 import { json } from '#lib/db/json'
 import { importFile } from '#lib/import/commands'
 import { textOf } from '#lib/markdown/excerpt'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { linksIn } from '#lib/markdown/wiki'
 import { getNotes } from '#lib/notes/queries'
 import { createNotes } from '#lib/notes/store'
@@ -47,7 +47,7 @@ const setStatus = ({ id }: Made, status: 'draft' | 'published') =>
   db().notes.update({ where: { eventId: id }, data: { status } })
 const linkedFrom = async (kind: 'page' | 'resource' | 'notes' | 'topic', { id }: { id: string }) =>
   (await getBacklinks(visitor, { kind, id })).items.map(({ slug }) => slug)
-const described = (summary: string) => ({ summary, summaryTree: json(mustRender(summary).tree) })
+const described = (summary: string) => ({ summary, summaryTree: json(renderMarkdownOrThrow(summary).tree) })
 const paper = (title: string, url?: string, tags = '') => resourceBody.parse({ title, url, tags, kind: 'paper' })
 
 describe('a bound link', () => {
@@ -135,7 +135,7 @@ describe('a bound link', () => {
     await anEvent({ seriesId, seriesDate: '2026-04-09', ...described('[[Raft]]') })
     await aPage('Raft')
     const { id } = await anEvent({ seriesId, seriesDate: '2026-04-16', ...described('[[Raft]]') })
-    const tree = await resolveLinks(visitor, mustRender('[[Raft]]').tree, { source: `event:${id}` })
+    const tree = await resolveLinks(visitor, renderMarkdownOrThrow('[[Raft]]').tree, { source: `event:${id}` })
     expect(linksIn(tree)).toMatchObject([{ properties: { href: '/notes/2026-03-12/raft' } }])
   })
 
@@ -202,7 +202,7 @@ it('orders the discussions of one day by their time', async () => {
     const times = { startsAt: new Date(`2026-04-09T${hour}:00Z`), endsAt: new Date(`2026-04-09T${hour}:30Z`) }
     const id = `00000000-0000-4000-8000-00000000000${at}`
     const event = await anEvent({ id, slug: hour, date: '2026-04-09', ...times })
-    await transaction((tx) => createNotes(tx, id, mustRender('')))
+    await transaction((tx) => createNotes(tx, id, renderMarkdownOrThrow('')))
     await rewrite(event, '## Raft')
   }
   expect(await getTopic(visitor, { eventSlug: '08', slug: 'raft' })).toMatchObject({
@@ -224,7 +224,7 @@ it('corrects the spelling of a tag with its last use', async () => {
 
 it('redirects the former address of a topic only if that was public', async () => {
   const event = await anEvent({ slug: 'april' })
-  await transaction((tx) => createNotes(tx, event.id, mustRender('## Ana on layoffs\n\nSaid.')))
+  await transaction((tx) => createNotes(tx, event.id, renderMarkdownOrThrow('## Ana on layoffs\n\nSaid.')))
   await rewrite(event, '## On layoffs\n\nSaid.')
   await setStatus(event, 'draft')
   await rewrite(event, '## Layoffs\n\nSaid.')

@@ -7,7 +7,7 @@ import { visitor } from '#lib/auth/actor'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db, transaction } from '#lib/db/client'
 import { toPlainText } from '#lib/markdown/plain-text'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { getWikiLinkPath, resolveLinks, suggestLinkTargets } from '#lib/resources/mentions/queries'
 import { findResourceByUrl, listLinksNotInLibrary, mergeMentions, urlKeys } from '#lib/resources/mentions/store'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -210,7 +210,7 @@ describe('a [[link]]', () => {
 
   it('is plain text while it is broken', async () => {
     await aPage('Raft')
-    const tree = await resolveLinks(visitor, mustRender('[[Raft|This]], not [[that]].').tree)
+    const tree = await resolveLinks(visitor, renderMarkdownOrThrow('[[Raft|This]], not [[that]].').tree)
     expect(toPlainText(tree, 'https://example.org')).toBe('This (https://example.org/resources/raft), not that.')
   })
 

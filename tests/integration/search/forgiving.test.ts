@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { fillInTagDefinitions } from '#lib/resources/tags'
 import { seedEmptySite } from '#lib/sample/seed'
@@ -143,14 +143,14 @@ it('finds neither a topic nor a resource by words that a moderator has hidden si
 
 it('finds the site’s own pages as organizers write them, but not in the library’s list', async () => {
   await seedEmptySite('Tea Chat')
-  await saveSiteText(db(), 'problems', mustRender('The Byzantine generals may lie.'))
+  await saveSiteText(db(), 'problems', renderMarkdownOrThrow('The Byzantine generals may lie.'))
   expect((await find('Byzantine generals kind:page')).results).toMatchObject([
     { kind: 'page', href: '/about#problems' },
   ])
   expect((await filterListBySearch(visitor, 'byzantine', ['resource', 'page']))?.ids.size).toBe(0)
   expect([await titles('cookies'), await titles('insults')]).toEqual([['Privacy'], ['Code of conduct']])
-  await saveSiteText(db(), 'problems', mustRender(''))
-  await saveSiteText(db(), 'conduct', mustRender('Be kind.'))
+  await saveSiteText(db(), 'problems', renderMarkdownOrThrow(''))
+  await saveSiteText(db(), 'conduct', renderMarkdownOrThrow('Be kind.'))
   await db().site.updateMany({ data: { name: 'Mate Chat' } })
   expect([await titles('byzantine'), await titles('insults'), await titles('mate')]).toEqual([
     [],

@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { EventJsonLd } from '#components/events/event-json-ld.tsx'
 import type { EventPageView } from '#lib/events/view'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 
 const url = 'https://meet.example.org/events/chat'
 const event = {
@@ -16,7 +16,7 @@ const event = {
   timeZone: 'Europe/Berlin',
   hasTime: false,
   place: 'Back room',
-  summaryTree: mustRender('').tree,
+  summaryTree: renderMarkdownOrThrow('').tree,
 } as EventPageView
 
 function dataOf(change: Partial<EventPageView> = {}): Record<string, unknown> {
@@ -36,7 +36,7 @@ it.each([
 
 it('has a picture, and a description without Markdown', () => {
   expect(dataOf()).toMatchObject({ image: `${url}/picture.png`, description: 'Chat, in person' })
-  const { tree: summaryTree } = mustRender('We talk about **clocks**, and [more](https://example.org).')
+  const { tree: summaryTree } = renderMarkdownOrThrow('We talk about **clocks**, and [more](https://example.org).')
   expect(dataOf({ summaryTree })).toMatchObject({ description: 'We talk about clocks, and more.' })
 })
 

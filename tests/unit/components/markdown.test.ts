@@ -2,11 +2,11 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { Markdown } from '#components/ui/markdown.tsx'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 
 function draw(markdown: string, shift?: number): string {
   return renderToStaticMarkup(
-    createElement(Markdown, { tree: mustRender(markdown).tree, ...(shift !== undefined && { shift }) }),
+    createElement(Markdown, { tree: renderMarkdownOrThrow(markdown).tree, ...(shift !== undefined && { shift }) }),
   )
 }
 

@@ -7,15 +7,15 @@ import { mustRenderArticle } from '#lib/markdown/article'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain-text'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 
 const url = '/pictures/4f9d8f52-0a4c-4a3e-9d43-6a2b8f6f1c11'
 const site = 'https://example.org'
-const drawn = (markdown: string, render = mustRender) =>
+const drawn = (markdown: string, render = renderMarkdownOrThrow) =>
   renderToStaticMarkup(createElement(Markdown, { tree: render(markdown).tree }))
 
 it('shows a stored picture in notes and pages', () => {
-  for (const render of [mustRender, mustRenderArticle])
+  for (const render of [renderMarkdownOrThrow, mustRenderArticle])
     expect(drawn(`![Our table](${url})`, render)).toContain(`<img src="${url}" alt="Our table"/>`)
   expect(drawn(`![][it]\n\n[it]: ${url}`)).toContain(`<img src="${url}" alt="Picture"/>`)
 })
@@ -28,7 +28,7 @@ it.each([`${site}${url}`, `//example.org${url}`, `${url}/../../api/time`, `${url
 )
 
 it('links to a stored picture in emails', () => {
-  const { tree } = mustRender(`See ${pictureMarkdown({ url, alt: 'Tea & <cake>' })}.`)
+  const { tree } = renderMarkdownOrThrow(`See ${pictureMarkdown({ url, alt: 'Tea & <cake>' })}.`)
   expect(toPlainText(tree, site)).toBe(`See Tea & <cake> (${site}${url}).`)
   expect(toMailHtml(tree, site)).toMatch(
     new RegExp(`<a [^>]*href="${site}${url}"[^>]*>Tea &\\S+; &\\S+;cake&\\S+;</a>`),

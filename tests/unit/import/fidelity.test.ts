@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { mustRenderArticle } from '#lib/markdown/article'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { faultsOf, seenIn, seenInHtml, seenInMarkdown } from '#tests/support/fidelity'
 import { calendarOf, readFiles } from '#tests/support/imports'
 
@@ -98,7 +98,7 @@ describe('every word and address arrives, and no mark is new,', () => {
       })
       const result = seenIn(
         ...all('entry').map(({ markdown }) => mustRenderArticle(markdown).tree),
-        ...all('event').map(({ summary, notes }) => mustRender(notes ?? summary).tree),
+        ...all('event').map(({ summary, notes }) => renderMarkdownOrThrow(notes ?? summary).tree),
       )
       expect(faultsOf(blocks === htmlBlock ? seenInHtml(text) : seenInMarkdown(text), result)).toEqual([])
     })

@@ -7,7 +7,7 @@ import { Markdown } from '#components/ui/markdown.tsx'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain-text'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 
 const site = 'https://site.example.org'
 const entities: Record<string, string> = { '&lt;': '<', '&gt;': '>', '&amp;': '&', '&quot;': '"' }
@@ -21,7 +21,7 @@ const visible = (html: string) =>
     .replace(/&\w+;/g, (entity) => entities[entity] ?? entity)
     .trim()
 
-function shown(markdown: string, render = mustRender) {
+function shown(markdown: string, render = renderMarkdownOrThrow) {
   const { tree } = render(markdown)
   const page = renderToStaticMarkup(createElement(Markdown, { tree }))
   const [html, text] = [toMailHtml(tree, site), toPlainText(tree, site)]

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { toMailHtml } from '#lib/markdown/mail-html'
 import { plainTextExcerpt, toPlainText } from '#lib/markdown/plain-text'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 
 const site = 'https://site.example.org'
-const treeOf = (markdown: string) => mustRender(markdown).tree
+const treeOf = (markdown: string) => renderMarkdownOrThrow(markdown).tree
 
 it('writes Markdown as plain text that reads well', () => {
   const text = `# Hello

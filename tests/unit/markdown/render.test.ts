@@ -3,7 +3,7 @@ import type { Nodes } from 'hast'
 import { describe, expect, it } from 'vitest'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { isTooSlowToParse } from '#lib/markdown/limits'
-import { mustRender, renderMarkdown } from '#lib/markdown/render'
+import { renderMarkdown, renderMarkdownOrThrow } from '#lib/markdown/render'
 import { countSteps } from '#tests/support/steps'
 
 const elements = (node: Nodes): { tag: string; properties: Record<string, unknown> }[] => [
@@ -12,7 +12,7 @@ const elements = (node: Nodes): { tag: string; properties: Record<string, unknow
 ]
 const wordsOf = (node: Nodes): string =>
   node.type === 'text' ? node.value : 'children' in node ? node.children.map(wordsOf).join('') : ''
-const rendered = (markdown: string) => elements(mustRender(markdown).tree)
+const rendered = (markdown: string) => elements(renderMarkdownOrThrow(markdown).tree)
 const tags = (markdown: string) => rendered(markdown).map(({ tag }) => tag)
 
 describe('the rendered tree', () => {
@@ -42,7 +42,7 @@ describe('the rendered tree', () => {
         .flatMap(({ properties }) => Object.keys(properties))
         .filter((name) => name !== 'href'),
     ).toEqual([])
-    expect(JSON.stringify(mustRender(markdown).tree)).not.toContain('"raw"')
+    expect(JSON.stringify(renderMarkdownOrThrow(markdown).tree)).not.toContain('"raw"')
   })
 
   it.each([
@@ -59,7 +59,7 @@ describe('the rendered tree', () => {
   ])('contains only web and mail links: %s', (markdown) => {
     for (const { properties } of rendered(markdown))
       expect(String(properties.href ?? '')).not.toMatch(/^\s*\w+:(?!\/\/)/)
-    expect(JSON.stringify(mustRender(markdown).tree)).not.toMatch(/"href":"[^"]*(?:script|data|file):/i)
+    expect(JSON.stringify(renderMarkdownOrThrow(markdown).tree)).not.toMatch(/"href":"[^"]*(?:script|data|file):/i)
   })
 
   it('keeps all common elements, except for pictures', () => {
@@ -85,7 +85,7 @@ describe('the rendered tree', () => {
         'td',
       ]),
     )
-    expect(JSON.stringify(mustRender(markdown).tree)).not.toContain('position')
+    expect(JSON.stringify(renderMarkdownOrThrow(markdown).tree)).not.toContain('position')
   })
 
   it("prefixes ids, so that they cannot clash with the page's", () => {
@@ -218,7 +218,7 @@ describe('escaped text inside Markdown', () => {
   it('renders as typed', () => {
     fc.assert(
       fc.property(typed.filter(keepable), (text) => {
-        const { tree } = mustRender(escapeMarkdown(text))
+        const { tree } = renderMarkdownOrThrow(escapeMarkdown(text))
         expect(plain(wordsOf(tree))).toBe(plain(text))
         expect(elements(tree).filter(({ tag }) => tag !== 'p' && tag !== 'a')).toEqual([])
       }),
@@ -235,7 +235,7 @@ describe('escaped text inside Markdown', () => {
           ['- ', ['ul', 'li']],
           ['before\n', ['p', 'br']],
         ] as const) {
-          const { tree } = mustRender(`${before}${escaped}`)
+          const { tree } = renderMarkdownOrThrow(`${before}${escaped}`)
           expect(
             elements(tree)
               .map(({ tag }) => tag)

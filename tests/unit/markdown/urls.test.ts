@@ -3,14 +3,14 @@ import { mustRenderArticle } from '#lib/markdown/article'
 import { textOf } from '#lib/markdown/excerpt'
 import { withHeadingLinks } from '#lib/markdown/headings'
 import { toPlainText } from '#lib/markdown/plain-text'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { splitAtLinks } from '#lib/markdown/segments'
 import { asWebUrl, withCleanUrls } from '#lib/markdown/urls'
 import { linksIn } from '#lib/markdown/wiki'
 import { withoutTracking } from '#lib/tracking'
 
 const links = (markdown: string) =>
-  linksIn(mustRender(markdown).tree).map((link) => [textOf(link), link.properties.href])
+  linksIn(renderMarkdownOrThrow(markdown).tree).map((link) => [textOf(link), link.properties.href])
 
 describe('an address without https://', () => {
   it.each([
@@ -30,7 +30,9 @@ describe('an address without https://', () => {
   ])('is not seen in %s', (typed) => expect(links(typed)).toEqual([]))
 
   it('is shown once in plain text', () => {
-    expect(toPlainText(mustRender('See example.org/a.').tree, 'https://example.org')).toBe('See example.org/a.')
+    expect(toPlainText(renderMarkdownOrThrow('See example.org/a.').tree, 'https://example.org')).toBe(
+      'See example.org/a.',
+    )
   })
 })
 
@@ -62,7 +64,7 @@ it('links the names and addresses in a note on a board', () => {
 })
 
 it.each(['|', '\\|'])('keeps a link with %s in one cell of a table', (bar) => {
-  const { tree } = mustRender(`| A | B |\n| - | - |\n| See [[Raft${bar}this]] *now* | [[Paxos${bar}that]] |`)
+  const { tree } = renderMarkdownOrThrow(`| A | B |\n| - | - |\n| See [[Raft${bar}this]] *now* | [[Paxos${bar}that]] |`)
   expect(toPlainText(tree, 'https://example.org')).toBe(
     'A | B\nSee this (https://example.org/go?to=Raft) now | that (https://example.org/go?to=Paxos)',
   )
@@ -71,7 +73,7 @@ it.each(['|', '\\|'])('keeps a link with %s in one cell of a table', (bar) => {
 it('leads a link to a heading of its own text', () => {
   const markdown = '[a](#café--co) [[#Café & Co]] [b](#again-1) [c](#100%)\n\n## Café & Co\n\n## Again\n\n## Again'
   for (const [{ tree }, prefix] of [
-    [mustRender(markdown), 'h'],
+    [renderMarkdownOrThrow(markdown), 'h'],
     [mustRenderArticle(markdown), 's'],
   ] as const) {
     const linked = withHeadingLinks(tree)

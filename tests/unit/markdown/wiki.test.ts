@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { toPlainText } from '#lib/markdown/plain-text'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { linksIn, wikiNameOf } from '#lib/markdown/wiki'
 
-const plain = (markdown: string) => toPlainText(mustRender(markdown).tree, 'https://example.org')
+const plain = (markdown: string) => toPlainText(renderMarkdownOrThrow(markdown).tree, 'https://example.org')
 
 it('gives a name an address that works in an email', () => {
   expect(plain('Read [[Q&A: clocks|this]].')).toBe('Read this (https://example.org/go?to=Q%26A%3A%20clocks).')

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { Element, Nodes } from 'hast'
 import { describe, expect, it } from 'vitest'
-import { mustRender, renderMarkdown } from '#lib/markdown/render'
+import { renderMarkdown, renderMarkdownOrThrow } from '#lib/markdown/render'
 import { renderDraft } from '#lib/notes/commands'
 import { type DraftTopic, draftMarkdown } from '#lib/notes/rules'
 import { actionsIn } from '#lib/notes/rules-actions'
@@ -105,7 +105,7 @@ describe('the draft of the notes', () => {
       '## Tea\n\n*0 votes, less than a minute*\n\n> Is it **safe**?\n>\n> ## Why\n> - [ ] Ask\n> ```\n> open fence\n\n- Yes\n\n' +
         '## Not reached\n\n- Cake (0 votes)\n  > Which one?\n',
     )
-    expect([topicTitlesOf(mustRender(markdown).tree), actionsIn(markdown)]).toEqual([['Tea'], []])
+    expect([topicTitlesOf(renderMarkdownOrThrow(markdown).tree), actionsIn(markdown)]).toEqual([['Tea'], []])
   })
 
   it('leaves out questions before it cuts what was said', () => {
@@ -138,7 +138,7 @@ describe('the draft of the notes', () => {
     const markdown = draftMarkdown([aTopic({ title: text, discussedOrder: 1, lines })])
     expect(markdown).toContain(`## ${text}\n`)
     expect(markdown).toContain(`- ${text}\n`)
-    expect(elements(mustRender(markdown).tree, 'li').map((item) => textOf(item).trim())).toEqual([text])
+    expect(elements(renderMarkdownOrThrow(markdown).tree, 'li').map((item) => textOf(item).trim())).toEqual([text])
   })
 
   const markup = [
@@ -152,7 +152,7 @@ describe('the draft of the notes', () => {
   ]
   it.each(markup)('shows typed markup literally: %s', (text) => {
     const lines = [{ kind: 'note' as const, text }]
-    const { tree } = mustRender(draftMarkdown([aTopic({ title: text, discussedOrder: 1, lines })]))
+    const { tree } = renderMarkdownOrThrow(draftMarkdown([aTopic({ title: text, discussedOrder: 1, lines })]))
     const [heading] = elements(tree, 'h2')
     const [item] = elements(tree, 'li')
     expect(heading && textOf(heading)).toBe(text)
@@ -165,7 +165,7 @@ describe('the draft of the notes', () => {
   it('links URLs without the punctuation around them', () => {
     const text = 'See https://example.org/Foo_(bar), or (https://example.org/b?c=d&e=f#g). Not https://'
     const lines = [{ kind: 'note' as const, text }]
-    const { tree } = mustRender(draftMarkdown([aTopic({ discussedOrder: 1, lines })]))
+    const { tree } = renderMarkdownOrThrow(draftMarkdown([aTopic({ discussedOrder: 1, lines })]))
     expect(elements(tree, 'a').map((link) => link.properties.href)).toEqual([
       'https://example.org/Foo%5F%28bar%29',
       'https://example.org/b?c=d&e=f#g',
@@ -181,7 +181,7 @@ describe('the draft of the notes', () => {
       'https://example.org/~ana/?q=a*b,c;',
     ]
     const lines = addresses.map((text) => ({ kind: 'link' as const, text }))
-    const { tree } = mustRender(draftMarkdown([aTopic({ discussedOrder: 1, lines })]))
+    const { tree } = renderMarkdownOrThrow(draftMarkdown([aTopic({ discussedOrder: 1, lines })]))
     expect(elements(tree, 'a').map((link) => link.properties.href)).toEqual(addresses)
     const said = [{ kind: 'note' as const, text: 'See https://example.org/page#:~:text=Lean.' }]
     expect(draftMarkdown([aTopic({ discussedOrder: 1, lines: said })])).toContain(
@@ -196,7 +196,7 @@ describe('the draft of the notes', () => {
       aTopic({ title: `${nasty[at % 3]} ${at}`, discussedOrder: at + 1, lines }),
     )
     const markdown = draftMarkdown(many)
-    const { tree } = mustRender(markdown)
+    const { tree } = renderMarkdownOrThrow(markdown)
     expect(markdown.length).toBeLessThan(37_000)
     expect(textOf(tree)).toContain('There was more than fits here.')
     expect(topicTitlesOf(tree).length).toBeGreaterThan(5)

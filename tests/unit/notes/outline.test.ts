@@ -3,7 +3,7 @@ import type { RootContent } from 'hast'
 import { describe, expect, it } from 'vitest'
 import { MAX_TABLES } from '#lib/board/model/state'
 import { textOf } from '#lib/markdown/excerpt'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { draftMarkdown } from '#lib/notes/rules'
 import { takeawaysOf } from '#lib/notes/topics/view'
 import { type Chapter, notesOutlineOf } from '#lib/notes/topics/view-outline'
@@ -11,7 +11,7 @@ import type { LibraryItem } from '#lib/resources/view-library'
 
 const url = 'https://example.org/jitter'
 const jitter = { id: 'jitter', title: 'Backoff and Jitter' } as LibraryItem
-const outline = (markdown: string) => notesOutlineOf(mustRender(markdown).tree, new Map([[url, jitter]]))
+const outline = (markdown: string) => notesOutlineOf(renderMarkdownOrThrow(markdown).tree, new Map([[url, jitter]]))
 
 const words = (blocks: readonly RootContent[]) => blocks.map(textOf).join(' ').replace(/\s+/g, ' ').trim()
 const parts = (chapter: Chapter | undefined) =>
@@ -139,7 +139,7 @@ describe('the outline of typed notes', () => {
     const sorted = (text: string) => text.match(/[\p{L}\p{N}]+/gu)?.sort()
     for (const start of ['', '## Topic'])
       for (const markdown of blocks.flatMap((a) => blocks.map((b) => [start, a, b].join('\n\n')))) {
-        const { tree } = mustRender(markdown)
+        const { tree } = renderMarkdownOrThrow(markdown)
         const { lead, chapters } = notesOutlineOf(tree, new Map([[url, jitter]]))
         const shown = chapters.flatMap(({ topic, parts }) => [
           topic ? `${textOf(topic.heading)} ${topic.facts}` : '',
@@ -158,5 +158,5 @@ it.each([
   ['- Zero\n- **Takeaway**: One\n\nKey takeaways:\n1. Two', ['One', 'Two']],
   ['Takeaways are good.', []],
 ])('finds the takeaways of %j', (markdown, expected) => {
-  expect(takeawaysOf(mustRender(markdown).tree)).toEqual(expected)
+  expect(takeawaysOf(renderMarkdownOrThrow(markdown).tree)).toEqual(expected)
 })

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { topicSectionsOf } from '#lib/notes/topics/rules'
 import { assignTopicSlugs, type SavedTopic } from '#lib/notes/topics/rules-slugs'
 
-const sections = (markdown: string) => topicSectionsOf(mustRender(markdown).tree)
+const sections = (markdown: string) => topicSectionsOf(renderMarkdownOrThrow(markdown).tree)
 
 describe('the topics of notes', () => {
   it.each([

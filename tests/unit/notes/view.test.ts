@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { mustRender } from '#lib/markdown/render'
+import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { draftMarkdown } from '#lib/notes/rules'
 import { excerptOf, textsFoundInNotes, topicTitlesOf } from '#lib/notes/view'
 
-const tree = (markdown: string) => mustRender(markdown).tree
+const tree = (markdown: string) => renderMarkdownOrThrow(markdown).tree
 
 describe('the summary of notes in a list', () => {
   it('names the topics, without those that were not discussed', () => {
