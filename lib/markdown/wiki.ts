@@ -63,7 +63,7 @@ export function replaceLinks<T extends Root | Element>(node: T, replace: (link: 
 /**
  * Adds an event's id to each `[[link]]` URL in its description, so that the link opens the target saved for that event.
  */
-export function withEventLinks(tree: Root, eventId: string): Root {
+export function withEventIdInWikiLinks(tree: Root, eventId: string): Root {
   return replaceLinks(tree, (link) => {
     const name = wikiNameOf(link)
     return [name === null ? link : { ...link, properties: { href: paths.named(name, eventId) } }]

@@ -7,7 +7,7 @@ import * as store from '#lib/events/store'
 import type { MailTemplates, RenderedMail } from '#lib/mail/kinds'
 import { type MailBlock, type MailLink, organizerFooter, renderMail } from '#lib/mail/layout'
 import { renderMarkdown } from '#lib/markdown/render'
-import { withEventLinks } from '#lib/markdown/wiki'
+import { withEventIdInWikiLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
 import { getSubscriberFooter, unsubscribeToken } from '#lib/people/subscriptions/queries'
 import { getSite } from '#lib/site/queries'
@@ -49,7 +49,9 @@ async function renderInvitation(
       ...(event.inviteNote ? [noteBlock(event.inviteNote)] : []),
       await eventCard(event, site, false),
       button,
-      ...(event.summary ? [{ markdown: withEventLinks(event.summaryTree as unknown as Root, event.id), siteUrl }] : []),
+      ...(event.summary
+        ? [{ markdown: withEventIdInWikiLinks(event.summaryTree as unknown as Root, event.id), siteUrl }]
+        : []),
       ...teaser,
       {
         text: 'Know someone who’d like it?',
