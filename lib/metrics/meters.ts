@@ -54,7 +54,7 @@ export function meters(): Meters {
 }
 
 /** Adds the usual metrics of a Node process: CPU, memory and the event loop's delay. Call it once. */
-export function measureProcess(): void {
+export function collectProcessMetrics(): void {
   collectDefaultMetrics({ register: meters().registry })
 }
 

@@ -8,7 +8,7 @@ import { toolEnvironment } from '#lib/cli/run'
 import { printStep } from '#lib/cli/steps'
 import type { Env } from '#lib/env'
 import { log } from '#lib/log'
-import { measureProcess } from '#lib/metrics/meters'
+import { collectProcessMetrics } from '#lib/metrics/meters'
 import { measureRequests } from '#lib/metrics/requests'
 import { deriveServerActionKey } from './action-keys.ts'
 import { containerBanner, startupBanner } from './banner.ts'
@@ -37,7 +37,7 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
     ...(!dev && { QUORUM_BUILD: serving.build, __NEXT_PRIVATE_STANDALONE_CONFIG: nextConfigOf(serving) }),
   })
   const { startServer } = await import('#lib/http/server/server')
-  measureProcess()
+  collectProcessMetrics()
   measureRequests()
   const open = async () => {
     const worker = env.worker === 'inside' ? await startJobWorker() : undefined
