@@ -11,13 +11,13 @@ import { sendRequestedNotes } from './requests.ts'
 export async function thankGuests(eventId: string): Promise<void> {
   const event = await db().event.findUnique({ where: { id: eventId }, select: { overAt: true } })
   // The board may have been reopened since this job was scheduled.
-  if (event && event.overAt > (await readDatabaseTime(db()))) await scheduleThanks(db(), eventId, event.overAt)
+  if (event && event.overAt > (await readDatabaseTime(db()))) await scheduleThankYouEmails(db(), eventId, event.overAt)
   while ((await enqueueThanksBatch(eventId)) === mailBatchSize);
   await sendRequestedNotes(eventId)
 }
 
 /** Schedules the job `thank-guests`, or reschedules it if it is already queued. */
-export function scheduleThanks(tx: Tx, eventId: string, runAt: Date): Promise<void> {
+export function scheduleThankYouEmails(tx: Tx, eventId: string, runAt: Date): Promise<void> {
   return enqueueJob(tx, 'thank-guests', { eventId }, { key: `thanks:${eventId}`, runAt })
 }
 
@@ -26,7 +26,7 @@ export async function sendQueuedThanksNow(eventId: string): Promise<void> {
   const queued = await db().$queryRaw<
     unknown[]
   >`SELECT 1 FROM "Event" e WHERE e."id" = ${eventId}::uuid AND ${notesAreQueued}`
-  if (queued.length > 0) await scheduleThanks(db(), eventId, new Date())
+  if (queued.length > 0) await scheduleThankYouEmails(db(), eventId, new Date())
 }
 
 function enqueueThanksBatch(eventId: string): Promise<number> {

@@ -12,7 +12,7 @@ import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result
 import { readPictureSizes } from '#lib/site/pictures/store'
 import { createVersions, deleteIdleVersions, saveVersion } from '#lib/site/store-versions'
 import { saveBoardPrivacy } from './board-privacy.ts'
-import { scheduleThanks } from './commands-thanks.ts'
+import { scheduleThankYouEmails } from './commands-thanks.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { checkMayEditNotes } from './queries-editors.ts'
 import { checkMayPublishNotes, checkMayStartNotes, type DraftTopic, defaultDraftStyle, draftMarkdown } from './rules.ts'
@@ -246,7 +246,7 @@ async function writeNotes(
       return editConflict('saved these notes')
     if (input.board) await saveBoardPrivacy(tx, actor, eventId, input.board)
     // Schedule the thank-you job on every save: some recipients may not have the notes yet, such as after an import.
-    if (willBePublic) await scheduleThanks(tx, eventId, new Date(meeting.value.event.overAt))
+    if (willBePublic) await scheduleThankYouEmails(tx, eventId, new Date(meeting.value.event.overAt))
     const act = status === 'published' ? 'notes-published' : status === 'draft' ? 'notes-withdrawn' : 'notes-saved'
     await recordAuditEntry(tx, actor, { act, subject: 'notes', subjectId: eventId })
     return ok(null)
