@@ -27,7 +27,7 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { testMails } from '#lib/mail/mail'
 import { sendQueuedMail } from '#lib/mail/send'
 import { draftFromBoard, redraftAfterDataDeletion, updateDraftsOfPerson, updateNotesDraft } from '#lib/notes/commands'
-import { sendQueuedThanksNow, thankGuests } from '#lib/notes/commands-thanks'
+import { sendQueuedThankYouEmailsNow, thankGuests } from '#lib/notes/commands-thanks'
 import { notesMails } from '#lib/notes/mail'
 import { thanksMails } from '#lib/notes/mail-thanks'
 import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
@@ -69,7 +69,7 @@ export const mailTemplates: MailTemplates = {
 /** The function for each job task. This is the only place that connects domain code to the job queue. */
 export const workers: Workers = {
   'send-mail': ({ mailId }, attempt) => sendQueuedMail(mailTemplates, mailId, attempt),
-  'board-closed': ({ boardId }) => draftFromBoard(boardId).then(() => sendQueuedThanksNow(boardId)),
+  'board-closed': ({ boardId }) => draftFromBoard(boardId).then(() => sendQueuedThankYouEmailsNow(boardId)),
   'board-changed': ({ boardId }) => updateNotesDraft(boardId),
   'event-put-off': ({ eventId }) => transaction((tx) => clearBoardAttendance(tx, eventId)),
   'person-renamed': ({ personId }) => updateDraftsOfPerson(personId),

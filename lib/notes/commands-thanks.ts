@@ -22,7 +22,7 @@ export function scheduleThankYouEmails(tx: Tx, eventId: string, runAt: Date): Pr
 }
 
 /** Sends the thank-you emails for published notes when the board closes, instead of at the event's planned end. */
-export async function sendQueuedThanksNow(eventId: string): Promise<void> {
+export async function sendQueuedThankYouEmailsNow(eventId: string): Promise<void> {
   const queued = await db().$queryRaw<
     unknown[]
   >`SELECT 1 FROM "Event" e WHERE e."id" = ${eventId}::uuid AND ${notesAreQueued}`
