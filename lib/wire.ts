@@ -26,7 +26,12 @@ import type { Workers } from '#lib/jobs/worker'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { testMails } from '#lib/mail/mail'
 import { sendQueuedMail } from '#lib/mail/send'
-import { draftFromBoard, redraftAfterDataDeletion, updateDraftsOfPerson, updateNotesDraft } from '#lib/notes/commands'
+import {
+  draftNotesFromBoard,
+  redraftAfterDataDeletion,
+  updateDraftsOfPerson,
+  updateNotesDraft,
+} from '#lib/notes/commands'
 import { sendQueuedThankYouEmailsNow, thankGuests } from '#lib/notes/commands-thanks'
 import { notesMails } from '#lib/notes/mail'
 import { thanksMails } from '#lib/notes/mail-thanks'
@@ -69,7 +74,7 @@ export const mailTemplates: MailTemplates = {
 /** The function for each job task. This is the only place that connects domain code to the job queue. */
 export const workers: Workers = {
   'send-mail': ({ mailId }, attempt) => sendQueuedMail(mailTemplates, mailId, attempt),
-  'board-closed': ({ boardId }) => draftFromBoard(boardId).then(() => sendQueuedThankYouEmailsNow(boardId)),
+  'board-closed': ({ boardId }) => draftNotesFromBoard(boardId).then(() => sendQueuedThankYouEmailsNow(boardId)),
   'board-changed': ({ boardId }) => updateNotesDraft(boardId),
   'event-put-off': ({ eventId }) => transaction((tx) => clearBoardAttendance(tx, eventId)),
   'person-renamed': ({ personId }) => updateDraftsOfPerson(personId),

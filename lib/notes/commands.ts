@@ -28,7 +28,7 @@ const notPublished = () => fail('conflict', 'not-published', 'These notes arenâ€
 /**
  * Drafts the notes after a board is closed. If a saved draft lacks items from the board, emails its editors instead.
  */
-export async function draftFromBoard(boardId: string): Promise<void> {
+export async function draftNotesFromBoard(boardId: string): Promise<void> {
   await transaction(async (tx) => {
     const { meeting, board } = await refreshDraftAndNotify(tx, boardId)
     if (!board || meeting?.notes?.status !== 'draft' || meeting.notes.fromBoard) return

@@ -7,7 +7,7 @@ import { getBoard, getPublicTopicsOfEvent } from '#lib/board/queries'
 import { readBoard } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { draftFromBoard, saveNotes } from '#lib/notes/commands'
+import { draftNotesFromBoard, saveNotes } from '#lib/notes/commands'
 import { getNotesForEditor } from '#lib/notes/queries'
 import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
 import { replay, withoutWords } from '#tests/support/replay'
@@ -72,7 +72,7 @@ it('leaves hidden texts out of the draft of the notes', async () => {
   accepted(await run(moderator, boardId, { type: 'hide', what: 'topic', targetId: rude }))
   accepted(await run(moderator, boardId, { type: 'hide', what: 'line', targetId: line.id }))
   accepted(await run(moderator, boardId, { type: 'set-phase', phase: 'closed' }))
-  await draftFromBoard(boardId)
+  await draftNotesFromBoard(boardId)
   const { markdown } = await db().notes.findUniqueOrThrow({ where: { eventId: boardId } })
   expect(markdown).toMatch(/Kindtopic/)
   expect(markdown).not.toMatch(/Rude/)
@@ -86,7 +86,7 @@ it("warns the notes' editor about texts that were hidden after the draft, until 
   const line = aCommand({ type: 'add-line', topicId: kind, kind: 'note', text: 'Rudeline' })
   accepted(await runBoardCommand(moderator, boardId, line))
   accepted(await run(moderator, boardId, { type: 'set-phase', phase: 'closed' }))
-  await draftFromBoard(boardId)
+  await draftNotesFromBoard(boardId)
   const organizerActor = async () => accepted(await getNotesForEditor(actor, boardId))
   expect((await organizerActor()).hiddenWords).toEqual([])
   accepted(await run(moderator, boardId, { type: 'hide', what: 'topic', targetId: rude }))

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { db, transaction } from '#lib/db/client'
 import { importFile } from '#lib/import/commands'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { draftFromBoard, publishNotes, upsertManyNotes } from '#lib/notes/commands'
+import { draftNotesFromBoard, publishNotes, upsertManyNotes } from '#lib/notes/commands'
 import { seedEmptySite } from '#lib/sample/seed'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
 import { exported } from '#tests/support/community'
@@ -39,7 +39,7 @@ it('keeps imported notes of an event under the Chatham House Rule as a draft, wh
 })
 
 it('keeps them as a draft if that event has notes already, so that they come with an event of their own', async () => {
-  await draftFromBoard((await aClosedMeeting()).eventId)
+  await draftNotesFromBoard((await aClosedMeeting()).eventId)
   await db().event.updateMany({ data: { chathamHouse: true } })
   expect(await imported()).toEqual(held('Chatham House Rule'))
   expect(await db().event.count()).toBe(2)
@@ -80,7 +80,7 @@ it('publishes neither empty notes nor notes under the rule, whoever puts them', 
 it('brings back published notes under the rule from a site’s own export', async () => {
   await seedEmptySite('The old site')
   const { eventId, organizer } = await aClosedMeeting()
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   await db().site.updateMany({ data: { chathamHouse: true } })
   valued(await publishNotes(organizer, eventId, { markdown, revision: 0, board: { chathamHouse: true } }))
   const bytes = Buffer.from(zipSync(Object.fromEntries(await exported())))

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { getBoard } from '#lib/board/queries'
 import { readLinesWithUrls } from '#lib/board/store/links'
 import { db } from '#lib/db/client'
-import { draftFromBoard, publishNotes, saveNotesDraft } from '#lib/notes/commands'
+import { draftNotesFromBoard, publishNotes, saveNotesDraft } from '#lib/notes/commands'
 import { mergeWithSaved } from '#lib/notes/editor'
 import { getNotesForEditor } from '#lib/notes/queries'
 import { textOfMissingItem } from '#lib/notes/rules-missing-items'
@@ -57,7 +57,7 @@ it('emails the editors once, also if two first drafts are written at the same ti
   const { eventId, say } = await aClosingRound()
   await db().notes.deleteMany()
   await db().outgoingMail.deleteMany()
-  await Promise.all([draftFromBoard(eventId), draftFromBoard(eventId)])
+  await Promise.all([draftNotesFromBoard(eventId), draftNotesFromBoard(eventId)])
   await say('Clocks drift')
   expect(await db().outgoingMail.count({ where: { kind: 'notes-drafted' } })).toBe(2)
 })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { runBoardCommand } from '#lib/board/commands'
 import { db } from '#lib/db/client'
-import { draftFromBoard, publishNotes, saveNotesDraft } from '#lib/notes/commands'
+import { draftNotesFromBoard, publishNotes, saveNotesDraft } from '#lib/notes/commands'
 import { forgetPerson } from '#lib/privacy/commands'
 import { aBoard, aCommand, accepted, joins, aMember as onBoard, run } from '#tests/support/board'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -23,7 +23,7 @@ async function aClosedBoard(topics: string[]) {
 
 it('emails organizers and moderators once that a draft of the notes is ready', async () => {
   const { olga, mo, eventId } = await aClosedBoard(['Tea'])
-  for (const _twice of [1, 2]) await draftFromBoard(eventId)
+  for (const _twice of [1, 2]) await draftNotesFromBoard(eventId)
   expect((await queued()).filter((mail) => /olga|mo@/.test(mail))).toEqual([
     'notes-drafted mo@example.org',
     'notes-drafted olga@example.org',
@@ -37,13 +37,13 @@ it('emails organizers and moderators once that a draft of the notes is ready', a
 
 it('sends no email for a board without topics', async () => {
   const empty = await aClosedBoard([])
-  await draftFromBoard(empty.eventId)
+  await draftNotesFromBoard(empty.eventId)
   expect(await queued()).toEqual([])
 })
 
 it('drops the email if the notes are published first', async () => {
   const { olga, eventId } = await aClosedBoard(['Tea'])
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   const { markdown, revision } = await db().notes.findUniqueOrThrow({ where: { eventId } })
   valued(await publishNotes(olga, eventId, { markdown, revision }))
   await deliver()

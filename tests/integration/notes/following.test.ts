@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { hideName } from '#lib/board/commands-hide-name'
 import { setPrivacy } from '#lib/board/privacy'
 import { db, transaction } from '#lib/db/client'
-import { draftFromBoard, updateNotesDraft } from '#lib/notes/commands'
+import { draftNotesFromBoard, updateNotesDraft } from '#lib/notes/commands'
 import { textOfMissingItem, withMissingItems } from '#lib/notes/rules-missing-items'
 import { savePerson } from '#lib/people/store'
 import { accepted, run } from '#tests/support/board'
@@ -80,7 +80,7 @@ it('has no draft while the board is open again, and emails the next one', async 
 it('drops the email if the board is opened again before it is sent', async () => {
   const meeting = await aRunningMeeting()
   accepted(await run(meeting.olga.claim, meeting.eventId, { type: 'set-phase', phase: 'closed' }))
-  await draftFromBoard(meeting.eventId)
+  await draftNotesFromBoard(meeting.eventId)
   const { id: actId } = await db().boardAct.findFirstOrThrow({ orderBy: { position: 'desc' } })
   accepted(await run(meeting.olga.claim, meeting.eventId, { type: 'undo', actId }))
   await updateNotesDraft(meeting.eventId)

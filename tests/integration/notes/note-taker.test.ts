@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { newId } from '#lib/ids'
 import { setActionDone } from '#lib/notes/actions'
-import { draftFromBoard, publishNotes, saveNotes, saveNotesDraft, unpublishNotes } from '#lib/notes/commands'
+import { draftNotesFromBoard, publishNotes, saveNotes, saveNotesDraft, unpublishNotes } from '#lib/notes/commands'
 import { autosaveText, getTextHistory } from '#lib/notes/editor'
 import { getNotes, getNotesForEditor } from '#lib/notes/queries'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
@@ -16,7 +16,7 @@ async function aDraft() {
   const { eventId } = meeting
   const organizer = await aMember('Otto', 'organizer')
   valued(await assignRole(organizer, eventId, { role: 'note-taker', email: nora.email }))
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   return { ...meeting, organizer, nora, ref: { textKind: 'notes', textId: eventId } as const }
 }
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { draftFromBoard, publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
+import { draftNotesFromBoard, publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { getNotes, getNotesForEditor, getNotesPage } from '#lib/notes/queries'
 import { accepted, aMember, run } from '#tests/support/board'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
@@ -32,7 +32,7 @@ it('includes owners, due dates and merged topics, but not hidden content', async
   const action = { kind: 'action', text: 'Measure it', ownerId: me.id, due: '2026-12-01' } as const
   accepted(await run(mia.claim, eventId, { type: 'add-line', topicId: clocks, ...action }))
   accepted(await run(olga.claim, eventId, { type: 'set-phase', phase: 'closed' }))
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   expect(await markdownOf()).toBe(
     '## Clocks\n\n*0 votes, less than a minute*\n\nTogether with: Drift\n\n- Of the merged one\n\n' +
       '### Actions\n\n- Measure it (Mia, by December 1)\n\n## Not reached\n\n- Later (0 votes)\n',
@@ -44,27 +44,27 @@ const lastTopic = async (boardId: string) =>
 
 it('drafts the notes of a closed board once, however often the job runs', async () => {
   const { eventId, organizer } = await aClosedMeeting()
-  await Promise.all([draftFromBoard(eventId), draftFromBoard(eventId)])
+  await Promise.all([draftNotesFromBoard(eventId), draftNotesFromBoard(eventId)])
   expect(await db().notes.findMany()).toMatchObject([{ eventId, status: 'draft', revision: 0 }])
   expect(await markdownOf()).toBe(
     '## \\# Clocks\n\n*1 vote, less than a minute*\n\n- They \\<b\\>drift\\</b\\>\n\n## Not reached\n\n- Left over (0 votes)\n',
   )
   await saveNotes(organizer, eventId, { markdown: 'Mine', revision: 0 })
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   expect(await markdownOf()).toBe('Mine')
 })
 
 it('leaves out content that was dismissed before the draft', async () => {
   const { eventId } = await aClosedMeeting()
   await db().topic.updateMany({ where: { boardId: eventId, title: 'Left over' }, data: { dropped: true } })
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   expect(await markdownOf()).not.toContain('Left over')
 })
 
 it('ignores open and missing boards', async () => {
   const { eventId } = await aMeeting()
-  await draftFromBoard(eventId)
-  await draftFromBoard(newId())
+  await draftNotesFromBoard(eventId)
+  await draftNotesFromBoard(newId())
   expect(await db().notes.count()).toBe(0)
 })
 
@@ -76,7 +76,7 @@ it('fills notes that are still empty, and reports the conflict to open editors',
   await db().participant.create({ data: { boardId: eventId, id: eventId, name: 'Bo', joinedAt: new Date() } })
   await db().topic.create({ data: { boardId: eventId, authorId: eventId, ...topic } })
   await db().board.update({ where: { id: eventId }, data: { stage: 'closed' } })
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   expect(await markdownOf()).toContain('## Tea')
   expect(await saveNotes(organizer, eventId, { markdown: 'Mine', revision: 0 })).toMatchObject({
     failure: { kind: 'conflict', code: 'edited-meanwhile' },
@@ -85,7 +85,7 @@ it('fills notes that are still empty, and reports the conflict to open editors',
 
 it('updates the draft when a board closes again, until someone saves the notes', async () => {
   const { eventId, olga, organizer } = await aClosedMeeting()
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   const again = async (text: string) => {
     const { id: actId } = await db().boardAct.findFirstOrThrow({
       where: { boardId: eventId, undone: false },
@@ -95,7 +95,7 @@ it('updates the draft when a board closes again, until someone saves the notes',
     const { id: topicId } = await db().topic.findFirstOrThrow({ where: { boardId: eventId, status: 'discussing' } })
     accepted(await run(olga.claim, eventId, { type: 'add-line', topicId, kind: 'note', text }))
     accepted(await run(olga.claim, eventId, { type: 'set-phase', phase: 'closed' }))
-    await draftFromBoard(eventId)
+    await draftNotesFromBoard(eventId)
   }
   await again('Forgotten at first')
   expect(await markdownOf()).toContain('Forgotten at first')
@@ -129,7 +129,7 @@ it('logs once who filled empty notes from the board', async () => {
 
 it('refuses a save based on an outdated revision', async () => {
   const { eventId, organizer, moderator } = await aClosedMeeting()
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   const saves = await Promise.all([
     saveNotes(organizer, eventId, { markdown: 'One', revision: 0 }),
     saveNotes(moderator, eventId, { markdown: 'Two', revision: 0 }),
@@ -141,7 +141,7 @@ it('refuses a save based on an outdated revision', async () => {
 
 it("shows a draft only to organizers and the event's moderators", async () => {
   const { eventId, slug, organizer, moderator, member } = await aClosedMeeting()
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   for (const actor of [visitor, member]) {
     expect(await getNotes(actor, slug)).toBeNull()
     expect((await getNotesPage(actor, 1)).notes).toEqual([])
@@ -156,7 +156,7 @@ it("shows a draft only to organizers and the event's moderators", async () => {
 
 it('lets organizers publish and unpublish', async () => {
   const { eventId, slug, organizer } = await aClosedMeeting()
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   expect(await publishNotes(organizer, eventId, { markdown: '## Clocks', revision: 0 })).toMatchObject({ ok: true })
   expect(await getNotes(visitor, slug)).toMatchObject({ status: 'published', mayEdit: false })
   expect(await getNotesPage(visitor, 1)).toMatchObject({ notes: [{ slug, topics: ['Clocks'] }], hasOlder: false })
@@ -169,7 +169,7 @@ it('lets organizers publish and unpublish', async () => {
 
 it('refuses to empty published notes, but can always unpublish them', async () => {
   const { eventId, slug, organizer, moderator } = await aClosedMeeting()
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   await publishNotes(organizer, eventId, { markdown: 'Words', revision: 0 })
   expect(await saveNotes(organizer, eventId, { markdown: '', revision: 1 })).toMatchObject({
     failure: { code: 'notes-empty', fields: { markdown: [expect.any(String)] } },
@@ -184,7 +184,7 @@ it('refuses to empty published notes, but can always unpublish them', async () =
 
 it('hides the notes of a draft event from everyone else', async () => {
   const { eventId, slug, organizer } = await aClosedMeeting()
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   await publishNotes(organizer, eventId, { markdown: 'Words', revision: 0 })
   await db().event.update({ where: { id: eventId }, data: { status: 'draft' } })
   expect(await getNotes(visitor, slug)).toBeNull()
@@ -193,7 +193,7 @@ it('hides the notes of a draft event from everyone else', async () => {
 
 it('lets moderators write, but only organizers publish or change published notes', async () => {
   const { eventId, organizer, moderator, member } = await aClosedMeeting()
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   const input = { markdown: 'Words', revision: 0 }
   for (const actor of [visitor, member])
     for (const act of [saveNotes, publishNotes, unpublishNotes])
@@ -220,7 +220,7 @@ it('refuses missing events and notes', async () => {
 
 it('reports text that cannot be rendered at its field', async () => {
   const { eventId, organizer } = await aClosedMeeting()
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   const nested = { markdown: '['.repeat(100), revision: 0 }
   expect(await saveNotes(organizer, eventId, nested)).toMatchObject({
     failure: { kind: 'invalid', fields: { markdown: [expect.stringContaining('nested')] } },
@@ -243,6 +243,6 @@ it('drafts notes from addresses that look like markup', async () => {
   })
   await db().board.update({ where: { id: eventId }, data: { stage: 'closed' } })
   expect(await startNotes(organizer, eventId)).toMatchObject({ ok: true })
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   expect(await markdownOf()).toContain('## Not reached')
 })

@@ -8,7 +8,7 @@ import { db, transaction } from '#lib/db/client'
 import { getBoardExportFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
-import { draftFromBoard, publishNotes } from '#lib/notes/commands'
+import { draftNotesFromBoard, publishNotes } from '#lib/notes/commands'
 import { thankGuests } from '#lib/notes/commands-thanks'
 import { getNotes } from '#lib/notes/queries'
 import { getFeed } from '#lib/notes/queries-feeds'
@@ -41,7 +41,7 @@ async function aMeetingWith(settings: { notesHidden?: true; chathamHouse?: true;
   )
   accepted(await run(olga.claim, eventId, { type: 'set-phase', phase: 'closed' }))
   await db().event.update({ where: { id: eventId }, data: { endsAt } })
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   return { ...meeting, zelda, bo, left }
 }
 

@@ -7,7 +7,7 @@ import { mustRenderArticle } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { setActionDone } from '#lib/notes/actions'
 import {
-  draftFromBoard,
+  draftNotesFromBoard,
   publishNotes,
   saveNotes,
   saveNotesDraft,
@@ -216,7 +216,7 @@ it('sets aside, on upgrading, the autosaves that a later version had ended', asy
 
 it('lists a board’s draft as a version only once someone has saved it', async () => {
   const { eventId, moderator } = await aClosedMeeting()
-  await draftFromBoard(eventId)
+  await draftNotesFromBoard(eventId)
   const { markdown } = await db().notes.findFirstOrThrow()
   valued(await saveNotesDraft(moderator, eventId, { markdown, revision: 0 }))
   valued(await saveNotesDraft(moderator, eventId, { markdown: 'Mine', revision: 1 }))
