@@ -29,7 +29,7 @@ import { sendQueuedMail } from '#lib/mail/send'
 import {
   draftNotesFromBoard,
   redraftAfterDataDeletion,
-  updateDraftsOfPerson,
+  redraftNotesAfterRename,
   updateNotesDraft,
 } from '#lib/notes/commands'
 import { sendQueuedThankYouEmailsNow, thankGuests } from '#lib/notes/commands-thanks'
@@ -77,7 +77,7 @@ export const workers: Workers = {
   'board-closed': ({ boardId }) => draftNotesFromBoard(boardId).then(() => sendQueuedThankYouEmailsNow(boardId)),
   'board-changed': ({ boardId }) => updateNotesDraft(boardId),
   'event-put-off': ({ eventId }) => transaction((tx) => clearBoardAttendance(tx, eventId)),
-  'person-renamed': ({ personId }) => updateDraftsOfPerson(personId),
+  'person-renamed': ({ personId }) => redraftNotesAfterRename(personId),
   'redraft-notes': ({ boardId }) => redraftAfterDataDeletion(boardId),
   'announce-event': ({ eventId }) => queueAnnouncementMails(eventId),
   'send-message': ({ messageId }) => queueMessageMails(messageId),

@@ -45,7 +45,7 @@ export async function updateNotesDraft(boardId: string): Promise<void> {
  * Regenerates unedited drafts after a member is renamed. A rename changes only the account, so no board event triggers
  * the regeneration. Idempotent.
  */
-export async function updateDraftsOfPerson(personId: string): Promise<void> {
+export async function redraftNotesAfterRename(personId: string): Promise<void> {
   const where = { fromBoard: true, event: { board: { participants: { some: { personId } } } } }
   for (const { eventId } of await db().notes.findMany({ where, select: { eventId: true } }))
     await updateNotesDraft(eventId)
