@@ -6,7 +6,7 @@ import { lruCache } from '#lib/lru'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { renderMarkdown } from '#lib/markdown/render'
 import { fail, ok, type Result } from '#lib/result'
-import { reviseNotes } from './commands.ts'
+import { updateNotesWithHistory } from './commands.ts'
 import { mayEditNotes } from './policy.ts'
 import { type ActionChange, actionsIn, type OpenAction, withActionDone } from './rules-actions.ts'
 import { type EventWithNotes, lockNotes, readEventWithNotes } from './store.ts'
@@ -29,7 +29,7 @@ export async function setActionDone(actor: Actor, { eventId, text, done }: Actio
     const rendered = renderMarkdown(changed)
     if (!rendered.ok) return rendered
     const change = { text: rendered.value, now: await readDatabaseTime(tx) }
-    await reviseNotes(tx, eventId, meeting.notes, change, actor.kind === 'member' ? actor.id : null)
+    await updateNotesWithHistory(tx, eventId, meeting.notes, change, actor.kind === 'member' ? actor.id : null)
     await recordAuditEntry(tx, actor, {
       act: done ? 'action-done' : 'action-reopened',
       subject: 'notes',

@@ -242,7 +242,7 @@ async function writeNotes(
       now,
       ...(status && { status, publishedAt: publishedAt(notes, status, now) }),
     }
-    if (!(await reviseNotes(tx, eventId, notes, change, actor.kind === 'member' ? actor.id : null)))
+    if (!(await updateNotesWithHistory(tx, eventId, notes, change, actor.kind === 'member' ? actor.id : null)))
       return editConflict('saved these notes')
     if (input.board) await saveBoardPrivacy(tx, actor, eventId, input.board)
     // Schedule the thank-you job on every save: some recipients may not have the notes yet, such as after an import.
@@ -258,7 +258,7 @@ const versionOwnerOf = (notesId: string) => ({ notesId, entryId: null })
 /**
  * Updates the notes and stores the old and new text as versions. False if their revision has changed since `before`.
  */
-export async function reviseNotes(
+export async function updateNotesWithHistory(
   tx: Tx,
   eventId: string,
   before: EventWithExistingNotes['notes'],
@@ -292,7 +292,8 @@ export async function upsertManyNotes(tx: Tx, wanted: readonly store.NewNotes[])
     await store.lockNotes(tx, eventId)
     const before = (await store.readEventWithNotes(tx, { id: eventId }))?.notes
     const status = notes.publishedAt ? 'published' : 'draft'
-    if (before) await reviseNotes(tx, eventId, before, { ...notes, status, now: await readDatabaseTime(tx) }, null)
+    if (before)
+      await updateNotesWithHistory(tx, eventId, before, { ...notes, status, now: await readDatabaseTime(tx) }, null)
   }
 }
 
