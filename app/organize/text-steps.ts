@@ -6,7 +6,7 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
-import { clearAutosaves, getVersion, mergeWithSaved, previewText, restoreVersion } from '#lib/notes/editor'
+import { clearAutosaves, getVersion, mergeTypedWithSavedText, previewText, restoreVersion } from '#lib/notes/editor'
 import { autosaveBody, autosaveIds, markdownBody, type TextRef } from '#lib/notes/rules-editor'
 import { type Failure, ok, type Result } from '#lib/result'
 import { compareTexts, mergeLists } from '#lib/site/rules-versions'
@@ -82,7 +82,7 @@ export async function stateAfterTextConflict(
   conflictOf: (typed: FormValues, saved: FormValues) => Conflict,
 ): Promise<TextFormState> {
   const typed = parse(autosaveBody.pick({ markdown: true, revision: true }), values)
-  const merged = typed.ok ? await mergeWithSaved(await currentActor(), text, typed.value) : typed
+  const merged = typed.ok ? await mergeTypedWithSavedText(await currentActor(), text, typed.value) : typed
   if (!merged.ok) return { failure, values }
   // Updates the badge and the buttons, in case the other person has published or unpublished the text.
   refresh()

@@ -171,7 +171,7 @@ export async function getVersion(
 export type Merge = { markdown: string; changes: DiffBlock[]; outcome: 'merged' | 'overlapping' | 'separate' }
 
 /** Merges the changes that others have saved since `revision` into a typed text. Saves nothing. */
-export async function mergeWithSaved(
+export async function mergeTypedWithSavedText(
   actor: Actor,
   ref: TextRef,
   typed: { markdown: string; revision: number },

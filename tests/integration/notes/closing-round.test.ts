@@ -3,7 +3,7 @@ import { getBoard } from '#lib/board/queries'
 import { readLinesWithUrls } from '#lib/board/store/links'
 import { db } from '#lib/db/client'
 import { draftNotesFromBoard, publishNotes, saveNotesDraft } from '#lib/notes/commands'
-import { mergeWithSaved } from '#lib/notes/editor'
+import { mergeTypedWithSavedText } from '#lib/notes/editor'
 import { getNotesForEditor } from '#lib/notes/queries'
 import { textOfMissingItem } from '#lib/notes/rules-missing-items'
 import { forgetPerson } from '#lib/privacy/commands'
@@ -67,7 +67,7 @@ it('adds takeaways to the text of an editor who opened the draft before them', a
   const typed = { markdown: `${await draft()}\nThanks, all`, revision: 0 }
   await say('Clocks drift')
   expect(await saveNotesDraft(organizer, eventId, typed)).toMatchObject({ ok: false })
-  const { markdown } = accepted(await mergeWithSaved(organizer, { textKind: 'notes', textId: eventId }, typed))
+  const { markdown } = accepted(await mergeTypedWithSavedText(organizer, { textKind: 'notes', textId: eventId }, typed))
   expect(markdown).toMatch(/Clocks drift.*Thanks, all/s)
 })
 

@@ -19,7 +19,7 @@ import {
   clearAutosaves,
   getTextHistory,
   getVersion,
-  mergeWithSaved,
+  mergeTypedWithSavedText,
   previewText,
   restoreVersion,
 } from '#lib/notes/editor'
@@ -151,10 +151,10 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
     await write(bo, 'Uno\n\nDos\n\nThree', revision + 1)
     const markdown = 'One\n\nTwo\n\nDrei'
     expect(await write(ana, markdown, revision)).toBe('edited-meanwhile')
-    const merge = valued(await mergeWithSaved(ana, ref, { markdown, revision }))
+    const merge = valued(await mergeTypedWithSavedText(ana, ref, { markdown, revision }))
     expect(merge).toMatchObject({ markdown: 'Uno\n\nDos\n\nDrei', outcome: 'merged' })
     await db().textVersion.deleteMany()
-    expect(valued(await mergeWithSaved(ana, ref, { markdown, revision }))).toMatchObject({
+    expect(valued(await mergeTypedWithSavedText(ana, ref, { markdown, revision }))).toMatchObject({
       markdown,
       outcome: 'separate',
     })
@@ -178,7 +178,7 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
       const answers = [
         await getVersion(actor, ref, id),
         await restoreVersion(actor, ref, id, typed),
-        await mergeWithSaved(actor, ref, typed),
+        await mergeTypedWithSavedText(actor, ref, typed),
         await autosaveText(actor, ref, typed),
         await previewText(actor, ref, 'Words'),
       ]
@@ -197,7 +197,7 @@ it('still offers an autosave after its author has checked off an action, and mer
   await autosaveText(organizer, ref, { ...typed, formId: newId() })
   valued(await setActionDone(organizer, { eventId, text: 'Book', done: true }))
   expect((await getTextHistory(organizer, ref)).resumed).toMatchObject(typed)
-  expect(valued(await mergeWithSaved(organizer, ref, typed)).markdown).toBe('- [x] Book\n\nThe end')
+  expect(valued(await mergeTypedWithSavedText(organizer, ref, typed)).markdown).toBe('- [x] Book\n\nThe end')
 })
 
 it('sets aside, on upgrading, the autosaves that a later version had ended', async () => {

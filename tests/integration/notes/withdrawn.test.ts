@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { autosaveText, getTextHistory, getVersion, mergeWithSaved } from '#lib/notes/editor'
+import { autosaveText, getTextHistory, getVersion, mergeTypedWithSavedText } from '#lib/notes/editor'
 import { accepted } from '#tests/support/board'
 import { aRunningMeeting } from '#tests/support/drafted-meeting'
 
@@ -39,8 +39,10 @@ describe.each(['hidden', 'taken back'] as const)('a takeaway that was %s', (how)
     const { organizer, ref, typed, ...meeting } = await aTakeaway()
     await meeting[how]()
     for (const markdown of [typed.markdown, ''])
-      expect(JSON.stringify(await mergeWithSaved(organizer, ref, { ...typed, markdown }))).not.toContain('insult')
-    const { markdown } = accepted(await mergeWithSaved(organizer, ref, typed))
+      expect(JSON.stringify(await mergeTypedWithSavedText(organizer, ref, { ...typed, markdown }))).not.toContain(
+        'insult',
+      )
+    const { markdown } = accepted(await mergeTypedWithSavedText(organizer, ref, typed))
     expect(markdown).toBe(`My intro\n\n${(await meeting.draft()).trim()}`)
   })
 
@@ -77,7 +79,7 @@ it('keeps the whole text of an editor whose draft was emptied because the board 
   const { markdown, revision } = await notes()
   const typed = { markdown: `My intro\n\n${markdown.trim()}`, revision }
   await undo()
-  const merge = accepted(await mergeWithSaved(organizer, { textKind: 'notes', textId: eventId }, typed))
+  const merge = accepted(await mergeTypedWithSavedText(organizer, { textKind: 'notes', textId: eventId }, typed))
   expect(merge).toMatchObject({ markdown: typed.markdown, changes: [] })
 })
 
