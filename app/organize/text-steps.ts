@@ -6,7 +6,7 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
-import { clearAutosaves, getVersion, mergeTypedWithSavedText, previewText, restoreVersion } from '#lib/notes/editor'
+import { clearAutosaves, getTextVersion, mergeTypedWithSavedText, previewText, restoreVersion } from '#lib/notes/editor'
 import { autosaveBody, autosaveIds, markdownBody, type TextRef } from '#lib/notes/rules-editor'
 import { type Failure, ok, type Result } from '#lib/result'
 import { compareTexts, mergeLists } from '#lib/site/rules-versions'
@@ -62,7 +62,7 @@ export async function handleEditorButton(
       const rendered = await previewText(actor, text, typed.value.markdown)
       return rendered.ok ? ok({ preview: rendered.value }) : rendered
     }
-    const found = await getVersion(actor, text, compare)
+    const found = await getTextVersion(actor, text, compare)
     if (!found.ok) return found
     const { version, markdown } = found.value
     return ok({ compared: { version, changes: compareTexts(typed.value.markdown, markdown.trim()) } })

@@ -83,7 +83,7 @@ export async function restoreVersion(
   id: string,
   typed: AutosaveInput,
 ): Promise<Result<string>> {
-  const found = await getVersion(actor, ref, id)
+  const found = await getTextVersion(actor, ref, id)
   if (!found.ok) return found
   const text = await loadEditableText(db(), actor, ref)
   const isInHistory = text.ok && text.value.owner && (await hasVersion(db(), text.value.owner, typed.markdown))
@@ -151,7 +151,7 @@ export async function getTextHistory(actor: Actor, ref: TextRef): Promise<TextHi
 }
 
 /** A version and its text, without the lines that were withdrawn on the board since. */
-export async function getVersion(
+export async function getTextVersion(
   actor: Actor,
   ref: TextRef,
   id: string,

@@ -14,7 +14,7 @@ import { writeExportFiles } from '#lib/export/community/commands'
 import { getBoardExportFile, getGuestListCsv } from '#lib/export/queries'
 import { getActionsForBoard } from '#lib/notes/actions'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
-import { getTextHistory, getVersion } from '#lib/notes/editor'
+import { getTextHistory, getTextVersion } from '#lib/notes/editor'
 import { getNotes, getNotesForEditor, getNotesPage } from '#lib/notes/queries'
 import { getFeed, getSitemap } from '#lib/notes/queries-feeds'
 import { getHighlights } from '#lib/notes/queries-highlights'
@@ -115,7 +115,7 @@ const sources: Record<string, Source> = {
     read: async ({ actor, event }) => {
       const ref = { textKind: 'notes', textId: event.id } as const
       const { versions } = await getTextHistory(actor, ref)
-      return Promise.all(versions.map(({ id }) => getVersion(actor, ref, id)))
+      return Promise.all(versions.map(({ id }) => getTextVersion(actor, ref, id)))
     },
     differsBy: ['appointed', 'editor'],
     needsWorker: true,

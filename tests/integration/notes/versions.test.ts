@@ -18,7 +18,7 @@ import {
   autosaveText,
   clearAutosaves,
   getTextHistory,
-  getVersion,
+  getTextVersion,
   mergeTypedWithSavedText,
   previewText,
   restoreVersion,
@@ -73,7 +73,7 @@ const subjects: Record<string, () => Promise<Subject>> = {
 
 async function textsOf(actor: Actor, ref: TextRef): Promise<string[]> {
   const { versions } = await getTextHistory(actor, ref)
-  return Array.fromAsync(versions, async ({ id }) => valued(await getVersion(actor, ref, id)).markdown)
+  return Array.fromAsync(versions, async ({ id }) => valued(await getTextVersion(actor, ref, id)).markdown)
 }
 
 describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
@@ -88,7 +88,7 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
     expect(resumed).toMatchObject({ markdown: 'Half a thought', revision: before.revision })
     expect(await textsOf(ana, ref)).toEqual([start])
     expect(await getTextHistory(bo, ref)).toMatchObject({ resumed: null, versions: [{ author: 'Olga' }] })
-    expect(codeOf(await getVersion(bo, ref, resumed?.id ?? ''))).toBe('no-such-version')
+    expect(codeOf(await getTextVersion(bo, ref, resumed?.id ?? ''))).toBe('no-such-version')
     await clearAutosaves(bo, ref, { formId })
     expect((await getTextHistory(ana, ref)).resumed).toEqual(resumed)
     await clearAutosaves(ana, ref, { formId: newId(), resumedId: resumed?.id })
@@ -176,7 +176,7 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
       expect((await getTextHistory(actor, ref)).versions).toEqual([])
       const typed = { formId: newId(), markdown: '', revision }
       const answers = [
-        await getVersion(actor, ref, id),
+        await getTextVersion(actor, ref, id),
         await restoreVersion(actor, ref, id, typed),
         await mergeTypedWithSavedText(actor, ref, typed),
         await autosaveText(actor, ref, typed),
@@ -184,7 +184,7 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
       ]
       expect(answers.map(({ ok }) => ok)).toEqual([false, false, false, false, false])
     }
-    expect(codeOf(await getVersion(ana, textRefOfEntry('new'), id))).toBe('no-such-version')
+    expect(codeOf(await getTextVersion(ana, textRefOfEntry('new'), id))).toBe('no-such-version')
   })
 })
 

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { autosaveText, getTextHistory, getVersion, mergeTypedWithSavedText } from '#lib/notes/editor'
+import { autosaveText, getTextHistory, getTextVersion, mergeTypedWithSavedText } from '#lib/notes/editor'
 import { accepted } from '#tests/support/board'
 import { aRunningMeeting } from '#tests/support/drafted-meeting'
 
@@ -21,7 +21,7 @@ async function aTakeaway() {
     'taken back': () => send({ type: 'remove-takeaway' }, zora),
     versions: async () => {
       const { versions } = await getTextHistory(organizer, ref)
-      return Array.fromAsync(versions, async ({ id }) => accepted(await getVersion(organizer, ref, id)).markdown)
+      return Array.fromAsync(versions, async ({ id }) => accepted(await getTextVersion(organizer, ref, id)).markdown)
     },
   }
 }
@@ -32,7 +32,7 @@ describe.each(['hidden', 'taken back'] as const)('a takeaway that was %s', (how)
     await meeting[how]()
     expect(await meeting.versions()).toEqual([])
     for (const { id } of await db().textVersion.findMany())
-      expect(await getVersion(meeting.organizer, meeting.ref, id)).toMatchObject({ ok: false })
+      expect(await getTextVersion(meeting.organizer, meeting.ref, id)).toMatchObject({ ok: false })
   })
 
   it('is in no merge, and leaves the text of an editor who had the draft open', async () => {
