@@ -39,7 +39,7 @@ export async function findRsvpByFeedbackToken(tx: Tx, text: string, now: Date): 
 }
 
 /** What the page of a feedback link shows; null if the link no longer works. Changes nothing. */
-export async function getFeedbackLink(actor: Actor, text: string): Promise<FeedbackLink | null> {
+export async function getFeedbackPageData(actor: Actor, text: string): Promise<FeedbackLink | null> {
   const rsvp = await findRsvpByFeedbackToken(db(), text, new Date())
   if (!rsvp) return null
   const { event, person } = rsvp

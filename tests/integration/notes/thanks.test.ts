@@ -7,7 +7,7 @@ import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { thankGuests } from '#lib/notes/commands-thanks'
-import { getEventRatings, getFeedbackComments, getFeedbackLink, submitFeedback } from '#lib/notes/feedback'
+import { getEventRatings, getFeedbackComments, getFeedbackPageData, submitFeedback } from '#lib/notes/feedback'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
 import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/support/mails'
 
@@ -79,7 +79,7 @@ it('thanks people who came without a seat', async () => {
   const link = tokenIn(mail, 'feedback')
   valued(await submitFeedback(link, { action: 'rate', value: 5 }))
   valued(await submitFeedback(link, { action: 'subscribe' }))
-  expect(await getFeedbackLink(visitor, link)).toMatchObject({ rating: 5, subscribed: true })
+  expect(await getFeedbackPageData(visitor, link)).toMatchObject({ rating: 5, subscribed: true })
 })
 
 it('waits for the next publication if the notes are unpublished before it goes out', async () => {
@@ -115,18 +115,18 @@ it('takes a rating and a subscription from the buttons behind its link', async (
   await deliver()
   const tokenOf = async (name: string) => tokenIn((await mailbox(`${name}@example.org`))[0], 'feedback')
   const ana = await tokenOf('ana')
-  expect(await getFeedbackLink(visitor, ana)).toMatchObject({ title: 'Clocks', rating: null, subscribed: false })
+  expect(await getFeedbackPageData(visitor, ana)).toMatchObject({ title: 'Clocks', rating: null, subscribed: false })
   expect(await getEventRatings(visitor, event.id)).toBeNull()
   for (const value of [2, 4]) valued(await submitFeedback(ana, { action: 'rate', value }))
   valued(await submitFeedback(ana, { action: 'subscribe' }))
   valued(await submitFeedback(ana, { action: 'subscribe' }))
-  expect(await getFeedbackLink(visitor, ana)).toMatchObject({ rating: 4, subscribed: true })
+  expect(await getFeedbackPageData(visitor, ana)).toMatchObject({ rating: 4, subscribed: true })
   expect(await getEventRatings(visitor, event.id)).toEqual({ count: 1, values: null })
   for (const name of ['bo', 'cy']) valued(await submitFeedback(await tokenOf(name), { action: 'rate', value: 5 }))
   expect(await getEventRatings(visitor, event.id)).toEqual({ count: 3, values: [0, 0, 0, 1, 2] })
   const forged = ana.replace(/^[^.]+/, newId())
   expect(codeOf(await submitFeedback(forged, { action: 'rate', value: 1 }))).toBe('bad-link')
-  expect(await getFeedbackLink(visitor, forged)).toBeNull()
+  expect(await getFeedbackPageData(visitor, forged)).toBeNull()
 })
 
 it('names the next published date', async () => {
@@ -139,7 +139,7 @@ it('names the next published date', async () => {
   expect((await mailbox('ana@example.org'))[0]?.text).toMatch(
     new RegExp(`We meet again on Thursday, July 9.*\n.*${next.slug}`),
   )
-  const link = await getFeedbackLink(visitor, tokenIn((await mailbox('ana@example.org'))[0], 'feedback'))
+  const link = await getFeedbackPageData(visitor, tokenIn((await mailbox('ana@example.org'))[0], 'feedback'))
   expect(link?.next).toEqual({ slug: next.slug, when: expect.stringContaining('Thursday, July 9') })
 })
 

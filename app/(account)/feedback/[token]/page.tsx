@@ -7,7 +7,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getEvent } from '#lib/events/queries'
 import { setTokenPagePrivacyHeaders } from '#lib/http/context'
-import { getFeedbackLink } from '#lib/notes/feedback'
+import { getFeedbackPageData } from '#lib/notes/feedback'
 
 export const metadata: Metadata = { title: 'Your feedback' }
 
@@ -19,7 +19,7 @@ export default async function FeedbackPage({
   setTokenPagePrivacyHeaders()
   const { token } = await params
   const actor = await currentActor()
-  const link = await getFeedbackLink(actor, token)
+  const link = await getFeedbackPageData(actor, token)
   if (!link)
     return brokenLinkPage({
       lead: 'Feedback links work for 90 days after the event. If yours is newer, part of it may be missing.',
