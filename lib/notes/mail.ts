@@ -7,7 +7,7 @@ import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/store'
 import { getSite } from '#lib/site/queries'
-import { checkNoteTaker } from './queries-editors.ts'
+import { checkMayEditAsNoteTaker } from './queries-editors.ts'
 import { readEventWithNotes } from './store.ts'
 
 const draftReadyTexts = {
@@ -32,7 +32,7 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
     const publishes = person.role === 'organizer'
     if (!publishes && meeting.event.status === 'draft') return null
     const moderates = meeting.moderatorIds.includes(person.id)
-    if (!publishes && !moderates && !(await checkNoteTaker(db(), eventId, person.id)).ok) return null
+    if (!publishes && !moderates && !(await checkMayEditAsNoteTaker(db(), eventId, person.id)).ok) return null
     const { event } = meeting
     const site = await getSite(visitor)
     return renderMail(

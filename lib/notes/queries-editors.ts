@@ -22,7 +22,7 @@ export async function isNoteTaker(actor: Actor, eventId: string): Promise<boolea
  * Checks that a person may edit an event's draft notes as its note-taker. Any member can claim that role, and the draft
  * contains the board's notes. So if those are private, someone who claimed the role must also have taken part.
  */
-export async function checkNoteTaker(tx: Tx, eventId: string, personId: string): Promise<Result<null>> {
+export async function checkMayEditAsNoteTaker(tx: Tx, eventId: string, personId: string): Promise<Result<null>> {
   const role = await findNoteTakerRole(tx, eventId, personId)
   if (!role) return notAnEditor()
   if (role.accepted || (await mayReadBoardNotes(tx, eventId, personId))) return ok(null)
@@ -46,5 +46,5 @@ async function mayReadBoardNotes(tx: Tx, eventId: string, personId: string): Pro
 export async function checkMayEditNotes(tx: Tx, actor: Actor, meeting: EventWithNotes): Promise<Result<null>> {
   if (mayEditNotes(actor, meeting)) return ok(null)
   if (!maySeeEvent(actor, meeting.event)) return refuse('Only organizers see the notes of an unpublished event.')
-  return actor.kind === 'member' ? checkNoteTaker(tx, meeting.event.id, actor.id) : notAnEditor()
+  return actor.kind === 'member' ? checkMayEditAsNoteTaker(tx, meeting.event.id, actor.id) : notAnEditor()
 }
