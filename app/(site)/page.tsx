@@ -25,7 +25,7 @@ import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitatio
 import { isActiveRsvp } from '#lib/events/guests/rules'
 import { getNextEvent } from '#lib/events/queries'
 import { getRecentEvents, getUpcomingEventsAfter } from '#lib/events/queries-lists'
-import { getTeasers } from '#lib/notes/queries-highlights'
+import { getNotesTeasers } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
 import { getSubscribed } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/current'
@@ -44,7 +44,7 @@ export default async function HomePage(): Promise<ReactNode> {
   ])
   if (site.stage === 'empty' && mayEditSite(actor)) redirect(paths.welcome())
   const [teasers, gathering, later, waiting, remembered] = await Promise.all([
-    getTeasers(actor, recent),
+    getNotesTeasers(actor, recent),
     next && getTopicsAndGuests(actor, next.id),
     next ? getUpcomingEventsAfter(actor, next, 3) : [],
     next ? getCarryOverTopicTitles(actor, next.id) : [],

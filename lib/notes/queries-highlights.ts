@@ -54,7 +54,7 @@ export async function getPreviousEventHighlights(_actor: Actor, eventId: string)
 export type Teaser = { photo: PictureView | null; topic: string | null; topics: number }
 
 /** Teasers by event id. Events without published notes are left out. */
-export async function getTeasers(_actor: Actor, events: readonly { id: string }[]): Promise<Map<string, Teaser>> {
+export async function getNotesTeasers(_actor: Actor, events: readonly { id: string }[]): Promise<Map<string, Teaser>> {
   if (events.length === 0) return new Map()
   const rows = await db().$queryRaw<(Teaser & { id: string })[]>`
     SELECT e."id", n."photos" -> 0 AS "photo",

@@ -20,7 +20,7 @@ import { env } from '#lib/env'
 import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
 import { getNextEvent } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
-import { getTeasers } from '#lib/notes/queries-highlights'
+import { getNotesTeasers } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
@@ -43,7 +43,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
     getEventsPage(actor, 'past', pastPage),
   ])
   const [teasers, gathering, remembered] = await Promise.all([
-    getTeasers(actor, past.events),
+    getNotesTeasers(actor, past.events),
     next && getTopicsAndGuests(actor, next.id),
     next && getRsvpFromInvitationCookie(actor, await currentCookies(), next.id),
   ])

@@ -7,7 +7,7 @@ import { getAnnouncement } from '#lib/events/announcements/queries'
 import { createSeries } from '#lib/events/series/commands'
 import { newId } from '#lib/ids'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
-import { getHighlights, getTeasers } from '#lib/notes/queries-highlights'
+import { getHighlights, getNotesTeasers } from '#lib/notes/queries-highlights'
 import { getEventWarmUp, teaserMailBlocks } from '#lib/notes/queries-warm-up'
 import { aClosedMeeting } from '#tests/support/closed-meeting'
 import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/factories'
@@ -52,7 +52,7 @@ it('shows takeaways, photo and topics only while the notes are published, also t
   const shown = async () => [
     (await getEventWarmUp(olga, next.id)).lastTime,
     await getHighlights(olga, last.id),
-    (await getTeasers(olga, [last])).get(last.id) ?? null,
+    (await getNotesTeasers(olga, [last])).get(last.id) ?? null,
   ]
   expect(await shown()).toEqual([null, null, null])
   await publish(olga, last.id)
