@@ -14,7 +14,7 @@ export type WarmUp = {
 }
 
 /** Leftover topics and the previous event's highlights, for an upcoming event that the actor may see. */
-export async function getEventWarmUp(actor: Actor, eventId: string): Promise<WarmUp> {
+export async function getLeftoversAndLastHighlights(actor: Actor, eventId: string): Promise<WarmUp> {
   const [waiting, lastTime] = await Promise.all([
     getCarryOverTopicTitles(actor, eventId),
     getPreviousEventHighlights(actor, eventId),
@@ -29,7 +29,7 @@ export async function teaserMailBlocks(
 ): Promise<MailBlock[]> {
   const [board, { waiting, lastTime }] = await Promise.all([
     getPublicTopicsOfEvent(visitor, id),
-    getEventWarmUp(visitor, id),
+    getLeftoversAndLastHighlights(visitor, id),
   ])
   const shown = (topics: { title: string }[] = []) =>
     topics
