@@ -23,7 +23,7 @@ import { type NotesForEditor, type NotesPage, type NotesView, textsFoundInNotes,
 const pageSize = 30
 
 /** A page of published notes, latest event first. */
-export async function getNotesPage(_actor: Actor, page: number): Promise<NotesPage> {
+export async function getPublishedNotesList(_actor: Actor, page: number): Promise<NotesPage> {
   const rows = await store.listPublishedNotesRows(db(), { skip: (page - 1) * pageSize, take: pageSize + 1 })
   const covers = await listCovers(
     db(),

@@ -15,7 +15,7 @@ import { getBoardExportFile, getGuestListCsv } from '#lib/export/queries'
 import { getActionsForBoard } from '#lib/notes/actions'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { getTextHistory, getTextVersion } from '#lib/notes/editor'
-import { getNotes, getNotesForEditor, getNotesPage } from '#lib/notes/queries'
+import { getNotes, getNotesForEditor, getPublishedNotesList } from '#lib/notes/queries'
 import { getFeed, getSitemap } from '#lib/notes/queries-feeds'
 import { getHighlights } from '#lib/notes/queries-highlights'
 import { getFrequentTopics } from '#lib/notes/queries-similar'
@@ -168,7 +168,12 @@ export async function readSite(world: World): Promise<Reading[]> {
     const actor = actorOf(user)
     const values: Record<string, unknown> = {
       ...(user.name === visitorName && {
-        'the feeds': Promise.all([getFeed(actor), getSitemap(actor), getPublicCalendar(actor), getNotesPage(actor, 1)]),
+        'the feeds': Promise.all([
+          getFeed(actor),
+          getSitemap(actor),
+          getPublicCalendar(actor),
+          getPublishedNotesList(actor, 1),
+        ]),
         'the public part of the export': files.public,
       }),
       ...(user.name === organizerName && world.workerRuns && { 'the private part of the export': files.private }),

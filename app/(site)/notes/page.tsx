@@ -6,7 +6,7 @@ import { NotesList } from '#components/notes/notes-list.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { currentActor } from '#lib/auth/current-request'
-import { getNotesPage } from '#lib/notes/queries'
+import { getPublishedNotesList } from '#lib/notes/queries'
 import { paths } from '#lib/paths'
 
 const lead = 'What we talked about, topic by topic, in case you couldn’t make it.'
@@ -19,7 +19,7 @@ export async function generateMetadata({ searchParams }: PageProps<'/notes'>): P
 export default async function AllNotesPage({ searchParams }: PageProps<'/notes'>): Promise<ReactNode> {
   const { page: asked = '1' } = await searchParams
   const number = typeof asked === 'string' && /^[1-9]\d{0,4}$/.test(asked) ? Number(asked) : null
-  const { notes, page, hasOlder } = await getNotesPage(await currentActor(), number ?? 1)
+  const { notes, page, hasOlder } = await getPublishedNotesList(await currentActor(), number ?? 1)
   if (number === null || (number > 1 && notes.length === 0))
     return notFoundPage('There are no more notes. You’ve seen the oldest ones.')
   return (

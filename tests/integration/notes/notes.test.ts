@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { draftNotesFromBoard, publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
-import { getNotes, getNotesForEditor, getNotesPage } from '#lib/notes/queries'
+import { getNotes, getNotesForEditor, getPublishedNotesList } from '#lib/notes/queries'
 import { accepted, aMember, run } from '#tests/support/board'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
 
@@ -144,14 +144,14 @@ it("shows a draft only to organizers and the event's moderators", async () => {
   await draftNotesFromBoard(eventId)
   for (const actor of [visitor, member]) {
     expect(await getNotes(actor, slug)).toBeNull()
-    expect((await getNotesPage(actor, 1)).notes).toEqual([])
+    expect((await getPublishedNotesList(actor, 1)).notes).toEqual([])
     expect(await getNotesForEditor(actor, eventId)).toMatchObject({ ok: false })
   }
   for (const actor of [organizer, moderator]) {
     expect(await getNotes(actor, slug)).toMatchObject({ status: 'draft', mayEdit: true })
     expect(await getNotesForEditor(actor, eventId)).toMatchObject({ value: { notes: { status: 'draft' } } })
   }
-  expect((await getNotesPage(organizer, 1)).notes, 'lists hold what is published').toEqual([])
+  expect((await getPublishedNotesList(organizer, 1)).notes, 'lists hold what is published').toEqual([])
 })
 
 it('lets organizers publish and unpublish', async () => {
@@ -159,7 +159,10 @@ it('lets organizers publish and unpublish', async () => {
   await draftNotesFromBoard(eventId)
   expect(await publishNotes(organizer, eventId, { markdown: '## Clocks', revision: 0 })).toMatchObject({ ok: true })
   expect(await getNotes(visitor, slug)).toMatchObject({ status: 'published', mayEdit: false })
-  expect(await getNotesPage(visitor, 1)).toMatchObject({ notes: [{ slug, topics: ['Clocks'] }], hasOlder: false })
+  expect(await getPublishedNotesList(visitor, 1)).toMatchObject({
+    notes: [{ slug, topics: ['Clocks'] }],
+    hasOlder: false,
+  })
   expect(await unpublishNotes(organizer, eventId, { markdown: '## Clocks', revision: 1 })).toMatchObject({ ok: true })
   expect(await getNotes(visitor, slug)).toBeNull()
   expect(await publishNotes(organizer, eventId, { markdown: ' ', revision: 2 })).toMatchObject({
@@ -188,7 +191,7 @@ it('hides the notes of a draft event from everyone else', async () => {
   await publishNotes(organizer, eventId, { markdown: 'Words', revision: 0 })
   await db().event.update({ where: { id: eventId }, data: { status: 'draft' } })
   expect(await getNotes(visitor, slug)).toBeNull()
-  expect((await getNotesPage(visitor, 1)).notes).toEqual([])
+  expect((await getPublishedNotesList(visitor, 1)).notes).toEqual([])
 })
 
 it('lets moderators write, but only organizers publish or change published notes', async () => {

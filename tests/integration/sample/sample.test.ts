@@ -8,7 +8,7 @@ import { getPublicCalendar } from '#lib/events/feeds'
 import { getEventCalendar } from '#lib/events/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
 import { getEventRatings } from '#lib/notes/feedback'
-import { getNotes, getNotesPage } from '#lib/notes/queries'
+import { getNotes, getPublishedNotesList } from '#lib/notes/queries'
 import { getFeed } from '#lib/notes/queries-feeds'
 import { signInLocally } from '#lib/people/commands'
 import { listEntries } from '#lib/resources/queries'
@@ -65,7 +65,7 @@ it('loads the community with its events, notes, people and library', async () =>
   expect(await db().tag.groupBy({ by: ['stage'], where: { stage: { not: null }, uses: { gt: 0 } } })).toHaveLength(5)
   expect(accepted(await signInLocally('member', '')).email).toBe('ananya@example.org')
   expect(await db().event.count({ where: { status: 'published', startTime: null } })).toBe(events.length)
-  expect((await getNotesPage(visitor, 1)).notes.at(-1)).toMatchObject({
+  expect((await getPublishedNotesList(visitor, 1)).notes.at(-1)).toMatchObject({
     slug: '2023-04-06-coffee-chat-01',
     topics: expect.arrayContaining(['Production readiness']),
   })
