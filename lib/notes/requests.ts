@@ -26,7 +26,7 @@ import { readEventWithNotes } from './store.ts'
  * Sends an email that asks to confirm a request for an event's notes (rule 4). The rows, email and response are the
  * same for every email address, even over the hourly limit.
  */
-export async function requestNotes(
+export async function requestNotesByEmail(
   slug: string,
   { email, subscribe = false }: { email: string; subscribe?: boolean | undefined },
 ): Promise<Result<null>> {

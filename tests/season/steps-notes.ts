@@ -3,7 +3,7 @@ import { importFile } from '#lib/import/commands'
 import { publishNotes, saveNotes, startNotes } from '#lib/notes/commands'
 import { submitFeedback } from '#lib/notes/feedback'
 import { getNotesForEditor } from '#lib/notes/queries'
-import { confirmNotesRequest, requestNotes } from '#lib/notes/requests'
+import { confirmNotesRequest, requestNotesByEmail } from '#lib/notes/requests'
 import { hasStarted, meetingOf } from '#tests/season/meetings'
 import { settle, type UserScene, userStep } from '#tests/season/step'
 import { lastToken } from '#tests/season/steps-guests'
@@ -81,7 +81,7 @@ export const askForNotes = userStep(
     const person = world.people.find((one) => one === user.account)
     if (!person) return null
     const read = person.inbox.length
-    const asked = await requestNotes(event.slug, { email: person.email })
+    const asked = await requestNotesByEmail(event.slug, { email: person.email })
     if (!asked.ok) return asked
     await settle(world)
     const token = lastToken(person.inbox.slice(read), 'notes-request')

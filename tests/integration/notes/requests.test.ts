@@ -6,7 +6,7 @@ import { countUnthankedGuests } from '#lib/events/store-feedback'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { thankGuests } from '#lib/notes/commands-thanks'
-import { confirmNotesRequest, getNextDate, getNotesLink, requestNotes } from '#lib/notes/requests'
+import { confirmNotesRequest, getNextDate, getNotesLink, requestNotesByEmail } from '#lib/notes/requests'
 import { findActiveSubscriptionId, optOutOfEmails } from '#lib/people/subscriptions/store'
 import { forgetMe } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
@@ -32,7 +32,7 @@ async function anEventToAskAbout(...seated: Awaited<ReturnType<typeof aMember>>[
     slug,
     /** Fills in the form, and returns the token of the link. */
     async ask(email: string, subscribe = false): Promise<string> {
-      valued(await requestNotes(slug, { email, subscribe }))
+      valued(await requestNotesByEmail(slug, { email, subscribe }))
       await deliver()
       return tokenIn((await mailbox(email))[0], 'notes-request')
     },
@@ -141,7 +141,7 @@ it('subscribes those who asked, but not again after they unsubscribed', async ()
 
 it('answers the same past the hourly limit, without another email', async () => {
   const { slug } = await anEventToAskAbout()
-  for (let times = 0; times < 5; times++) valued(await requestNotes(slug, { email: gus }))
+  for (let times = 0; times < 5; times++) valued(await requestNotesByEmail(slug, { email: gus }))
   await deliver()
   expect(await mailbox(gus)).toHaveLength(3)
 })
@@ -158,7 +158,7 @@ it('refuses drafts, canceled events, bad links and blocked people', async () => 
     ['cancelled', 'event-cancelled'],
   ] as const) {
     await db().event.update({ where: { id: event.id }, data: { status } })
-    expect(codeOf(await requestNotes(event.slug, { email: gus }))).toBe(code)
+    expect(codeOf(await requestNotesByEmail(event.slug, { email: gus }))).toBe(code)
     expect(codeOf(await confirmNotesRequest(token))).toBe('bad-link')
   }
 })

@@ -1,7 +1,7 @@
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitEmailRequests } from '#lib/http/limits'
 import { askForNotes } from '#lib/notes/api-requests'
-import { requestNotes } from '#lib/notes/requests'
+import { requestNotesByEmail } from '#lib/notes/requests'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
@@ -15,7 +15,7 @@ export const POST = handleForm(
   async ({ params, body, address }) => {
     const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited
-    const done = await requestNotes(params.slug, body)
+    const done = await requestNotesByEmail(params.slug, body)
     return done.ok ? ok({ to: paths.askForNotes(params.slug, 'sent'), status: 202, json: {} }) : done
   },
 )
