@@ -84,7 +84,7 @@ export type NotesLink = {
 }
 
 /** The data for the page that confirms a request for notes. Null if the link no longer works. */
-export async function getNotesLink(_actor: Actor, text: string): Promise<NotesLink | null> {
+export async function getNotesRequestPageData(_actor: Actor, text: string): Promise<NotesLink | null> {
   const request = await findNotesRequestByToken(db(), text, new Date())
   if (!request) return null
   const { email, subscribe, confirmedAt, event } = request

@@ -6,7 +6,7 @@ import { countUnthankedGuests } from '#lib/events/store-feedback'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { thankGuests } from '#lib/notes/commands-thanks'
-import { confirmNotesRequest, getNextDate, getNotesLink, requestNotesByEmail } from '#lib/notes/requests'
+import { confirmNotesRequest, getNextDate, getNotesRequestPageData, requestNotesByEmail } from '#lib/notes/requests'
 import { findActiveSubscriptionId, optOutOfEmails } from '#lib/people/subscriptions/store'
 import { forgetMe } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
@@ -48,7 +48,7 @@ async function anEventToAskAbout(...seated: Awaited<ReturnType<typeof aMember>>[
 it('has no effect before it is confirmed, not even when the link is opened', async () => {
   const event = await anEventToAskAbout()
   const token = await event.ask(gus, true)
-  expect(await getNotesLink(visitor, token)).toMatchObject({ email: gus, subscribe: true, confirmed: false })
+  expect(await getNotesRequestPageData(visitor, token)).toMatchObject({ email: gus, subscribe: true, confirmed: false })
   await event.publish()
   expect([await sent(), await db().subscription.count()]).toEqual([[], 0])
 })

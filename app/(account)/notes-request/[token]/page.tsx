@@ -10,7 +10,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/context'
-import { getNotesLink } from '#lib/notes/requests'
+import { getNotesRequestPageData } from '#lib/notes/requests'
 import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Get the notes by email' }
@@ -22,7 +22,7 @@ export default async function NotesRequestPage({
 }: PageProps<'/notes-request/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const link = await getNotesLink(await currentActor(), token)
+  const link = await getNotesRequestPageData(await currentActor(), token)
   if (!link)
     return brokenLinkPage({
       lead: 'Links work for 7 days. You can read published notes on the event’s page.',
