@@ -99,7 +99,10 @@ export async function getNotesRequestPageData(_actor: Actor, text: string): Prom
 }
 
 /** The next event after this one, with its formatted time: the next in its series, or else the site's next. */
-export async function getNextDate(actor: Actor, eventId: string): Promise<{ slug: string; when: string } | null> {
+export async function getNextEventSlugAndTime(
+  actor: Actor,
+  eventId: string,
+): Promise<{ slug: string; when: string } | null> {
   const next = await findNextPublishedEvent(db(), await findSeriesId(db(), eventId), eventId)
   if (!next) return null
   const { hourCycle } = await getSite(actor)

@@ -6,7 +6,12 @@ import { countUnthankedGuests } from '#lib/events/store-feedback'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { thankGuests } from '#lib/notes/commands-thanks'
-import { confirmNotesRequest, getNextDate, getNotesRequestPageData, requestNotesByEmail } from '#lib/notes/requests'
+import {
+  confirmNotesRequest,
+  getNextEventSlugAndTime,
+  getNotesRequestPageData,
+  requestNotesByEmail,
+} from '#lib/notes/requests'
 import { findActiveSubscriptionId, optOutOfEmails } from '#lib/people/subscriptions/store'
 import { forgetMe } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
@@ -179,8 +184,8 @@ it('follows a member to a new address, is in their download, and is deleted with
 it('never names an event as its own next date', async () => {
   const at = (days: number) => ({ startsAt: fromNow(days * day), endsAt: fromNow(days * day + hour) })
   const early = await anEvent(at(1))
-  expect(await getNextDate(visitor, early.id)).toBeNull()
+  expect(await getNextEventSlugAndTime(visitor, early.id)).toBeNull()
   await anEvent({ ...at(2), status: 'draft' })
   const next = await anEvent(at(3))
-  expect(await getNextDate(visitor, early.id)).toMatchObject({ slug: next.slug })
+  expect(await getNextEventSlugAndTime(visitor, early.id)).toMatchObject({ slug: next.slug })
 })

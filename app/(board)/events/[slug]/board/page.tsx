@@ -20,7 +20,7 @@ import { shareableSiteUrl } from '#lib/http/shared-url'
 import { getActionsForBoard } from '#lib/notes/actions'
 import { isNoteTaker } from '#lib/notes/queries-editors'
 import { getFrequentTopics } from '#lib/notes/queries-similar'
-import { getNextDate } from '#lib/notes/requests'
+import { getNextEventSlugAndTime } from '#lib/notes/requests'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import '../../../../../components/board/board.css'
@@ -72,7 +72,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
     currentSite(),
     getMeetingUrl(actor, event.id),
     getMyJoinPath(actor, event),
-    getNextDate(actor, event.id),
+    getNextEventSlugAndTime(actor, event.id),
     currentFormDraft('notes-request', draft),
     view.stage === 'closed' ? [] : getActionsForBoard(actor, event),
   ])

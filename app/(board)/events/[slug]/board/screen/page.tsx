@@ -10,7 +10,7 @@ import { env } from '#lib/env'
 import { getEvent } from '#lib/events/queries'
 import { withCurrentQueryString } from '#lib/http/keep-query'
 import { shareableSiteUrl } from '#lib/http/shared-url'
-import { getNextDate } from '#lib/notes/requests'
+import { getNextEventSlugAndTime } from '#lib/notes/requests'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import '../../../../../../components/board/wall/screen.css'
@@ -53,7 +53,15 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
   return (
     <WallScreen
       first={{ boardId: event.id, now, present, viewer, view, me: null, publicly: true }}
-      event={{ slug, title, startsAt, endsAt, hasTime, timeZone, next: await getNextDate(visitor, event.id) }}
+      event={{
+        slug,
+        title,
+        startsAt,
+        endsAt,
+        hasTime,
+        timeZone,
+        next: await getNextEventSlugAndTime(visitor, event.id),
+      }}
       address={address}
       table={Number(table) || undefined}
     />
