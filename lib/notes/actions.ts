@@ -8,7 +8,7 @@ import { renderMarkdown } from '#lib/markdown/render'
 import { fail, ok, type Result } from '#lib/result'
 import { updateNotesWithHistory } from './commands.ts'
 import { mayEditNotes } from './policy.ts'
-import { type ActionChange, actionsIn, type OpenAction, withActionDone } from './rules-actions.ts'
+import { type ActionChange, findActionItems, type OpenAction, withActionDone } from './rules-actions.ts'
 import { type EventWithNotes, lockNotes, readEventWithNotes } from './store.ts'
 
 const noSuchAction = () =>
@@ -52,7 +52,7 @@ const maxActions = 50
 const parsed = lruCache<string[]>(200)
 
 function openActionsIn(markdown: string): string[] {
-  return parsed(markdown, () => [...new Set(actionsIn(markdown).flatMap(({ text, done }) => (done ? [] : text)))])
+  return parsed(markdown, () => [...new Set(findActionItems(markdown).flatMap(({ text, done }) => (done ? [] : text)))])
 }
 
 async function listOpenActionsBefore(before: Date, withDrafts: boolean): Promise<OpenAction[]> {

@@ -19,7 +19,7 @@ function wordsOf(node: Nodes): string {
 const plainTextOf = (node: Nodes) => wordsOf(node).replace(/\s+/g, ' ').trim()
 
 /** The action items in Markdown: list items with a checkbox, and all items under a heading such as "Actions". */
-export function actionsIn(markdown: string): Action[] {
+export function findActionItems(markdown: string): Action[] {
   const found: Action[] = []
   const visit = (node: Nodes, listed: boolean) => {
     if (node.type !== 'list') return
@@ -47,7 +47,7 @@ function actionOf(item: ListItem, markdown: string): Action[] {
 
 /** Returns the Markdown with every action of this text marked as done or open. Null if there is no such action. */
 export function withActionDone(markdown: string, text: string, done: boolean): string | null {
-  const same = actionsIn(markdown).filter((action) => action.text === text)
+  const same = findActionItems(markdown).filter((action) => action.text === text)
   if (same.length === 0) return null
   // Edit from the end, so that an inserted checkbox doesn't shift the remaining offsets.
   return same

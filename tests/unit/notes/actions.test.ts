@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { draftMarkdown } from '#lib/notes/rules'
-import { actionsIn, withActionDone } from '#lib/notes/rules-actions'
+import { findActionItems, withActionDone } from '#lib/notes/rules-actions'
 
-const states = (markdown: string) => actionsIn(markdown).map(({ text, done }) => [text, done])
+const states = (markdown: string) => findActionItems(markdown).map(({ text, done }) => [text, done])
 
 const notes = `## Clocks
 
@@ -52,7 +52,7 @@ it('brings back every action of a board, also under a topic that was not reached
         { kind: 'note' as const, text: one },
       ])
       const draft = draftMarkdown([{ title: 'Tea', votes: 1, spentMs: 0, discussedOrder, lines }])
-      const open = actionsIn(draft)
+      const open = findActionItems(draft)
       expect(open.map(({ done }) => done)).toEqual(texts.map(() => false))
       const checked = open.reduce((markdown, action) => withActionDone(markdown, action.text, true) ?? '', draft)
       expect(states(checked)).toEqual(open.map((action) => [action.text, true]))

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { renderMarkdown, renderMarkdownOrThrow } from '#lib/markdown/render'
 import { renderDraft } from '#lib/notes/commands'
 import { type DraftTopic, draftMarkdown } from '#lib/notes/rules'
-import { actionsIn } from '#lib/notes/rules-actions'
+import { findActionItems } from '#lib/notes/rules-actions'
 import { topicTitlesOf } from '#lib/notes/view'
 
 function aTopic(topic: Partial<DraftTopic> = {}): DraftTopic {
@@ -105,7 +105,7 @@ describe('the draft of the notes', () => {
       '## Tea\n\n*0 votes, less than a minute*\n\n> Is it **safe**?\n>\n> ## Why\n> - [ ] Ask\n> ```\n> open fence\n\n- Yes\n\n' +
         '## Not reached\n\n- Cake (0 votes)\n  > Which one?\n',
     )
-    expect([topicTitlesOf(renderMarkdownOrThrow(markdown).tree), actionsIn(markdown)]).toEqual([['Tea'], []])
+    expect([topicTitlesOf(renderMarkdownOrThrow(markdown).tree), findActionItems(markdown)]).toEqual([['Tea'], []])
   })
 
   it('leaves out questions before it cuts what was said', () => {
