@@ -27,7 +27,12 @@ import {
   type VersionOwner,
 } from '#lib/site/store-versions'
 import { loadNotesForEditor } from './commands.ts'
-import { type AutosaveInput, type TextRef, type WithdrawnLineFilters, withdrawnLineFilters } from './rules-editor.ts'
+import {
+  type AutosaveInput,
+  buildWithdrawnBoardTextFilters,
+  type TextRef,
+  type WithdrawnLineFilters,
+} from './rules-editor.ts'
 import { readBoardNotes, readHiddenTexts } from './store.ts'
 
 /** Stores the text that the actor is typing, visible only to them. Never changes the saved text. */
@@ -130,7 +135,7 @@ async function readWithdrawnLineFilters({ owner, saved }: EditableText): Promise
   const board = eventId ? await readBoardNotes(db(), eventId) : null
   if (!eventId || !board) return { fromTyped: (markdown) => markdown, fromVersion: (markdown) => markdown }
   const [drafts, hidden] = await Promise.all([readBoardDrafts(db(), eventId), readHiddenTexts(db(), eventId)])
-  return withdrawnLineFilters(board, { drafts, hidden, saved })
+  return buildWithdrawnBoardTextFilters(board, { drafts, hidden, saved })
 }
 
 /** The versions of a text, and the actor's unsaved autosave. Both are empty unless the actor may edit the text. */
