@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { id, optional, prose, revisionNumber } from '#lib/text'
 import { type BoardNotes, draftMarkdown, lineGroups, notReachedHeading } from './rules.ts'
-import { filterQuotedTexts } from './rules-quotes.ts'
+import { filterTextsContainedIn } from './rules-quotes.ts'
 
 /** Filters that remove withdrawn board lines from earlier texts of the notes. Lines in the saved notes always stay. */
 export type WithdrawnLineFilters = {
@@ -45,8 +45,8 @@ export function buildWithdrawnBoardTextFilters(
   return {
     fromTyped: without((words) => drafted.has(words)),
     fromVersion: (markdown) => {
-      const quoted = filterQuotedTexts(markdown, hidden)
-      return without((words) => drafted.has(words) || filterQuotedTexts(words, quoted).length > 0)(markdown)
+      const quoted = filterTextsContainedIn(markdown, hidden)
+      return without((words) => drafted.has(words) || filterTextsContainedIn(words, quoted).length > 0)(markdown)
     },
   }
 }

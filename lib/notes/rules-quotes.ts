@@ -20,7 +20,7 @@ export function normalizeForMatching(text: string): string {
 }
 
 /** Filters `texts` to those that occur in `text` as whole words. */
-export function filterQuotedTexts(text: string, texts: readonly string[]): string[] {
+export function filterTextsContainedIn(text: string, texts: readonly string[]): string[] {
   const all = normalizeForMatching(text)
   return texts.filter((one) => normalizeForMatching(one).trim() !== '' && all.includes(normalizeForMatching(one)))
 }

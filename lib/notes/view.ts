@@ -5,7 +5,7 @@ import { textOf } from '#lib/markdown/excerpt'
 import { topicSectionsOf } from '#lib/notes/topics/rules'
 import type { PictureView } from '#lib/site/pictures/rules'
 import type { MissingItem } from './rules-missing-items.ts'
-import { filterQuotedTexts } from './rules-quotes.ts'
+import { filterTextsContainedIn } from './rules-quotes.ts'
 
 export { excerptOf } from '#lib/markdown/excerpt'
 
@@ -91,7 +91,7 @@ export type NotesForEditor = {
 
 /** Filters texts from the board to those that appear in the notes. */
 export function textsFoundInNotes(tree: Root, words: readonly string[]): string[] {
-  return filterQuotedTexts(tree.children.map(textOf).join(' '), words)
+  return filterTextsContainedIn(tree.children.map(textOf).join(' '), words)
 }
 
 /** The titles of the topics in the notes, in order. */
