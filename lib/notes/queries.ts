@@ -16,7 +16,7 @@ import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
 import { checkMayEditNotes } from './queries-editors.ts'
 import { checkMayStartNotes } from './rules.ts'
 import { missingBoardItems } from './rules-missing-items.ts'
-import { recapPostOf } from './rules-recap.ts'
+import { socialMediaRecapOf } from './rules-recap.ts'
 import * as store from './store.ts'
 import { type NotesForEditor, type NotesPage, type NotesView, textsFoundInNotes, topicTitlesOf } from './view.ts'
 
@@ -70,7 +70,7 @@ async function buildRecapPost({ event, notes }: store.EventWithNotes, came: numb
   const row = await db().event.findUnique({ where: { id: event.id }, select: { seriesId: true } })
   const next = await findNextPublishedEvent(db(), row?.seriesId ?? null, event.id)
   const summary = { url, topics: topicTitlesOf(notes.tree), excerpt: excerptOf(notes.tree, 300), came }
-  return recapPostOf(event, summary, next && { ...next, url: env().siteUrl + paths.event(next.slug) })
+  return socialMediaRecapOf(event, summary, next && { ...next, url: env().siteUrl + paths.event(next.slug) })
 }
 
 /** An event with its notes for editing; `notes` is null if they were not started. */

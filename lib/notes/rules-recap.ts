@@ -9,7 +9,7 @@ const shortened = (title: string) =>
   [...title].length > maxTopicLength ? `${[...title].slice(0, maxTopicLength - 1).join('')}…` : title
 
 /** A social media post about an event with published notes. It names no one. Uses `excerpt` if there are no topics. */
-export function recapPostOf(
+export function socialMediaRecapOf(
   event: Pick<NotesEvent, 'title' | 'startsAt' | 'timeZone'>,
   notes: { url: string; topics: readonly string[]; excerpt: string; came: number | null },
   next: { startsAt: Date; timeZone: string; url: string } | null = null,

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
-import { recapPostOf } from '#lib/notes/rules-recap'
+import { socialMediaRecapOf } from '#lib/notes/rules-recap'
 
 const event = { title: 'Lean Coffee', startsAt: '2026-04-10T01:00:00Z', timeZone: 'America/Los_Angeles' }
 const notes = { url: 'https://example.org/notes/april', topics: ['Clocks', 'Queues'], excerpt: 'They drift.', came: 12 }
 
 it('thanks the guests, lists the topics, and links to the notes', () => {
-  expect(recapPostOf(event, notes).split('\n\n')).toEqual([
+  expect(socialMediaRecapOf(event, notes).split('\n\n')).toEqual([
     'Thank you to the 12 people who came to Lean Coffee on Thursday, April 9, 2026.',
     'We talked about:\n• Clocks\n• Queues',
     'Read the notes: https://example.org/notes/april',
@@ -14,19 +14,19 @@ it('thanks the guests, lists the topics, and links to the notes', () => {
 
 it('ends with the next date', () => {
   const next = { startsAt: new Date('2026-05-15T01:00:00Z'), timeZone: event.timeZone, url: 'https://example.org/may' }
-  expect(recapPostOf(event, notes, next).split('\n\n').at(-1)).toBe(
+  expect(socialMediaRecapOf(event, notes, next).split('\n\n').at(-1)).toBe(
     'We meet again on Thursday, May 14: https://example.org/may',
   )
 })
 
 it('does without a number and without topics', () => {
-  expect(recapPostOf(event, { ...notes, topics: [], came: null })).toMatch(
+  expect(socialMediaRecapOf(event, { ...notes, topics: [], came: null })).toMatch(
     /^Thank you to everyone who came.*\n\nThey drift\.\n\n/,
   )
 })
 
 it('fits into a post however many topics there were', () => {
-  const recap = recapPostOf(event, { ...notes, topics: Array.from({ length: 50 }, () => 'long '.repeat(200)) })
+  const recap = socialMediaRecapOf(event, { ...notes, topics: Array.from({ length: 50 }, () => 'long '.repeat(200)) })
   expect(recap.length).toBeLessThan(3_000)
   expect(recap).toContain('• and 40 more')
 })
