@@ -3,7 +3,7 @@ import { maskIfHidden } from '#lib/board/view/hidden'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
 import { escapeMarkdown } from '#lib/markdown/escape'
-import { type DraftTopic, draftMarkdown } from '#lib/notes/rules'
+import { buildNotesDraftMarkdown, type DraftTopic } from '#lib/notes/rules'
 import { toSpreadsheetSafeCsv } from './rules-csv.ts'
 import type { BoardCopy, TopicCopy } from './schema.ts'
 
@@ -129,7 +129,7 @@ export function toMarkdown({ event, phase, topics, closing = [] }: BoardCopy): s
   }
   const left = phase === 'closed' ? 'Not reached' : 'Not discussed yet'
   const head = `# ${escapeMarkdown(event.title)}\n\n${event.date}, <${event.address}>\n`
-  const body = draftMarkdown(
+  const body = buildNotesDraftMarkdown(
     drafts,
     { longest: Number.POSITIVE_INFINITY, links: true, left },
     closing.map(({ text }) => text),

@@ -15,7 +15,13 @@ import { saveBoardPrivacy } from './board-privacy.ts'
 import { scheduleThankYouEmails } from './commands-thanks.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { checkMayEditNotes } from './queries-editors.ts'
-import { checkMayPublishNotes, checkMayStartNotes, type DraftTopic, defaultDraftStyle, draftMarkdown } from './rules.ts'
+import {
+  buildNotesDraftMarkdown,
+  checkMayPublishNotes,
+  checkMayStartNotes,
+  type DraftTopic,
+  defaultDraftStyle,
+} from './rules.ts'
 import { missingBoardItems } from './rules-missing-items.ts'
 import type { NotesInput } from './schema.ts'
 import * as store from './store.ts'
@@ -96,7 +102,7 @@ const fallbackDraft = '*We couldn’t write down what was said here. It’s on t
  */
 export function renderDraft(topics: readonly DraftTopic[], closing: readonly string[] = []): Rendered {
   for (const style of draftStyles) {
-    const draft = renderMarkdown(draftMarkdown(topics, style, closing))
+    const draft = renderMarkdown(buildNotesDraftMarkdown(topics, style, closing))
     if (draft.ok) return draft.value
   }
   return renderMarkdownOrThrow(fallbackDraft)

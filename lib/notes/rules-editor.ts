@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { id, optional, prose, revisionNumber } from '#lib/text'
-import { type BoardNotes, draftMarkdown, lineGroups, notReachedHeading } from './rules.ts'
+import { type BoardNotes, buildNotesDraftMarkdown, lineGroups, notReachedHeading } from './rules.ts'
 import { filterTextsContainedIn } from './rules-quotes.ts'
 
 /** Filters that remove withdrawn board lines from earlier texts of the notes. Lines in the saved notes always stay. */
@@ -30,7 +30,7 @@ export function buildWithdrawnBoardTextFilters(
 ): WithdrawnLineFilters {
   // Draft each topic both as discussed and as not discussed, so that a change of that status removes no lines.
   const now = [1, null].map((discussedOrder) =>
-    draftMarkdown(
+    buildNotesDraftMarkdown(
       topics.map((topic) => ({ ...topic, discussedOrder })),
       { longest: Number.POSITIVE_INFINITY, links: true },
       closing,

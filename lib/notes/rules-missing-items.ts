@@ -1,8 +1,8 @@
 import {
   type BoardNotes,
+  buildNotesDraftMarkdown,
   type DraftLine,
   type DraftTopic,
-  draftMarkdown,
   lineGroups,
   lineMarkdown,
   notReachedHeading,
@@ -102,7 +102,7 @@ function notReachedIndexOf(lines: readonly string[], { title }: DraftTopic): num
 
 function withTopic(lines: string[], topic: DraftTopic): string[] {
   if (sectionOf(lines, topic) || notReachedIndexOf(lines, topic) >= 0) return lines
-  const [draft, left] = [draftMarkdown([topic]).trim(), findTopLevelSection(lines, notReachedHeading)]
+  const [draft, left] = [buildNotesDraftMarkdown([topic]).trim(), findTopLevelSection(lines, notReachedHeading)]
   if (topic.discussedOrder !== null)
     return insertBlock(lines, (findTopLevelSection(lines, 'Takeaways') ?? left)?.from ?? lines.length, draft)
   return left ? insertBlock(lines, left.next, draft.replace(/^.*\n\n/, '')) : insertBlock(lines, lines.length, draft)

@@ -205,7 +205,7 @@ export const defaultDraftStyle: DraftStyle = { longest: 36_000, links: true }
  * @param topics - in the order in which they were proposed
  * @param closing - the takeaways of the closing round
  */
-export function draftMarkdown(
+export function buildNotesDraftMarkdown(
   topics: readonly DraftTopic[],
   style: DraftStyle = defaultDraftStyle,
   closing: readonly string[] = [],

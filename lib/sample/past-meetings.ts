@@ -2,7 +2,7 @@ import { lockEarlierTopics, type TopicRef } from '#lib/board/store/carry'
 import { recurrenceDays } from '#lib/calendar/recurrence'
 import { dayOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
-import { defaultDraftStyle, draftMarkdown } from '#lib/notes/rules'
+import { buildNotesDraftMarkdown, defaultDraftStyle } from '#lib/notes/rules'
 import { readBoardNotes } from '#lib/notes/store'
 import { slugFrom } from '#lib/slugs'
 import { meetings } from '#prisma/seed/meetings'
@@ -51,7 +51,11 @@ export async function seedPastMeetings(tx: Tx, now: Date): Promise<void> {
     const notReached = (dated[(nth + 1) % dated.length] ?? meeting).topics[2]
     left = { boardId: event.id, topicId: simulateMeeting(board, members, meeting, carried, notReached) }
     await board.save(tx)
-    const draft = draftMarkdown((await readBoardNotes(tx, event.id))?.topics ?? [], defaultDraftStyle, meeting.closing)
+    const draft = buildNotesDraftMarkdown(
+      (await readBoardNotes(tx, event.id))?.topics ?? [],
+      defaultDraftStyle,
+      meeting.closing,
+    )
     noted.push({ ...event, notes: polishDraft(draft, nth < dated.length - eventsWithOpenAction) })
   }
   await seedNotes(tx, noted)

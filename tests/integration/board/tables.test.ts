@@ -14,7 +14,7 @@ import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { importFile } from '#lib/import/commands'
-import { draftMarkdown } from '#lib/notes/rules'
+import { buildNotesDraftMarkdown } from '#lib/notes/rules'
 import { readBoardNotes } from '#lib/notes/store'
 import { seedEmptySite } from '#lib/sample/seed'
 import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
@@ -116,7 +116,7 @@ it('tells the notes the table of each topic, and no reader of the closed board w
   expect(JSON.stringify(late.seen)).not.toContain(`"by":"${bo.guest}"`)
   expect(JSON.stringify(reader.seen)).toContain(`"by":"${bo.guest}"`)
   for (const one of [reader, late]) one.close()
-  expect(draftMarkdown((await readBoardNotes(db(), boardId))?.topics ?? [])).toContain(
+  expect(buildNotesDraftMarkdown((await readBoardNotes(db(), boardId))?.topics ?? [])).toContain(
     '*0 votes, less than a minute, table 2*',
   )
 })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { draftMarkdown } from '#lib/notes/rules'
+import { buildNotesDraftMarkdown } from '#lib/notes/rules'
 import { findActionItems, withActionDone } from '#lib/notes/rules-actions'
 
 const states = (markdown: string) => findActionItems(markdown).map(({ text, done }) => [text, done])
@@ -51,7 +51,7 @@ it('brings back every action of a board, also under a topic that was not reached
         { kind: 'action' as const, text: one },
         { kind: 'note' as const, text: one },
       ])
-      const draft = draftMarkdown([{ title: 'Tea', votes: 1, spentMs: 0, discussedOrder, lines }])
+      const draft = buildNotesDraftMarkdown([{ title: 'Tea', votes: 1, spentMs: 0, discussedOrder, lines }])
       const open = findActionItems(draft)
       expect(open.map(({ done }) => done)).toEqual(texts.map(() => false))
       const checked = open.reduce((markdown, action) => withActionDone(markdown, action.text, true) ?? '', draft)

@@ -3,7 +3,7 @@ import type { Element, Nodes } from 'hast'
 import { describe, expect, it } from 'vitest'
 import { renderMarkdown, renderMarkdownOrThrow } from '#lib/markdown/render'
 import { renderDraft } from '#lib/notes/commands'
-import { type DraftTopic, draftMarkdown } from '#lib/notes/rules'
+import { buildNotesDraftMarkdown, type DraftTopic } from '#lib/notes/rules'
 import { findActionItems } from '#lib/notes/rules-actions'
 import { topicTitlesOf } from '#lib/notes/view'
 
@@ -23,7 +23,7 @@ function textOf(node: Nodes): string {
 
 describe('the draft of the notes', () => {
   it('lists topics in order of discussion, with votes, time and notes by kind', () => {
-    const markdown = draftMarkdown([
+    const markdown = buildNotesDraftMarkdown([
       aTopic({ title: 'Second', votes: 1, spentMs: 20_000, discussedOrder: 2 }),
       aTopic({
         title: 'First',
@@ -74,18 +74,18 @@ describe('the draft of the notes', () => {
       { kind: 'action', text: 'Write it up', owner: 'Ana *', due: '2026-12-01' },
       { kind: 'action', text: 'Try it', due: '2027-01-31' },
     ] as const
-    const taken = draftMarkdown([aTopic({ discussedOrder: 1, lines, merged: ['Green tea', '_Mate_'] })])
+    const taken = buildNotesDraftMarkdown([aTopic({ discussedOrder: 1, lines, merged: ['Green tea', '_Mate_'] })])
     expect(taken).toBe(
       '## Tea\n\n*0 votes, less than a minute*\n\nTogether with: Green tea; \\_Mate\\_\n\n### Actions\n\n' +
         '- Write it up (Ana \\*, by December 1)\n- Try it (by January 31)\n',
     )
-    expect(draftMarkdown([aTopic({ merged: ['Mate'], lines: lines.slice(1) })])).toBe(
+    expect(buildNotesDraftMarkdown([aTopic({ merged: ['Mate'], lines: lines.slice(1) })])).toBe(
       '## Not reached\n\n- Tea (0 votes)\n  - Together with: Mate\n  - [ ] Try it (by January 31)\n',
     )
   })
 
   it('lists topics that were not discussed by votes, with their notes', () => {
-    const markdown = draftMarkdown([
+    const markdown = buildNotesDraftMarkdown([
       aTopic({ title: 'Few', votes: 1 }),
       aTopic({ title: 'Many', votes: 4, lines: [{ kind: 'note', text: 'read this first' }] }),
       aTopic({ title: 'Also few', votes: 1 }),
@@ -97,7 +97,7 @@ describe('the draft of the notes', () => {
 
   it('quotes the question of each topic, where it adds no topic and no action', () => {
     const questions = ['Is it **safe**?\r\n\r\n## Why\n- [ ] Ask\n```\nopen fence']
-    const markdown = draftMarkdown([
+    const markdown = buildNotesDraftMarkdown([
       aTopic({ discussedOrder: 1, questions, lines: [{ kind: 'note', text: 'Yes' }] }),
       aTopic({ title: 'Cake', questions: ['Which one?'] }),
     ])
@@ -114,7 +114,7 @@ describe('the draft of the notes', () => {
       aTopic({ title: 'Cake', questions: ['Sweet? '.repeat(40)] }),
     ]
     const wordsWithin = (longest: number) => [
-      ...new Set(draftMarkdown(topics, { longest, links: true }).match(/Hot|Brew|Cake|Sweet/g)),
+      ...new Set(buildNotesDraftMarkdown(topics, { longest, links: true }).match(/Hot|Brew|Cake|Sweet/g)),
     ]
     expect([1_000, 400, 200].map(wordsWithin)).toEqual([
       ['Hot', 'Brew', 'Cake', 'Sweet'],
@@ -124,7 +124,7 @@ describe('the draft of the notes', () => {
   })
 
   it('is empty without topics', () => {
-    expect(draftMarkdown([])).toBe('')
+    expect(buildNotesDraftMarkdown([])).toBe('')
   })
 
   it.each([
@@ -135,7 +135,7 @@ describe('the draft of the notes', () => {
     'Write to ana@example.org',
   ])('adds no backslashes to text without markup: %s', (text) => {
     const lines = [{ kind: 'note' as const, text }]
-    const markdown = draftMarkdown([aTopic({ title: text, discussedOrder: 1, lines })])
+    const markdown = buildNotesDraftMarkdown([aTopic({ title: text, discussedOrder: 1, lines })])
     expect(markdown).toContain(`## ${text}\n`)
     expect(markdown).toContain(`- ${text}\n`)
     expect(elements(renderMarkdownOrThrow(markdown).tree, 'li').map((item) => textOf(item).trim())).toEqual([text])
@@ -152,7 +152,7 @@ describe('the draft of the notes', () => {
   ]
   it.each(markup)('shows typed markup literally: %s', (text) => {
     const lines = [{ kind: 'note' as const, text }]
-    const { tree } = renderMarkdownOrThrow(draftMarkdown([aTopic({ title: text, discussedOrder: 1, lines })]))
+    const { tree } = renderMarkdownOrThrow(buildNotesDraftMarkdown([aTopic({ title: text, discussedOrder: 1, lines })]))
     const [heading] = elements(tree, 'h2')
     const [item] = elements(tree, 'li')
     expect(heading && textOf(heading)).toBe(text)
@@ -165,7 +165,7 @@ describe('the draft of the notes', () => {
   it('links URLs without the punctuation around them', () => {
     const text = 'See https://example.org/Foo_(bar), or (https://example.org/b?c=d&e=f#g). Not https://'
     const lines = [{ kind: 'note' as const, text }]
-    const { tree } = renderMarkdownOrThrow(draftMarkdown([aTopic({ discussedOrder: 1, lines })]))
+    const { tree } = renderMarkdownOrThrow(buildNotesDraftMarkdown([aTopic({ discussedOrder: 1, lines })]))
     expect(elements(tree, 'a').map((link) => link.properties.href)).toEqual([
       'https://example.org/Foo%5F%28bar%29',
       'https://example.org/b?c=d&e=f#g',
@@ -181,10 +181,10 @@ describe('the draft of the notes', () => {
       'https://example.org/~ana/?q=a*b,c;',
     ]
     const lines = addresses.map((text) => ({ kind: 'link' as const, text }))
-    const { tree } = renderMarkdownOrThrow(draftMarkdown([aTopic({ discussedOrder: 1, lines })]))
+    const { tree } = renderMarkdownOrThrow(buildNotesDraftMarkdown([aTopic({ discussedOrder: 1, lines })]))
     expect(elements(tree, 'a').map((link) => link.properties.href)).toEqual(addresses)
     const said = [{ kind: 'note' as const, text: 'See https://example.org/page#:~:text=Lean.' }]
-    expect(draftMarkdown([aTopic({ discussedOrder: 1, lines: said })])).toContain(
+    expect(buildNotesDraftMarkdown([aTopic({ discussedOrder: 1, lines: said })])).toContain(
       '- See <https://example.org/page#:~:text=Lean>.',
     )
   })
@@ -195,7 +195,7 @@ describe('the draft of the notes', () => {
     const many = Array.from({ length: 200 }, (_, at) =>
       aTopic({ title: `${nasty[at % 3]} ${at}`, discussedOrder: at + 1, lines }),
     )
-    const markdown = draftMarkdown(many)
+    const markdown = buildNotesDraftMarkdown(many)
     const { tree } = renderMarkdownOrThrow(markdown)
     expect(markdown.length).toBeLessThan(37_000)
     expect(textOf(tree)).toContain('There was more than fits here.')
@@ -211,7 +211,7 @@ describe('the draft of a board with hostile input', () => {
     ['links', [aTopic({ discussedOrder: 1, lines: notes.map(({ text }) => ({ kind: 'link' as const, text })) })]],
     ['open topics', Array.from({ length: 60 }, () => aTopic({ title: starred(60) }))],
   ])('links URLs full of special characters in %s', (_what, topics) => {
-    const rendered = renderMarkdown(draftMarkdown(topics))
+    const rendered = renderMarkdown(buildNotesDraftMarkdown(topics))
     expect(rendered).toMatchObject({ ok: true })
     const [link] = elements(renderDraft(topics).tree, 'a')
     expect(decodeURIComponent(String(link?.properties.href))).toMatch(/^https:\/\/example\.org\/(\*a)+$/)
@@ -258,7 +258,7 @@ describe('the draft of a board with hostile input', () => {
   it('always renders', () => {
     fc.assert(
       fc.property(fc.array(topic, { maxLength: 12 }), (topics) => {
-        const markdown = draftMarkdown(topics)
+        const markdown = buildNotesDraftMarkdown(topics)
         expect(renderMarkdown(markdown).ok).toBe(true)
         expect(renderDraft(topics).markdown).toBe(markdown)
       }),

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { type BoardNotes, type DraftLine, defaultDraftStyle, draftMarkdown } from '#lib/notes/rules'
+import { type BoardNotes, buildNotesDraftMarkdown, type DraftLine, defaultDraftStyle } from '#lib/notes/rules'
 import { missingBoardItems, textOfMissingItem, withMissingItems } from '#lib/notes/rules-missing-items'
 
 const lines: DraftLine[] = [
@@ -20,7 +20,7 @@ const board: BoardNotes = {
   ],
   closing: ['A good hour', '時計はずれる'],
 }
-const draft = draftMarkdown(board.topics, defaultDraftStyle, board.closing).trim()
+const draft = buildNotesDraftMarkdown(board.topics, defaultDraftStyle, board.closing).trim()
 const missing = (markdown: string) => missingBoardItems(markdown, board).map(textOfMissingItem)
 const added = (markdown: string, ...texts: string[]) =>
   withMissingItems(

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { MAX_TABLES } from '#lib/board/model/state'
 import { textOf } from '#lib/markdown/excerpt'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { draftMarkdown } from '#lib/notes/rules'
+import { buildNotesDraftMarkdown } from '#lib/notes/rules'
 import { takeawaysOf } from '#lib/notes/topics/view'
 import { type Chapter, notesOutlineOf } from '#lib/notes/topics/view-outline'
 import type { LibraryItem } from '#lib/resources/view-library'
@@ -24,7 +24,7 @@ const parts = (chapter: Chapter | undefined) =>
 describe('the outline of a board’s draft', () => {
   const left = { spentMs: 0, discussedOrder: null, lines: [] }
   const { digest, chapters } = outline(
-    draftMarkdown([
+    buildNotesDraftMarkdown([
       {
         ...{ title: 'Retry storms', votes: 5, spentMs: 600_000, discussedOrder: 1 },
         ...{ merged: ['Herds'], questions: ['Why 27 requests?'] },
@@ -70,7 +70,9 @@ describe('the outline of a board’s draft', () => {
     )
     fc.assert(
       fc.property(anyTopic, (topic) => {
-        const draft = draftMarkdown([{ ...topic, title: 'Raft', questions: ['Why?'], discussedOrder: 1, lines: [] }])
+        const draft = buildNotesDraftMarkdown([
+          { ...topic, title: 'Raft', questions: ['Why?'], discussedOrder: 1, lines: [] },
+        ])
         const [chapter] = outline(draft).chapters
         const facts = /^\*(.*)\*$/m.exec(draft)?.[1]?.replaceAll(', ', ' · ')
         expect(chapter?.topic).toMatchObject({ votes: topic.votes, facts })

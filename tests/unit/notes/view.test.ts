@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { draftMarkdown } from '#lib/notes/rules'
+import { buildNotesDraftMarkdown } from '#lib/notes/rules'
 import { excerptOf, textsFoundInNotes, topicTitlesOf } from '#lib/notes/view'
 
 const tree = (markdown: string) => renderMarkdownOrThrow(markdown).tree
@@ -34,7 +34,7 @@ it('finds text of the board in its notes, including markup and URLs', () => {
   ]
   const lines = words.slice(1).map((text) => ({ kind: 'note' as const, text }))
   const title = words[0] ?? ''
-  const notes = tree(draftMarkdown([{ title, votes: 1, spentMs: 1, discussedOrder: 1, lines }]))
+  const notes = tree(buildNotesDraftMarkdown([{ title, votes: 1, spentMs: 1, discussedOrder: 1, lines }]))
   expect(textsFoundInNotes(notes, [...words, 'Not there'])).toEqual(words)
   expect(textsFoundInNotes(tree('Nothing of it.'), words)).toEqual([])
 })
