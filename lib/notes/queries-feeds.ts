@@ -4,7 +4,7 @@ import { getEventNewsFeedItems, getEventSitemapEntries } from '#lib/events/feeds
 import { paths } from '#lib/paths'
 import { getResourceSlugs, listEntries } from '#lib/resources/queries'
 import { externalSiteName, getSite } from '#lib/site/queries'
-import { listLatestNotes, listNotesPages, listTopicPages } from './store-feed.ts'
+import { listLatestNotes, listNotesForSitemap, listTopicPages } from './store-feed.ts'
 import { excerptOf, topicTitlesOf } from './view.ts'
 import type { FeedItem, FeedView, SitemapPage } from './view-feed.ts'
 
@@ -39,7 +39,7 @@ export async function getFeed(actor: Actor): Promise<FeedView> {
 export async function getSitemap(actor: Actor): Promise<SitemapPage[]> {
   const [events, notes, entries, resources, topics] = await Promise.all([
     getEventSitemapEntries(actor),
-    listNotesPages(),
+    listNotesForSitemap(),
     listEntries(actor),
     getResourceSlugs(actor),
     listTopicPages(),

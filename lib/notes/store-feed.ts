@@ -27,7 +27,7 @@ export async function listLatestNotes(limit: number): Promise<
 }
 
 /** The slug and last change of all published notes, for the sitemap. */
-export async function listNotesPages(): Promise<{ slug: string; updatedAt: Date }[]> {
+export async function listNotesForSitemap(): Promise<{ slug: string; updatedAt: Date }[]> {
   const rows = await db().notes.findMany({
     where: { status: 'published', event: { status: { not: 'draft' } } },
     select: { updatedAt: true, event: { select: { slug: true } } },
