@@ -4,7 +4,7 @@ import { getEventNewsFeedItems, getEventSitemapEntries } from '#lib/events/feeds
 import { paths } from '#lib/paths'
 import { getResourceSlugs, listEntries } from '#lib/resources/queries'
 import { externalSiteName, getSite } from '#lib/site/queries'
-import { listLatestNotes, listNotesForSitemap, listTopicPages } from './store-feed.ts'
+import { listLatestNotes, listNotesForSitemap, listTopicsForSitemap } from './store-feed.ts'
 import { excerptOf, topicTitlesOf } from './view.ts'
 import type { FeedItem, FeedView, SitemapPage } from './view-feed.ts'
 
@@ -42,7 +42,7 @@ export async function getSitemap(actor: Actor): Promise<SitemapPage[]> {
     listNotesForSitemap(),
     listEntries(actor),
     getResourceSlugs(actor),
-    listTopicPages(),
+    listTopicsForSitemap(),
   ])
   const staticPaths = [
     ...[paths.home(), paths.events(), paths.allNotes(), paths.resources(), paths.tags(), paths.about()],

@@ -38,7 +38,7 @@ export async function listNotesForSitemap(): Promise<{ slug: string; updatedAt: 
 }
 
 /** The slugs of the topics in published notes, latest first, for the sitemap. */
-export async function listTopicPages(): Promise<{ eventSlug: string; slug: string }[]> {
+export async function listTopicsForSitemap(): Promise<{ eventSlug: string; slug: string }[]> {
   return db().$queryRaw`
     SELECT e."slug" AS "eventSlug", t."slug" FROM "NotesTopic" t JOIN "Event" e ON e."id" = t."eventId"
      WHERE t."day" IS NOT NULL AND t."slug" <> '' ORDER BY t."day" DESC, t."id" LIMIT 20000`
