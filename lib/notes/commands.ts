@@ -25,7 +25,7 @@ import {
 import { missingBoardItems } from './rules-missing-items.ts'
 import type { NotesInput } from './schema.ts'
 import * as store from './store.ts'
-import { withdrawNotes } from './store.ts'
+import { markNotesUnpublished } from './store.ts'
 import type { NotesExtras, NotesStatus } from './view.ts'
 
 const noNotes = () => fail('not-found', 'no-notes', 'This event has no notes yet.')
@@ -203,7 +203,7 @@ export async function unpublishNotes(actor: Actor, eventId: string, input: Notes
     if (!meeting.ok) return meeting
     const allowed = checkMayWriteNotes(actor, meeting.value.notes.status, 'draft')
     if (!allowed.ok) return allowed
-    if (!(await withdrawNotes(tx, eventId, await readDatabaseTime(tx)))) return notPublished()
+    if (!(await markNotesUnpublished(tx, eventId, await readDatabaseTime(tx)))) return notPublished()
     await recordAuditEntry(tx, actor, { act: 'notes-withdrawn', subject: 'notes', subjectId: eventId })
     return ok(null)
   })
