@@ -33,7 +33,7 @@ import {
   type TextRef,
   type WithdrawnLineFilters,
 } from './rules-editor.ts'
-import { readBoardNotes, readHiddenTexts } from './store.ts'
+import { readBoardNotes, readModeratorHiddenTexts } from './store.ts'
 
 /** Stores the text that the actor is typing, visible only to them. Never changes the saved text. */
 export async function autosaveText(actor: Actor, ref: TextRef, input: AutosaveInput): Promise<Result<null>> {
@@ -134,7 +134,7 @@ async function readWithdrawnLineFilters({ owner, saved }: EditableText): Promise
   const eventId = owner?.notesId
   const board = eventId ? await readBoardNotes(db(), eventId) : null
   if (!eventId || !board) return { fromTyped: (markdown) => markdown, fromVersion: (markdown) => markdown }
-  const [drafts, hidden] = await Promise.all([readBoardDrafts(db(), eventId), readHiddenTexts(db(), eventId)])
+  const [drafts, hidden] = await Promise.all([readBoardDrafts(db(), eventId), readModeratorHiddenTexts(db(), eventId)])
   return buildWithdrawnBoardTextFilters(board, { drafts, hidden, saved })
 }
 

@@ -82,7 +82,7 @@ export async function getNotesForEditor(actor: Actor, eventId: string): Promise<
   if (!allowed.ok) return allowed
   const { event, board, notes } = meeting
   const start = checkMayStartNotes({ startsAt: new Date(event.startsAt), status: event.status, board }, new Date())
-  const hiddenWords = notes ? textsFoundInNotes(notes.tree, await store.readHiddenTexts(db(), event.id)) : []
+  const hiddenWords = notes ? textsFoundInNotes(notes.tree, await store.readModeratorHiddenTexts(db(), event.id)) : []
   const onBoard = board === 'closed' && notes && !notes.fromBoard ? await store.readBoardNotes(db(), event.id) : null
   const came = await countAttendance(db(), event.id)
   return ok({

@@ -184,7 +184,7 @@ async function readClosingRound(tx: Tx, boardId: string): Promise<string[]> {
 }
 
 /** The topic titles and details, notes and participants' names that moderators have hidden on an event’s board. */
-export async function readHiddenTexts(tx: Tx, eventId: string): Promise<string[]> {
+export async function readModeratorHiddenTexts(tx: Tx, eventId: string): Promise<string[]> {
   const where = { boardId: eventId, hidden: true }
   const topics = await tx.topic.findMany({ where, select: { title: true, details: true } })
   const lines = await tx.line.findMany({ where, select: { text: true } })
