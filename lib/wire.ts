@@ -37,7 +37,7 @@ import { notesMails } from '#lib/notes/mail'
 import { thanksMails } from '#lib/notes/mail-thanks'
 import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
 import { notesRequestMails, sendRequestedNotes } from '#lib/notes/requests'
-import { renderStoredTexts } from '#lib/notes/stored-texts'
+import { rerenderAllStoredMarkdown } from '#lib/notes/stored-texts'
 import { peopleMails } from '#lib/people/mail'
 import { offerMails } from '#lib/people/offers/mail'
 import { reportMails } from '#lib/people/reports'
@@ -91,7 +91,7 @@ export const workers: Workers = {
   'remind-guests': () => remindGuests(),
   'tell-webhooks': (fact) => queueWebhookDeliveries(fact),
   'send-webhook': ({ deliveryId }, attempt) => sendWebhook(deliveryId, attempt),
-  'render-texts': () => renderStoredTexts(),
+  'render-texts': () => rerenderAllStoredMarkdown(),
   'check-links': () => checkLinks(),
   'renew-invitations': ({ personId }) => resendInvitationsToNewEmail(personId),
   'clean-up': () => cleanUp(),

@@ -12,7 +12,7 @@ import { siteTextKind } from '#lib/site/view'
  * The job `render-texts`, which a migration enqueues when rendering changes. Renders all stored Markdown again, and
  * extracts the topics of notes. A text that exceeds the current limits keeps its old tree. Idempotent.
  */
-export async function renderStoredTexts(): Promise<void> {
+export async function rerenderAllStoredMarkdown(): Promise<void> {
   for (const table of textTables)
     for (const key of await listTextKeys(table)) await transaction((tx) => renderAgain(tx, table, key))
 }

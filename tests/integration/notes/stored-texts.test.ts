@@ -5,7 +5,7 @@ import { json } from '#lib/db/json'
 import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { renderStoredTexts, textTables } from '#lib/notes/stored-texts'
+import { rerenderAllStoredMarkdown, textTables } from '#lib/notes/stored-texts'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { anEvent } from '#tests/support/factories'
 import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
@@ -22,7 +22,7 @@ it('renders all stored texts again, with the search index and the topics of note
   const page = { slug: 'a', kind: 'article', title: 'A', description: 'A', day: '2026-01-01', words: 3 }
   await db().entry.create({ data: { id: newId(), ...page, sources: [], ideas: [], ...old } })
 
-  await renderStoredTexts()
+  await rerenderAllStoredMarkdown()
   const text = renderMarkdownOrThrow(markdown)
   expect(await db().event.findMany()).toEqual([{ ...event, summaryTree: text.tree }])
   expect(await db().notes.findMany()).toMatchObject([{ ...text, revision: 0 }])
@@ -41,7 +41,7 @@ it.each([
   ['is over the limits', '['.repeat(2_000)],
 ])('shows no more of a text that %s', async (_what, summary) => {
   const event = await anEvent({ summary, summaryTree: treeOf('Write `<!-- this -->`') })
-  await renderStoredTexts()
+  await rerenderAllStoredMarkdown()
   expect(await db().event.findMany()).toEqual([event])
 })
 
