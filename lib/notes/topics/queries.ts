@@ -49,7 +49,7 @@ async function blocksOf({ event, firstBlock, blocks }: store.TopicRow): Promise<
 }
 
 /** Prepares notes for their page: resolves links, links each topic heading to its page, and loads backlinks. */
-export async function getLinkedNotes(
+export async function getNotesWithResolvedLinks(
   actor: Actor,
   { event, status, tree }: NotesView,
   page = 1,

@@ -5,7 +5,7 @@ import { newId } from '#lib/ids'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { linksIn } from '#lib/markdown/wiki'
 import { getNotes, getPublishedNotesList } from '#lib/notes/queries'
-import { getLinkedNotes, getTopic } from '#lib/notes/topics/queries'
+import { getNotesWithResolvedLinks, getTopic } from '#lib/notes/topics/queries'
 import { getNotesForApi, getTopicForApi, listNotesForApi, listTopicsForApi } from '#lib/notes/topics/queries-api'
 import { getLinkedLibraryItems } from '#lib/resources/mentions/queries'
 import { aMember, codeOf, valued } from '#tests/support/factories'
@@ -95,7 +95,7 @@ describe('the page of a topic', () => {
     await aPage('By address', `[April](/notes/${slug})`)
     await aPage('By name', `[[${slug}]]`)
     await db().event.update({ where: { id }, data: { slug: 'april', formerSlugs: { create: { slug } } } })
-    const notes = await getLinkedNotes(visitor, (await getNotes(visitor, 'april')) ?? expect.unreachable())
+    const notes = await getNotesWithResolvedLinks(visitor, (await getNotes(visitor, 'april')) ?? expect.unreachable())
     const titles = [await topicAt('april', 'raft'), notes].map((page) =>
       page?.backlinks.items.map(({ title }) => title).sort(),
     )
@@ -109,7 +109,7 @@ describe('the page of notes', () => {
     await db().entry.update({ where: { id: draft.id }, data: { status: 'draft' } })
     const links = `${url}/#p99, [[Tail]], [[Clocks#Drift]], [a](/resources/secret), https://example.org/other`
     const { slug } = await notesOn('2026-04-09', links)
-    const { tree } = await getLinkedNotes(visitor, (await getNotes(visitor, slug)) ?? expect.unreachable())
+    const { tree } = await getNotesWithResolvedLinks(visitor, (await getNotes(visitor, slug)) ?? expect.unreachable())
     const known = await getLinkedLibraryItems(await aMember('Olga', 'organizer'), tree)
     expect(Object.fromEntries([...known].map(([href, { title }]) => [href, title]))).toEqual({
       [`${url}/#p99`]: 'Tail',
@@ -130,7 +130,7 @@ describe('the page of notes', () => {
 
   async function headings(olga: Actor, slug: string) {
     const notes = await getNotes(olga, slug)
-    const { tree } = await getLinkedNotes(olga, notes ?? expect.unreachable())
+    const { tree } = await getNotesWithResolvedLinks(olga, notes ?? expect.unreachable())
     return tree.children.flatMap((node) =>
       node.type === 'element' ? [[node.properties.id, ...linksIn(node).map(({ properties }) => properties.href)]] : [],
     )

@@ -10,7 +10,7 @@ import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { linksIn } from '#lib/markdown/wiki'
 import { getNotes } from '#lib/notes/queries'
 import { createNotes } from '#lib/notes/store'
-import { getLinkedNotes, getTopic } from '#lib/notes/topics/queries'
+import { getNotesWithResolvedLinks, getTopic } from '#lib/notes/topics/queries'
 import { addResource, editResource, mergeResource } from '#lib/resources/commands-resources'
 import {
   getBacklinks,
@@ -34,7 +34,7 @@ type Made = { id: string; slug: string }
 async function shown({ slug }: Made) {
   const notes = await getNotes(visitor, slug)
   if (!notes) throw new Error(`${slug} has no public notes.`)
-  return (await getLinkedNotes(visitor, notes)).tree
+  return (await getNotesWithResolvedLinks(visitor, notes)).tree
 }
 
 /** Where the links of published notes lead, apart from their headings. */

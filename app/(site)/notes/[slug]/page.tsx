@@ -17,7 +17,7 @@ import { getPrivacy } from '#lib/board/privacy'
 import { getDiscussedTopics } from '#lib/board/queries'
 import { formatDay } from '#lib/date-format'
 import { getNotes } from '#lib/notes/queries'
-import { getLinkedNotes } from '#lib/notes/topics/queries'
+import { getNotesWithResolvedLinks } from '#lib/notes/topics/queries'
 import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import { getLinkedLibraryItems, getNextEventAcceptingTopics } from '#lib/resources/mentions/queries'
@@ -52,7 +52,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
   const actor = await currentActor()
   const { event, extras, status, mayEdit } = notes
   const [{ tree, backlinks }, discussedTopics, privacy, next] = await Promise.all([
-    getLinkedNotes(actor, notes, pageNumber.parse((await searchParams).page)),
+    getNotesWithResolvedLinks(actor, notes, pageNumber.parse((await searchParams).page)),
     getDiscussedTopics(actor, event.id),
     getPrivacy(actor, event.id),
     getNextEventAcceptingTopics(actor),
