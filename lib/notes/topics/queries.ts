@@ -29,8 +29,8 @@ export async function getTopic(
   const [tree, library, earlier, later, backlinks, covers] = await Promise.all([
     resolveLinks(actor, topicText(await blocksOf(row), topic.event.slug), { source: `notes:${topic.event.id}` }),
     getLinkedByTopic(actor, topic.id),
-    store.listDiscussions(db(), row, 'earlier', discussionsShown),
-    store.listDiscussions(db(), row, 'later', discussionsShown),
+    store.listSameSubjectDiscussions(db(), row, 'earlier', discussionsShown),
+    store.listSameSubjectDiscussions(db(), row, 'later', discussionsShown),
     getBacklinks(actor, { kind: 'topic', id: topic.id }, page),
     listCovers(db(), [topic.event.id]),
   ])

@@ -39,7 +39,7 @@ const maxLongerMatches = 300
  * Earlier or later discussions of a topic’s subject at other events, nearest in time first. Leaves out topics that a
  * moderator has hidden on the board or that their author has withdrawn.
  */
-export async function listDiscussions(
+export async function listSameSubjectDiscussions(
   tx: Tx,
   of: TopicRow,
   side: 'earlier' | 'later',
