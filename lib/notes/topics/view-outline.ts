@@ -6,11 +6,11 @@ import type { LibraryItem } from '#lib/resources/view-library'
 import { topicSectionsOf } from './rules.ts'
 import {
   blockTextOf,
+  groupBlocksByLabel,
   groupLinesBy,
   isElement,
   isList,
   type NotesPart,
-  notesPartsOf,
   partKindOfLabel,
   takeawaysIn,
 } from './view-parts.ts'
@@ -43,7 +43,7 @@ export function notesOutlineOf(tree: Root, known: LibraryItemsByHref): Outline {
   const lead: Element[] = []
   const chapters: Chapter[] = []
   const addTextBetweenTopics = (nodes: RootContent[]) => {
-    const parts = notesPartsOf(nodes)
+    const parts = groupBlocksByLabel(nodes)
     const leads = (part: NotesPart) => part.kind === 'takeaways' && part.isTitled
     lead.push(...parts.filter(leads).flatMap(({ blocks }) => blocks))
     const rest = parts.filter((part) => !leads(part))
@@ -84,7 +84,7 @@ export function topicBodyOf(nodes: readonly RootContent[], known: LibraryItemsBy
     block.tagName === 'blockquote' || blockTextOf(block).startsWith('Together with: ')
   const end = below.findIndex((block) => !isQuestionBlock(block))
   const question = end < 0 ? below : below.slice(0, end)
-  const parts = notesPartsOf(below.slice(question.length))
+  const parts = groupBlocksByLabel(below.slice(question.length))
   return {
     votes: line?.[1] ? Number(line[1].replaceAll(',', '')) : null,
     facts: line?.[0].replaceAll(', ', ' · ') ?? '',

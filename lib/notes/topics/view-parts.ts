@@ -38,7 +38,7 @@ export function blockTextOf(block: Element): string {
 }
 
 /** Groups blocks into parts by their labels: a heading or line such as "Decisions", or a prefix such as "Decision:". */
-export function notesPartsOf(nodes: readonly RootContent[]): NotesPart[] {
+export function groupBlocksByLabel(nodes: readonly RootContent[]): NotesPart[] {
   const blocks = nodes.filter(isElement)
   const parts: NotesPart[] = []
   let end = 0

@@ -7,7 +7,7 @@ import { linksIn, replaceLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
 import type { Backlinks, LibraryLink } from '#lib/resources/mentions/view'
 import { truncateText } from '#lib/text'
-import { notesPartsOf, takeawaysIn } from './view-parts.ts'
+import { groupBlocksByLabel, takeawaysIn } from './view-parts.ts'
 
 /** A topic of published notes. `day` is the date of its event, `YYYY-MM-DD`. */
 export type TopicItem = {
@@ -76,5 +76,5 @@ export function topicText([heading, ...blocks]: RootContent[], eventSlug: string
 
 /** The takeaways of notes or of a topic as plain text: the items under "Takeaways" or after "Takeaway:". */
 export function takeawaysOf(tree: Root): string[] {
-  return notesPartsOf(tree.children).flatMap(takeawaysIn)
+  return groupBlocksByLabel(tree.children).flatMap(takeawaysIn)
 }
