@@ -11,7 +11,7 @@ import { VersionList } from '#components/editor/versions.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
-import { textRefOfEntry } from '#lib/notes/view-editor'
+import { textRefOfLibraryPage } from '#lib/notes/view-editor'
 import { type EntryStatus, entryKinds } from '#lib/resources/view-entry'
 import type { TextHistory } from '#lib/site/rules-versions'
 
@@ -36,7 +36,7 @@ export function EntryForm({
     scope,
     defaults: (result) => editorFormValuesOf(values, history, result),
   })
-  const text = textRefOfEntry(values.id ?? 'new')
+  const text = textRefOfLibraryPage(values.id ?? 'new')
   const isPublished = status === 'published'
   return (
     <form action={submit} className="grid max-w-[46rem] grid-cols-[minmax(0,1fr)] gap-6">

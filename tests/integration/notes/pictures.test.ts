@@ -11,7 +11,7 @@ import { autosaveText, uploadPicture } from '#lib/notes/editor'
 import { getNotes, getNotesForEditor } from '#lib/notes/queries'
 import type { TextRef } from '#lib/notes/rules-editor'
 import { notesBody } from '#lib/notes/schema'
-import { textRefOfEntry } from '#lib/notes/view-editor'
+import { textRefOfLibraryPage } from '#lib/notes/view-editor'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
 import { aMeeting } from '#tests/support/closed-meeting'
@@ -73,11 +73,14 @@ it.each(['text', 'photos'])(
 
 it('keeps a picture private that only a version or an autosave of a published page has', async () => {
   const olga = await aMember('Olga', 'organizer')
-  const [removed, typed] = [await anUpload(olga, textRefOfEntry('new')), await anUpload(olga, textRefOfEntry('new'))]
+  const [removed, typed] = [
+    await anUpload(olga, textRefOfLibraryPage('new')),
+    await anUpload(olga, textRefOfLibraryPage('new')),
+  ]
   const { id } = valued(await createEntry(olga, { ...anEntry, markdown: removed.markdown }, 'publish'))
   expect(await removed.isSeenBy(visitor)).toBe(true)
   valued(await saveEntry(olga, { id, revision: 0 }, anEntry, 'save'))
-  valued(await autosaveText(olga, textRefOfEntry(id), { formId: newId(), revision: 1, markdown: typed.markdown }))
+  valued(await autosaveText(olga, textRefOfLibraryPage(id), { formId: newId(), revision: 1, markdown: typed.markdown }))
   for (const { isSeenBy } of [removed, typed])
     expect([await isSeenBy(visitor), await isSeenBy(olga)]).toEqual([false, true])
 })
@@ -128,7 +131,7 @@ it('cleans up only pictures that no text, version or autosave has', async () => 
 it('refuses uploads from others, and files that are no pictures', async () => {
   const { ref, moderator, member } = await someNotes()
   expect(codeOf(await uploadPicture(member, ref, png))).toBe('not-your-notes')
-  for (const other of [textRefOfEntry('new'), { textKind: 'other' } as const])
+  for (const other of [textRefOfLibraryPage('new'), { textKind: 'other' } as const])
     expect(codeOf(await uploadPicture(moderator, other, png))).toBe('organizers-only')
   expect(codeOf(await uploadPicture(moderator, ref, new TextEncoder().encode('<svg/>')))).toBe('not-a-picture')
   expect(await db().picture.count()).toBe(0)

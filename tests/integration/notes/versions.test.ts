@@ -24,7 +24,7 @@ import {
   restoreVersion,
 } from '#lib/notes/editor'
 import type { TextRef } from '#lib/notes/rules-editor'
-import { textRefOfEntry } from '#lib/notes/view-editor'
+import { textRefOfLibraryPage } from '#lib/notes/view-editor'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { createEntry, saveEntry, upsertEntry } from '#lib/resources/commands-entries'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
@@ -67,7 +67,7 @@ const subjects: Record<string, () => Promise<Subject>> = {
     const write: Subject['write'] = async (actor, markdown, revision, how) =>
       codeOf(await saveEntry(actor, { id, revision }, { ...anEntry, markdown }, how ?? 'save'))
     const stored = () => db().entry.findUniqueOrThrow({ where: { id } })
-    return { ref: textRefOfEntry(id), revision: 0, ana, bo: await aMember('Bo', 'organizer'), write, stored }
+    return { ref: textRefOfLibraryPage(id), revision: 0, ana, bo: await aMember('Bo', 'organizer'), write, stored }
   },
 }
 
@@ -184,7 +184,7 @@ describe.each(Object.entries(subjects))('%s', (_name, aSubject) => {
       ]
       expect(answers.map(({ ok }) => ok)).toEqual([false, false, false, false, false])
     }
-    expect(codeOf(await getTextVersion(ana, textRefOfEntry('new'), id))).toBe('no-such-version')
+    expect(codeOf(await getTextVersion(ana, textRefOfLibraryPage('new'), id))).toBe('no-such-version')
   })
 })
 
@@ -247,9 +247,9 @@ it('keeps 100 versions, and autosaves for 30 days', async () => {
 
 it('autosaves a page that was never saved', async () => {
   const [olga, bo] = [await aMember('Olga', 'organizer'), await aMember('Bo', 'organizer')]
-  valued(await autosaveText(olga, textRefOfEntry('new'), { formId: newId(), markdown: 'A start', revision: 0 }))
-  expect((await getTextHistory(olga, textRefOfEntry('new'))).resumed).toMatchObject({ markdown: 'A start' })
-  expect(await getTextHistory(bo, textRefOfEntry('new'))).toMatchObject({ resumed: null, versions: [] })
+  valued(await autosaveText(olga, textRefOfLibraryPage('new'), { formId: newId(), markdown: 'A start', revision: 0 }))
+  expect((await getTextHistory(olga, textRefOfLibraryPage('new'))).resumed).toMatchObject({ markdown: 'A start' })
+  expect(await getTextHistory(bo, textRefOfLibraryPage('new'))).toMatchObject({ resumed: null, versions: [] })
   expect(await db().entry.count()).toBe(0)
 })
 
@@ -271,7 +271,7 @@ it('puts notes and pages for an import, without emails, and keeps the text that 
     })
   expect(await db().notes.findMany()).toMatchObject([{ status: 'published', publishedAt, came: 9 }])
   expect(await db().entry.findMany()).toMatchObject([{ slug: 'clocks', status: 'published', formerTitles: ['Time'] }])
-  for (const ref of [{ textKind: 'notes', textId: eventId } as const, textRefOfEntry(id)])
+  for (const ref of [{ textKind: 'notes', textId: eventId } as const, textRefOfLibraryPage(id)])
     expect(await textsOf(organizer, ref)).toEqual(['Second', 'First'])
   expect(await db().$queryRaw`SELECT 1 FROM graphile_worker.jobs WHERE task_identifier = 'thank-guests'`).toEqual([])
 })

@@ -13,7 +13,7 @@ import { entryFormValuesOf, mergeLibraryEdit } from '#components/resources/libra
 import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
-import { textRefOfEntry } from '#lib/notes/view-editor'
+import { textRefOfLibraryPage } from '#lib/notes/view-editor'
 import { paths } from '#lib/paths'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
 import { getEntryForEditor } from '#lib/resources/queries'
@@ -27,7 +27,7 @@ const done = { draft: 'saved', save: 'saved', publish: 'entry-published', withdr
 export async function writeEntry(_before: TextFormState, form: FormData): Promise<TextFormState> {
   const values = formValues(form)
   const id = values.id ?? ''
-  const step = await handleEditorButton(textRefOfEntry(id), values, paths.organizeEntry(id))
+  const step = await handleEditorButton(textRefOfLibraryPage(id), values, paths.organizeEntry(id))
   if (step) return step
 
   const intent = entryIntent.parse(values.intent)
@@ -40,7 +40,7 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
     if (!made.ok) return refused(made.failure)
     // Passes the created page's id, not "new", so that the autosave of a new page in another tab is not discarded.
     return redirectAfterTextSave(
-      textRefOfEntry(made.value.id),
+      textRefOfLibraryPage(made.value.id),
       values,
       paths.organizeEntry(made.value.id),
       done[intent],
@@ -49,12 +49,12 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
   const revision = parse(revisionNumber, values.revision)
   if (!revision.ok) return refused(revision.failure)
   const saved = await runAction((actor) => saveEntry(actor, { id, revision: revision.value }, input.value, intent))
-  if (saved.ok) return redirectAfterTextSave(textRefOfEntry(id), values, paths.organizeEntry(id), done[intent])
+  if (saved.ok) return redirectAfterTextSave(textRefOfLibraryPage(id), values, paths.organizeEntry(id), done[intent])
   const answer = await refused(saved.failure)
   const theirs = saved.failure.code === 'edited-meanwhile' ? await getEntryForEditor(await currentActor(), id) : null
   if (!theirs?.ok) return answer
   return stateAfterTextConflict(
-    textRefOfEntry(id),
+    textRefOfLibraryPage(id),
     { failure: answer.failure, values },
     entryFormValuesOf(theirs.value),
     mergeLibraryEdit,

@@ -11,7 +11,7 @@ import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { dayOf } from '#lib/dates'
 import { getTextHistory } from '#lib/notes/editor'
-import { textRefOfEntry } from '#lib/notes/view-editor'
+import { textRefOfLibraryPage } from '#lib/notes/view-editor'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getEntryForEditor } from '#lib/resources/queries'
@@ -28,7 +28,7 @@ export default async function EditEntryPage({
   const actor = await requireMember(paths.organizeEntry(id))
   if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
   const { done, at } = await searchParams
-  const history = await getTextHistory(actor, textRefOfEntry(id))
+  const history = await getTextHistory(actor, textRefOfLibraryPage(id))
   if (id === 'new') {
     const today = dayOf(new Date(), (await currentSite()).timeZone)
     return (
