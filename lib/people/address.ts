@@ -74,7 +74,10 @@ export async function findAddressChangeByToken(
 /**
  * Confirms or refuses an email change from one of the two addresses. The second confirmation applies it. Idempotent.
  */
-export async function answerAddressChange(act: { token: string; action: 'confirm' | 'refuse' }): Promise<Result<null>> {
+export async function confirmOrRefuseEmailChange(act: {
+  token: string
+  action: 'confirm' | 'refuse'
+}): Promise<Result<null>> {
   const work = (tx: Tx) => confirmOrRefuse(tx, act)
   try {
     return await transaction(work)

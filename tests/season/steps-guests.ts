@@ -7,7 +7,7 @@ import { cancelRsvpAsMember, requestRsvp, rsvpAsMember, undoCancelAsMember } fro
 import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link'
 import { rsvpActionBody, type SeatMode } from '#lib/events/schema'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
-import { answerAddressChange, requestAddressChange } from '#lib/people/address'
+import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/address'
 import { switchSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
 import { invitationTokens, type Mail } from '#tests/season/inbox'
@@ -122,7 +122,7 @@ const changeAddress = step('PERSON changes their email address', {}, async ({ wo
         person.inbox.slice(read).filter(({ kind }) => kind === side),
         'address',
       ) ?? ''
-    const answered = await answerAddressChange({ token, action: 'confirm' })
+    const answered = await confirmOrRefuseEmailChange({ token, action: 'confirm' })
     if (!answered.ok) return answered
   }
   person.email = email

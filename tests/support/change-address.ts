@@ -1,7 +1,7 @@
 import type { Member } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
-import { answerAddressChange, requestAddressChange } from '#lib/people/address'
+import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/address'
 import { addressChangeScope } from '#lib/people/rules-address'
 import { valued } from '#tests/support/factories'
 
@@ -11,7 +11,7 @@ export async function changeAddress(member: Member, email: string): Promise<Memb
   const change = await db().addressChange.findFirstOrThrow({ where: { personId: member.id, endedAt: null } })
   for (const side of ['old', 'new'] as const) {
     const token = makeToken(change.id, change.expiresAt, addressChangeScope(change, side))
-    valued(await answerAddressChange({ token, action: 'confirm' }))
+    valued(await confirmOrRefuseEmailChange({ token, action: 'confirm' }))
   }
   return { ...member, email }
 }

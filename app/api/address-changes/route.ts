@@ -1,6 +1,6 @@
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
-import { answerAddressChange } from '#lib/people/address'
+import { confirmOrRefuseEmailChange } from '#lib/people/address'
 import { answerAddressChange as operation } from '#lib/people/api'
 import { ok } from '#lib/result'
 
@@ -13,7 +13,7 @@ export const POST = handleForm(
     neverStore: ['token'],
   },
   async ({ body }) => {
-    const done = await answerAddressChange(body)
+    const done = await confirmOrRefuseEmailChange(body)
     return done.ok ? ok({ to: paths.addressChange(body.token), json: {} }) : done
   },
 )

@@ -12,7 +12,7 @@ import {
 } from '#lib/events/moderators'
 import { getEvent } from '#lib/events/queries'
 import { withContext } from '#lib/http/context'
-import { answerAddressChange, requestAddressChange } from '#lib/people/address'
+import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/address'
 import { requestSignIn } from '#lib/people/commands'
 import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
 import { deliver, mailbox, tokenIn } from '#tests/support/mails'
@@ -80,7 +80,7 @@ it('moves the invitation along when someone changes their email address', async 
   valued(await requestAddressChange(nora, { email: next }))
   await deliver()
   for (const box of [email, next])
-    valued(await answerAddressChange({ token: tokenIn((await mailbox(box))[0], 'address'), action: 'confirm' }))
+    valued(await confirmOrRefuseEmailChange({ token: tokenIn((await mailbox(box))[0], 'address'), action: 'confirm' }))
   const rows = await db().moderatorInvitation.findMany({ orderBy: { eventId: 'asc' } })
   expect(rows).toMatchObject([first.id, second.id].sort().map((id) => ({ eventId: id, email: next })))
 })

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { answerAddressChange, cancelAddressChange, requestAddressChange } from '#lib/people/address'
+import { cancelAddressChange, confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/address'
 import { getAddressChange, getPendingAddressChange } from '#lib/people/queries-account'
 import { createSession } from '#lib/people/store'
 import { aMember, anEvent, aPerson, aRequest, codeOf, fromNow, linkOf, valued } from '#tests/support/factories'
@@ -11,8 +11,8 @@ import { actByRsvpLink } from '#tests/support/rsvp-link'
 
 const old = 'ana@example.org'
 const next = 'ana@new.example.org'
-const yes = (token: string) => answerAddressChange({ token, action: 'confirm' })
-const no = (token: string) => answerAddressChange({ token, action: 'refuse' })
+const yes = (token: string) => confirmOrRefuseEmailChange({ token, action: 'confirm' })
+const no = (token: string) => confirmOrRefuseEmailChange({ token, action: 'refuse' })
 const addressOf = async (actor: Member) => (await db().person.findUnique({ where: { id: actor.id } }))?.email
 
 /** Requests the change and reads the emails to both addresses. */

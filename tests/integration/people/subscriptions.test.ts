@@ -8,7 +8,7 @@ import { requestRsvp } from '#lib/events/rsvp/commands'
 import { rsvpBody } from '#lib/events/schema'
 import { getSubscribersCsv } from '#lib/export/queries'
 import { newId } from '#lib/ids'
-import { answerAddressChange, requestAddressChange } from '#lib/people/address'
+import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/address'
 import {
   applySubscriptionLinkAction,
   removeSubscriber,
@@ -133,7 +133,7 @@ it('moves along with a changed address, and old links still unsubscribe', async 
   valued(await requestAddressChange(member, { email: 'new@example.org' }))
   await deliver()
   for (const to of [ana, 'new@example.org'])
-    valued(await answerAddressChange({ token: tokenIn((await mailbox(to))[0], 'address'), action: 'confirm' }))
+    valued(await confirmOrRefuseEmailChange({ token: tokenIn((await mailbox(to))[0], 'address'), action: 'confirm' }))
   expect(await db().subscription.findMany()).toMatchObject([{ email: 'new@example.org', endedAt: null }])
   valued(await unsubscribe(token))
   expect(await getSubscribed({ ...member, email: 'new@example.org' })).toBe(false)

@@ -7,7 +7,7 @@ import { db, transaction } from '#lib/db/client'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { enqueueMail } from '#lib/mail/outbox'
-import { answerAddressChange, requestAddressChange } from '#lib/people/address'
+import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/address'
 import { saveProfile, setRole } from '#lib/people/commands'
 import { lockOffer, saveFirstOfferEmail } from '#lib/people/offers/store'
 import { cleanUp } from '#lib/privacy/clean-up'
@@ -31,7 +31,7 @@ it('removes name and address from the whole database, except for the last local 
   valued(await requestAddressChange(ana, { email: 'anastasia@new.example.org' }))
   await deliver()
   for (const box of [ana.email, 'anastasia@new.example.org'])
-    valued(await answerAddressChange({ token: tokenIn((await mailbox(box))[0], 'address'), action: 'confirm' }))
+    valued(await confirmOrRefuseEmailChange({ token: tokenIn((await mailbox(box))[0], 'address'), action: 'confirm' }))
   await deliver()
   const moved = { ...ana, email: 'anastasia@new.example.org' }
   expect(Object.keys(await tablesThatHold(databaseUrl, 'anastasia')).length).toBeGreaterThan(6)
@@ -56,7 +56,9 @@ it.each([29, 40])(
     valued(await requestAddressChange(ana, { email: 'anastasia@new.example.org' }))
     await deliver()
     for (const box of [ana.email, 'anastasia@new.example.org'])
-      valued(await answerAddressChange({ token: tokenIn((await mailbox(box))[0], 'address'), action: 'confirm' }))
+      valued(
+        await confirmOrRefuseEmailChange({ token: tokenIn((await mailbox(box))[0], 'address'), action: 'confirm' }),
+      )
     await deliver()
     const longAgo = { createdAt: fromNow(-days * day) }
     await db().addressChange.updateMany({ data: longAgo })
