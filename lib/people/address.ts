@@ -198,7 +198,7 @@ async function moveInvitations(tx: Tx, { oldEmail, newEmail }: AddressChange): P
 }
 
 /** Whether an RSVP's current invitation or waitlist email was sent to this address, or is queued for it. */
-export async function wasInvited(
+export async function wasRsvpEmailSentTo(
   tx: Tx,
   email: string,
   rsvp: { id: string; status: string; sequence: number },

@@ -5,7 +5,7 @@ import { nextCalendarSequence } from '#lib/events/rules'
 import { listActiveRsvpEventIds, setCalendarSequences } from '#lib/events/seats/store-rsvps'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { enqueueMail } from '#lib/mail/outbox'
-import { wasInvited } from '#lib/people/address'
+import { wasRsvpEmailSentTo } from '#lib/people/address'
 import { lockPerson } from '#lib/people/store'
 
 /**
@@ -24,7 +24,7 @@ async function renewInvitation(tx: Tx, eventId: string, person: Person): Promise
   const to = person.email
   const seats = await lockSeats(tx, eventId)
   const rsvp = await findRsvp(tx, eventId, person.id)
-  if (seats?.event.status !== 'published' || !rsvp || (await wasInvited(tx, to, rsvp))) return
+  if (seats?.event.status !== 'published' || !rsvp || (await wasRsvpEmailSentTo(tx, to, rsvp))) return
   // A series regular who wasn't emailed yet needs no new link: their first email comes shortly before the event.
   if (rsvp.invitationDue && rsvp.sequence < 0) return
   const rsvpId = rsvp.id
