@@ -56,7 +56,7 @@ export async function saveProfile(
 }
 
 /** Sets whether members can find the actor by name in the search. */
-export async function setFindable(actor: Actor, findable: boolean): Promise<Result<null>> {
+export async function setOwnSearchVisibility(actor: Actor, findable: boolean): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
     await store.setFindable(tx, actor.id, findable)

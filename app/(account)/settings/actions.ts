@@ -18,7 +18,13 @@ import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { cancelAddressChange, requestAddressChange } from '#lib/people/address'
 import { resetCalendarUrl } from '#lib/people/calendar'
-import { endOtherSessions, endSession, saveProfile, setFindable, signOutEverywhere } from '#lib/people/commands'
+import {
+  endOtherSessions,
+  endSession,
+  saveProfile,
+  setOwnSearchVisibility,
+  signOutEverywhere,
+} from '#lib/people/commands'
 import { addressBody, findableBody, profileBody, sessionBody } from '#lib/people/schema'
 import { switchSubscription } from '#lib/people/subscriptions/commands'
 import { subscriptionSwitch } from '#lib/people/subscriptions/schema'
@@ -77,7 +83,7 @@ export async function switchRegular(_before: FormState, form: FormData): Promise
 /** Turns on or off whether other members can find this person in the search. */
 export async function switchFindable(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, findableBody, {
-    command: (actor, { to }) => setFindable(actor, to === 'on'),
+    command: (actor, { to }) => setOwnSearchVisibility(actor, to === 'on'),
     done: () => redirectToSection('search'),
   })
 }
