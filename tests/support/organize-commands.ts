@@ -35,7 +35,7 @@ import {
   addOfferNote,
   answerOffer,
   deleteOfferNote,
-  matchOffers,
+  emailTalkMatchToBothSides,
   publishTalkTopic,
 } from '#lib/people/offers/commands-organizers'
 import { answerReport } from '#lib/people/reports'
@@ -272,7 +272,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   matchOffers: async () => {
     const talk = (side: string) => anOffer({ kind: 'speaker', answers: { side, topic: 'Clocks', about: 'Ticking.' } })
     const pair = { learnId: await talk('learn'), explainId: await talk('explain') }
-    const run = (actor: Actor) => matchOffers(actor, pair)
+    const run = (actor: Actor) => emailTalkMatchToBothSides(actor, pair)
     return { run, act: 'offer-matched', subjectId: pair.learnId, again: 'ok' }
   },
   publishTalkTopic: async () => {

@@ -5,7 +5,7 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { paths } from '#lib/paths'
-import { matchOffers } from '#lib/people/offers/commands-organizers'
+import { emailTalkMatchToBothSides } from '#lib/people/offers/commands-organizers'
 import { offerChange, offerListQuery, offerPair } from '#lib/people/offers/schema'
 
 /**
@@ -24,7 +24,7 @@ export async function move(_before: FormState, form: FormData): Promise<FormStat
 /** Emails the two people whose offers match. */
 export async function match(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, offerPair, {
-    command: matchOffers,
+    command: emailTalkMatchToBothSides,
     done: (_input, _value, values) =>
       redirect(paths.organizeOffers({ ...offerListQuery.parse(values), done: 'offers-matched' })),
   })

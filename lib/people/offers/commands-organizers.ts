@@ -114,7 +114,7 @@ export async function deleteOfferNote(
 }
 
 /** Emails someone who wants to learn a topic and someone who can explain it, without naming either. Idempotent. */
-export async function matchOffers(
+export async function emailTalkMatchToBothSides(
   actor: Actor,
   { learnId, explainId }: { learnId: string; explainId: string },
 ): Promise<Result<null>> {

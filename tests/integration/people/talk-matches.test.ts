@@ -3,7 +3,7 @@ import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { newId } from '#lib/ids'
-import { matchOffers } from '#lib/people/offers/commands-organizers'
+import { emailTalkMatchToBothSides } from '#lib/people/offers/commands-organizers'
 import { getOffer, getTalkMatches } from '#lib/people/offers/queries'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { deliver, mailbox, wordsOf } from '#tests/support/mails'
@@ -97,7 +97,7 @@ it('writes to both once, without a name or address of the other', async () => {
   const learnId = await aTalk('learn', 'Clock skew', { email: 'leo@example.org' })
   const explainId = await aTalk('explain', 'Why clocks differ', { email: 'eva@example.org', about: 'Skew.' })
   const pair = { learnId, explainId }
-  const both = await Promise.all([1, 2, 3].map(() => matchOffers(olga, pair)))
+  const both = await Promise.all([1, 2, 3].map(() => emailTalkMatchToBothSides(olga, pair)))
   expect(both.map(codeOf)).toEqual(['ok', 'ok', 'ok'])
   await deliver()
   const [toLeo, ...moreToLeo] = await mailbox('leo@example.org')
@@ -120,7 +120,7 @@ it('refuses what is no match, and anyone but organizers', async () => {
   const [learnId, explainId] = [await aTalk('learn', 'Clock skew'), await aTalk('explain', 'Clock skew')]
   const pair = { learnId, explainId }
   for (const actor of [visitor, await aMember('Mia')]) {
-    expect(codeOf(await matchOffers(actor, pair))).toBe('organizers-only')
+    expect(codeOf(await emailTalkMatchToBothSides(actor, pair))).toBe('organizers-only')
     expect(await getTalkMatches(actor)).toEqual([])
   }
   for (const wrong of [
@@ -128,8 +128,8 @@ it('refuses what is no match, and anyone but organizers', async () => {
     { learnId, explainId: learnId },
     { learnId, explainId: newId() },
   ])
-    expect(codeOf(await matchOffers(olga, wrong))).toBe('no-such-match')
+    expect(codeOf(await emailTalkMatchToBothSides(olga, wrong))).toBe('no-such-match')
   valued(await setVolunteerOfferState(olga, { id: explainId, state: 'done' }))
-  expect(codeOf(await matchOffers(olga, pair))).toBe('match-closed')
+  expect(codeOf(await emailTalkMatchToBothSides(olga, pair))).toBe('match-closed')
   expect(await db().offerMatch.count()).toBe(0)
 })

@@ -12,7 +12,7 @@ import {
   addOfferNote,
   answerOffer,
   deleteOfferNote,
-  matchOffers,
+  emailTalkMatchToBothSides,
   publishTalkTopic,
 } from '#lib/people/offers/commands-organizers'
 import {
@@ -66,7 +66,7 @@ export async function plan(_before: FormState, form: FormData): Promise<FormStat
 
 /** Emails the person who made this offer and the person whose offer matches it. */
 export async function match(_before: FormState, form: FormData): Promise<FormState> {
-  return runOfferCommand(form, offerPair.extend({ id }), matchOffers, () => 'offers-matched')
+  return runOfferCommand(form, offerPair.extend({ id }), emailTalkMatchToBothSides, () => 'offers-matched')
 }
 
 /** Publishes the topic of an offer (a talk, or what someone wants to learn), or withdraws it. */
