@@ -2,7 +2,7 @@ import { handleForm } from '#lib/http/handler/handle-form'
 import { limitEmailRequests } from '#lib/http/limits'
 import { paths } from '#lib/paths'
 import { offerSomething } from '#lib/people/api'
-import { sendOffer } from '#lib/people/offers/commands'
+import { submitOffer } from '#lib/people/offers/commands'
 import { isOfferKind } from '#lib/people/offers/view-forms'
 import { ok } from '#lib/result'
 
@@ -20,7 +20,7 @@ export const POST = handleForm(
   async ({ actor, body, address }) => {
     const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited
-    const sent = await sendOffer(actor, body)
+    const sent = await submitOffer(actor, body)
     if (!sent.ok) return sent
     const { confirmed } = sent.value
     const side = body.kind === 'speaker' ? body.side : undefined

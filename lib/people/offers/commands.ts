@@ -22,7 +22,7 @@ function answersOf(input: OfferInput): Record<string, string> {
  * Submits an offer to help, speak or host. Organizers see a member's offer immediately. Anyone else must first confirm
  * their email address (rule 4), and always gets the same response, even if the hourly limit dropped the email.
  */
-export async function sendOffer(actor: Actor, input: OfferInput): Promise<Result<{ confirmed: boolean }>> {
+export async function submitOffer(actor: Actor, input: OfferInput): Promise<Result<{ confirmed: boolean }>> {
   const { kind, name, email } = input
   const offer = { kind, name, email, answers: answersOf(input) }
   const own = actor.kind === 'member' && actor.email === email ? actor : null

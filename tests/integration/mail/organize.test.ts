@@ -6,7 +6,7 @@ import { newId } from '#lib/ids'
 import { resendFailedMails, resendMail, sendTestMail } from '#lib/mail/commands'
 import { getDeliveryStatus, getFailedMails, getMailCounts, getSender } from '#lib/mail/queries'
 import { requestSignIn } from '#lib/people/commands'
-import { sendOffer } from '#lib/people/offers/commands'
+import { submitOffer } from '#lib/people/offers/commands'
 import { answerOffer } from '#lib/people/offers/commands-organizers'
 import { offerBody } from '#lib/people/offers/schema'
 import { workers } from '#lib/wire'
@@ -171,7 +171,7 @@ it.each([
   'answers an offer with the reply address, and asks for a reply only with one, %s',
   async (_what, contactEmail, to) => {
     await db().site.create({ data: { name: 'Coffee', tagline: '', frequency: '', timeZone: 'UTC', contactEmail } })
-    valued(await sendOffer(await aMember('Ana'), anOffer))
+    valued(await submitOffer(await aMember('Ana'), anOffer))
     const offer = await db().offer.findFirstOrThrow()
     valued(await answerOffer(olga, { id: offer.id, text: 'Gladly.' }))
     await deliver()

@@ -4,7 +4,7 @@ import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { newId } from '#lib/ids'
-import { confirmOffer, sendOffer } from '#lib/people/offers/commands'
+import { confirmOffer, submitOffer } from '#lib/people/offers/commands'
 import { answerOffer } from '#lib/people/offers/commands-organizers'
 import { getOffer, getOfferLink, getOffers } from '#lib/people/offers/queries'
 import { offerScope } from '#lib/people/offers/rules'
@@ -32,7 +32,7 @@ const anOldOffer = { ...vic, confirmedAt: fromNow(-400 * day) }
 /** An offer that was sent and confirmed, as organizers see it. */
 async function aConfirmedOffer() {
   const olga = await aMember('Olga', 'organizer')
-  valued(await sendOffer(visitor, offer()))
+  valued(await submitOffer(visitor, offer()))
   await deliver()
   valued(await confirmOffer(linkIn((await mailbox('ana@example.org'))[0])))
   const [found] = valued(await getOffers(olga, newOnes)).offers
@@ -43,7 +43,7 @@ async function aConfirmedOffer() {
 it('sends a visitor one email to confirm, without their text, and does nothing else', async () => {
   const olga = await aMember('Olga', 'organizer')
   for (const email of ['ana@example.org', 'olga@example.org']) {
-    expect(valued(await sendOffer(visitor, offer({ email })))).toEqual({ confirmed: false })
+    expect(valued(await submitOffer(visitor, offer({ email })))).toEqual({ confirmed: false })
     await deliver()
     const [mail, ...more] = await mailbox(email)
     expect(more).toEqual([])
@@ -60,7 +60,7 @@ it('sends a visitor one email to confirm, without their text, and does nothing e
 
 it('emails organizers once it is confirmed, and tells them only its kind', async () => {
   await aMember('Olga', 'organizer')
-  valued(await sendOffer(visitor, offer()))
+  valued(await submitOffer(visitor, offer()))
   await deliver()
   const link = linkIn((await mailbox('ana@example.org'))[0])
   expect(await getOfferLink(visitor, link)).toMatchObject({ name: 'Mallory', email: 'ana@example.org', done: false })
@@ -74,7 +74,7 @@ it('emails organizers once it is confirmed, and tells them only its kind', async
 
 it('refuses a wrong or expired link, and that of a removed person', async () => {
   await aMember('Olga', 'organizer')
-  valued(await sendOffer(visitor, offer()))
+  valued(await submitOffer(visitor, offer()))
   await deliver()
   const link = linkIn((await mailbox('ana@example.org'))[0])
   const row = await db().offer.findFirstOrThrow()
@@ -89,7 +89,7 @@ it('refuses a wrong or expired link, and that of a removed person', async () => 
 })
 
 it('sends at most three emails an hour to an address, and answers the same past that', async () => {
-  const answers = await Promise.all(Array.from({ length: 6 }, () => sendOffer(visitor, offer())))
+  const answers = await Promise.all(Array.from({ length: 6 }, () => submitOffer(visitor, offer())))
   expect(new Set(answers.map((one) => JSON.stringify(one))).size).toBe(1)
   expect(await queued()).toHaveLength(3)
   expect(await db().offer.count()).toBe(6)
@@ -98,7 +98,7 @@ it('sends at most three emails an hour to an address, and answers the same past 
 it('sends each organizer three emails an hour, then one delayed email about the rest', async () => {
   const olga = await aMember('Olga', 'organizer')
   for (const name of ['Ana', 'Bo', 'Cy', 'Di', 'Ed', 'Flo'])
-    valued(await sendOffer(await aMember(name), offer({ name, email: `${name}@example.org` })))
+    valued(await submitOffer(await aMember(name), offer({ name, email: `${name}@example.org` })))
   expect(await queued()).toEqual(Array.from({ length: 4 }, () => `offer-arrived ${olga.email}`))
   const due = await db().$queryRaw<{ late: boolean; mailId: string }[]>`
     SELECT j.run_at > now() + interval '50 minutes' AS late, m."id"::text AS "mailId" FROM graphile_worker.jobs j
@@ -114,9 +114,9 @@ it('sends each organizer three emails an hour, then one delayed email about the 
 it('needs no confirmation for a member’s own address, three times an hour', async () => {
   await aMember('Olga', 'organizer')
   const ana = await aMember('Ana')
-  expect(valued(await sendOffer(ana, offer()))).toEqual({ confirmed: true })
-  expect(valued(await sendOffer(ana, offer({ email: 'bo@example.org' })))).toEqual({ confirmed: false })
-  const codes = await Promise.all([1, 2, 3, 4].map(() => sendOffer(ana, offer())))
+  expect(valued(await submitOffer(ana, offer()))).toEqual({ confirmed: true })
+  expect(valued(await submitOffer(ana, offer({ email: 'bo@example.org' })))).toEqual({ confirmed: false })
+  const codes = await Promise.all([1, 2, 3, 4].map(() => submitOffer(ana, offer())))
   expect(codes.map(codeOf).sort()).toEqual(['ok', 'ok', 'too-many', 'too-many'])
   expect(await queued()).toEqual([
     'offer-arrived olga@example.org',
@@ -125,7 +125,7 @@ it('needs no confirmation for a member’s own address, three times an hour', as
     'offer-request bo@example.org',
   ])
   await db().person.update({ where: { id: ana.id }, data: { removedAt: new Date() } })
-  expect(codeOf(await sendOffer(ana, offer()))).toBe('removed')
+  expect(codeOf(await submitOffer(ana, offer()))).toBe('removed')
 })
 
 it('gets one of two answers that are sent at once, and shows who answered', async () => {

@@ -2,7 +2,7 @@ import { beforeEach, expect, it } from 'vitest'
 import type { Member } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { sendOffer } from '#lib/people/offers/commands'
+import { submitOffer } from '#lib/people/offers/commands'
 import { getOffer, getOffers } from '#lib/people/offers/queries'
 import { offerBody, offerListQuery } from '#lib/people/offers/schema'
 import { labeledAnswersOf } from '#lib/people/offers/view-forms'
@@ -36,7 +36,7 @@ it('finds a room for 40 in March', async () => {
     Barn: { capacity: '60', from: '2027-04-01' },
   }
   for (const [venue, facts] of Object.entries(rooms)) {
-    valued(await sendOffer(olga, offerBody.parse({ ...room, venue, ...facts })))
+    valued(await submitOffer(olga, offerBody.parse({ ...room, venue, ...facts })))
     // Three an hour are allowed.
     await db().offer.updateMany({ data: { confirmedAt: new Date(0) } })
   }
