@@ -16,7 +16,7 @@ export async function getOffers(actor: Actor, listQuery: OfferListOptions): Prom
 }
 
 /** The offers planned for an event. Empty unless the actor is an organizer. */
-export async function getPlannedOffers(actor: Actor, eventId: string): Promise<ListedOffer[]> {
+export async function getOffersForEvent(actor: Actor, eventId: string): Promise<ListedOffer[]> {
   return isOrganizer(actor) ? store.listPlannedOffers(eventId) : []
 }
 

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { newId } from '#lib/ids'
 import { addOfferNote, answerOffer, deleteOfferNote } from '#lib/people/offers/commands-organizers'
-import { getOffer, getOffers, getPlannedOffers } from '#lib/people/offers/queries'
+import { getOffer, getOffers, getOffersForEvent } from '#lib/people/offers/queries'
 import { offerStates } from '#lib/people/offers/view'
 import { forgetMe } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
@@ -137,8 +137,8 @@ it('names the event that it is planned for', async () => {
   expect((await seen(id)).state).toBe('new')
   valued(await markVolunteerOfferPlanned(olga, { id, eventId: event.id }))
   expect(await seen(id)).toMatchObject({ state: 'planned', event: { title: 'Coffee Chat', canceled: false } })
-  expect(await getPlannedOffers(olga, event.id)).toMatchObject([{ id, name: 'Vic' }])
-  expect(await getPlannedOffers(await aMember('Mia'), event.id)).toEqual([])
+  expect(await getOffersForEvent(olga, event.id)).toMatchObject([{ id, name: 'Vic' }])
+  expect(await getOffersForEvent(await aMember('Mia'), event.id)).toEqual([])
   await db().event.delete({ where: { id: event.id } })
   expect(await seen(id)).toMatchObject({ state: 'planned', event: null })
 })

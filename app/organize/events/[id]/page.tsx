@@ -12,7 +12,7 @@ import { mayEditEvents } from '#lib/events/policy'
 import { getEventWithGuestCounts } from '#lib/events/queries'
 import { eventUrl } from '#lib/events/queries-calendar'
 import { paths } from '#lib/paths'
-import { getPlannedOffers } from '#lib/people/offers/queries'
+import { getOffersForEvent } from '#lib/people/offers/queries'
 import { publish, remove, restore, withdraw } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: event', robots: { index: false } }
@@ -53,7 +53,7 @@ export default async function OrganizeEventPage({
         url={eventUrl(event)}
         {...(await getLatestGuests(actor, id))}
       />
-      <OffersPlannedForEvent offers={await getPlannedOffers(actor, id)} />
+      <OffersPlannedForEvent offers={await getOffersForEvent(actor, id)} />
       {edits ? (
         <CancelOrDeleteEvent
           event={event}
