@@ -8,7 +8,7 @@ import { SiteMarkdown } from '#components/site/site-markdown.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { getEventsWithOpenRoles } from '#lib/events/roles/queries'
 import { paths } from '#lib/paths'
-import { getWantedTopics } from '#lib/people/offers/queries'
+import { getRequestedTalkTopics } from '#lib/people/offers/queries'
 import { getLinkedSiteTexts } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/current'
 
@@ -34,7 +34,7 @@ export default async function GetInvolvedPage(): Promise<ReactNode> {
       />
       <GetInvolvedCards />
       <EventsWithOpenRoles events={wanted} />
-      <WantedTalks topics={await getWantedTopics(actor)} />
+      <WantedTalks topics={await getRequestedTalkTopics(actor)} />
       <div className="mt-12 sm:mt-16">
         <SiteMarkdown text={texts.call} under={1} />
       </div>

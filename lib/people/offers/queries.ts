@@ -36,7 +36,7 @@ export async function getTalkMatches(actor: Actor, offerId: string | null = null
 }
 
 /** The topics that people want to learn about and that organizers have published. Visible to everyone. */
-export async function getWantedTopics(_actor: Actor): Promise<string[]> {
+export async function getRequestedTalkTopics(_actor: Actor): Promise<string[]> {
   return listWantedTopics()
 }
 

@@ -10,7 +10,7 @@ import { getEventRoles, getTalks } from '#lib/events/roles/queries'
 import { readRoles } from '#lib/events/roles/store'
 import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import { publishTalkTopic } from '#lib/people/offers/commands-organizers'
-import { getWantedTopics } from '#lib/people/offers/queries'
+import { getRequestedTalkTopics } from '#lib/people/offers/queries'
 import { createOffer } from '#lib/people/offers/store'
 import { aMember, anEvent, aPerson, codeOf, rsvpsOf, valued } from '#tests/support/factories'
 import { deliver, mailbox } from '#tests/support/mails'
@@ -81,7 +81,7 @@ it('shows a published talk only while it is planned and its speaker comes', asyn
   valued(await setVolunteerOfferState(olga, { id, state: 'talking' }))
   valued(await undoCancelAsMember(sam, event.id))
   expect(await holders(event)).toEqual([])
-  expect(await getWantedTopics(visitor)).toEqual([])
+  expect(await getRequestedTalkTopics(visitor)).toEqual([])
 })
 
 it('refuses to save over what another organizer did to an offer', async () => {

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { setVolunteerOfferState } from '#lib/events/roles/planned-offers'
 import { newId } from '#lib/ids'
 import { publishTalkTopic } from '#lib/people/offers/commands-organizers'
-import { getWantedTopics } from '#lib/people/offers/queries'
+import { getRequestedTalkTopics } from '#lib/people/offers/queries'
 import { aMember, codeOf, fromNow, valued } from '#tests/support/factories'
 
 async function aWish(topic: string, age = 0, side = 'learn'): Promise<string> {
@@ -18,12 +18,12 @@ it('shows everyone only topics that an organizer published, as they wrote them, 
   const olga = await aMember('Olga', 'organizer')
   const [old, late] = [await aWish('Ask Leo about clocks', 2000), await aWish('Raft', 1000)]
   await aWish('Private')
-  expect(await getWantedTopics(visitor)).toEqual([])
+  expect(await getRequestedTalkTopics(visitor)).toEqual([])
   valued(await publishTalkTopic(olga, { id: old, topic: 'Clocks' }))
   valued(await publishTalkTopic(olga, { id: late, topic: 'Raft' }))
-  expect(await getWantedTopics(visitor)).toEqual(['Raft', 'Clocks'])
+  expect(await getRequestedTalkTopics(visitor)).toEqual(['Raft', 'Clocks'])
   valued(await publishTalkTopic(olga, { id: late }))
-  expect(await getWantedTopics(visitor)).toEqual(['Clocks'])
+  expect(await getRequestedTalkTopics(visitor)).toEqual(['Clocks'])
 })
 
 it('hides a topic while its talk is planned or closed', async () => {
@@ -33,7 +33,7 @@ it('hides a topic while its talk is planned or closed', async () => {
   const shown = []
   for (const state of ['talking', 'planned', 'done', 'declined', 'new'] as const) {
     valued(await setVolunteerOfferState(olga, { id, state }))
-    shown.push((await getWantedTopics(visitor)).length)
+    shown.push((await getRequestedTalkTopics(visitor)).length)
   }
   expect(shown).toEqual([1, 0, 0, 0, 1])
 })
@@ -46,5 +46,5 @@ it('publishes nothing of someone who can explain, and nothing for anyone but org
     expect(codeOf(await publishTalkTopic(actor, { id: await aWish('Clocks'), topic: 'Clocks' }))).toBe(
       'organizers-only',
     )
-  expect(await getWantedTopics(visitor)).toEqual([])
+  expect(await getRequestedTalkTopics(visitor)).toEqual([])
 })
