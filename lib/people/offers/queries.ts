@@ -41,7 +41,7 @@ export async function getRequestedTalkTopics(_actor: Actor): Promise<string[]> {
 }
 
 /** What the page of a confirmation link shows. Null if the link no longer works. */
-export async function getOfferLink(
+export async function getOfferConfirmationPageData(
   _actor: Actor,
   text: string,
 ): Promise<{ kind: OfferKind; name: string; email: string; answers: Record<string, string>; done: boolean } | null> {

@@ -10,7 +10,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { paths } from '#lib/paths'
-import { getOfferLink } from '#lib/people/offers/queries'
+import { getOfferConfirmationPageData } from '#lib/people/offers/queries'
 import { offerFormFor } from '#lib/people/offers/view-forms'
 
 export const metadata: Metadata = { title: 'Your offer' }
@@ -19,7 +19,7 @@ export const metadata: Metadata = { title: 'Your offer' }
 export default async function OfferLinkPage({ params, searchParams }: PageProps<'/offer/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const offer = await getOfferLink(await currentActor(), token)
+  const offer = await getOfferConfirmationPageData(await currentActor(), token)
   if (!offer)
     return brokenLinkPage({
       lead: 'Links work for 7 days, and part of this one may be missing. You can send your offer again.',
