@@ -6,7 +6,7 @@ import { removedPerson } from '#lib/people/rules'
 import { findPersonByEmail, lockPerson } from '#lib/people/store'
 import { organizerAddresses } from '#lib/people/store-organizers'
 import { fail, ok, type Result } from '#lib/result'
-import { maxOffersPerHour, offerScope } from './rules.ts'
+import { maxOffersPerHour, offerTokenScope } from './rules.ts'
 import type { OfferInput } from './schema.ts'
 import * as store from './store.ts'
 import type { OfferKind } from './view-forms.ts'
@@ -50,7 +50,7 @@ export async function confirmOffer(text: string): Promise<Result<{ kind: OfferKi
   return transaction(async (tx) => {
     const offer = await store.lockOffer(tx, token.id)
     const now = await readDatabaseTime(tx)
-    if (!offer || checkToken(token, offerScope(offer), now) !== 'good') return badOfferLink()
+    if (!offer || checkToken(token, offerTokenScope(offer), now) !== 'good') return badOfferLink()
     const kind = offer.kind as OfferKind
     if (offer.confirmedAt) return ok({ kind })
     if ((await findPersonByEmail(tx, offer.email))?.removedAt) return removedPerson()

@@ -2,7 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { noSuchOffer, offerScope } from './rules.ts'
+import { noSuchOffer, offerTokenScope } from './rules.ts'
 import * as store from './store.ts'
 import { listOffers, type OfferListOptions } from './store-list.ts'
 import { listMatches } from './store-matches.ts'
@@ -47,7 +47,7 @@ export async function getOfferConfirmationPageData(
 ): Promise<{ kind: OfferKind; name: string; email: string; answers: Record<string, string>; done: boolean } | null> {
   const token = readToken(text)
   const offer = token && (await store.findOffer(token.id))
-  if (!offer || checkToken(token, offerScope(offer), new Date()) !== 'good') return null
+  if (!offer || checkToken(token, offerTokenScope(offer), new Date()) !== 'good') return null
   const { kind, name, email, answers, confirmedAt } = offer
   return {
     kind: kind as OfferKind,

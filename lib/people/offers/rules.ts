@@ -10,7 +10,7 @@ export const unconfirmedOfferDays = 7
 export const maxOffersPerHour = 3
 
 /** The values signed into the token of an offer's confirmation link. */
-export function offerScope(offer: { email: string }): TokenScope {
+export function offerTokenScope(offer: { email: string }): TokenScope {
   return { purpose: 'offer', subject: offer.email, generation: 0 }
 }
 

@@ -7,7 +7,7 @@ import { newId } from '#lib/ids'
 import { confirmOffer, submitOffer } from '#lib/people/offers/commands'
 import { answerOffer } from '#lib/people/offers/commands-organizers'
 import { getOffer, getOfferConfirmationPageData, getOffers } from '#lib/people/offers/queries'
-import { offerScope } from '#lib/people/offers/rules'
+import { offerTokenScope } from '#lib/people/offers/rules'
 import { type OfferInput, offerBody } from '#lib/people/offers/schema'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { workers } from '#lib/wire'
@@ -82,7 +82,7 @@ it('refuses a wrong or expired link, and that of a removed person', async () => 
   await deliver()
   const link = linkIn((await mailbox('ana@example.org'))[0])
   const row = await db().offer.findFirstOrThrow()
-  const old = makeToken(row.id, fromNow(-1000), offerScope(row))
+  const old = makeToken(row.id, fromNow(-1000), offerTokenScope(row))
   for (const wrong of ['', 'x', `${link.slice(0, -12)}AAAAAAAAAAAA`, link.replace(/^[^.]*/, newId()), old]) {
     expect(codeOf(await confirmOffer(wrong))).toBe('bad-link')
     expect(await getOfferConfirmationPageData(visitor, wrong)).toBeNull()
