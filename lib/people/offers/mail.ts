@@ -5,7 +5,7 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
-import { offerExpiry, offerTokenScope } from './rules.ts'
+import { offerConfirmationExpiryOf, offerTokenScope } from './rules.ts'
 import { countNewOffers, findOffer, findOfferMessage } from './store.ts'
 import { type OfferForm, type OfferKind, offerFormFor } from './view-forms.ts'
 
@@ -18,7 +18,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
     const offer = await findOffer(offerId)
     if (!offer || offer.confirmedAt) return null
     const site = await getSite(visitor)
-    const token = makeToken(offer.id, offerExpiry(offer.createdAt), offerTokenScope(offer))
+    const token = makeToken(offer.id, offerConfirmationExpiryOf(offer.createdAt), offerTokenScope(offer))
     return renderMail(
       `Confirm your ${formOf(offer).noun}: ${isolateBidi(site.name)}`,
       site,

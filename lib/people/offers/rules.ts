@@ -15,7 +15,7 @@ export function offerTokenScope(offer: { email: string }): TokenScope {
 }
 
 /** When the confirmation link expires. */
-export function offerExpiry(createdAt: Date): Date {
+export function offerConfirmationExpiryOf(createdAt: Date): Date {
   return new Date(createdAt.getTime() + unconfirmedOfferDays * 86_400_000)
 }
 
