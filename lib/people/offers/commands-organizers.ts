@@ -6,11 +6,11 @@ import { enqueueMail } from '#lib/mail/outbox'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readSite } from '#lib/site/store'
 import {
+  buildTalkMatchEmailTexts,
   checkMaySendOfferEmail,
   checkTalkMatch,
   eventIdOfTalk,
   isTalkRequest,
-  matchEmailTexts,
   noSuchOffer,
   offerChangedFailure,
 } from './rules.ts'
@@ -126,7 +126,11 @@ export async function emailTalkMatchToBothSides(
     const verdict = checkTalkMatch(learn, explain)
     if (!verdict.ok || !learn || !explain) return verdict
     if (!(await addMatch(tx, { learnId, explainId }, await readDatabaseTime(tx)))) return ok(null)
-    const texts = matchEmailTexts(topicOf(learn), topicOf(explain), Boolean((await readSite(tx))?.contactEmail))
+    const texts = buildTalkMatchEmailTexts(
+      topicOf(learn),
+      topicOf(explain),
+      Boolean((await readSite(tx))?.contactEmail),
+    )
     await emailOffer(tx, learn, texts.learn, actor.id)
     await emailOffer(tx, explain, texts.explain, actor.id)
     await recordAuditEntry(tx, actor, { act: 'offer-matched', subject: 'offer', subjectId: learnId })

@@ -66,7 +66,7 @@ export function checkTalkMatch(learn: Talk | null, explain: Talk | null): Result
 }
 
 /** The email texts for both sides of a match. Neither side learns the other's name or email address. */
-export function matchEmailTexts(
+export function buildTalkMatchEmailTexts(
   learnTopic: string,
   explainTopic: string,
   readsReplies: boolean,
