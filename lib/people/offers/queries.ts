@@ -5,7 +5,7 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 import { noSuchOffer, offerTokenScope } from './rules.ts'
 import * as store from './store.ts'
 import { listOffers, type OfferListOptions } from './store-list.ts'
-import { listMatches } from './store-matches.ts'
+import { listTalkMatches } from './store-matches.ts'
 import { listWantedTopics } from './store-wanted.ts'
 import type { ListedOffer, OfferPage, OfferView, TalkMatch } from './view.ts'
 import type { OfferKind } from './view-forms.ts'
@@ -32,7 +32,7 @@ export async function getOffer(actor: Actor, id: string): Promise<Result<OfferVi
  * pairs that organizers haven't introduced to each other yet. Empty unless the actor is an organizer.
  */
 export async function getTalkMatches(actor: Actor, offerId: string | null = null): Promise<TalkMatch[]> {
-  return isOrganizer(actor) ? listMatches({ offerId, limit: 10 }) : []
+  return isOrganizer(actor) ? listTalkMatches({ offerId, limit: 10 }) : []
 }
 
 /** The topics that people want to learn about and that organizers have published. Visible to everyone. */

@@ -55,7 +55,7 @@ async function readTypos(offerId: string | null): Promise<{ typo: string; word: 
  * other's title.
  * @param options.offerId - returns all matches of this offer; if null, returns all matches not yet introduced
  */
-export async function listMatches(options: { offerId: string | null; limit: number }): Promise<TalkMatch[]> {
+export async function listTalkMatches(options: { offerId: string | null; limit: number }): Promise<TalkMatch[]> {
   const { offerId, limit } = options
   const isWanted = offerId ? Prisma.sql`${offerId}::uuid IN (l."id", e."id")` : Prisma.sql`m."createdAt" IS NULL`
   const typos = await readTypos(offerId)
