@@ -15,7 +15,7 @@ import {
   offerChangedFailure,
 } from './rules.ts'
 import * as store from './store.ts'
-import { addMatch } from './store-matches.ts'
+import { recordTalkMatch } from './store-matches.ts'
 import { setPublicTopic } from './store-wanted.ts'
 
 /** Runs an organizer's command on a confirmed offer, which is locked until commit. */
@@ -125,7 +125,7 @@ export async function emailTalkMatchToBothSides(
     const [learn, explain] = [locked.get(learnId) ?? null, locked.get(explainId) ?? null]
     const verdict = checkTalkMatch(learn, explain)
     if (!verdict.ok || !learn || !explain) return verdict
-    if (!(await addMatch(tx, { learnId, explainId }, await readDatabaseTime(tx)))) return ok(null)
+    if (!(await recordTalkMatch(tx, { learnId, explainId }, await readDatabaseTime(tx)))) return ok(null)
     const texts = buildTalkMatchEmailTexts(
       topicOf(learn),
       topicOf(explain),

@@ -91,7 +91,11 @@ export async function listTalkMatches(options: { offerId: string | null; limit: 
 }
 
 /** Records that two people were introduced. Returns false if they already had been. */
-export async function addMatch(tx: Tx, match: { learnId: string; explainId: string }, now: Date): Promise<boolean> {
+export async function recordTalkMatch(
+  tx: Tx,
+  match: { learnId: string; explainId: string },
+  now: Date,
+): Promise<boolean> {
   const data = [{ ...match, createdAt: now }]
   return (await tx.offerMatch.createMany({ data, skipDuplicates: true })).count > 0
 }
