@@ -6,7 +6,7 @@ import { noSuchOffer, offerTokenScope } from './rules.ts'
 import * as store from './store.ts'
 import { listOffers, type OfferListOptions } from './store-list.ts'
 import { listTalkMatches } from './store-matches.ts'
-import { listWantedTopics } from './store-wanted.ts'
+import { listRequestedTalkTopics } from './store-wanted.ts'
 import type { ListedOffer, OfferPage, OfferView, TalkMatch } from './view.ts'
 import type { OfferKind } from './view-forms.ts'
 
@@ -37,7 +37,7 @@ export async function getTalkMatches(actor: Actor, offerId: string | null = null
 
 /** The topics that people want to learn about and that organizers have published. Visible to everyone. */
 export async function getRequestedTalkTopics(_actor: Actor): Promise<string[]> {
-  return listWantedTopics()
+  return listRequestedTalkTopics()
 }
 
 /** What the page of a confirmation link shows. Null if the link no longer works. */

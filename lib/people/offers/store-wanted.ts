@@ -3,7 +3,7 @@ import { db, type Tx } from '#lib/db/client'
 const maxShown = 30
 
 /** The published topics of talks that no one has planned yet, latest first. */
-export async function listWantedTopics(): Promise<string[]> {
+export async function listRequestedTalkTopics(): Promise<string[]> {
   const rows = await db().offer.findMany({
     where: {
       publicTopic: { not: null },
