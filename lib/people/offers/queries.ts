@@ -17,7 +17,7 @@ export async function getOffers(actor: Actor, listQuery: OfferListOptions): Prom
 
 /** The offers planned for an event. Empty unless the actor is an organizer. */
 export async function getOffersForEvent(actor: Actor, eventId: string): Promise<ListedOffer[]> {
-  return isOrganizer(actor) ? store.listPlannedOffers(eventId) : []
+  return isOrganizer(actor) ? store.listOffersForEvent(eventId) : []
 }
 
 /** One offer, for organizers. */

@@ -98,7 +98,7 @@ function toListedOffer(offer: Offer): ListedOffer | null {
 }
 
 /** The offers planned for an event, including those that are done. */
-export async function listPlannedOffers(eventId: string): Promise<ListedOffer[]> {
+export async function listOffersForEvent(eventId: string): Promise<ListedOffer[]> {
   const rows = await db().offer.findMany({ where: { eventId }, orderBy: [{ confirmedAt: 'asc' }, { id: 'asc' }] })
   return rows.flatMap((row) => toListedOffer(row) ?? []).filter(({ state }) => state === 'planned' || state === 'done')
 }
