@@ -18,7 +18,7 @@ export async function getSessions(actor: Actor): Promise<SessionView[]> {
 }
 
 /** Whether members can find the actor by name in the search. */
-export async function getFindable(actor: Actor): Promise<boolean> {
+export async function getOwnSearchVisibility(actor: Actor): Promise<boolean> {
   return actor.kind === 'member' && (await isFindable(db(), actor.id))
 }
 

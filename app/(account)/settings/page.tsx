@@ -22,7 +22,7 @@ import { getModeratedEvents } from '#lib/events/moderators'
 import { getMyRsvps, getSeriesForRegularSignup } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { getCalendarToken } from '#lib/people/calendar'
-import { getFindable, getPendingAddressChange, getSessions } from '#lib/people/queries-account'
+import { getOwnSearchVisibility, getPendingAddressChange, getSessions } from '#lib/people/queries-account'
 import { getSubscribed } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/current'
 import {
@@ -49,7 +49,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
     getSessions(actor),
     getPendingAddressChange(actor),
     getSubscribed(actor),
-    getFindable(actor),
+    getOwnSearchVisibility(actor),
     currentSite(),
     getCalendarToken(actor),
   ])
