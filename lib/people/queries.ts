@@ -10,7 +10,7 @@ import { readPersonDetails, searchPeople } from './store-organizers.ts'
 import type { ManagedPerson, PeoplePage, PeopleQuery } from './view-organizers.ts'
 
 /** The person that a sign-in link is for. `name` is null for someone new. Null if the link no longer works. */
-export async function getSignInLink(
+export async function getPersonBySignInLink(
   _actor: Actor,
   text: string,
 ): Promise<{ email: string; name: string | null } | null> {

@@ -5,7 +5,7 @@ import { readToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { requestSignIn, signInByCode, signInByLink } from '#lib/people/commands'
 import { ensureFirstOrganizer, makeOrganizer } from '#lib/people/commands-make-organizer'
-import { getSignInLink } from '#lib/people/queries'
+import { getPersonBySignInLink } from '#lib/people/queries'
 import { aPerson, codeOf, fromNow, valued } from '#tests/support/factories'
 import { outbox } from '#tests/support/mails'
 
@@ -55,7 +55,7 @@ it('lets a link of the command line work once, for ten minutes, until a newer on
   const old = await link()
   const used = await link()
   expect(codeOf(await follow(old))).toBe('sign-in-ended')
-  for (let look = 0; look < 2; look++) expect(await getSignInLink(visitor, used)).toMatchObject({ email: ana })
+  for (let look = 0; look < 2; look++) expect(await getPersonBySignInLink(visitor, used)).toMatchObject({ email: ana })
   valued(await follow(used))
   expect(codeOf(await follow(used))).toBe('sign-in-ended')
 

@@ -6,7 +6,7 @@ import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { requestSignIn, signInByCode, signInByLink, signOut, signOutEverywhere } from '#lib/people/commands'
 import { makeOrganizer } from '#lib/people/commands-make-organizer'
-import { getSignInLink, getSignInRequest } from '#lib/people/queries'
+import { getPersonBySignInLink, getSignInRequest } from '#lib/people/queries'
 import { signInScope } from '#lib/people/rules'
 import { aMember, anEvent, aPerson, codeOf, fromNow, linkOf, valued } from '#tests/support/factories'
 import { codeIn, deliver, mailbox, outbox, tokenIn } from '#tests/support/mails'
@@ -40,10 +40,11 @@ it('signs in by the code in the browser that asked, and returns to the page befo
 it('signs in by the link once, in any browser; opening it does nothing', async () => {
   await aPerson('Ana')
   const { token } = await asks()
-  for (let look = 0; look < 3; look++) expect(await getSignInLink(visitor, token)).toEqual({ email: ana, name: 'Ana' })
+  for (let look = 0; look < 3; look++)
+    expect(await getPersonBySignInLink(visitor, token)).toEqual({ email: ana, name: 'Ana' })
   valued(await byLink(token))
   expect(codeOf(await byLink(token))).toBe('sign-in-ended')
-  expect(await getSignInLink(visitor, token)).toBeNull()
+  expect(await getPersonBySignInLink(visitor, token)).toBeNull()
   expect(await db().session.count()).toBe(1)
 })
 

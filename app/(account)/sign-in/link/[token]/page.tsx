@@ -10,7 +10,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { paths } from '#lib/paths'
-import { getSignInLink } from '#lib/people/queries'
+import { getPersonBySignInLink } from '#lib/people/queries'
 
 export const metadata: Metadata = { title: 'Sign in' }
 
@@ -21,7 +21,7 @@ export default async function SignInLinkPage({
   setTokenPagePrivacyHeaders()
   const { token } = await params
   const actor = await currentActor()
-  const link = await getSignInLink(actor, token)
+  const link = await getPersonBySignInLink(actor, token)
   const { draft: draftId } = await searchParams
   const draft = await currentFormDraft('sign-in-link', draftId)
   const offered = await currentFormDraft('provider-name', draftId)
