@@ -54,7 +54,7 @@ export async function getPersonDetails(actor: Actor, id: string): Promise<Result
 /**
  * The sample person that local mode's one-click sign-in uses for this role. Null if there is none, or in production.
  */
-export async function getLocalPerson(role: 'organizer' | 'member'): Promise<{ name: string } | null> {
+export async function getSamplePersonForSignIn(role: 'organizer' | 'member'): Promise<{ name: string } | null> {
   if (env().mode !== 'local') return null
   const person = await findFirstPersonByRole(role)
   return person && { name: person.name }

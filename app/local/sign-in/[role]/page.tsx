@@ -8,7 +8,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { requireLocalRequest } from '#lib/http/local'
 import { paths } from '#lib/paths'
-import { getLocalPerson } from '#lib/people/queries'
+import { getSamplePersonForSignIn } from '#lib/people/queries'
 import { currentSite } from '#lib/site/current'
 
 export const metadata: Metadata = { title: 'Sign in' }
@@ -17,7 +17,7 @@ export const metadata: Metadata = { title: 'Sign in' }
 export default async function LocalSignInPage({ params }: PageProps<'/local/sign-in/[role]'>): Promise<ReactNode> {
   const { role } = await params
   if (!requireLocalRequest().ok || (role !== 'organizer' && role !== 'member')) return notFoundPage()
-  const person = await getLocalPerson(role)
+  const person = await getSamplePersonForSignIn(role)
   const site = await currentSite()
   if (!person && role === 'organizer' && site.stage === 'empty') redirect(paths.welcome())
   if (!person) return <NoAccountYet role={role} />
