@@ -29,7 +29,7 @@ export async function fileReport(_actor: Actor, report: ReportBody): Promise<Res
 }
 
 /** Saves an organizer's note on a report, and whether it is closed. */
-export async function answerReport(actor: Actor, answer: ReportAnswer): Promise<Result<null>> {
+export async function saveReportNoteAndStatus(actor: Actor, answer: ReportAnswer): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('read reports')
   return transaction(async (tx) => {
     const report = await lockReport(tx, answer.id)

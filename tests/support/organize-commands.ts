@@ -38,7 +38,7 @@ import {
   emailTalkMatchToBothSides,
   publishTalkTopic,
 } from '#lib/people/offers/commands-organizers'
-import { answerReport } from '#lib/people/reports'
+import { saveReportNoteAndStatus } from '#lib/people/reports'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { forgetPerson } from '#lib/privacy/commands'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
@@ -298,7 +298,8 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   },
   answerReport: async () => {
     const { id, revision } = await db().report.create({ data: { id: newId(), what: 'Somebody shouted.' } })
-    const run = (actor: Actor) => answerReport(actor, { id, revision, note: 'Spoke with both.', state: 'closed' })
+    const run = (actor: Actor) =>
+      saveReportNoteAndStatus(actor, { id, revision, note: 'Spoke with both.', state: 'closed' })
     return { run, act: 'report-saved', subjectId: id, again: 'edited-meanwhile' }
   },
   resendMail: async () => {

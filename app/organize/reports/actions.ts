@@ -4,13 +4,13 @@ import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { paths } from '#lib/paths'
-import { answerReport, getReport } from '#lib/people/reports'
+import { getReport, saveReportNoteAndStatus } from '#lib/people/reports'
 import { reportAnswer } from '#lib/people/schema-reports'
 
 /** Saves the note on a report, and closes or reopens it. */
 export async function saveReport(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, reportAnswer, {
-    command: answerReport,
+    command: saveReportNoteAndStatus,
     // The timestamp gives each success its own URL, so that the page resets the form.
     done: () => redirect(`${paths.organizeReports()}?done=saved&at=${Date.now()}`),
     stale: async (actor, { id }) => {

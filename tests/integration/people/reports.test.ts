@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { answerReport, countReportReaders, fileReport, getReports } from '#lib/people/reports'
+import { countReportReaders, fileReport, getReports, saveReportNoteAndStatus } from '#lib/people/reports'
 import { reportAnswer, reportBody } from '#lib/people/schema-reports'
 import { workers } from '#lib/wire'
 import { aMember, codeOf, valued } from '#tests/support/factories'
@@ -70,17 +70,20 @@ it('is for organizers only, and refuses a note on an older revision', async () =
   const answer = { id: report?.id ?? '', revision: 0, note: 'Spoke to both.', state: 'closed' } as const
   for (const other of [visitor, ana]) {
     expect(codeOf(await getReports(other))).toBe('organizers-only')
-    expect(codeOf(await answerReport(other, answer))).toBe('organizers-only')
+    expect(codeOf(await saveReportNoteAndStatus(other, answer))).toBe('organizers-only')
   }
-  const done = await Promise.all([answerReport(olga, answer), answerReport(olga, { ...answer, note: 'Other' })])
+  const done = await Promise.all([
+    saveReportNoteAndStatus(olga, answer),
+    saveReportNoteAndStatus(olga, { ...answer, note: 'Other' }),
+  ])
   expect(done.map(codeOf).sort()).toEqual(['edited-meanwhile', 'ok'])
   const closedAt = valued(await getReports(olga)).reports[0]?.closedAt
   expect(closedAt).toBeInstanceOf(Date)
-  valued(await answerReport(olga, { ...answer, revision: 1, note: 'More' }))
+  valued(await saveReportNoteAndStatus(olga, { ...answer, revision: 1, note: 'More' }))
   expect(valued(await getReports(olga)).reports[0]?.closedAt).toEqual(closedAt)
-  valued(await answerReport(olga, { ...answer, revision: 2, state: 'open' }))
+  valued(await saveReportNoteAndStatus(olga, { ...answer, revision: 2, state: 'open' }))
   expect(valued(await getReports(olga)).reports[0]).toMatchObject({ closedAt: null, revision: 3 })
-  expect(codeOf(await answerReport(olga, { ...answer, id: newId() }))).toBe('no-such-report')
+  expect(codeOf(await saveReportNoteAndStatus(olga, { ...answer, id: newId() }))).toBe('no-such-report')
   expect(await db().auditEntry.count({ where: { act: 'report-saved', actorId: olga.id } })).toBe(3)
 })
 
@@ -88,7 +91,7 @@ it('lists open reports first', async () => {
   const olga = await aMember('Olga', 'organizer')
   for (const one of ['first', 'second']) valued(await fileReport(visitor, { what: one }))
   const [second] = valued(await getReports(olga)).reports
-  valued(await answerReport(olga, { id: second?.id ?? '', revision: 0, note: '', state: 'closed' }))
+  valued(await saveReportNoteAndStatus(olga, { id: second?.id ?? '', revision: 0, note: '', state: 'closed' }))
   expect(valued(await getReports(olga)).reports.map((report) => report.what)).toEqual(['first', 'second'])
 })
 
