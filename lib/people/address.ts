@@ -16,7 +16,7 @@ import {
   addressChangeScope,
   addressTaken,
   isConfirmedByBoth,
-  isOpenChange,
+  isEmailChangePending,
 } from './rules-address.ts'
 import { deleteOtherSessions, lockPerson } from './store.ts'
 
@@ -98,7 +98,8 @@ async function confirmOrRefuse(
   if (!person || !change) return addressChangeEnded()
   const now = await readDatabaseTime(tx)
   if (action === 'confirm' && isConfirmedByBoth(change)) return ok(null)
-  if (!isOpenChange(change, now) || person.removedAt || person.email !== change.oldEmail) return addressChangeEnded()
+  if (!isEmailChangePending(change, now) || person.removedAt || person.email !== change.oldEmail)
+    return addressChangeEnded()
   if (action === 'refuse') {
     await endAddressChanges(tx, person.id, now)
     return ok(null)

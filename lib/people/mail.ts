@@ -10,7 +10,7 @@ import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { findAddressChange } from './address.ts'
 import { isSignInRequestOpen, signInScope } from './rules.ts'
-import { type AddressSide, addressChangeScope, isConfirmedByBoth, isOpenChange } from './rules-address.ts'
+import { type AddressSide, addressChangeScope, isConfirmedByBoth, isEmailChangePending } from './rules-address.ts'
 import { findPersonByEmail, findSignInRequest } from './store.ts'
 
 type Kinds = 'sign-in' | 'farewell' | 'role-changed' | 'address-from' | 'address-to' | 'address-changed'
@@ -20,7 +20,7 @@ const addressLink = (change: AddressChange, side: AddressSide) =>
 
 const findChangeIfOpen = async (changeId: string) => {
   const change = await findAddressChange(db(), changeId)
-  return change && isOpenChange(change, new Date()) ? change : null
+  return change && isEmailChangePending(change, new Date()) ? change : null
 }
 
 const becauseEmailEntered = 'You got this email because someone entered your email address on our site.'

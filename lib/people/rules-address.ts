@@ -17,7 +17,7 @@ export type AddressChangeState = {
 }
 
 /** Whether the change can still be confirmed. */
-export function isOpenChange(change: AddressChangeState, now: Date): boolean {
+export function isEmailChangePending(change: AddressChangeState, now: Date): boolean {
   return change.endedAt === null && now < change.expiresAt
 }
 
