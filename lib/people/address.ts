@@ -15,7 +15,7 @@ import {
   addressChangeHours,
   addressChangeScope,
   addressTaken,
-  isConfirmedByBoth,
+  isConfirmedByBothAddresses,
   isEmailChangePending,
 } from './rules-address.ts'
 import { deleteOtherSessions, lockPerson } from './store.ts'
@@ -97,7 +97,7 @@ async function confirmOrRefuse(
   const change = link && (await findAddressChange(tx, link.change.id))
   if (!person || !change) return addressChangeEnded()
   const now = await readDatabaseTime(tx)
-  if (action === 'confirm' && isConfirmedByBoth(change)) return ok(null)
+  if (action === 'confirm' && isConfirmedByBothAddresses(change)) return ok(null)
   if (!isEmailChangePending(change, now) || person.removedAt || person.email !== change.oldEmail)
     return addressChangeEnded()
   if (action === 'refuse') {
@@ -109,7 +109,7 @@ async function confirmOrRefuse(
     if (link.side === 'new' || change.newConfirmedAt) return addressTaken()
   }
   const agreed = await recordConfirmation(tx, change.id, link.side, now)
-  if (!isConfirmedByBoth(agreed)) return ok(null)
+  if (!isConfirmedByBothAddresses(agreed)) return ok(null)
   await replaceEmailAddress(tx, agreed)
   await endAddressChanges(tx, person.id, now)
   await deleteOtherSessions(tx, person.id, agreed.sessionId)

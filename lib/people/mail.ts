@@ -10,7 +10,12 @@ import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { findAddressChange } from './address.ts'
 import { isSignInRequestOpen, signInScope } from './rules.ts'
-import { type AddressSide, addressChangeScope, isConfirmedByBoth, isEmailChangePending } from './rules-address.ts'
+import {
+  type AddressSide,
+  addressChangeScope,
+  isConfirmedByBothAddresses,
+  isEmailChangePending,
+} from './rules-address.ts'
 import { findPersonByEmail, findSignInRequest } from './store.ts'
 
 type Kinds = 'sign-in' | 'farewell' | 'role-changed' | 'address-from' | 'address-to' | 'address-changed'
@@ -83,7 +88,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
   },
   'address-changed': async ({ changeId }) => {
     const change = await findAddressChange(db(), changeId)
-    if (!change || !isConfirmedByBoth(change)) return null
+    if (!change || !isConfirmedByBothAddresses(change)) return null
     const site = await getSite(visitor)
     const whom = site.contactEmail ? `write to ${site.contactEmail}` : 'tell an organizer'
     return renderMail(

@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { AddressChange } from '#lib/db/generated/client'
 import { findAddressChangeByToken, isEmailTaken } from './address.ts'
-import { type AddressSide, isConfirmedByBoth, isEmailChangePending } from './rules-address.ts'
+import { type AddressSide, isConfirmedByBothAddresses, isEmailChangePending } from './rules-address.ts'
 import { isFindable, listSessions } from './store.ts'
 import { deviceOf, type PendingAddressChange, type SessionView } from './view.ts'
 
@@ -44,7 +44,7 @@ export async function getAddressChange(_actor: Actor, token: string): Promise<Ad
   if (!link) return null
   const { change, side } = link
   const shown = { side, newEmail: change.newEmail, oldEmail: side === 'old' ? change.oldEmail : null }
-  if (isConfirmedByBoth(change)) return { ...shown, state: 'done' }
+  if (isConfirmedByBothAddresses(change)) return { ...shown, state: 'done' }
   if (!isEmailChangePending(change, new Date())) return { ...shown, state: 'ended' }
   if (side === 'old' ? change.oldConfirmedAt : change.newConfirmedAt) return { ...shown, state: 'waiting' }
   const taken = side === 'new' && (await isEmailTaken(db(), change.newEmail))

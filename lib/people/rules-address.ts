@@ -22,7 +22,9 @@ export function isEmailChangePending(change: AddressChangeState, now: Date): boo
 }
 
 /** Whether both email addresses have confirmed. */
-export function isConfirmedByBoth(change: Pick<AddressChangeState, 'oldConfirmedAt' | 'newConfirmedAt'>): boolean {
+export function isConfirmedByBothAddresses(
+  change: Pick<AddressChangeState, 'oldConfirmedAt' | 'newConfirmedAt'>,
+): boolean {
   return change.oldConfirmedAt !== null && change.newConfirmedAt !== null
 }
 
