@@ -13,8 +13,8 @@ import {
   type AddressSide,
   addressChangeEnded,
   addressChangeHours,
-  addressChangeScope,
   addressTaken,
+  emailChangeTokenScope,
   isConfirmedByBothAddresses,
   isEmailChangePending,
 } from './rules-address.ts'
@@ -66,7 +66,7 @@ export async function findAddressChangeByToken(
   const change = token && (await findAddressChange(tx, token.id))
   if (!token || !change) return null
   // Expired tokens are accepted, since the page says that the link has expired.
-  const isOf = (side: AddressSide) => checkToken(token, addressChangeScope(change, side), new Date()) !== 'bad'
+  const isOf = (side: AddressSide) => checkToken(token, emailChangeTokenScope(change, side), new Date()) !== 'bad'
   const side = (['old', 'new'] as const).find(isOf)
   return side ? { change, side } : null
 }

@@ -12,7 +12,7 @@ import { findAddressChange } from './address.ts'
 import { isSignInRequestOpen, signInScope } from './rules.ts'
 import {
   type AddressSide,
-  addressChangeScope,
+  emailChangeTokenScope,
   isConfirmedByBothAddresses,
   isEmailChangePending,
 } from './rules-address.ts'
@@ -21,7 +21,7 @@ import { findPersonByEmail, findSignInRequest } from './store.ts'
 type Kinds = 'sign-in' | 'farewell' | 'role-changed' | 'address-from' | 'address-to' | 'address-changed'
 
 const addressLink = (change: AddressChange, side: AddressSide) =>
-  env().siteUrl + paths.addressChange(makeToken(change.id, change.expiresAt, addressChangeScope(change, side)))
+  env().siteUrl + paths.addressChange(makeToken(change.id, change.expiresAt, emailChangeTokenScope(change, side)))
 
 const findChangeIfOpen = async (changeId: string) => {
   const change = await findAddressChange(db(), changeId)

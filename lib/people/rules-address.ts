@@ -29,7 +29,7 @@ export function isConfirmedByBothAddresses(
 }
 
 /** The token scope for the old or the new email address. One address's token can't confirm for the other. */
-export function addressChangeScope(
+export function emailChangeTokenScope(
   change: Pick<AddressChangeState, 'oldEmail' | 'newEmail'>,
   side: AddressSide,
 ): TokenScope {

@@ -2,7 +2,7 @@ import type { Member } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/address'
-import { addressChangeScope } from '#lib/people/rules-address'
+import { emailChangeTokenScope } from '#lib/people/rules-address'
 import { valued } from '#tests/support/factories'
 
 /** Changes a member's email address, confirmed from both sides. Sends no email and runs no job. */
@@ -10,7 +10,7 @@ export async function changeAddress(member: Member, email: string): Promise<Memb
   valued(await requestAddressChange(member, { email }))
   const change = await db().addressChange.findFirstOrThrow({ where: { personId: member.id, endedAt: null } })
   for (const side of ['old', 'new'] as const) {
-    const token = makeToken(change.id, change.expiresAt, addressChangeScope(change, side))
+    const token = makeToken(change.id, change.expiresAt, emailChangeTokenScope(change, side))
     valued(await confirmOrRefuseEmailChange({ token, action: 'confirm' }))
   }
   return { ...member, email }
