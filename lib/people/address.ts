@@ -11,9 +11,9 @@ import { notify } from '#lib/realtime/port'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import {
   type AddressSide,
-  addressChangeEnded,
   addressChangeHours,
   addressTaken,
+  emailChangeEndedError,
   emailChangeTokenScope,
   isConfirmedByBothAddresses,
   isEmailChangePending,
@@ -95,11 +95,11 @@ async function confirmOrRefuse(
   const link = await findAddressChangeByToken(tx, token)
   const person = link && (await lockPerson(tx, link.change.personId))
   const change = link && (await findAddressChange(tx, link.change.id))
-  if (!person || !change) return addressChangeEnded()
+  if (!person || !change) return emailChangeEndedError()
   const now = await readDatabaseTime(tx)
   if (action === 'confirm' && isConfirmedByBothAddresses(change)) return ok(null)
   if (!isEmailChangePending(change, now) || person.removedAt || person.email !== change.oldEmail)
-    return addressChangeEnded()
+    return emailChangeEndedError()
   if (action === 'refuse') {
     await endAddressChanges(tx, person.id, now)
     return ok(null)

@@ -39,7 +39,7 @@ export function emailChangeTokenScope(
 }
 
 /** The error for a change that was refused or canceled, or has expired. */
-export function addressChangeEnded(): ReturnType<typeof fail> {
+export function emailChangeEndedError(): ReturnType<typeof fail> {
   return fail('conflict', 'address-change-ended', 'This link no longer works. You can start over in Settings.')
 }
 
