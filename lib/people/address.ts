@@ -12,9 +12,9 @@ import { fail, ok, type Result, signInFirst } from '#lib/result'
 import {
   type AddressSide,
   addressChangeHours,
-  addressTaken,
   emailChangeEndedError,
   emailChangeTokenScope,
+  emailTakenError,
   isConfirmedByBothAddresses,
   isEmailChangePending,
 } from './rules-address.ts'
@@ -106,7 +106,7 @@ async function confirmOrRefuse(
   }
   if (await isEmailTaken(tx, change.newEmail)) {
     // Reveal that the new address is taken only to its owner, or to the actor after that owner has confirmed.
-    if (link.side === 'new' || change.newConfirmedAt) return addressTaken()
+    if (link.side === 'new' || change.newConfirmedAt) return emailTakenError()
   }
   const agreed = await recordConfirmation(tx, change.id, link.side, now)
   if (!isConfirmedByBothAddresses(agreed)) return ok(null)

@@ -44,6 +44,6 @@ export function emailChangeEndedError(): ReturnType<typeof fail> {
 }
 
 /** The error for an email address that has an account. Show it only to its owner, so that no one else learns this. */
-export function addressTaken(): ReturnType<typeof fail> {
+export function emailTakenError(): ReturnType<typeof fail> {
   return fail('conflict', 'address-taken', 'This email address already has an account. Sign in with it instead.')
 }
