@@ -6,7 +6,7 @@ import { personName } from './schema.ts'
 export type ProviderProfile = { email?: unknown; email_verified?: unknown; name?: unknown }
 
 /** The refusal if a provider cannot be reached. */
-export function providerDown(provider: string): ReturnType<typeof fail> {
+export function providerUnreachableError(provider: string): ReturnType<typeof fail> {
   return fail('conflict', 'provider-down', `We couldn’t reach ${provider}. Try again, or use your email.`)
 }
 

@@ -3,7 +3,7 @@ import { handleForm } from '#lib/http/handler/handle-form'
 import { limitProviderSignIns } from '#lib/http/limits'
 import { paths } from '#lib/paths'
 import { startProviderSignIn } from '#lib/people/api'
-import { providerDown } from '#lib/people/rules-providers'
+import { providerUnreachableError } from '#lib/people/rules-providers'
 import { fail, ok } from '#lib/result'
 
 /** Starts an OAuth sign-in by redirecting to the provider. */
@@ -16,7 +16,7 @@ export const POST = handleForm(
     const limited = await limitProviderSignIns(address)
     if (!limited.ok) return limited
     const started = await startOAuth(provider, body.to)
-    if (!started) return providerDown(provider.name)
+    if (!started) return providerUnreachableError(provider.name)
     return ok({ to: started.to, json: { to: started.to }, cookies: [started.cookie] })
   },
 )
