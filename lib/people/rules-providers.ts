@@ -11,7 +11,7 @@ export function providerUnreachableError(provider: string): ReturnType<typeof fa
 }
 
 /** The refusal if someone cancels at the provider, or the provider doesn't let them in. */
-export function providerRefused(provider: string): ReturnType<typeof fail> {
+export function providerRefusedError(provider: string): ReturnType<typeof fail> {
   return fail('conflict', 'provider-refused', `${provider} didn’t sign you in. Try again, or use your email.`)
 }
 

@@ -25,7 +25,7 @@ import {
   type ProviderProfile,
   providerExpired,
   providerFailed,
-  providerRefused,
+  providerRefusedError,
 } from '#lib/people/rules-providers'
 import { returnPath, signInBody } from '#lib/people/schema'
 import { type Failure, fail, ok, type Result } from '#lib/result'
@@ -84,7 +84,7 @@ async function readProviderProfile(
   pending: PendingSignIn | null,
 ): Promise<Result<ProviderProfile>> {
   if (!pending || pending.state !== query.state) return providerExpired(provider.name)
-  if (query.error === 'access_denied') return providerRefused(provider.name)
+  if (query.error === 'access_denied') return providerRefusedError(provider.name)
   const given = Object.entries(query).filter((pair): pair is [string, string] => pair[1] !== undefined)
   const profile = await finishOAuth(provider, Object.fromEntries(given), pending)
   return profile ? ok(profile) : providerFailed(provider.name)
