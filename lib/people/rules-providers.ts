@@ -16,7 +16,7 @@ export function providerRefusedError(provider: string): ReturnType<typeof fail> 
 }
 
 /** The refusal if the provider's callback doesn't match a pending sign-in of this browser. */
-export function providerExpired(provider: string): ReturnType<typeof fail> {
+export function providerSignInExpiredError(provider: string): ReturnType<typeof fail> {
   const message = `That sign-in with ${provider} expired, or you started another one. Try again, or use your email.`
   return fail('conflict', 'provider-expired', message)
 }

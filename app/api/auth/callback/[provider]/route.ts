@@ -23,9 +23,9 @@ import {
   checkProviderProfile,
   cookiesNeeded,
   type ProviderProfile,
-  providerExpired,
   providerFailed,
   providerRefusedError,
+  providerSignInExpiredError,
 } from '#lib/people/rules-providers'
 import { returnPath, signInBody } from '#lib/people/schema'
 import { type Failure, fail, ok, type Result } from '#lib/result'
@@ -83,7 +83,7 @@ async function readProviderProfile(
   query: Record<string, string | undefined>,
   pending: PendingSignIn | null,
 ): Promise<Result<ProviderProfile>> {
-  if (!pending || pending.state !== query.state) return providerExpired(provider.name)
+  if (!pending || pending.state !== query.state) return providerSignInExpiredError(provider.name)
   if (query.error === 'access_denied') return providerRefusedError(provider.name)
   const given = Object.entries(query).filter((pair): pair is [string, string] => pair[1] !== undefined)
   const profile = await finishOAuth(provider, Object.fromEntries(given), pending)
