@@ -22,7 +22,7 @@ export function providerSignInExpiredError(provider: string): ReturnType<typeof 
 }
 
 /** The refusal if the provider's response is unusable. */
-export function providerFailed(provider: string): ReturnType<typeof fail> {
+export function providerBadResponseError(provider: string): ReturnType<typeof fail> {
   return fail('conflict', 'provider-failed', `Signing in with ${provider} didn’t work. Try again, or use your email.`)
 }
 

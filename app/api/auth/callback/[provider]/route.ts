@@ -23,7 +23,7 @@ import {
   checkProviderProfile,
   cookiesNeeded,
   type ProviderProfile,
-  providerFailed,
+  providerBadResponseError,
   providerRefusedError,
   providerSignInExpiredError,
 } from '#lib/people/rules-providers'
@@ -87,5 +87,5 @@ async function readProviderProfile(
   if (query.error === 'access_denied') return providerRefusedError(provider.name)
   const given = Object.entries(query).filter((pair): pair is [string, string] => pair[1] !== undefined)
   const profile = await finishOAuth(provider, Object.fromEntries(given), pending)
-  return profile ? ok(profile) : providerFailed(provider.name)
+  return profile ? ok(profile) : providerBadResponseError(provider.name)
 }
