@@ -27,7 +27,7 @@ export function providerBadResponseError(provider: string): ReturnType<typeof fa
 }
 
 /** The error when the browser comes back from the sign-in provider without our cookies. */
-export function cookiesNeeded(): ReturnType<typeof fail> {
+export function cookiesNeededError(): ReturnType<typeof fail> {
   const message =
     'Signing in needs cookies, and your browser didn’t keep ours. Allow cookies for this site, then try again.'
   return fail('conflict', 'cookies-needed', message)

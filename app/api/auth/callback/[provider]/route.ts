@@ -21,7 +21,7 @@ import { signInByProvider } from '#lib/people/commands'
 import { nameNeeded } from '#lib/people/rules'
 import {
   checkProviderProfile,
-  cookiesNeeded,
+  cookiesNeededError,
   type ProviderProfile,
   providerBadResponseError,
   providerRefusedError,
@@ -48,7 +48,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   }
 
   // The request that starts a sign-in sets the browser's cookie. If it is missing now, the browser blocks cookies.
-  if (browser.cookie) return redirectWithFailure(cookiesNeeded().failure)
+  if (browser.cookie) return redirectWithFailure(cookiesNeededError().failure)
   const limited = await limitProviderSignIns(address)
   const answered = limited.ok ? await readProviderProfile(provider, query, pending) : limited
   if (!answered.ok) return redirectWithFailure(answered.failure)
