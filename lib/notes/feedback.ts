@@ -8,7 +8,7 @@ import { idArrayParameterSql, prepared } from '#lib/db/prepared'
 import { linkRsvpToParticipant } from '#lib/events/check-in/store-attendance'
 import { type Feedback, feedbackTokenScope } from '#lib/events/schema-feedback'
 import { findGuest, findNextPublishedEvent, listComments, saveComment, saveRating } from '#lib/events/store-feedback'
-import { removedPerson } from '#lib/people/rules'
+import { personBlockedError } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
 import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
@@ -79,7 +79,7 @@ export async function submitFeedback(
     const now = await readDatabaseTime(tx)
     const rsvp = await findRsvpByFeedbackToken(tx, text, now)
     if (!rsvp) return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
-    if ((await lockPerson(tx, rsvp.personId))?.removedAt !== null) return removedPerson()
+    if ((await lockPerson(tx, rsvp.personId))?.removedAt !== null) return personBlockedError()
     const guestId = guestIdFromCookie(cookies, rsvp.eventId)
     if (guestId) await linkRsvpToParticipant(tx, rsvp.id, guestId)
     if (act.action === 'rate') await saveRating(tx, rsvp.id, act.value)

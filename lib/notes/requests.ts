@@ -12,7 +12,7 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, renderMail } from '#lib/mail/layout'
 import { enqueueMail, enqueueMails } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
-import { removedPerson } from '#lib/people/rules'
+import { personBlockedError } from '#lib/people/rules'
 import { lockExistingPerson } from '#lib/people/store'
 import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
 import { badSubscriptionLink, confirmationDays, subscriptionRequestExpiry } from '#lib/people/subscriptions/rules'
@@ -47,7 +47,7 @@ export async function confirmNotesRequest(token: string): Promise<Result<null>> 
     const request = await findNotesRequestByToken(tx, token, now)
     if (!request) return badSubscriptionLink()
     const { id, eventId, email, subscribe, createdAt: askedAt } = request
-    if ((await lockExistingPerson(tx, email))?.removedAt) return removedPerson()
+    if ((await lockExistingPerson(tx, email))?.removedAt) return personBlockedError()
     // Subscribe only on the first confirmation, so that reopening an old link does not undo an unsubscribe.
     if (!(await confirmRequest(tx, id, now))) return ok(null)
     if (subscribe) await subscribeConfirmed(tx, { email, source: 'event', askedAt })

@@ -8,7 +8,7 @@ export const signInTries = 5
 export type SignInState = { endedAt: Date | null; expiresAt: Date; tries: number }
 
 /** The refusal for a person who is blocked. */
-export function removedPerson(): ReturnType<typeof fail> {
+export function personBlockedError(): ReturnType<typeof fail> {
   return fail('forbidden', 'removed', 'This email address has been blocked from this site.')
 }
 

@@ -12,7 +12,7 @@ import { findEvent, findEventBySlug, findRsvp, findRsvps, lockSeats } from '#lib
 import { readEventById } from '#lib/events/store-read'
 import { expiredInvitationCookie, makeInvitationCookie, readInvitationCookie } from '#lib/http/seat-cookie'
 import { newId } from '#lib/ids'
-import { removedPerson } from '#lib/people/rules'
+import { personBlockedError } from '#lib/people/rules'
 import { findPersonByEmail, lockPeopleByEmail, savePerson } from '#lib/people/store'
 import { ok, type Result } from '#lib/result'
 import type { InvitationInput } from './schema.ts'
@@ -164,7 +164,7 @@ async function acceptInvitations(
   acceptances: readonly Acceptance[],
 ): Promise<Result<{ created: boolean }[]>> {
   const people = await lockPeopleByEmail(tx, acceptances)
-  if (people.some(({ person }) => person.removedAt)) return removedPerson()
+  if (people.some(({ person }) => person.removedAt)) return personBlockedError()
   // A subscriber may have deleted their data or changed their address while this transaction waited for the lock.
   const subscribers = acceptances.map(({ subscriptionId: id, email }) => ({ id, email }))
   if ((await tx.subscription.count({ where: { OR: subscribers } })) < acceptances.length) return invalidLinkError()

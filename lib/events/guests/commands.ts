@@ -11,7 +11,7 @@ import { approveRsvps, fillFreeSeatsFromWaitlist, type LockedSeats } from '#lib/
 import * as store from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { isolateBidi } from '#lib/mail/layout'
-import { removedPerson } from '#lib/people/rules'
+import { personBlockedError } from '#lib/people/rules'
 import { lockPerson, lockPersonByEmail } from '#lib/people/store'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { guestState, isActiveRsvp, isOnWaitlist, type RsvpState, type RsvpStatus } from './rules.ts'
@@ -63,7 +63,7 @@ export async function addGuest(
   // Any failure rolls back the transaction, so that no newly created Person row remains.
   return runTransactionOrRollBack(async (tx) => {
     const { person } = await lockPersonByEmail(tx, guest.email, guest.name)
-    if (person.removedAt) return removedPerson()
+    if (person.removedAt) return personBlockedError()
     const seats = await store.lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
     const before = await readChangedGuest(tx, eventId, person)

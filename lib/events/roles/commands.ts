@@ -10,7 +10,7 @@ import { checkEventAcceptsRsvps, noSuchEvent } from '#lib/events/rules'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { lockSeats, removeModerator } from '#lib/events/store'
 import { newId } from '#lib/ids'
-import { removedPerson } from '#lib/people/rules'
+import { personBlockedError } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { notify } from '#lib/realtime/port'
 import { ok, type Result, signInFirst } from '#lib/result'
@@ -28,7 +28,7 @@ export async function volunteerForRole(actor: Actor, eventId: string, role: Even
   // Any failure rolls back the transaction, so that a member who gets no seat isn't left on the waitlist.
   return limitConcurrency(() =>
     runTransactionOrRollBack<null>(async (tx) => {
-      if ((await lockPerson(tx, actor.id))?.removedAt !== null) return removedPerson()
+      if ((await lockPerson(tx, actor.id))?.removedAt !== null) return personBlockedError()
       const seats = await lockSeats(tx, eventId)
       if (!seats) return noSuchEvent()
       const open = checkEventAcceptsRsvps(seats.event, seats.now)

@@ -8,7 +8,7 @@ import type { LockedSeats } from '#lib/events/seats/commands'
 import { findRsvps, lockSeats } from '#lib/events/store'
 import { findRequestContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
-import { removedPerson } from '#lib/people/rules'
+import { personBlockedError } from '#lib/people/rules'
 import { createSessions, lockPeopleByEmail, type NewSession } from '#lib/people/store'
 import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
 import { fail, ok, type Result } from '#lib/result'
@@ -69,7 +69,7 @@ async function confirmRsvpBatch(
   attempts: readonly ConfirmAttempt[],
 ): Promise<Result<RsvpActionResult[]>> {
   const people = await lockPeopleByEmail(tx, attempts)
-  if (people.some(({ person }) => person.removedAt)) return removedPerson()
+  if (people.some(({ person }) => person.removedAt)) return personBlockedError()
   const seats = await lockSeats(tx, eventId)
   if (!seats) return noSuchEvent()
   const requests = await findRsvpRequests(

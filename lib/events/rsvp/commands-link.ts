@@ -5,7 +5,7 @@ import { mayLinkActForGuest } from '#lib/events/rules'
 import type { RsvpAction } from '#lib/events/schema'
 import { limitRsvpLinkActions } from '#lib/http/limits'
 import { newId } from '#lib/ids'
-import { removedPerson } from '#lib/people/rules'
+import { personBlockedError } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { cancelRsvpByLink, resolveRsvpLink, undoCancelByLink } from './commands.ts'
@@ -85,7 +85,7 @@ async function changeRsvp(
     if (limited?.ok === false) return limited
     const person = rsvp && (await lockPerson(tx, rsvp.personId))
     if (!person) return fail('conflict', 'not-confirmed', 'Confirm your RSVP first.')
-    if (person.removedAt) return removedPerson()
+    if (person.removedAt) return personBlockedError()
     const role = await hasPrivilegedRole(tx, person)
     const call = { eventId, commandId: answers.id ?? newId(), role, signsIn: false, topics }
     const result = await saveGuestNameAndTopic(tx, actor, person, answers, call)
@@ -108,7 +108,7 @@ async function carryOverOrDropTopic(
     if (limited?.ok === false) return limited
     const person = rsvp && (await lockPerson(tx, rsvp.personId))
     if (!person || rsvp.status === 'cancelled') return fail('conflict', 'not-confirmed', 'Confirm your RSVP first.')
-    if (person.removedAt) return removedPerson()
+    if (person.removedAt) return personBlockedError()
     const isTheirs = actor.kind === 'member' && actor.id === person.id
     const hasRoleNow = await hasPrivilegedRole(tx, person)
     if (!mayLinkActForGuest({ hasRole: hasRoleNow, hasSignedIn: person.hasSignedIn, isTheirs, signsIn: false }))

@@ -21,7 +21,7 @@ import { statusAfterUndo } from '#lib/events/seats/rules'
 import * as store from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { enqueueMail } from '#lib/mail/outbox'
-import { removedPerson } from '#lib/people/rules'
+import { personBlockedError } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
@@ -89,7 +89,7 @@ export async function rsvpAsMember(
   if (actor.kind !== 'member') return signInFirst()
   return limitConcurrency(() =>
     transaction(async (tx) => {
-      if ((await lockPerson(tx, actor.id))?.removedAt !== null) return removedPerson()
+      if ((await lockPerson(tx, actor.id))?.removedAt !== null) return personBlockedError()
       const seats = await store.lockSeats(tx, eventId)
       if (!seats) return noSuchEvent()
       const done = await seatOrWaitlistGuest(tx, seats, {
@@ -167,7 +167,7 @@ export async function lockRsvpByLink(
   const link = await resolveRsvpLink(tx, text)
   if (!link.ok) return link
   if (!link.value.rsvp) return fail('conflict', 'not-confirmed', 'Confirm your RSVP first.')
-  if ((await lockPerson(tx, link.value.rsvp.personId))?.removedAt !== null) return removedPerson()
+  if ((await lockPerson(tx, link.value.rsvp.personId))?.removedAt !== null) return personBlockedError()
   const seats = await store.lockSeats(tx, link.value.eventId)
   const rsvp = seats && (await store.findRsvp(tx, link.value.eventId, link.value.rsvp.personId))
   return rsvp ? ok({ seats, rsvp, email: link.value.email }) : invalidLinkError()
@@ -196,7 +196,7 @@ export async function undoCancelAsMember(actor: Actor, eventId: string): Promise
   if (actor.kind !== 'member') return signInFirst()
   return limitConcurrency(() =>
     transaction(async (tx) => {
-      if ((await lockPerson(tx, actor.id))?.removedAt !== null) return removedPerson()
+      if ((await lockPerson(tx, actor.id))?.removedAt !== null) return personBlockedError()
       const seats = await store.lockSeats(tx, eventId)
       const rsvp = seats && (await store.findRsvp(tx, eventId, actor.id))
       return rsvp ? undoLockedCancellation(tx, { seats, rsvp, email: actor.email }) : noSuchEvent()

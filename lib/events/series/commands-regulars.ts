@@ -9,7 +9,7 @@ import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { UnlimitedMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
-import { removedPerson } from '#lib/people/rules'
+import { personBlockedError } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { ok, type Result, signInFirst } from '#lib/result'
 import * as store from './store-regulars.ts'
@@ -21,7 +21,7 @@ import * as store from './store-regulars.ts'
 export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'on' | 'off'): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
-    if ((await lockPerson(tx, actor.id))?.removedAt !== null) return removedPerson()
+    if ((await lockPerson(tx, actor.id))?.removedAt !== null) return personBlockedError()
     if (to === 'off') {
       await store.removeRegular(tx, seriesId, actor.id)
       return ok(null)

@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { enqueueMail } from '#lib/mail/outbox'
-import { removedPerson } from '#lib/people/rules'
+import { personBlockedError } from '#lib/people/rules'
 import { findPersonByEmail, lockPerson } from '#lib/people/store'
 import { organizerAddresses } from '#lib/people/store-organizers'
 import { fail, ok, type Result } from '#lib/result'
@@ -32,7 +32,7 @@ export async function submitOffer(actor: Actor, input: OfferInput): Promise<Resu
       await enqueueMail(tx, { kind: 'offer-request', to: email, payload: { offerId }, limit: 'request' })
       return ok({ confirmed: false })
     }
-    if ((await lockPerson(tx, own.id))?.removedAt !== null) return removedPerson()
+    if ((await lockPerson(tx, own.id))?.removedAt !== null) return personBlockedError()
     const now = await readDatabaseTime(tx)
     if ((await store.countOffersInLastHour(tx, email, now)) >= maxOffersPerHour)
       return fail('limited', 'too-many', 'You’ve sent three offers this hour. Try again later.', {
@@ -53,7 +53,7 @@ export async function confirmOffer(text: string): Promise<Result<{ kind: OfferKi
     if (!offer || checkToken(token, offerTokenScope(offer), now) !== 'good') return badOfferLink()
     const kind = offer.kind as OfferKind
     if (offer.confirmedAt) return ok({ kind })
-    if ((await findPersonByEmail(tx, offer.email))?.removedAt) return removedPerson()
+    if ((await findPersonByEmail(tx, offer.email))?.removedAt) return personBlockedError()
     await store.confirmOfferRow(tx, offer.id, now)
     await notifyOrganizers(tx, offer.id)
     return ok({ kind })

@@ -4,7 +4,7 @@ import { checkToken, readToken } from '#lib/auth/token'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { findRequestContext } from '#lib/http/context'
 import { enqueueMail } from '#lib/mail/outbox'
-import { removedPerson } from '#lib/people/rules'
+import { personBlockedError } from '#lib/people/rules'
 import { lockExistingPerson, lockPerson } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
 import { badSubscriptionLink, canUndoUnsubscribe, subscribeRequestScope, unsubscribeScope } from './rules.ts'
@@ -54,7 +54,7 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
     const request = await store.findSubscriptionRequest(tx, token.id)
     if (!request || checkToken(token, subscribeRequestScope(request), await readDatabaseTime(tx)) !== 'good')
       return badSubscriptionLink()
-    if ((await lockExistingPerson(tx, request.email))?.removedAt) return removedPerson()
+    if ((await lockExistingPerson(tx, request.email))?.removedAt) return personBlockedError()
     // Check again under the lock, because this address's data may have been deleted in the meantime.
     if (!(await store.findSubscriptionRequest(tx, request.id))) return badSubscriptionLink()
     const { email, source, createdAt: askedAt, importedFrom, name } = request
@@ -106,7 +106,7 @@ export async function switchSubscription(
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
     const person = await lockPerson(tx, actor.id)
-    if (person?.removedAt !== null) return removedPerson()
+    if (person?.removedAt !== null) return personBlockedError()
     const now = await readDatabaseTime(tx)
     if (to === 'on') await subscribeConfirmed(tx, { email: person.email, source, askedAt: now })
     else await store.optOutOfEmails(tx, person.email, now)
