@@ -15,8 +15,8 @@ import {
   isSignInRequestOpen,
   nameNeeded,
   noSuchPerson,
-  signInEnded,
   signInMinutes,
+  signInRequestEndedError,
   signInScope,
   signInTries,
 } from './rules.ts'
@@ -153,7 +153,7 @@ export async function signInByCode(
   return transaction(async (tx) => {
     const request = await store.lockSignInRequest(tx, attempt.request)
     const now = await readDatabaseTime(tx)
-    if (!request || request.browser !== browser || !isSignInRequestOpen(request, now)) return signInEnded()
+    if (!request || request.browser !== browser || !isSignInRequestOpen(request, now)) return signInRequestEndedError()
     // Reject even the right code if the rate limit dropped its email. Otherwise an attacker could get more guesses by
     // making more requests.
     const unsent = await wasMailDropped(tx, { kind: 'sign-in', to: request.email, payload: { requestId: request.id } })
@@ -171,12 +171,12 @@ export async function signInByLink(
   userAgent: string,
 ): Promise<Result<SignedIn>> {
   const token = readToken(attempt.token)
-  if (!token) return signInEnded()
+  if (!token) return signInRequestEndedError()
   return transaction(async (tx) => {
     const request = await store.lockSignInRequest(tx, token.id)
     const now = await readDatabaseTime(tx)
-    if (!request || !isSignInRequestOpen(request, now)) return signInEnded()
-    if (checkToken(token, signInScope(request), now) !== 'good') return signInEnded()
+    if (!request || !isSignInRequestOpen(request, now)) return signInRequestEndedError()
+    if (checkToken(token, signInScope(request), now) !== 'good') return signInRequestEndedError()
     return finishSignIn(tx, request, attempt.name, userAgent, now)
   })
 }
@@ -213,7 +213,7 @@ export async function signInLocally(role: 'organizer' | 'member', userAgent: str
 }
 
 function wrongCode(left: number): ReturnType<typeof fail> {
-  if (left <= 0) return signInEnded()
+  if (left <= 0) return signInRequestEndedError()
   const message = `That’s not the right code. ${formatCount(left, 'try', 'tries')} left.`
   return fail('invalid', 'wrong-code', message, { fields: { code: [message] } })
 }

@@ -23,7 +23,7 @@ export function isSignInRequestOpen(request: SignInState, now: Date): boolean {
 }
 
 /** The refusal for a sign-in request that was used, has expired or had too many wrong codes. */
-export function signInEnded(): { ok: false; failure: { kind: 'conflict'; code: string; message: string } } {
+export function signInRequestEndedError(): { ok: false; failure: { kind: 'conflict'; code: string; message: string } } {
   return {
     ok: false,
     failure: { kind: 'conflict', code: 'sign-in-ended', message: 'This code or link no longer works. Get a new one.' },
