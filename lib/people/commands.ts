@@ -13,7 +13,7 @@ import { formatCount } from '#lib/wording'
 import {
   checkRoleChange,
   isSignInRequestOpen,
-  nameNeeded,
+  nameRequiredError,
   noSuchPerson,
   signInMinutes,
   signInRequestEndedError,
@@ -228,7 +228,7 @@ async function finishSignIn(
 ): Promise<Result<SignedIn>> {
   const known = await store.lockExistingPerson(tx, request.email)
   const person = known ?? (name ? (await store.lockPersonByEmail(tx, request.email, name)).person : null)
-  if (!person) return nameNeeded()
+  if (!person) return nameRequiredError()
   const begun = await beginSession(tx, person, request.returnTo, userAgent, now)
   if (begun.ok) await store.endSignInRequest(tx, request.id, now)
   return begun

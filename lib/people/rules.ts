@@ -31,7 +31,7 @@ export function signInRequestEndedError(): { ok: false; failure: { kind: 'confli
 }
 
 /** The refusal for someone new who has not given a name. */
-export function nameNeeded(): ReturnType<typeof fail> {
+export function nameRequiredError(): ReturnType<typeof fail> {
   const message = 'You’re new here. What name should others see?'
   return fail('invalid', 'name-needed', message, { fields: { name: [message] } })
 }

@@ -18,7 +18,7 @@ import { log } from '#lib/log'
 import { paths } from '#lib/paths'
 import { finishProviderSignIn } from '#lib/people/api'
 import { signInByProvider } from '#lib/people/commands'
-import { nameNeeded } from '#lib/people/rules'
+import { nameRequiredError } from '#lib/people/rules'
 import {
   checkProviderProfile,
   cookiesNeededError,
@@ -65,7 +65,10 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   if (!done.ok) return redirectWithFailure(done.failure)
   if ('link' in done.value) {
     const values = { name: checked.value.name ?? '' }
-    const draft = await saveRejectedForm(browser.hash, 'provider-name', { values, failure: nameNeeded().failure })
+    const draft = await saveRejectedForm(browser.hash, 'provider-name', {
+      values,
+      failure: nameRequiredError().failure,
+    })
     return redirectOrJsonResponse(303, [clearPendingSignInCookie()], `${done.value.link}?draft=${draft}`)
   }
   const { sessionId, email, to: next } = done.value
