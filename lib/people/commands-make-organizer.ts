@@ -7,7 +7,7 @@ import { paths } from '#lib/paths'
 import { notify } from '#lib/realtime/port'
 import { fail, ok, type Result } from '#lib/result'
 import { emailAddress } from '#lib/text'
-import { signInMinutes, signInScope } from './rules.ts'
+import { signInMinutes, signInTokenScope } from './rules.ts'
 import * as store from './store.ts'
 
 /**
@@ -54,5 +54,5 @@ async function createSignInLink(tx: Tx, email: string): Promise<string> {
     expiresAt,
   })
   await store.endSignInRequests(tx, { email, browser: commandLineBrowser, except: id, now })
-  return env().siteUrl + paths.signInLink(makeToken(id, expiresAt, signInScope({ email })))
+  return env().siteUrl + paths.signInLink(makeToken(id, expiresAt, signInTokenScope({ email })))
 }

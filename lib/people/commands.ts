@@ -17,7 +17,7 @@ import {
   noSuchPerson,
   signInMinutes,
   signInRequestEndedError,
-  signInScope,
+  signInTokenScope,
   signInTries,
 } from './rules.ts'
 import * as store from './store.ts'
@@ -176,7 +176,7 @@ export async function signInByLink(
     const request = await store.lockSignInRequest(tx, token.id)
     const now = await readDatabaseTime(tx)
     if (!request || !isSignInRequestOpen(request, now)) return signInRequestEndedError()
-    if (checkToken(token, signInScope(request), now) !== 'good') return signInRequestEndedError()
+    if (checkToken(token, signInTokenScope(request), now) !== 'good') return signInRequestEndedError()
     return finishSignIn(tx, request, attempt.name, userAgent, now)
   })
 }
@@ -197,7 +197,7 @@ export async function signInByProvider(
     if (person) return beginSession(tx, person, returnTo, userAgent, now)
     const expiresAt = new Date(now.getTime() + signInMinutes * 60_000)
     const id = await store.createSignInRequest(tx, { email, browser, returnTo, expiresAt })
-    return ok({ link: paths.signInLink(makeToken(id, expiresAt, signInScope({ email }))) })
+    return ok({ link: paths.signInLink(makeToken(id, expiresAt, signInTokenScope({ email }))) })
   })
 }
 

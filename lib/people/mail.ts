@@ -9,7 +9,7 @@ import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { findAddressChange } from './address.ts'
-import { isSignInRequestOpen, signInScope } from './rules.ts'
+import { isSignInRequestOpen, signInTokenScope } from './rules.ts'
 import {
   type AddressSide,
   emailChangeTokenScope,
@@ -36,7 +36,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     const request = await findSignInRequest(requestId)
     if (!request || !isSignInRequestOpen(request, new Date())) return null
     const site = await getSite(visitor)
-    const link = env().siteUrl + paths.signInLink(makeToken(request.id, request.expiresAt, signInScope(request)))
+    const link = env().siteUrl + paths.signInLink(makeToken(request.id, request.expiresAt, signInTokenScope(request)))
     return renderMail(
       `Sign in to ${isolateBidi(site.name)}`,
       site,

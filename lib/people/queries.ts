@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { isSignInRequestOpen, noSuchPerson, signInScope } from './rules.ts'
+import { isSignInRequestOpen, noSuchPerson, signInTokenScope } from './rules.ts'
 import { findFirstPersonByRole, findPersonByEmail, findSignInRequest } from './store.ts'
 import { readPersonDetails, searchPeople } from './store-organizers.ts'
 import type { ManagedPerson, PeoplePage, PeopleQuery } from './view-organizers.ts'
@@ -17,7 +17,7 @@ export async function getPersonBySignInLink(
   const token = readToken(text)
   const request = token && (await findSignInRequest(token.id))
   if (!request || !isSignInRequestOpen(request, new Date())) return null
-  if (checkToken(token, signInScope(request), new Date()) !== 'good') return null
+  if (checkToken(token, signInTokenScope(request), new Date()) !== 'good') return null
   const person = await findPersonByEmail(db(), request.email)
   return { email: request.email, name: person ? person.name : null }
 }

@@ -47,6 +47,6 @@ export function checkRoleChange(
 }
 
 /** The values signed into the token of a sign-in link. */
-export function signInScope(request: { email: string }): TokenScope {
+export function signInTokenScope(request: { email: string }): TokenScope {
   return { purpose: 'sign-in', subject: request.email, generation: 0 }
 }

@@ -7,7 +7,7 @@ import { db } from '#lib/db/client'
 import { requestSignIn, signInByCode, signInByLink, signOut, signOutEverywhere } from '#lib/people/commands'
 import { makeOrganizer } from '#lib/people/commands-make-organizer'
 import { getPersonBySignInLink, getSignInRequest } from '#lib/people/queries'
-import { signInScope } from '#lib/people/rules'
+import { signInTokenScope } from '#lib/people/rules'
 import { aMember, anEvent, aPerson, codeOf, fromNow, linkOf, valued } from '#tests/support/factories'
 import { codeIn, deliver, mailbox, outbox, tokenIn } from '#tests/support/mails'
 
@@ -103,7 +103,7 @@ it('refuses a token for another purpose or address', async () => {
   const forged = [
     linkOf(event, requestId, ana),
     makeToken(requestId, expiresAt, { purpose: 'rsvp', subject: ana, generation: 0 }),
-    makeToken(requestId, expiresAt, signInScope({ email: 'bo@example.org' })),
+    makeToken(requestId, expiresAt, signInTokenScope({ email: 'bo@example.org' })),
     token.slice(0, -2),
   ]
   for (const one of forged) expect(codeOf(await byLink(one, 'Ana'))).toBe('sign-in-ended')

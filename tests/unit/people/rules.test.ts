@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { checkRoleChange, isSignInRequestOpen, signInScope, signInTries } from '#lib/people/rules'
+import { checkRoleChange, isSignInRequestOpen, signInTokenScope, signInTries } from '#lib/people/rules'
 
 const now = new Date('2026-11-20T12:00:00Z')
 const open = { endedAt: null, expiresAt: new Date(now.getTime() + 1), tries: signInTries - 1 }
@@ -24,5 +24,5 @@ it.each<[string[], 'member' | 'organizer', boolean]>([
 })
 
 it('binds a sign-in link to its email address', () => {
-  expect(signInScope({ email: 'ana@example.org' })).not.toEqual(signInScope({ email: 'bo@example.org' }))
+  expect(signInTokenScope({ email: 'ana@example.org' })).not.toEqual(signInTokenScope({ email: 'bo@example.org' }))
 })
