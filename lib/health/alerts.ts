@@ -5,7 +5,7 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { enqueueMails } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
-import { organizerAddresses } from '#lib/people/store-organizers'
+import { listOrganizerEmails } from '#lib/people/store-organizers'
 import { getSite } from '#lib/site/queries'
 import { longHealthTimeoutMs, readHealthMeasurements } from './queries.ts'
 import { canEmailOrganizers, findProblems } from './rules.ts'
@@ -30,7 +30,7 @@ export async function alertOrganizers(now: Date): Promise<void> {
     await saveProblems(tx, problems, now, before(recoveryMs))
     for (const { check } of canEmailOrganizers(facts) ? problems : []) {
       if (!(await markProblemReported(tx, check, now, before(alertAfterMs)))) continue
-      const organizers = await organizerAddresses(tx)
+      const organizers = await listOrganizerEmails(tx)
       await enqueueMails(
         tx,
         organizers.map((to) => ({ kind: 'site-problem', to, payload: { check } })),

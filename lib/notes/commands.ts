@@ -7,7 +7,7 @@ import { isId } from '#lib/ids'
 import { enqueueMails } from '#lib/mail/outbox'
 import { pictureIdOf } from '#lib/markdown/links'
 import { type Rendered, renderMarkdown, renderMarkdownOrThrow } from '#lib/markdown/render'
-import { organizerAddresses } from '#lib/people/store-organizers'
+import { listOrganizerEmails } from '#lib/people/store-organizers'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readPictureSizes } from '#lib/site/pictures/store'
 import { createVersions, deleteIdleVersions, saveVersion } from '#lib/site/store-versions'
@@ -86,7 +86,7 @@ async function emailEditors(
   const eventId = event.id
   const where = { eventRoles: { some: { eventId, role: 'note-taker' } } }
   const takers = (await tx.person.findMany({ where, select: { email: true } })).map(({ email }) => email)
-  const editors = new Set([...(await organizerAddresses(tx)), ...(await listModeratorEmails(tx, eventId)), ...takers])
+  const editors = new Set([...(await listOrganizerEmails(tx)), ...(await listModeratorEmails(tx, eventId)), ...takers])
   await enqueueMails(
     tx,
     [...editors].map((to) => ({ kind: 'notes-drafted', to, payload: { eventId, saved } })),

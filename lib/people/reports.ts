@@ -11,7 +11,7 @@ import { paths } from '#lib/paths'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import type { ReportAnswer, ReportBody } from './schema-reports.ts'
-import { organizerAddresses } from './store-organizers.ts'
+import { listOrganizerEmails } from './store-organizers.ts'
 
 /**
  * Files a report under the code of conduct. It is anonymous: the actor is not saved. Organizers get an email without
@@ -22,7 +22,7 @@ export async function fileReport(_actor: Actor, report: ReportBody): Promise<Res
   return transaction(async (tx) => {
     const reportId = newId()
     await tx.report.create({ data: { id: reportId, what, place, contact } })
-    for (const to of await organizerAddresses(tx))
+    for (const to of await listOrganizerEmails(tx))
       await enqueueMail(tx, { kind: 'report-filed', to, payload: { reportId }, limit: 'report', late: true })
     return ok(null)
   })
@@ -81,7 +81,7 @@ export async function getReport(actor: Actor, id: string): Promise<ReportView | 
 
 /** The number of organizers who can read a report. The report form shows it. */
 export async function countReportReaders(_actor: Actor): Promise<number> {
-  return (await organizerAddresses(db())).length
+  return (await listOrganizerEmails(db())).length
 }
 
 /** The email that tells organizers about new reports. It contains none of their text. */

@@ -78,7 +78,7 @@ export async function saveTags(tx: Tx, personId: string, tags: string[]): Promis
 }
 
 /** The email addresses of all organizers. */
-export async function organizerAddresses(tx: Tx): Promise<string[]> {
+export async function listOrganizerEmails(tx: Tx): Promise<string[]> {
   const where = { role: 'organizer', removedAt: null } as const
   const rows = await tx.person.findMany({ where, select: { email: true }, orderBy: { id: 'asc' } })
   return rows.map(({ email }) => email)

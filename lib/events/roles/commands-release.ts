@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { Event, Rsvp } from '#lib/db/generated/client'
 import { enqueueMail } from '#lib/mail/outbox'
-import { organizerAddresses } from '#lib/people/store-organizers'
+import { listOrganizerEmails } from '#lib/people/store-organizers'
 import type { EventRole } from './rules.ts'
 import { acceptRoleHolder, addRoleHolder, type HeldRole, removeRolesOf, rolesToRestore } from './store.ts'
 
@@ -14,7 +14,7 @@ export async function notifyOrganizersOfRoles(
   payload: { eventId: string; roles: EventRole[]; change: 'claimed' | 'returned' },
   by: string,
 ): Promise<void> {
-  for (const to of await organizerAddresses(tx))
+  for (const to of await listOrganizerEmails(tx))
     if (to !== by) await enqueueMail(tx, { kind: 'event-roles-changed', to, payload, limit: 'event-role', late: true })
 }
 

@@ -8,7 +8,7 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { enqueueMails } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
-import { organizerAddresses } from '#lib/people/store-organizers'
+import { listOrganizerEmails } from '#lib/people/store-organizers'
 import { getSite } from '#lib/site/queries'
 
 /** RSVPs that arrive within this many ms are reported in one email. */
@@ -24,7 +24,7 @@ export async function scheduleApprovalMail(tx: Tx, now: Date): Promise<void> {
 export async function queueApprovalMails(): Promise<void> {
   if ((await listPendingApprovals()).length === 0) return
   await transaction(async (tx) => {
-    const organizers = await organizerAddresses(tx)
+    const organizers = await listOrganizerEmails(tx)
     await enqueueMails(
       tx,
       organizers.map((to) => ({ kind: 'approval-needed', to, payload: {} })),

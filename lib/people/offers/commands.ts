@@ -4,7 +4,7 @@ import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { enqueueMail } from '#lib/mail/outbox'
 import { personBlockedError } from '#lib/people/rules'
 import { findPersonByEmail, lockPerson } from '#lib/people/store'
-import { organizerAddresses } from '#lib/people/store-organizers'
+import { listOrganizerEmails } from '#lib/people/store-organizers'
 import { fail, ok, type Result } from '#lib/result'
 import { maxOffersPerHour, offerTokenScope } from './rules.ts'
 import type { OfferInput } from './schema.ts'
@@ -67,6 +67,6 @@ const badOfferLink = () => fail('not-found', 'bad-link', 'This link no longer wo
  * last one instead of dropping it, so that no offer goes unnoticed.
  */
 async function notifyOrganizers(tx: Tx, offerId: string): Promise<void> {
-  for (const to of await organizerAddresses(tx))
+  for (const to of await listOrganizerEmails(tx))
     await enqueueMail(tx, { kind: 'offer-arrived', to, payload: { offerId }, limit: 'offer', late: true })
 }
