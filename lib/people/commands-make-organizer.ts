@@ -37,7 +37,7 @@ export async function ensureFirstOrganizer(email: string): Promise<void> {
 }
 
 async function promoteToOrganizer(tx: Tx, email: string): Promise<void> {
-  const { person } = await store.lockPersonByEmail(tx, email, 'Organizer')
+  const { person } = await store.lockOrCreatePersonByEmail(tx, email, 'Organizer')
   await store.reinstateOrganizer(tx, person.id)
   await notify(tx, 'quorum_person', person.id)
   const detail = { role: 'organizer' } as const

@@ -92,7 +92,7 @@ export async function addOrganizer(
     fail('invalid', 'invalid', message, { fields: { [field]: [message] } })
   return runTransactionOrRollBack(async (tx) => {
     if (!(await store.lockOrganizers(tx)).includes(actor.id)) return organizersOnly('change roles')
-    const { person } = await store.lockPersonByEmail(tx, email, '')
+    const { person } = await store.lockOrCreatePersonByEmail(tx, email, '')
     if (person.removedAt) return refuse('email', 'This person is blocked. Unblock them first.')
     if (!person.name) {
       const name = typed ?? (await tx.subscription.findUnique({ where: { email } }))?.name
@@ -227,7 +227,7 @@ async function finishSignIn(
   now: Date,
 ): Promise<Result<SignedIn>> {
   const known = await store.lockExistingPerson(tx, request.email)
-  const person = known ?? (name ? (await store.lockPersonByEmail(tx, request.email, name)).person : null)
+  const person = known ?? (name ? (await store.lockOrCreatePersonByEmail(tx, request.email, name)).person : null)
   if (!person) return nameRequiredError()
   const begun = await beginSession(tx, person, request.returnTo, userAgent, now)
   if (begun.ok) await store.endSignInRequest(tx, request.id, now)

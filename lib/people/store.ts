@@ -8,11 +8,11 @@ import { notify } from '#lib/realtime/port'
 type LockedPerson = { person: Person; isNew: boolean }
 
 /** The person with this email address, locked until commit. Creates them if there is none. */
-export async function lockPersonByEmail(tx: Tx, email: string, name: string): Promise<LockedPerson> {
+export async function lockOrCreatePersonByEmail(tx: Tx, email: string, name: string): Promise<LockedPerson> {
   return (await lockPeopleByEmail(tx, [{ email, name }]))[0] as LockedPerson
 }
 
-/** Like `lockPersonByEmail`, for several distinct email addresses. Returns each input with its person. */
+/** Like `lockOrCreatePersonByEmail`, for several distinct email addresses. Returns each input with its person. */
 export async function lockPeopleByEmail<T extends { email: string; name: string }>(
   tx: Tx,
   wanted: readonly T[],

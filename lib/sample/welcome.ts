@@ -7,7 +7,7 @@ import { log } from '#lib/log'
 import {
   createSession,
   lockFirstOrganizer,
-  lockPersonByEmail,
+  lockOrCreatePersonByEmail,
   markSignedIn,
   reinstateOrganizer,
   savePerson,
@@ -72,7 +72,7 @@ export async function startCommunity(
     const { logoVersion = 0, revision = 0 } = (await tx.site.findFirst()) ?? {}
     if (backupFolder) await deleteEverything(tx)
 
-    const { id } = (await lockPersonByEmail(tx, email, ownName)).person
+    const { id } = (await lockOrCreatePersonByEmail(tx, email, ownName)).person
     await reinstateOrganizer(tx, id)
     await savePerson(tx, id, { name: ownName, timeZone })
     await markSignedIn(tx, id)

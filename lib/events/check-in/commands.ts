@@ -7,7 +7,7 @@ import { enqueuePendingRsvpTopics } from '#lib/events/rsvp/held-topics'
 import { noSuchEvent } from '#lib/events/rules'
 import { fillFreeSeatsFromWaitlist, type LockedSeats } from '#lib/events/seats/commands'
 import { findRsvp, lockSeats } from '#lib/events/store'
-import { lockPerson, lockPersonByEmail, savePerson } from '#lib/people/store'
+import { lockOrCreatePersonByEmail, lockPerson, savePerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { checkMayCheckIn } from './queries.ts'
 import { checkInRefusedError, checkWalkInsOpen, haveCommonNamePart, mayCheckIn } from './rules.ts'
@@ -81,7 +81,7 @@ export async function addWalkIn(
   if (!event.ok) return event
   // Any failure rolls back the transaction, so that no newly created Person row remains.
   return runTransactionOrRollBack(async (tx) => {
-    const owner = email ? (await lockPersonByEmail(tx, email, name)).person : null
+    const owner = email ? (await lockOrCreatePersonByEmail(tx, email, name)).person : null
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
     const open = checkWalkInsOpen(seats.event, seats.now)

@@ -12,7 +12,7 @@ import * as store from '#lib/events/store'
 import { newId } from '#lib/ids'
 import { isolateBidi } from '#lib/mail/layout'
 import { personBlockedError } from '#lib/people/rules'
-import { lockPerson, lockPersonByEmail } from '#lib/people/store'
+import { lockOrCreatePersonByEmail, lockPerson } from '#lib/people/store'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { guestState, isActiveRsvp, isOnWaitlist, type RsvpState, type RsvpStatus } from './rules.ts'
 
@@ -62,7 +62,7 @@ export async function addGuest(
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   // Any failure rolls back the transaction, so that no newly created Person row remains.
   return runTransactionOrRollBack(async (tx) => {
-    const { person } = await lockPersonByEmail(tx, guest.email, guest.name)
+    const { person } = await lockOrCreatePersonByEmail(tx, guest.email, guest.name)
     if (person.removedAt) return personBlockedError()
     const seats = await store.lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()

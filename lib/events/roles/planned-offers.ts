@@ -20,7 +20,7 @@ import { offerStateOf, storedStates } from '#lib/people/offers/rules-states'
 import { lockOffer, setOfferEvent, setOfferState } from '#lib/people/offers/store'
 import { setPublicTopic } from '#lib/people/offers/store-wanted'
 import { type OfferState, offerStateNames } from '#lib/people/offers/view'
-import { lockExistingPerson, lockPersonByEmail } from '#lib/people/store'
+import { lockExistingPerson, lockOrCreatePersonByEmail } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { giveRole, revokeRole } from './commands-assign.ts'
 
@@ -64,7 +64,7 @@ async function updateOfferPlan(actor: Actor, seen: SeenOffer, planOf: (offer: Of
     const plan = planOf(read)
     const speaks = isTalkOffer(read) && plan.state === 'planned' && plan.eventId !== null
     const person = speaks
-      ? (await lockPersonByEmail(tx, read.email, read.name)).person
+      ? (await lockOrCreatePersonByEmail(tx, read.email, read.name)).person
       : await lockExistingPerson(tx, read.email)
     const events = await lockEvents(tx, [read.eventId, plan.eventId])
     const offer = await lockOffer(tx, seen.id)
