@@ -9,11 +9,11 @@ type LockedPerson = { person: Person; isNew: boolean }
 
 /** The person with this email address, locked until commit. Creates them if there is none. */
 export async function lockOrCreatePersonByEmail(tx: Tx, email: string, name: string): Promise<LockedPerson> {
-  return (await lockPeopleByEmail(tx, [{ email, name }]))[0] as LockedPerson
+  return (await lockOrCreatePeopleByEmail(tx, [{ email, name }]))[0] as LockedPerson
 }
 
 /** Like `lockOrCreatePersonByEmail`, for several distinct email addresses. Returns each input with its person. */
-export async function lockPeopleByEmail<T extends { email: string; name: string }>(
+export async function lockOrCreatePeopleByEmail<T extends { email: string; name: string }>(
   tx: Tx,
   wanted: readonly T[],
 ): Promise<(T & LockedPerson)[]> {

@@ -13,7 +13,7 @@ import { readEventById } from '#lib/events/store-read'
 import { expiredInvitationCookie, makeInvitationCookie, readInvitationCookie } from '#lib/http/seat-cookie'
 import { newId } from '#lib/ids'
 import { personBlockedError } from '#lib/people/rules'
-import { findPersonByEmail, lockPeopleByEmail, savePerson } from '#lib/people/store'
+import { findPersonByEmail, lockOrCreatePeopleByEmail, savePerson } from '#lib/people/store'
 import { ok, type Result } from '#lib/result'
 import type { InvitationInput } from './schema.ts'
 import type { Recipient } from './store.ts'
@@ -163,7 +163,7 @@ async function acceptInvitations(
   eventId: string,
   acceptances: readonly Acceptance[],
 ): Promise<Result<{ created: boolean }[]>> {
-  const people = await lockPeopleByEmail(tx, acceptances)
+  const people = await lockOrCreatePeopleByEmail(tx, acceptances)
   if (people.some(({ person }) => person.removedAt)) return personBlockedError()
   // A subscriber may have deleted their data or changed their address while this transaction waited for the lock.
   const subscribers = acceptances.map(({ subscriptionId: id, email }) => ({ id, email }))

@@ -9,7 +9,7 @@ import { findRsvps, lockSeats } from '#lib/events/store'
 import { findRequestContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
 import { personBlockedError } from '#lib/people/rules'
-import { createSessions, lockPeopleByEmail, type NewSession } from '#lib/people/store'
+import { createSessions, lockOrCreatePeopleByEmail, type NewSession } from '#lib/people/store'
 import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
 import { fail, ok, type Result } from '#lib/result'
 import { resolveRsvpLink } from './commands.ts'
@@ -68,7 +68,7 @@ async function confirmRsvpBatch(
   eventId: string,
   attempts: readonly ConfirmAttempt[],
 ): Promise<Result<RsvpActionResult[]>> {
-  const people = await lockPeopleByEmail(tx, attempts)
+  const people = await lockOrCreatePeopleByEmail(tx, attempts)
   if (people.some(({ person }) => person.removedAt)) return personBlockedError()
   const seats = await lockSeats(tx, eventId)
   if (!seats) return noSuchEvent()
