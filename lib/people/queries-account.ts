@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import type { AddressChange } from '#lib/db/generated/client'
 import { findAddressChangeByToken, isEmailTaken } from './address.ts'
 import { type AddressSide, isConfirmedByBothAddresses, isEmailChangePending } from './rules-address.ts'
-import { isFindable, listSessions } from './store.ts'
+import { isPersonVisibleInSearch, listSessions } from './store.ts'
 import { deviceOf, type PendingAddressChange, type SessionView } from './view.ts'
 
 /** The actor's sessions, last used first. */
@@ -19,7 +19,7 @@ export async function getSessions(actor: Actor): Promise<SessionView[]> {
 
 /** Whether members can find the actor by name in the search. */
 export async function getOwnSearchVisibility(actor: Actor): Promise<boolean> {
-  return actor.kind === 'member' && (await isFindable(db(), actor.id))
+  return actor.kind === 'member' && (await isPersonVisibleInSearch(db(), actor.id))
 }
 
 /** The actor's email change that is not confirmed yet. */

@@ -76,7 +76,7 @@ export async function savePerson(
 }
 
 /** Whether members can find this person by name in the search. */
-export async function isFindable(tx: Tx, personId: string): Promise<boolean> {
+export async function isPersonVisibleInSearch(tx: Tx, personId: string): Promise<boolean> {
   const person = await tx.person.findUnique({ where: { id: personId }, select: { findable: true } })
   return person?.findable === true
 }
