@@ -59,7 +59,7 @@ export async function saveProfile(
 export async function setOwnSearchVisibility(actor: Actor, findable: boolean): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
-    await store.setFindable(tx, actor.id, findable)
+    await store.setPersonVisibleInSearch(tx, actor.id, findable)
     return ok(null)
   })
 }

@@ -82,7 +82,7 @@ export async function isPersonVisibleInSearch(tx: Tx, personId: string): Promise
 }
 
 /** Sets whether members can find this person in the search. */
-export async function setFindable(tx: Tx, personId: string, findable: boolean): Promise<void> {
+export async function setPersonVisibleInSearch(tx: Tx, personId: string, findable: boolean): Promise<void> {
   await tx.person.updateMany({ where: { id: personId }, data: { findable } })
 }
 
