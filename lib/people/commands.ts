@@ -134,7 +134,7 @@ export async function requestSignIn(
       limit: known ? 'sign-in-known' : 'sign-in',
     })
     // Over the hourly limit no email is sent, so the previous request stays valid and the form asks for its code.
-    const last = await store.lastSignInRequest(tx, { email, browser, except: id, now })
+    const last = await store.findLatestSignInRequestId(tx, { email, browser, except: id, now })
     const activeRequestId = (dropped && last) || id
     await store.endSignInRequests(tx, { email, browser, except: activeRequestId, now })
     return ok({ requestId: activeRequestId })

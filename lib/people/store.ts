@@ -142,7 +142,7 @@ export async function createSignInRequest(
 type SignInRequestKey = { email: string; browser: string; now: Date }
 
 /** The id of this browser's newest open sign-in request for the email address, other than `except`. */
-export async function lastSignInRequest(
+export async function findLatestSignInRequestId(
   tx: Tx,
   { email, browser, now, except }: SignInRequestKey & { except: string },
 ): Promise<string | null> {
