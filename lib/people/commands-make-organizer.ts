@@ -31,7 +31,7 @@ export async function makeOrganizer(address: string): Promise<Result<{ email: st
 /** Makes the person with this email address (ORGANIZER_EMAIL) an organizer, if the site has no organizer. */
 export async function ensureFirstOrganizer(email: string): Promise<void> {
   await transaction(async (tx) => {
-    await store.lockFirstOrganizer(tx)
+    await store.lockFirstOrganizerCreation(tx)
     if ((await store.lockOrganizers(tx)).length === 0) await promoteToOrganizer(tx, email)
   })
 }

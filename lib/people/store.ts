@@ -194,7 +194,7 @@ export async function lockOrganizers(tx: Tx): Promise<string[]> {
 }
 
 /** Takes an advisory lock, so that only one process creates the first organizer. There may be no row to lock yet. */
-export async function lockFirstOrganizer(tx: Tx): Promise<void> {
+export async function lockFirstOrganizerCreation(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtext('first-organizer'))`
 }
 

@@ -6,7 +6,7 @@ import { Prisma } from '#lib/db/generated/client'
 import { log } from '#lib/log'
 import {
   createSession,
-  lockFirstOrganizer,
+  lockFirstOrganizerCreation,
   lockOrCreatePersonByEmail,
   markSignedIn,
   reinstateOrganizer,
@@ -65,7 +65,7 @@ export async function startCommunity(
   if (!backup.ok) return backup
 
   return transaction(async (tx) => {
-    await lockFirstOrganizer(tx)
+    await lockFirstOrganizerCreation(tx)
     const still = await getSetupFormData(actor, local, tx)
     if (!still.ok) return still
     // Keep `logoVersion` and `revision` rising: browsers cache a logo by version, and open forms submit a revision.
