@@ -10,7 +10,7 @@ import { type Feedback, feedbackTokenScope } from '#lib/events/schema-feedback'
 import { findGuest, findNextPublishedEvent, listComments, saveComment, saveRating } from '#lib/events/store-feedback'
 import { personBlockedError } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
-import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
+import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
@@ -84,7 +84,7 @@ export async function submitFeedback(
     if (guestId) await linkRsvpToParticipant(tx, rsvp.id, guestId)
     if (act.action === 'rate') await saveRating(tx, rsvp.id, act.value)
     else if (act.action === 'comment') await saveComment(tx, rsvp.id, act.comment)
-    else await subscribeConfirmed(tx, { email: rsvp.person.email, source: 'rsvp', askedAt: now })
+    else await subscribeConfirmedEmail(tx, { email: rsvp.person.email, source: 'rsvp', askedAt: now })
     return ok(null)
   })
 }

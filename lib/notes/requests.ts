@@ -14,7 +14,7 @@ import { enqueueMail, enqueueMails } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
 import { personBlockedError } from '#lib/people/rules'
 import { lockExistingPerson } from '#lib/people/store'
-import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
+import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { badSubscriptionLink, confirmationDays, subscriptionRequestExpiry } from '#lib/people/subscriptions/rules'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
@@ -50,7 +50,7 @@ export async function confirmNotesRequest(token: string): Promise<Result<null>> 
     if ((await lockExistingPerson(tx, email))?.removedAt) return personBlockedError()
     // Subscribe only on the first confirmation, so that reopening an old link does not undo an unsubscribe.
     if (!(await confirmRequest(tx, id, now))) return ok(null)
-    if (subscribe) await subscribeConfirmed(tx, { email, source: 'event', askedAt })
+    if (subscribe) await subscribeConfirmedEmail(tx, { email, source: 'event', askedAt })
     // Send the notes now if they are already published.
     await enqueueJob(tx, 'send-requested-notes', { eventId })
     return ok(null)

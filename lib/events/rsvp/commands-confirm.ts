@@ -10,7 +10,7 @@ import { findRequestContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
 import { personBlockedError } from '#lib/people/rules'
 import { createSessions, lockOrCreatePeopleByEmail, type NewSession } from '#lib/people/store'
-import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
+import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { fail, ok, type Result } from '#lib/result'
 import { resolveRsvpLink } from './commands.ts'
 import { type Guest, type OwnSeatChoices, seatOrWaitlistGuests } from './commands-admit.ts'
@@ -129,7 +129,7 @@ async function confirmRsvpBatch(
     })
     if (!result.ok) return result
     if (answers.subscribe ?? request.subscribe)
-      await subscribeConfirmed(tx, { email, source: 'rsvp', askedAt: request.createdAt }, address)
+      await subscribeConfirmedEmail(tx, { email, source: 'rsvp', askedAt: request.createdAt }, address)
     if (!shouldSignIn) continue
     const id = newId()
     sessions.push({ id, personId: person.id, userAgent, bySignIn: false })

@@ -32,7 +32,7 @@ export async function requestSubscription(input: {
  * Subscribes someone who has just confirmed their email address, within the caller's transaction.
  * @param confirmedFrom - their IP address, as proof of consent; defaults to that of the current request
  */
-export async function subscribeConfirmed(
+export async function subscribeConfirmedEmail(
   tx: Tx,
   agreement: Omit<store.ConsentProof, 'confirmedAt' | 'confirmedFrom'>,
   confirmedFrom: string | null = findRequestContext()?.address ?? null,
@@ -58,7 +58,7 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
     // Check again under the lock, because this address's data may have been deleted in the meantime.
     if (!(await store.findSubscriptionRequest(tx, request.id))) return badSubscriptionLink()
     const { email, source, createdAt: askedAt, importedFrom, name } = request
-    await subscribeConfirmed(tx, { email, source: source as SubscriptionSource, askedAt, importedFrom, name })
+    await subscribeConfirmedEmail(tx, { email, source: source as SubscriptionSource, askedAt, importedFrom, name })
     return ok(null)
   })
 }
@@ -108,7 +108,7 @@ export async function switchSubscription(
     const person = await lockPerson(tx, actor.id)
     if (person?.removedAt !== null) return personBlockedError()
     const now = await readDatabaseTime(tx)
-    if (to === 'on') await subscribeConfirmed(tx, { email: person.email, source, askedAt: now })
+    if (to === 'on') await subscribeConfirmedEmail(tx, { email: person.email, source, askedAt: now })
     else await store.optOutOfEmails(tx, person.email, now)
     return ok(null)
   })

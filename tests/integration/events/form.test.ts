@@ -14,7 +14,7 @@ import { createSeries } from '#lib/events/series/commands'
 import { getToDos } from '#lib/events/to-do'
 import { getVenue, saveVenue } from '#lib/events/venue'
 import { newId } from '#lib/ids'
-import { subscribeConfirmed } from '#lib/people/subscriptions/commands'
+import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { createPicture } from '#lib/site/pictures/store'
 import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
@@ -111,7 +111,9 @@ it('lists what waits for organizers until it is done', async () => {
   const past = await anEvent({ startsAt: fromNow(-2 * day), endsAt: fromNow(-day) })
   await anEvent({ status: 'cancelled' })
   valued(await rsvpAsMember(ana, next.id))
-  await transaction((tx) => subscribeConfirmed(tx, { email: 'sue@example.org', source: 'rsvp', askedAt: new Date() }))
+  await transaction((tx) =>
+    subscribeConfirmedEmail(tx, { email: 'sue@example.org', source: 'rsvp', askedAt: new Date() }),
+  )
   await db().outgoingMail.updateMany({ data: { failedAt: new Date() } })
   expect((await getToDos(olga)).map(({ kind, eventId }) => [kind, eventId])).toEqual([
     ['approve', next.id],

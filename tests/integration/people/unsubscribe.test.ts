@@ -5,7 +5,7 @@ import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { countMessageRecipients } from '#lib/events/messages/store'
 import { newId } from '#lib/ids'
 import { unblockEmailAddress } from '#lib/mail/commands'
-import { removeSubscriber, subscribeConfirmed, unsubscribe } from '#lib/people/subscriptions/commands'
+import { removeSubscriber, subscribeConfirmedEmail, unsubscribe } from '#lib/people/subscriptions/commands'
 import { getUnsubscribeLink, unsubscribeToken } from '#lib/people/subscriptions/queries'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { forgetMe } from '#lib/privacy/commands'
@@ -23,7 +23,7 @@ beforeEach(async () => {
 
 /** Subscribes an address, and returns the token of its unsubscribe link. */
 async function subscribe(email = ana.email): Promise<string> {
-  await transaction((tx) => subscribeConfirmed(tx, { email, source: 'home', askedAt: new Date() }))
+  await transaction((tx) => subscribeConfirmedEmail(tx, { email, source: 'home', askedAt: new Date() }))
   return unsubscribeToken((await db().subscription.findUniqueOrThrow({ where: { email } })).id)
 }
 
