@@ -4,7 +4,7 @@ import { createEvent } from '#lib/events/commands'
 import { eventBody } from '#lib/events/schema'
 import { createSeries } from '#lib/events/series/commands'
 import { seriesBody } from '#lib/events/series/schema'
-import { switchSubscription } from '#lib/people/subscriptions/commands'
+import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { Breach } from '#tests/season/breach'
 import { setClock } from '#tests/season/clock'
 import { newTwin, twins } from '#tests/season/oracles/twins'
@@ -94,7 +94,7 @@ async function createWorld({ settings, titles }: Plan, swaps: boolean): Promise<
   const organizer = await aMember(organizerName, 'organizer')
   const people: Person[] = []
   for (const name of names) people.push({ ...(await aMember(name)), blocked: false, unsubscribed: false, inbox: [] })
-  for (const person of people) valued(await switchSubscription(person, 'on'))
+  for (const person of people) valued(await setOwnSubscription(person, 'on'))
   await db().person.updateMany({ where: { role: 'member' }, data: { tags: ['friend'] } })
   const accounts = [organizer, ...people, await aMember(absentName)]
   for (const account of accounts) await signIn(account)

@@ -8,7 +8,7 @@ import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link'
 import { rsvpActionBody, type SeatMode } from '#lib/events/schema'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/address'
-import { switchSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
+import { setOwnSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
 import { invitationTokens, type Mail } from '#tests/season/inbox'
 import { type Scene, settle, step, weighted } from '#tests/season/step'
@@ -131,7 +131,7 @@ const changeAddress = step('PERSON changes their email address', {}, async ({ wo
 
 async function setSubscription(person: Person, to: 'on' | 'off') {
   const token = to === 'off' && lastToken(person.inbox, 'unsubscribe')
-  const done = await (token ? unsubscribe(token) : switchSubscription(person, to))
+  const done = await (token ? unsubscribe(token) : setOwnSubscription(person, to))
   if (done.ok) person.unsubscribed = to === 'off'
   return done
 }

@@ -26,7 +26,7 @@ import {
   signOutEverywhere,
 } from '#lib/people/commands'
 import { addressBody, findableBody, profileBody, sessionBody } from '#lib/people/schema'
-import { switchSubscription } from '#lib/people/subscriptions/commands'
+import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { subscriptionSwitch } from '#lib/people/subscriptions/schema'
 
 function redirectToSection(part: string): never {
@@ -67,7 +67,7 @@ export async function callOffAddress(): Promise<void> {
 /** Turns emails about future events on or off. */
 export async function switchInvitations(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, subscriptionSwitch, {
-    command: (actor, { to }) => switchSubscription(actor, to),
+    command: (actor, { to }) => setOwnSubscription(actor, to),
     done: () => redirectToSection('invitations'),
   })
 }

@@ -98,7 +98,7 @@ async function undoUnsubscribe(text: string): Promise<Result<null>> {
 }
 
 /** Subscribes or unsubscribes a member, without a confirmation email. Idempotent. */
-export async function switchSubscription(
+export async function setOwnSubscription(
   actor: Actor,
   to: 'on' | 'off',
   source: 'settings' | 'rsvp' = 'settings',

@@ -12,7 +12,7 @@ import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { endSeries } from '#lib/events/series/commands-end'
 import { previewSeriesEdit, previewSeriesEnd } from '#lib/events/series/queries'
 import { newId } from '#lib/ids'
-import { removeSubscriber, switchSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
+import { removeSubscriber, setOwnSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { mailbox, outbox, tokenIn } from '#tests/support/mails'
@@ -27,7 +27,7 @@ async function announced(...names: string[]) {
   const series = await threeEvents({ mode: 'in-person', place: 'Library', approves: 'true' })
   const sue = await aSubscriber('sue')
   const members = await Promise.all(names.map((name) => aMember(name)))
-  for (const member of members) valued(await switchSubscription(member, 'on'))
+  for (const member of members) valued(await setOwnSubscription(member, 'on'))
   valued(await announceEvent(series.olga, series.first))
   await runDueJobs()
   const preview = async (change: object) =>

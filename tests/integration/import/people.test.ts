@@ -7,7 +7,7 @@ import { guestState } from '#lib/events/guests/rules'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/commands'
 import type { ImportOptions } from '#lib/import/schema'
-import { applySubscriptionLinkAction, removeSubscriber, switchSubscription } from '#lib/people/subscriptions/commands'
+import { applySubscriptionLinkAction, removeSubscriber, setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { getUnconfirmedImports } from '#lib/people/subscriptions/queries'
 import { aMember, anEvent, aPerson, codeOf, day, fromNow, rsvpsOf, valued } from '#tests/support/factories'
 import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/support/mails'
@@ -56,7 +56,7 @@ it('saves no one if it fails halfway', async () => {
 it('brings back no one who unsubscribed, was removed, bounced or is blocked', async () => {
   await run(['Ana'])
   await removeSubscriber(await aMember('Olga', 'organizer'), (await db().subscription.findFirstOrThrow()).id)
-  await switchSubscription(await aMember('Bo'), 'off')
+  await setOwnSubscription(await aMember('Bo'), 'off')
   await db().suppressedAddress.create({ data: { email: 'cy@example.org', reason: 'No such mailbox' } })
   await aPerson('Di', { removedAt: new Date() })
   const { id: eventId } = await anEvent()
@@ -93,7 +93,7 @@ it('asks once in the organizer’s words, and lists who has not confirmed', asyn
 
 it('replaces the organizer’s word with a person’s own consent', async () => {
   await run(['Ana'])
-  await switchSubscription(await aMember('Ana'), 'on')
+  await setOwnSubscription(await aMember('Ana'), 'on')
   expect(await db().subscription.findMany()).toMatchObject([{ source: 'settings', importedFrom: null }])
 })
 

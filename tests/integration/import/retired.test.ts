@@ -6,7 +6,7 @@ import { applyMigrations, migrateJobQueueTables } from '#lib/db/migrate/migrate'
 import { migrationNames } from '#lib/db/migrate/migrations'
 import { importFile } from '#lib/import/commands'
 import type { ImportOptions } from '#lib/import/schema'
-import { removeSubscriber, switchSubscription } from '#lib/people/subscriptions/commands'
+import { removeSubscriber, setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { forgetMe, forgetPerson } from '#lib/privacy/commands'
 import { seedEmptySite } from '#lib/sample/seed'
 import { changeAddress } from '#tests/support/change-address'
@@ -38,7 +38,7 @@ it('leaves deleted people and former addresses out of a list', async () => {
   for (const options of [{}, { eventId }]) await importList(names, options)
   await leave(ana)
   valued(await forgetPerson(olga, { personId: bo.id, email: bo.email, words: false }))
-  await switchSubscription(di, 'off')
+  await setOwnSubscription(di, 'off')
   await changeAddress(cy, 'cy@new.example.org')
   await changeAddress(di, 'di@new.example.org')
   const ask = { consent: 'ask', message: 'We moved.' } as const
@@ -48,7 +48,7 @@ it('leaves deleted people and former addresses out of a list', async () => {
 
 it('imports someone who has an account again, unless they unsubscribed', async () => {
   const bo = await aMember('Bo')
-  valued(await switchSubscription(bo, 'off'))
+  valued(await setOwnSubscription(bo, 'off'))
   for (const member of [await aMember('Ana'), bo]) await leave(member)
   for (const name of ['Ana', 'Bo']) await aMember(name)
   for (const options of [{}, { eventId: (await anEvent()).id }])
@@ -57,7 +57,7 @@ it('imports someone who has an account again, unless they unsubscribed', async (
 
 it('lets them subscribe by themselves', async () => {
   await leave(await aMember('Ana'))
-  valued(await switchSubscription(await aMember('Ana'), 'on'))
+  valued(await setOwnSubscription(await aMember('Ana'), 'on'))
   expect((await importList(['ana'])).rows).toMatchObject([{ outcome: 'known', note: 'Already subscribed' }])
 })
 

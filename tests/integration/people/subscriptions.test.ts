@@ -13,7 +13,7 @@ import {
   applySubscriptionLinkAction,
   removeSubscriber,
   requestSubscription,
-  switchSubscription,
+  setOwnSubscription,
   unsubscribe,
 } from '#lib/people/subscriptions/commands'
 import { getSubscribed, getSubscribeLink, getSubscribers, getUnsubscribeLink } from '#lib/people/subscriptions/queries'
@@ -98,13 +98,13 @@ it('refuses links that are forged, expired, or for something else', async () => 
 it('lets members subscribe and unsubscribe without a confirmation email', async () => {
   const member = await aMember('Ana')
   expect(await getSubscribed(member)).toBe(false)
-  valued(await switchSubscription(member, 'on'))
+  valued(await setOwnSubscription(member, 'on'))
   expect(await getSubscribed(member)).toBe(true)
   expect(await rowOf()).toMatchObject({ source: 'settings' })
-  valued(await switchSubscription(member, 'off'))
+  valued(await setOwnSubscription(member, 'off'))
   expect(await getSubscribed(member)).toBe(false)
   expect(await outbox()).toEqual([])
-  expect(codeOf(await switchSubscription(visitor, 'on'))).toBe('sign-in-first')
+  expect(codeOf(await setOwnSubscription(visitor, 'on'))).toBe('sign-in-first')
 })
 
 it('subscribes with the RSVP form, once the RSVP is confirmed with its box still checked', async () => {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { createSeries } from '#lib/events/series/commands'
 import { newId } from '#lib/ids'
-import { requestSubscription, switchSubscription } from '#lib/people/subscriptions/commands'
+import { requestSubscription, setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { forgetMe } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { afterDeletion, storedUntilDeletion } from '#lib/privacy/rules-after-deletion'
@@ -68,7 +68,7 @@ async function aPersonEverywhere() {
   valued(await createSeries(life.olga, seriesInput()))
   await db().seriesRegular.create({ data: { personId, seriesId: (await db().series.findFirstOrThrow()).id } })
   valued(await requestSubscription({ email }))
-  valued(await switchSubscription(ana, 'on'))
+  valued(await setOwnSubscription(ana, 'on'))
   await db().$executeRaw`INSERT INTO "OptOut" VALUES (email_hash(${email}), now())`
   await db().suppressedAddress.create({ data: { email, reason: 'No such mailbox' } })
   const [hers = '', his = ''] = (await db().offer.findMany({ orderBy: { name: 'asc' } })).map((offer) => offer.id)

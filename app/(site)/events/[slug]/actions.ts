@@ -19,7 +19,7 @@ import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import { saveRejectedForm } from '#lib/http/handler/drafts'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
-import { switchSubscription } from '#lib/people/subscriptions/commands'
+import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import type { Result } from '#lib/result'
 import { storedSlug } from '#lib/slugs'
 import { id, optional, optionalBoolean } from '#lib/text'
@@ -75,7 +75,7 @@ async function runRsvpCommand(
   const done = await runAction(async (actor) => {
     const answered = await command(actor, eventId, input)
     const counted = answered.ok && series ? await setOwnRegularStatus(actor, series, 'on') : answered
-    return counted.ok && subscribe ? switchSubscription(actor, 'on', 'rsvp') : counted
+    return counted.ok && subscribe ? setOwnSubscription(actor, 'on', 'rsvp') : counted
   })
   if (!done.ok && done.failure.kind === 'unauthenticated') redirect(paths.signIn(paths.event(slug)))
   const browser = await currentBrowserHash()
