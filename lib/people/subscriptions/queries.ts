@@ -27,7 +27,7 @@ export function unsubscribeToken(id: string): string {
  * The data for the page that confirms a subscription. `unsubscribe` is an unsubscribe token if the address is
  * subscribed. Null if the link no longer works.
  */
-export async function getSubscribeLink(
+export async function getSubscribePageData(
   _actor: Actor,
   text: string,
 ): Promise<{ email: string; unsubscribe: string | null } | null> {

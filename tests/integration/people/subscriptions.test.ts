@@ -16,7 +16,12 @@ import {
   setOwnSubscription,
   unsubscribe,
 } from '#lib/people/subscriptions/commands'
-import { getSubscribed, getSubscribeLink, getSubscribers, getUnsubscribeLink } from '#lib/people/subscriptions/queries'
+import {
+  getSubscribed,
+  getSubscribePageData,
+  getSubscribers,
+  getUnsubscribeLink,
+} from '#lib/people/subscriptions/queries'
 import { subscribeRequestScope, undoDays } from '#lib/people/subscriptions/rules'
 import { subscribersQuery } from '#lib/people/subscriptions/schema'
 import { cleanUp } from '#lib/privacy/clean-up'
@@ -40,7 +45,7 @@ async function aLink(email = ana): Promise<string> {
 async function aSubscriber(email = ana): Promise<string> {
   const link = await aLink(email)
   valued(await applySubscriptionLinkAction(link, 'confirm'))
-  return (await getSubscribeLink(visitor, link))?.unsubscribe ?? ''
+  return (await getSubscribePageData(visitor, link))?.unsubscribe ?? ''
 }
 
 const rowOf = (email = ana) => db().subscription.findUnique({ where: { email } })
@@ -48,7 +53,7 @@ const rowOf = (email = ana) => db().subscription.findUnique({ where: { email } }
 it('does nothing before the confirmation, then saves the proof of consent', async () => {
   const link = await aLink()
   expect(await queued()).toEqual([`subscribe-request ${ana}`])
-  expect(await getSubscribeLink(visitor, link)).toEqual({ email: ana, unsubscribe: null })
+  expect(await getSubscribePageData(visitor, link)).toEqual({ email: ana, unsubscribe: null })
   expect(await rowOf()).toBeNull()
   await Promise.all([1, 2, 3].map(async () => valued(await applySubscriptionLinkAction(link, 'confirm'))))
   const asked = await db().subscriptionRequest.findFirstOrThrow()

@@ -11,7 +11,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { paths } from '#lib/paths'
-import { getSubscribeLink } from '#lib/people/subscriptions/queries'
+import { getSubscribePageData } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/current'
 
 export const metadata: Metadata = { title: 'Confirm your subscription' }
@@ -23,7 +23,7 @@ export default async function ConfirmPage({
 }: PageProps<'/subscribe/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const [link, site] = await Promise.all([getSubscribeLink(await currentActor(), token), currentSite()])
+  const [link, site] = await Promise.all([getSubscribePageData(await currentActor(), token), currentSite()])
   if (!link)
     return brokenLinkPage({
       lead: 'Links work for 7 days. Sign up again to get a new one.',
