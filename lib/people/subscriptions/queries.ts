@@ -45,7 +45,7 @@ export type UnsubscribeLink =
   | { state: 'gone' }
 
 /** The data for the page of an unsubscribe link. Null for an invalid link. */
-export async function getUnsubscribeLink(_actor: Actor, text: string): Promise<UnsubscribeLink | null> {
+export async function getUnsubscribePageData(_actor: Actor, text: string): Promise<UnsubscribeLink | null> {
   const token = readToken(text)
   const now = new Date()
   if (!token || checkToken(token, unsubscribeScope(token.id), now) !== 'good') return null

@@ -12,7 +12,7 @@ import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { setTags } from '#lib/people/commands-tags'
 import { unsubscribe } from '#lib/people/subscriptions/commands'
-import { getUnsubscribeLink } from '#lib/people/subscriptions/queries'
+import { getUnsubscribePageData } from '#lib/people/subscriptions/queries'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
 import { deliver, jobs, mailbox, outbox } from '#tests/support/mails'
@@ -98,9 +98,9 @@ it('lets guests of the last event unsubscribe, who never subscribed', async () =
   const [mail] = (await mailbox(ana.email)).filter(({ subject }) => subject === 'Bring a mug')
   expect(mail?.headers).toMatchObject({ 'List-Unsubscribe-Post': 'List-Unsubscribe=One-Click' })
   const token = /\/unsubscribe\/([\w.-]+)/.exec(mail?.text ?? '')?.[1] ?? ''
-  expect(await getUnsubscribeLink(visitor, token)).toEqual({ state: 'subscribed', email: ana.email })
+  expect(await getUnsubscribePageData(visitor, token)).toEqual({ state: 'subscribed', email: ana.email })
   for (let times = 0; times < 2; times++) valued(await unsubscribe(token))
-  expect(await getUnsubscribeLink(visitor, token)).toEqual({ state: 'ended', email: ana.email, undo: false })
+  expect(await getUnsubscribePageData(visitor, token)).toEqual({ state: 'ended', email: ana.email, undo: false })
   expect(codeOf(await send())).toBe('no-recipients')
 })
 

@@ -20,7 +20,7 @@ import {
   getSubscribed,
   getSubscribePageData,
   getSubscribers,
-  getUnsubscribeLink,
+  getUnsubscribePageData,
 } from '#lib/people/subscriptions/queries'
 import { subscribeRequestScope, undoDays } from '#lib/people/subscriptions/rules'
 import { subscribersQuery } from '#lib/people/subscriptions/schema'
@@ -77,13 +77,13 @@ it('sends at most three emails an hour to an address, and answers the same past 
 
 it('unsubscribes by the link of any email, and can undo that for a week', async () => {
   const token = await aSubscriber()
-  expect(await getUnsubscribeLink(visitor, token)).toEqual({ state: 'subscribed', email: ana })
+  expect(await getUnsubscribePageData(visitor, token)).toEqual({ state: 'subscribed', email: ana })
   for (let times = 0; times < 2; times++) valued(await unsubscribe(token))
-  expect(await getUnsubscribeLink(visitor, token)).toEqual({ state: 'ended', email: ana, undo: true })
+  expect(await getUnsubscribePageData(visitor, token)).toEqual({ state: 'ended', email: ana, undo: true })
   for (let times = 0; times < 2; times++) valued(await applySubscriptionLinkAction(token, 'undo'))
   expect(await rowOf()).toMatchObject({ endedAt: null })
   await db().subscription.updateMany({ data: { endedAt: fromNow(-undoDays * day) } })
-  expect(await getUnsubscribeLink(visitor, token)).toMatchObject({ undo: false })
+  expect(await getUnsubscribePageData(visitor, token)).toMatchObject({ undo: false })
   expect(codeOf(await applySubscriptionLinkAction(token, 'undo'))).toBe('undo-expired')
 })
 
@@ -96,7 +96,7 @@ it('refuses links that are forged, expired, or for something else', async () => 
     expect(codeOf(await applySubscriptionLinkAction(wrong, 'confirm')), wrong).toBe('bad-link')
   for (const wrong of ['', `${token.slice(0, -12)}AAAAAAAAAAAA`, link]) {
     expect(codeOf(await unsubscribe(wrong)), wrong).toBe('bad-link')
-    expect(await getUnsubscribeLink(visitor, wrong)).toBeNull()
+    expect(await getUnsubscribePageData(visitor, wrong)).toBeNull()
   }
 })
 
@@ -158,7 +158,7 @@ it('ends when the account is deleted or removed', async () => {
   const { id } = await aPerson('Bo')
   const token = await aSubscriber('bo@example.org')
   valued(await blockPerson(await aMember('Olga', 'organizer'), id))
-  expect(await getUnsubscribeLink(visitor, token)).toEqual({ state: 'gone' })
+  expect(await getUnsubscribePageData(visitor, token)).toEqual({ state: 'gone' })
   valued(await unsubscribe(token))
   expect(codeOf(await applySubscriptionLinkAction(await aLink('bo@example.org'), 'confirm'))).toBe('removed')
 })

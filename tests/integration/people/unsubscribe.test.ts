@@ -6,7 +6,7 @@ import { countMessageRecipients } from '#lib/events/messages/store'
 import { newId } from '#lib/ids'
 import { unblockEmailAddress } from '#lib/mail/commands'
 import { removeSubscriber, subscribeConfirmedEmail, unsubscribe } from '#lib/people/subscriptions/commands'
-import { getUnsubscribeLink, unsubscribeToken } from '#lib/people/subscriptions/queries'
+import { getUnsubscribePageData, unsubscribeToken } from '#lib/people/subscriptions/queries'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { forgetMe } from '#lib/privacy/commands'
 import { changeAddress } from '#tests/support/change-address'
@@ -81,7 +81,7 @@ it.each<[(keyof typeof steps)[]]>([
 it('counts a removed subscriber as unsubscribed, as their link says', async () => {
   const link = await subscribe()
   await steps.removal()
-  expect([await getUnsubscribeLink(visitor, link), await isReached()]).toEqual([{ state: 'gone' }, false])
+  expect([await getUnsubscribePageData(visitor, link), await isReached()]).toEqual([{ state: 'gone' }, false])
 })
 
 const bothWays = [
@@ -111,7 +111,7 @@ it('can end a subscription that bounced, so that allowing the address does not b
   const link = await subscribe()
   await bounce()
   await db().suppressedAddress.create({ data: { email: ana.email, reason: 'No such mailbox' } })
-  expect(await getUnsubscribeLink(visitor, link)).toMatchObject({ state: 'subscribed' })
+  expect(await getUnsubscribePageData(visitor, link)).toMatchObject({ state: 'subscribed' })
   valued(await unsubscribe(link))
   expect(await db().subscription.findMany()).toMatchObject([{ undeliverable: false }])
   valued(await unblockEmailAddress(olga, ana.email))

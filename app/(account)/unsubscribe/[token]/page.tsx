@@ -6,7 +6,7 @@ import { UnsubscribeCard } from '#components/people/subscriptions/unsubscribe-ca
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { paths } from '#lib/paths'
-import { getUnsubscribeLink } from '#lib/people/subscriptions/queries'
+import { getUnsubscribePageData } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/current'
 
 export const metadata: Metadata = { title: 'Unsubscribe' }
@@ -21,7 +21,7 @@ export default async function UnsubscribePage({
 }: PageProps<'/unsubscribe/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const [link, site] = await Promise.all([getUnsubscribeLink(await currentActor(), token), currentSite()])
+  const [link, site] = await Promise.all([getUnsubscribePageData(await currentActor(), token), currentSite()])
   if (!link)
     return brokenLinkPage({
       lead: 'Part of it may be missing. Open it from the email again, or copy the whole address.',
