@@ -9,7 +9,7 @@ import { SubscriberSearch } from '#components/people/subscriptions/subscriber-se
 import { SubscriberTable } from '#components/people/subscriptions/subscriber-table.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
-import { getSubscribers, getUnconfirmedImports } from '#lib/people/subscriptions/queries'
+import { getSubscribers, getUnconfirmedImportedPeople } from '#lib/people/subscriptions/queries'
 import { subscribersQuery } from '#lib/people/subscriptions/schema'
 import { currentSite } from '#lib/site/current'
 import { formatCount } from '#lib/wording'
@@ -27,7 +27,7 @@ export default async function SubscribersPage({
   if (!found.ok) return refusedPage(found.failure)
   const { subscribers, counts, unconfirmed, page, pages } = found.value
   const { search: q, show } = listQuery
-  const waiting = await getUnconfirmedImports(actor, q)
+  const waiting = await getUnconfirmedImportedPeople(actor, q)
   return (
     <Page className="group/organize">
       <OrganizeNav active="subscribers" />

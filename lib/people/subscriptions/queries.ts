@@ -76,7 +76,7 @@ export async function getAllSubscribers(actor: Actor): Promise<Result<Subscriber
 }
 
 /** Imported people who were asked to subscribe and have not confirmed. Empty unless the actor is an organizer. */
-export async function getUnconfirmedImports(actor: Actor, search: string): Promise<UnconfirmedImports> {
+export async function getUnconfirmedImportedPeople(actor: Actor, search: string): Promise<UnconfirmedImports> {
   return isOrganizer(actor) ? store.listUnconfirmedImports(search) : { count: 0, emails: [] }
 }
 

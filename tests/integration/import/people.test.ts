@@ -8,7 +8,7 @@ import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/commands'
 import type { ImportOptions } from '#lib/import/schema'
 import { applySubscriptionLinkAction, removeSubscriber, setOwnSubscription } from '#lib/people/subscriptions/commands'
-import { getUnconfirmedImports } from '#lib/people/subscriptions/queries'
+import { getUnconfirmedImportedPeople } from '#lib/people/subscriptions/queries'
 import { aMember, anEvent, aPerson, codeOf, day, fromNow, rsvpsOf, valued } from '#tests/support/factories'
 import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/support/mails'
 
@@ -84,11 +84,11 @@ it('asks once in the organizer’s words, and lists who has not confirmed', asyn
   expect(await db().subscription.findMany()).toMatchObject([
     { name: 'Ana', source: 'import-confirmed', importedFrom: 'Our form' },
   ])
-  expect(await getUnconfirmedImports(await aMember('Olga', 'organizer'), '')).toEqual({
+  expect(await getUnconfirmedImportedPeople(await aMember('Olga', 'organizer'), '')).toEqual({
     count: 1,
     emails: ['bo@example.org'],
   })
-  expect((await getUnconfirmedImports(await aMember('Mia'), '')).emails).toEqual([])
+  expect((await getUnconfirmedImportedPeople(await aMember('Mia'), '')).emails).toEqual([])
 })
 
 it('replaces the organizer’s word with a person’s own consent', async () => {
