@@ -9,7 +9,7 @@ import { type MailBlock, type MailLink, organizerFooter, renderMail } from '#lib
 import { renderMarkdown } from '#lib/markdown/render'
 import { withEventIdInWikiLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
-import { getSubscriberFooter, unsubscribeToken } from '#lib/people/subscriptions/queries'
+import { getSubscriberFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { getSite } from '#lib/site/queries'
 import { invitationToken } from './invitation.ts'
 import { readApprovedTopicBlocks } from './previewed-topics.ts'
@@ -69,7 +69,7 @@ export async function announcementMail(
   recipient: Recipient | null,
   teaser: MailBlock[],
 ): Promise<RenderedMail> {
-  const { why, block, headers } = subscriberFooter(recipient ? unsubscribeToken(recipient.id) : 'preview')
+  const { why, block, headers } = subscriberFooter(recipient ? makeUnsubscribeToken(recipient.id) : 'preview')
   const mail = await renderInvitation(event, teaser, {
     subject: 'You’re invited',
     button: rsvpButton(event, recipient),

@@ -7,7 +7,7 @@ import { eventCard, eventMailSubjectOf, isOver, subscriberFooter, upcomingEvents
 import { findEvent } from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { type MailBlock, type MailLink, renderMail } from '#lib/mail/layout'
-import { getSubscriberFooter, unsubscribeToken } from '#lib/people/subscriptions/queries'
+import { getSubscriberFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { getSite } from '#lib/site/queries'
 import { summarizeChanges } from './rules-notices.ts'
@@ -30,7 +30,7 @@ export async function readInviteeButtonAndFooter(event: Event, to: string): Prom
   if (!invitee) return null
   if (invitee.askedFrom !== null)
     return { button: confirmRequestButton(event, invitee), last: [], why: importedListFooter(invitee.askedFrom) }
-  const { block, headers } = subscriberFooter(unsubscribeToken(invitee.id))
+  const { block, headers } = subscriberFooter(makeUnsubscribeToken(invitee.id))
   return { button: rsvpButton(event, invitee), last: [block], why: await getSubscriberFooter(invitee.id), headers }
 }
 

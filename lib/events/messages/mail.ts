@@ -21,7 +21,7 @@ import type { MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
 import { type MailBlock, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/store'
-import { getSubscriberFooter, unsubscribeToken } from '#lib/people/subscriptions/queries'
+import { getSubscriberFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
 import { findMessage, isStillSubscribed } from './store.ts'
@@ -61,12 +61,12 @@ async function recipientPartsOf(
   if (subscriptionId) {
     if (!(await isStillSubscribed(subscriptionId, to))) return null
     const why = await getSubscriberFooter(subscriptionId)
-    const { block, headers } = subscriberFooter(unsubscribeToken(subscriptionId))
+    const { block, headers } = subscriberFooter(makeUnsubscribeToken(subscriptionId))
     return { why, blocks: [block], headers, subscriber: { id: subscriptionId, email: to } }
   }
   const guest = await findPersonByEmail(db(), to)
   if (!guest || guest.removedAt || (await hasUnsubscribed(db(), to))) return null
-  const { block, headers } = subscriberFooter(unsubscribeToken(guest.id))
+  const { block, headers } = subscriberFooter(makeUnsubscribeToken(guest.id))
   const reason = tagged ? 'you’re part of our community' : 'you came to our last event'
   return { why: `You got this email because ${reason}.`, blocks: [block], zone: guest.timeZone, headers }
 }

@@ -19,7 +19,7 @@ export async function getSubscribed(actor: Actor): Promise<boolean | null> {
 }
 
 /** The token for an unsubscribe link. `id` is a subscription's id, or the person id of a past guest who gets emails. */
-export function unsubscribeToken(id: string): string {
+export function makeUnsubscribeToken(id: string): string {
   return makeToken(id, unsubscribeExpiry, unsubscribeScope(id))
 }
 
@@ -35,7 +35,7 @@ export async function getSubscribePageData(
   const request = token && (await store.findSubscriptionRequest(db(), token.id))
   if (!request || checkToken(token, subscribeRequestScope(request), new Date()) !== 'good') return null
   const id = await store.findActiveSubscriptionId(db(), request.email)
-  return { email: request.email, unsubscribe: id && unsubscribeToken(id) }
+  return { email: request.email, unsubscribe: id && makeUnsubscribeToken(id) }
 }
 
 /** What the page of an unsubscribe link shows. `gone`: the subscription has been deleted. */

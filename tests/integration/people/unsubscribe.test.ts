@@ -6,7 +6,7 @@ import { countMessageRecipients } from '#lib/events/messages/store'
 import { newId } from '#lib/ids'
 import { unblockEmailAddress } from '#lib/mail/commands'
 import { removeSubscriber, subscribeConfirmedEmail, unsubscribe } from '#lib/people/subscriptions/commands'
-import { getUnsubscribePageData, unsubscribeToken } from '#lib/people/subscriptions/queries'
+import { getUnsubscribePageData, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { forgetMe } from '#lib/privacy/commands'
 import { changeAddress } from '#tests/support/change-address'
@@ -24,7 +24,7 @@ beforeEach(async () => {
 /** Subscribes an address, and returns the token of its unsubscribe link. */
 async function subscribe(email = ana.email): Promise<string> {
   await transaction((tx) => subscribeConfirmedEmail(tx, { email, source: 'home', askedAt: new Date() }))
-  return unsubscribeToken((await db().subscription.findUniqueOrThrow({ where: { email } })).id)
+  return makeUnsubscribeToken((await db().subscription.findUniqueOrThrow({ where: { email } })).id)
 }
 
 /** Whether a message to subscribers and to Ana's tag would reach anyone. */
