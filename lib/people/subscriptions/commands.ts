@@ -7,7 +7,7 @@ import { enqueueMail } from '#lib/mail/outbox'
 import { personBlockedError } from '#lib/people/rules'
 import { lockExistingPerson, lockPerson } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
-import { badSubscriptionLink, canUndoUnsubscribe, subscribeRequestScope, unsubscribeScope } from './rules.ts'
+import { badSubscriptionLink, canUndoUnsubscribe, subscribeRequestTokenScope, unsubscribeScope } from './rules.ts'
 import type { SubscriptionAction } from './schema.ts'
 import * as store from './store.ts'
 import type { FormSource, SubscriptionSource } from './view.ts'
@@ -52,7 +52,7 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
   if (!token) return badSubscriptionLink()
   return transaction(async (tx) => {
     const request = await store.findSubscriptionRequest(tx, token.id)
-    if (!request || checkToken(token, subscribeRequestScope(request), await readDatabaseTime(tx)) !== 'good')
+    if (!request || checkToken(token, subscribeRequestTokenScope(request), await readDatabaseTime(tx)) !== 'good')
       return badSubscriptionLink()
     if ((await lockExistingPerson(tx, request.email))?.removedAt) return personBlockedError()
     // Check again under the lock, because this address's data may have been deleted in the meantime.

@@ -6,7 +6,12 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
-import { importedListFooter, importRequestDays, subscribeRequestScope, subscriptionRequestExpiry } from './rules.ts'
+import {
+  importedListFooter,
+  importRequestDays,
+  subscribeRequestTokenScope,
+  subscriptionRequestExpiry,
+} from './rules.ts'
 import { findActiveSubscriptionId, findSubscriptionRequest, hasUnsubscribed } from './store.ts'
 
 export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subscriber-asked'> = {
@@ -17,7 +22,7 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
     const token = makeToken(
       request.id,
       subscriptionRequestExpiry(request.createdAt, importRequestDays),
-      subscribeRequestScope(request),
+      subscribeRequestTokenScope(request),
     )
     return renderMail(
       `Want invitations from ${isolateBidi(site.name)}?`,
@@ -36,7 +41,11 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
     const request = await findSubscriptionRequest(db(), requestId)
     if (!request) return null
     const site = await getSite(visitor)
-    const token = makeToken(request.id, subscriptionRequestExpiry(request.createdAt), subscribeRequestScope(request))
+    const token = makeToken(
+      request.id,
+      subscriptionRequestExpiry(request.createdAt),
+      subscribeRequestTokenScope(request),
+    )
     return renderMail(
       `Confirm your subscription to ${isolateBidi(site.name)}`,
       site,

@@ -6,7 +6,7 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 import {
   canUndoUnsubscribe,
   importedListFooter,
-  subscribeRequestScope,
+  subscribeRequestTokenScope,
   unsubscribeExpiry,
   unsubscribeScope,
 } from './rules.ts'
@@ -33,7 +33,7 @@ export async function getSubscribePageData(
 ): Promise<{ email: string; unsubscribe: string | null } | null> {
   const token = readToken(text)
   const request = token && (await store.findSubscriptionRequest(db(), token.id))
-  if (!request || checkToken(token, subscribeRequestScope(request), new Date()) !== 'good') return null
+  if (!request || checkToken(token, subscribeRequestTokenScope(request), new Date()) !== 'good') return null
   const id = await store.findActiveSubscriptionId(db(), request.email)
   return { email: request.email, unsubscribe: id && makeUnsubscribeToken(id) }
 }

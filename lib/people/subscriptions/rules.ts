@@ -16,7 +16,7 @@ export const undoDays = 7
 const dayMs = 86_400_000
 
 /** The values signed into the token of a subscription's confirmation link. */
-export function subscribeRequestScope(request: { email: string }): TokenScope {
+export function subscribeRequestTokenScope(request: { email: string }): TokenScope {
   return { purpose: 'subscribe', subject: request.email, generation: 0 }
 }
 

@@ -22,7 +22,7 @@ import {
   getSubscribers,
   getUnsubscribePageData,
 } from '#lib/people/subscriptions/queries'
-import { subscribeRequestScope, undoDays } from '#lib/people/subscriptions/rules'
+import { subscribeRequestTokenScope, undoDays } from '#lib/people/subscriptions/rules'
 import { subscribersQuery } from '#lib/people/subscriptions/schema'
 import { cleanUp } from '#lib/privacy/clean-up'
 import { forgetMe } from '#lib/privacy/commands'
@@ -90,7 +90,7 @@ it('unsubscribes by the link of any email, and can undo that for a week', async 
 it('refuses links that are forged, expired, or for something else', async () => {
   const link = await aLink()
   const asked = await db().subscriptionRequest.findFirstOrThrow()
-  const old = makeToken(asked.id, fromNow(-1000), subscribeRequestScope(asked))
+  const old = makeToken(asked.id, fromNow(-1000), subscribeRequestTokenScope(asked))
   const token = await aSubscriber('bo@example.org')
   for (const wrong of ['', 'x', `${link.slice(0, -12)}AAAAAAAAAAAA`, link.replace(/^[^.]*/, newId()), old, token])
     expect(codeOf(await applySubscriptionLinkAction(wrong, 'confirm')), wrong).toBe('bad-link')
