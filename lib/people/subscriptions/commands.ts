@@ -7,7 +7,7 @@ import { enqueueMail } from '#lib/mail/outbox'
 import { personBlockedError } from '#lib/people/rules'
 import { lockExistingPerson, lockPerson } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
-import { badSubscriptionLink, canUndoUnsubscribe, subscribeRequestTokenScope, unsubscribeScope } from './rules.ts'
+import { badSubscriptionLink, canUndoUnsubscribe, subscribeRequestTokenScope, unsubscribeTokenScope } from './rules.ts'
 import type { SubscriptionAction } from './schema.ts'
 import * as store from './store.ts'
 import type { FormSource, SubscriptionSource } from './view.ts'
@@ -69,7 +69,7 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
  */
 function subscriptionIdOf(text: string): string | null {
   const token = readToken(text)
-  return token && checkToken(token, unsubscribeScope(token.id), new Date()) === 'good' ? token.id : null
+  return token && checkToken(token, unsubscribeTokenScope(token.id), new Date()) === 'good' ? token.id : null
 }
 
 /** Ends a subscription by its unsubscribe token. Idempotent, and succeeds even if the subscription was deleted. */

@@ -8,7 +8,7 @@ import {
   importedListFooter,
   subscribeRequestTokenScope,
   unsubscribeExpiry,
-  unsubscribeScope,
+  unsubscribeTokenScope,
 } from './rules.ts'
 import * as store from './store.ts'
 import type { Subscriber, SubscribersPage, SubscribersQuery, UnconfirmedImports } from './view.ts'
@@ -20,7 +20,7 @@ export async function getSubscribed(actor: Actor): Promise<boolean | null> {
 
 /** The token for an unsubscribe link. `id` is a subscription's id, or the person id of a past guest who gets emails. */
 export function makeUnsubscribeToken(id: string): string {
-  return makeToken(id, unsubscribeExpiry, unsubscribeScope(id))
+  return makeToken(id, unsubscribeExpiry, unsubscribeTokenScope(id))
 }
 
 /**
@@ -48,7 +48,7 @@ export type UnsubscribeLink =
 export async function getUnsubscribePageData(_actor: Actor, text: string): Promise<UnsubscribeLink | null> {
   const token = readToken(text)
   const now = new Date()
-  if (!token || checkToken(token, unsubscribeScope(token.id), now) !== 'good') return null
+  if (!token || checkToken(token, unsubscribeTokenScope(token.id), now) !== 'good') return null
   const found = await store.findSubscription(token.id)
   if (!found) {
     const guest = await findPerson(db(), token.id)

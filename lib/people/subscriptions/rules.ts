@@ -29,7 +29,7 @@ export function subscriptionRequestExpiry(createdAt: Date, days = confirmationDa
  * The values signed into the token of an unsubscribe link. Only the id is signed, so that links in old emails still
  * work after the person changes their email address, or the subscription is deleted.
  */
-export function unsubscribeScope(id: string): TokenScope {
+export function unsubscribeTokenScope(id: string): TokenScope {
   return { purpose: 'unsubscribe', subject: id, generation: 0 }
 }
 
