@@ -77,7 +77,7 @@ export async function getAllSubscribers(actor: Actor): Promise<Result<Subscriber
 
 /** Imported people who were asked to subscribe and have not confirmed. Empty unless the actor is an organizer. */
 export async function getUnconfirmedImportedPeople(actor: Actor, search: string): Promise<UnconfirmedImports> {
-  return isOrganizer(actor) ? store.listUnconfirmedImports(search) : { count: 0, emails: [] }
+  return isOrganizer(actor) ? store.listUnconfirmedImportedPeople(search) : { count: 0, emails: [] }
 }
 
 /** The footer sentence that tells a subscriber why they got an email. */

@@ -209,7 +209,7 @@ export async function listSubscribers(): Promise<Subscriber[]> {
 /**
  * Searches the imported people who were asked to subscribe and haven't confirmed. Returns the count and 500 at most.
  */
-export async function listUnconfirmedImports(search: string): Promise<UnconfirmedImports> {
+export async function listUnconfirmedImportedPeople(search: string): Promise<UnconfirmedImports> {
   const rows = await db().$queryRaw<{ email: string; count: number }[]>`
     SELECT r."email", count(*) OVER ()::int AS count FROM "SubscriptionRequest" r
      WHERE r."importedFrom" IS NOT NULL AND strpos(r."email", lower(${search})) > 0
