@@ -1,4 +1,4 @@
-import { type Subscriber, sourceLabel } from '#lib/people/subscriptions/view'
+import { type Subscriber, subscriptionOriginLabel } from '#lib/people/subscriptions/view'
 import { spreadsheetTime, toSpreadsheetSafeCsv } from './rules-csv.ts'
 
 const columns = [
@@ -15,7 +15,7 @@ export function subscribersCsv(subscribers: readonly Subscriber[]): string {
     email: one.email,
     state: stateOf(one),
     'asked at (UTC)': spreadsheetTime(one.askedAt),
-    through: sourceLabel(one.source),
+    through: subscriptionOriginLabel(one.source),
     'confirmed at (UTC)': spreadsheetTime(one.confirmedAt),
     'confirmed from': one.confirmedFrom,
     'ended at (UTC)': one.endedAt && spreadsheetTime(one.endedAt),

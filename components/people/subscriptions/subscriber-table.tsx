@@ -5,7 +5,7 @@ import { Timestamp } from '#components/organize/timestamp.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { Table } from '#components/ui/table.tsx'
-import { type Subscriber, type SubscribersQuery, sourceLabel } from '#lib/people/subscriptions/view'
+import { type Subscriber, type SubscribersQuery, subscriptionOriginLabel } from '#lib/people/subscriptions/view'
 
 /** Subscribers with their proof of consent: when, in which form, and from which IP address. */
 export function SubscriberTable({
@@ -52,7 +52,7 @@ export function SubscriberTable({
             ) : null}
           </span>,
           <span key="source">
-            {sourceLabel(one.source)}
+            {subscriptionOriginLabel(one.source)}
             {one.importedFrom ? (
               <span className="block text-fine text-muted wrap-anywhere">{one.importedFrom}</span>
             ) : null}

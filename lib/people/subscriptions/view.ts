@@ -57,6 +57,6 @@ const sourceLabels: Record<SubscriptionSource, string> = {
 }
 
 /** The label for where someone subscribed. An unknown source is returned unchanged. */
-export function sourceLabel(source: string): string {
+export function subscriptionOriginLabel(source: string): string {
   return Object.hasOwn(sourceLabels, source) ? sourceLabels[source as SubscriptionSource] : source
 }
