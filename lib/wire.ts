@@ -42,7 +42,7 @@ import { peopleMails } from '#lib/people/mail'
 import { offerMails } from '#lib/people/offers/mail'
 import { reportMails } from '#lib/people/reports'
 import { subscriptionMails } from '#lib/people/subscriptions/mail'
-import { cleanUp } from '#lib/privacy/clean-up'
+import { purgeExpiredData } from '#lib/privacy/clean-up'
 import { checkLinks } from '#lib/resources/link-check'
 import { sendWebhook } from '#lib/site/webhooks/commands'
 
@@ -94,5 +94,5 @@ export const workers: Workers = {
   'render-texts': () => rerenderAllStoredMarkdown(),
   'check-links': () => checkLinks(),
   'renew-invitations': ({ personId }) => resendInvitationsToNewEmail(personId),
-  'clean-up': () => cleanUp(),
+  'clean-up': () => purgeExpiredData(),
 }

@@ -13,7 +13,7 @@ const batchSize = 5_000
  * job then fails and is retried. Idempotent.
  * @throws the first error, after all rules have run
  */
-export async function cleanUp(): Promise<void> {
+export async function purgeExpiredData(): Promise<void> {
   const errors: unknown[] = []
   for (const rule of retentionRules) await deleteAllExpired(rule).catch((error: unknown) => errors.push(error))
   await transaction(deleteUnusedPictures).catch((error: unknown) => errors.push(error))

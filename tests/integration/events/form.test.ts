@@ -15,7 +15,7 @@ import { getToDos } from '#lib/events/to-do'
 import { getVenue, saveVenue } from '#lib/events/venue'
 import { newId } from '#lib/ids'
 import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
-import { cleanUp } from '#lib/privacy/clean-up'
+import { purgeExpiredData } from '#lib/privacy/clean-up'
 import { createPicture } from '#lib/site/pictures/store'
 import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
 import { seriesInput } from '#tests/support/series'
@@ -34,7 +34,7 @@ const anUpload = () => createPicture(db(), { large: new Uint8Array(1), small: ne
 async function anOpenForm() {
   const olga = await aMember('Olga', 'organizer')
   const coverId = await anUpload()
-  await cleanUp()
+  await purgeExpiredData()
   const extras = coverAndVenueBody.parse({ coverId, directions: 'Upstairs', doorCode: '4711' })
   const { id } = valued(await createEvent(olga, anyEventBody.parse(typed), undefined, extras))
   const { values } = await getCoverAndVenue(olga, { of: 'event', id }, 'Cafe')

@@ -10,7 +10,7 @@ import { eventBody } from '#lib/events/schema'
 import { createSeries, editSeries } from '#lib/events/series/commands'
 import { readEventsJson } from '#lib/events/store-read'
 import { saveVenue } from '#lib/events/venue'
-import { cleanUp } from '#lib/privacy/clean-up'
+import { purgeExpiredData } from '#lib/privacy/clean-up'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 import { seriesInput } from '#tests/support/series'
 
@@ -145,5 +145,5 @@ it('is for organizers', async () => {
 
 async function cleanUpLater(): Promise<void> {
   await db().picture.updateMany({ data: { createdAt: new Date(0) } })
-  await cleanUp()
+  await purgeExpiredData()
 }

@@ -12,7 +12,7 @@ import { getNotes, getNotesForEditor } from '#lib/notes/queries'
 import type { TextRef } from '#lib/notes/rules-editor'
 import { notesBody } from '#lib/notes/schema'
 import { textRefOfLibraryPage } from '#lib/notes/view-editor'
-import { cleanUp } from '#lib/privacy/clean-up'
+import { purgeExpiredData } from '#lib/privacy/clean-up'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
 import { aMeeting } from '#tests/support/closed-meeting'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
@@ -118,7 +118,7 @@ it('cleans up only pictures that no text, version or autosave has', async () => 
   await anEvent({ summary: summary.markdown })
   const left = async () => {
     await db().picture.updateMany({ data: { createdAt: new Date(0) } })
-    await cleanUp()
+    await purgeExpiredData()
     return (await db().picture.findMany({ select: { id: true } })).map(({ id }) => id).sort()
   }
   const ids = (...pictures: { url: string }[]) => pictures.map(({ url }) => pictureIdOf(url)).sort()

@@ -25,7 +25,7 @@ import {
 } from '#lib/notes/editor'
 import type { TextRef } from '#lib/notes/rules-editor'
 import { textRefOfLibraryPage } from '#lib/notes/view-editor'
-import { cleanUp } from '#lib/privacy/clean-up'
+import { purgeExpiredData } from '#lib/privacy/clean-up'
 import { createEntry, saveEntry, upsertEntry } from '#lib/resources/commands-entries'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
 import { aMember, codeOf, valued } from '#tests/support/factories'
@@ -240,7 +240,7 @@ it('keeps 100 versions, and autosaves for 30 days', async () => {
     where: { markdown: 'Typed' },
     data: { savedAt: new Date(Date.now() - 31 * 86_400_000) },
   })
-  await cleanUp()
+  await purgeExpiredData()
   const texts = await textsOf(organizer, ref)
   expect([texts.length, texts[0], texts.at(-1)]).toEqual([100, 'New', 'Old 1'])
 })

@@ -9,7 +9,7 @@ import { answerOffer } from '#lib/people/offers/commands-organizers'
 import { getOffer, getOfferConfirmationPageData, getOffers } from '#lib/people/offers/queries'
 import { offerTokenScope } from '#lib/people/offers/rules'
 import { type OfferInput, offerBody } from '#lib/people/offers/schema'
-import { cleanUp } from '#lib/privacy/clean-up'
+import { purgeExpiredData } from '#lib/privacy/clean-up'
 import { workers } from '#lib/wire'
 import { aMember, aPerson, codeOf, day, fromNow, valued } from '#tests/support/factories'
 import { deliver, type Message, mailbox, outbox, queued } from '#tests/support/mails'
@@ -208,7 +208,7 @@ it('is deleted after seven days without confirmation, else after a year', async 
     { ...old, changedAt: fromNow(-366 * day) },
   ].map((row) => ({ id: newId(), ...row }))
   await db().offer.createMany({ data: rows })
-  await cleanUp()
+  await purgeExpiredData()
   const left = await db().offer.findMany({ select: { id: true } })
   expect(left.map(({ id }) => id).sort()).toEqual([rows[1]?.id, rows[2]?.id].sort())
 })

@@ -24,7 +24,7 @@ import {
 } from '#lib/people/subscriptions/queries'
 import { subscribeRequestTokenScope, undoDays } from '#lib/people/subscriptions/rules'
 import { subscribersQuery } from '#lib/people/subscriptions/schema'
-import { cleanUp } from '#lib/privacy/clean-up'
+import { purgeExpiredData } from '#lib/privacy/clean-up'
 import { forgetMe } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { aMember, anEvent, aPerson, codeOf, day, fromNow, valued } from '#tests/support/factories'
@@ -201,6 +201,6 @@ it('keeps an active subscription, however old it is', async () => {
   const long = fromNow(-2000 * day)
   const agreed = { source: 'home', askedAt: long, confirmedAt: long }
   await db().subscription.create({ data: { id: newId(), email: ana, ...agreed } })
-  await cleanUp()
+  await purgeExpiredData()
   expect(await rowOf()).toMatchObject({ endedAt: null })
 })

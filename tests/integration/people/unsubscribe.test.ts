@@ -7,7 +7,7 @@ import { newId } from '#lib/ids'
 import { unblockEmailAddress } from '#lib/mail/commands'
 import { removeSubscriber, subscribeConfirmedEmail, unsubscribe } from '#lib/people/subscriptions/commands'
 import { getUnsubscribePageData, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
-import { cleanUp } from '#lib/privacy/clean-up'
+import { purgeExpiredData } from '#lib/privacy/clean-up'
 import { forgetMe } from '#lib/privacy/commands'
 import { changeAddress } from '#tests/support/change-address'
 import { aMember, day, fromNow, valued } from '#tests/support/factories'
@@ -45,7 +45,7 @@ const steps = {
   },
   async expiry() {
     await db().subscription.updateMany({ data: { endedAt: fromNow(-2_000 * day) } })
-    await cleanUp()
+    await purgeExpiredData()
   },
   async 'a new address'() {
     ana = await changeAddress(ana, moved)

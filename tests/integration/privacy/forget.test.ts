@@ -10,7 +10,7 @@ import { enqueueMail } from '#lib/mail/outbox'
 import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/address'
 import { saveProfile, setRole } from '#lib/people/commands'
 import { lockOffer, saveFirstOfferEmail } from '#lib/people/offers/store'
-import { cleanUp } from '#lib/privacy/clean-up'
+import { purgeExpiredData } from '#lib/privacy/clean-up'
 import { forgetMe, forgetPerson } from '#lib/privacy/commands'
 import { getDeletionStatus } from '#lib/privacy/queries'
 import { createSite } from '#lib/site/store'
@@ -65,7 +65,7 @@ it.each([29, 40])(
     await db().outgoingMail.updateMany({ data: longAgo })
     await db().signInRequest.updateMany({ data: longAgo })
     await db().formDraft.updateMany({ data: { expiresAt: new Date() } })
-    await cleanUp()
+    await purgeExpiredData()
     expect((await db().outgoingMail.count({ where: { recipient: ana.email } })) > 0).toBe(days < 30)
 
     valued(await leave({ ...ana, email: 'anastasia@new.example.org' }))

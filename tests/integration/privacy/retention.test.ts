@@ -12,7 +12,7 @@ import {
 import { newId } from '#lib/ids'
 import { requestSignIn } from '#lib/people/commands'
 import { createSession } from '#lib/people/store'
-import { cleanUp } from '#lib/privacy/clean-up'
+import { purgeExpiredData } from '#lib/privacy/clean-up'
 import { formatRetention, keptBackups, retentionRules } from '#lib/privacy/rules-retention'
 import { anEvent, aPerson, fromNow } from '#tests/support/factories'
 
@@ -102,9 +102,9 @@ describe('deletes expired data only', () => {
     await make(fromNow(-seconds * 1000 - minutes(1)), seconds)
     await make(fromNow(-seconds * 1000 + minutes(1)), seconds)
     expect(await count(table)).toBe(2)
-    await cleanUp()
+    await purgeExpiredData()
     expect(await count(table)).toBe(1)
-    await cleanUp()
+    await purgeExpiredData()
     expect(await count(table)).toBe(1)
   })
 
@@ -125,7 +125,7 @@ describe('deletes expired data only', () => {
     await request('old and confirmed', ahead.id, 5 * week, true)
     await request('its event just over', past.id, 5 * week, true)
     await request('its event long over', over.id, 5 * week, true)
-    await cleanUp()
+    await purgeExpiredData()
     const left = await db().rsvpRequest.findMany({ select: { name: true }, orderBy: { name: 'asc' } })
     expect(left.map(({ name }) => name)).toEqual(['its event just over', 'old and confirmed', 'young and unconfirmed'])
   })
@@ -134,7 +134,7 @@ describe('deletes expired data only', () => {
     const week = 7 * 86_400_000
     for (const age of [week - minutes(1), week + minutes(1)])
       await db().offer.create({ data: { ...anOffer, id: newId(), createdAt: fromNow(-age) } })
-    await cleanUp()
+    await purgeExpiredData()
     expect(await count('Offer')).toBe(1)
   })
 
@@ -148,13 +148,13 @@ describe('deletes expired data only', () => {
         data: { ...row, id: newId(), createdAt, expiresAt: createdAt, oldConfirmedAt: createdAt },
       })
     }
-    await cleanUp()
+    await purgeExpiredData()
     expect(await count('AddressChange')).toBe(1)
   })
 
   it('keeps an open report of any age', async () => {
     await db().report.create({ data: { id: newId(), what: 'x', createdAt: new Date(0) } })
-    await cleanUp()
+    await purgeExpiredData()
     expect(await count('Report')).toBe(1)
   })
 })
@@ -222,11 +222,11 @@ it('deletes the other kinds if one fails, in batches, and then reports the failu
     CREATE FUNCTION stuck() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE EXCEPTION ''stuck''; END'`
   await db().$executeRaw`CREATE TRIGGER stuck BEFORE DELETE ON "FormDraft" EXECUTE FUNCTION stuck()`
   try {
-    await expect(cleanUp()).rejects.toThrow('stuck')
+    await expect(purgeExpiredData()).rejects.toThrow('stuck')
     expect([await count('FormDraft'), await count('SignInRequest')]).toEqual([5_001, 0])
   } finally {
     await db().$executeRaw`DROP FUNCTION stuck CASCADE`
   }
-  await cleanUp()
+  await purgeExpiredData()
   expect(await count('FormDraft')).toBe(0)
 })
