@@ -21,11 +21,12 @@ export async function purgeExpiredData(): Promise<void> {
 }
 
 async function deleteAllExpired(rule: RetentionRule): Promise<void> {
-  for (let gone = batchSize; gone === batchSize; ) gone = await transaction((tx) => deleteExpired(tx, rule, batchSize))
+  for (let gone = batchSize; gone === batchSize; )
+    gone = await transaction((tx) => deleteExpiredRowBatch(tx, rule, batchSize))
 }
 
 /** Deletes up to `most` expired rows. Returns how many. */
-export async function deleteExpired(tx: Tx, rule: RetentionRule, most: number): Promise<number> {
+export async function deleteExpiredRowBatch(tx: Tx, rule: RetentionRule, most: number): Promise<number> {
   const { table, since, only = 'true', seconds } = rule
   return tx.$executeRaw`
     DELETE FROM ${Prisma.raw(`"${table}"`)} WHERE ctid IN (
