@@ -28,7 +28,7 @@ const wrongAddress = (message: string) => fail('invalid', 'other-address', messa
  * which proves access to the mailbox, and the typed address, which confirms the intent.
  * @param input.words - whether to delete the text of their topics and notes too
  */
-export async function forgetMe(actor: Actor, input: { email: string; words: boolean }): Promise<Result<null>> {
+export async function deleteOwnAccount(actor: Actor, input: { email: string; words: boolean }): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   const checkAllowed = async (tx: Tx): Promise<Result<Person>> => {
     const organizers = await lockOrganizers(tx)

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { acceptInvitation } from '#lib/events/announcements/invitation'
-import { forgetMe } from '#lib/privacy/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
 import { look } from '#tests/season/boards'
 import { invitationTokens } from '#tests/season/inbox'
 import { meetingOf } from '#tests/season/meetings'
@@ -47,7 +47,7 @@ export const deleteAccount = userStep(
     const { account } = user
     if (!account || account.blocked) return null
     await signIn(account)
-    const done = await forgetMe(account, { email: account.email, words })
+    const done = await deleteOwnAccount(account, { email: account.email, words })
     if (!done.ok) return done
     Object.assign(user, { account: null, deleted: true })
     world.people = world.people.filter((person) => person !== account)

@@ -5,7 +5,7 @@ import { carryOverTopicForMember } from '#lib/board/commands-carry'
 import { getCarryOverTopicTitles, getEarlierTopics } from '#lib/board/queries-carry'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { forgetMe } from '#lib/privacy/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { aBoard, aCommand, accepted, aGuest, aMember, aTopic, codeOf, joins, run, stranger } from '#tests/support/board'
 
@@ -219,7 +219,7 @@ it('keeps the text of an anonymous topic whose author is deleted, here and on bo
   accepted(await bring(mo, naps))
   const email = `${bo.personId}@example.org`
   const actor = { kind: 'member', id: bo.personId, name: '', email, role: 'member', timeZone: null }
-  accepted(await forgetMe({ ...actor, sessionId: bo.claim.sessionId ?? '' } as never, { email, words: true }))
+  accepted(await deleteOwnAccount({ ...actor, sessionId: bo.claim.sessionId ?? '' } as never, { email, words: true }))
   const titles = await db().topic.findMany({ where: { boardId: { in: [old, next] } }, select: { title: true } })
   expect(titles.map(({ title }) => title).sort()).toEqual(['Cats', 'Naps', 'Naps', 'Tea'])
 })
@@ -242,7 +242,7 @@ it('deletes name and texts of a deleted person on the next board, too, and lists
   expect(boards.flatMap(({ topics }) => topics)).toContainEqual(
     expect.objectContaining({ title: 'Tea', carriedOverFrom: expect.objectContaining({ title: expect.any(String) }) }),
   )
-  accepted(await forgetMe(actor(ana), { email, words: true }))
+  accepted(await deleteOwnAccount(actor(ana), { email, words: true }))
   expect(await originFor()).not.toHaveProperty('by')
   const { topic } = db()
   expect(await topic.findFirst({ where: { boardId: next, carriedTopicId: tea } })).toMatchObject({

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { hideName } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { forgetMe, forgetPerson } from '#lib/privacy/commands'
+import { deleteOwnAccount, forgetPerson } from '#lib/privacy/commands'
 import { aBoard, accepted, run } from '#tests/support/board'
 import { aMember, valued } from '#tests/support/factories'
 import { boardsAtOnce } from '#tests/support/statements'
@@ -42,7 +42,7 @@ it('ends with the last decision if a name is hidden and shown at the same time',
 it('deletes a person board by board, whether they or an organizer asked', async () => {
   const { olga, ana } = await aRegular()
   const wish = { email: ana.email, words: false }
-  expect(await boardsAtOnce(async () => valued(await forgetMe(ana, wish)))).toBe(1)
+  expect(await boardsAtOnce(async () => valued(await deleteOwnAccount(ana, wish)))).toBe(1)
   expect(await theirs(ana.id)).toBe(0)
   await db().event.deleteMany()
   await db().person.delete({ where: { id: olga.id } })
@@ -57,6 +57,6 @@ it('changes nothing if the deletion is refused', async () => {
   const { olga, ana } = await aRegular()
   await forgetPerson(olga, { personId: ana.id, email: 'other@example.org', words: true })
   await db().session.deleteMany({ where: { personId: ana.id } })
-  await forgetMe(ana, { email: ana.email, words: true })
+  await deleteOwnAccount(ana, { email: ana.email, words: true })
   expect(await theirs(ana.id)).toBe(6)
 })

@@ -13,7 +13,7 @@ import { getEventRoles, getEventsWithOpenRoles, getRoleHoldersAndOpenRoles } fro
 import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo'
 import type { EventPageView } from '#lib/events/view'
-import { forgetMe } from '#lib/privacy/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
 import { workers } from '#lib/wire'
 import { aMember, anEvent, codeOf, day, fromNow, hour, rsvpsOf, valued } from '#tests/support/factories'
 import { deliver, mailbox, outbox, queued } from '#tests/support/mails'
@@ -118,7 +118,7 @@ it('frees the roles of people who cancel, are blocked, or delete their account',
   valued(await cancelRsvpAsMember(ana, event.id))
   expect(await holdersOf(event)).toEqual(['Bo: host', 'Cy: host'])
   valued(await blockPerson(olga, bo.id))
-  valued(await forgetMe(cy, { email: cy.email, words: false }))
+  valued(await deleteOwnAccount(cy, { email: cy.email, words: false }))
   expect(await holdersOf(event)).toEqual([])
   const told = (await outbox('event-roles-changed')).map(
     ({ payload }) => payload as { change: string; roles: string[] },

@@ -12,7 +12,7 @@ import {
 import { blockPerson } from '#lib/events/commands-block'
 import { cancelRsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
-import { forgetMe } from '#lib/privacy/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
 import { aMember, anEvent, codeOf, day, valued } from '#tests/support/factories'
 
 /** Ana presses “Save my seat” without signing in. */
@@ -61,6 +61,6 @@ it.each(['cancels', 'is blocked', 'deletes their data'] as const)('forgets a gue
   const { ana, event, seat } = await aSavedSeat()
   if (what === 'cancels') valued(await cancelRsvpAsMember(ana, event.id))
   else if (what === 'is blocked') valued(await blockPerson(await aMember('Olga', 'organizer'), ana.id))
-  else valued(await forgetMe(ana, { email: ana.email, words: false }))
+  else valued(await deleteOwnAccount(ana, { email: ana.email, words: false }))
   expect(await seat()).toBeNull()
 })

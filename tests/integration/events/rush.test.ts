@@ -11,7 +11,7 @@ import type { RsvpAction } from '#lib/events/schema'
 import { createSeries, editSeries } from '#lib/events/series/commands'
 import { withContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
-import { forgetMe } from '#lib/privacy/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
 import { aMember, anEvent, aPerson, aRequest, codeOf, hour, rsvpsOf, valued } from '#tests/support/factories'
 import { invitations } from '#tests/support/invitations'
 import { deliver, outbox } from '#tests/support/mails'
@@ -166,7 +166,9 @@ it('does the same for the links of invitations', async () => {
 it('creates nothing for someone who deleted their data while they waited', async () => {
   const [event, ana] = [await anEvent(), await aMember('Ana')]
   const presses = [await confirms(event, 'ana'), await confirms(event, 'bo')]
-  const done = await together(presses, async () => valued(await forgetMe(ana, { email: ana.email, words: false })))
+  const done = await together(presses, async () =>
+    valued(await deleteOwnAccount(ana, { email: ana.email, words: false })),
+  )
   expect(done.map(codeOf)).toEqual(['bad-link', 'ok'])
   expect(await db().person.findMany()).toMatchObject([{ email: 'bo@example.org' }])
 })

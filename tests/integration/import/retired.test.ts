@@ -7,7 +7,7 @@ import { migrationNames } from '#lib/db/migrate/migrations'
 import { importFile } from '#lib/import/commands'
 import type { ImportOptions } from '#lib/import/schema'
 import { removeSubscriber, setOwnSubscription } from '#lib/people/subscriptions/commands'
-import { forgetMe, forgetPerson } from '#lib/privacy/commands'
+import { deleteOwnAccount, forgetPerson } from '#lib/privacy/commands'
 import { seedEmptySite } from '#lib/sample/seed'
 import { changeAddress } from '#tests/support/change-address'
 import { exported, type Files } from '#tests/support/community'
@@ -28,7 +28,7 @@ async function importExport(files: Files, options: ImportOptions = {}) {
   return valued(await importFile(null, { name: 'export.zip', bytes }, options))
 }
 
-const leave = async (member: Member) => valued(await forgetMe(member, { email: member.email, words: false }))
+const leave = async (member: Member) => valued(await deleteOwnAccount(member, { email: member.email, words: false }))
 const emailsOf = (rows: { email: string }[]) => rows.map(({ email }) => email).sort()
 
 it('leaves deleted people and former addresses out of a list', async () => {

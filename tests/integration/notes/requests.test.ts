@@ -13,7 +13,7 @@ import {
   requestNotesByEmail,
 } from '#lib/notes/requests'
 import { findActiveSubscriptionId, optOutOfEmails } from '#lib/people/subscriptions/store'
-import { forgetMe } from '#lib/privacy/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { changeAddress } from '#tests/support/change-address'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -176,7 +176,7 @@ it('follows a member to a new address, is in their download, and is deleted with
   expect(valued(await getOwnData(ana))).toMatchObject({
     requestsForNotes: [{ email: ana.email, event: { title: 'Clocks' } }],
   })
-  valued(await forgetMe(ana, { email: ana.email, words: false }))
+  valued(await deleteOwnAccount(ana, { email: ana.email, words: false }))
   await event.publish()
   expect([await sent(), await db().notesRequest.count()]).toEqual([[], 0])
 })

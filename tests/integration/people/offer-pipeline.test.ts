@@ -6,7 +6,7 @@ import { newId } from '#lib/ids'
 import { addOfferNote, answerOffer, deleteOfferNote } from '#lib/people/offers/commands-organizers'
 import { getOffer, getOffers, getOffersForEvent } from '#lib/people/offers/queries'
 import { offerStates } from '#lib/people/offers/view'
-import { forgetMe } from '#lib/privacy/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 import { deliver, mailbox } from '#tests/support/mails'
@@ -116,7 +116,7 @@ it('has notes that only organizers read, and that the person finds in their own 
   ])
   await deliver()
   expect(await mailbox(ana.email)).toEqual([])
-  valued(await forgetMe(ana, { email: ana.email, words: false }))
+  valued(await deleteOwnAccount(ana, { email: ana.email, words: false }))
   expect(await db().offerMessage.count()).toBe(0)
 })
 
@@ -125,7 +125,7 @@ it('keeps what a former organizer wrote, without their name', async () => {
   valued(await answerOffer(olga, { id, text: 'Gladly.' }))
   valued(await answerOffer(olga, { id, text: 'In March?', seen: 1 }))
   valued(await addOfferNote(olga, { id, text: 'She has a key.' }))
-  valued(await forgetMe(olga, { email: olga.email, words: false }))
+  valued(await deleteOwnAccount(olga, { email: olga.email, words: false }))
   const { emails, notes } = valued(await getOffer(ole, id))
   expect([...emails, ...notes].map(({ by }) => by)).toEqual([null, null, null])
 })

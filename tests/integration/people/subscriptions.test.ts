@@ -25,7 +25,7 @@ import {
 import { subscribeRequestTokenScope, undoDays } from '#lib/people/subscriptions/rules'
 import { subscribersQuery } from '#lib/people/subscriptions/schema'
 import { purgeExpiredData } from '#lib/privacy/clean-up'
-import { forgetMe } from '#lib/privacy/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { aMember, anEvent, aPerson, codeOf, day, fromNow, valued } from '#tests/support/factories'
 import { deliver, mailbox, outbox, queued, tokenIn } from '#tests/support/mails'
@@ -151,7 +151,7 @@ it('ends when the account is deleted or removed', async () => {
   expect(valued(await getOwnData(member))).toMatchObject({
     emailsAboutFutureEvents: { requests: [{ source: 'home' }, { source: 'home' }], subscription: { source: 'home' } },
   })
-  valued(await forgetMe(member, { email: ana, words: false }))
+  valued(await deleteOwnAccount(member, { email: ana, words: false }))
   expect([await db().subscription.count(), await db().subscriptionRequest.count()]).toEqual([0, 0])
   expect(codeOf(await applySubscriptionLinkAction(link, 'confirm'))).toBe('bad-link')
 

@@ -8,7 +8,7 @@ import { unblockEmailAddress } from '#lib/mail/commands'
 import { removeSubscriber, subscribeConfirmedEmail, unsubscribe } from '#lib/people/subscriptions/commands'
 import { getUnsubscribePageData, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { purgeExpiredData } from '#lib/privacy/clean-up'
-import { forgetMe } from '#lib/privacy/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
 import { changeAddress } from '#tests/support/change-address'
 import { aMember, day, fromNow, valued } from '#tests/support/factories'
 
@@ -51,7 +51,7 @@ const steps = {
     ana = await changeAddress(ana, moved)
   },
   async 'a new account'() {
-    valued(await forgetMe(ana, { email: ana.email, words: false }))
+    valued(await deleteOwnAccount(ana, { email: ana.email, words: false }))
     ana = await aMember('Ana')
   },
 }

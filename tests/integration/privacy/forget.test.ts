@@ -11,7 +11,7 @@ import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/ad
 import { saveProfile, setRole } from '#lib/people/commands'
 import { lockOffer, saveFirstOfferEmail } from '#lib/people/offers/store'
 import { purgeExpiredData } from '#lib/privacy/clean-up'
-import { forgetMe, forgetPerson } from '#lib/privacy/commands'
+import { deleteOwnAccount, forgetPerson } from '#lib/privacy/commands'
 import { getDeletionStatus } from '#lib/privacy/queries'
 import { createSite } from '#lib/site/store'
 import { run, watch } from '#tests/support/board'
@@ -24,7 +24,7 @@ import { replay, withoutWords } from '#tests/support/replay'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
 import { waitingForLocks } from '#tests/support/statements'
 
-const leave = (actor: Member, words = false) => forgetMe(actor, { email: actor.email, words })
+const leave = (actor: Member, words = false) => deleteOwnAccount(actor, { email: actor.email, words })
 
 it('removes name and address from the whole database, except for the last local mails', async () => {
   const { ana } = await aLife()
@@ -181,8 +181,8 @@ it('leaves anonymous topics without an author, so that they cannot be linked to 
 
 it('requires a recent sign-in and the typed address', async () => {
   const ana = await aMember('Ana')
-  expect(codeOf(await forgetMe(visitor, { email: ana.email, words: false }))).toBe('sign-in-first')
-  expect(codeOf(await forgetMe(ana, { email: 'bo@example.org', words: false }))).toBe('other-address')
+  expect(codeOf(await deleteOwnAccount(visitor, { email: ana.email, words: false }))).toBe('sign-in-first')
+  expect(codeOf(await deleteOwnAccount(ana, { email: 'bo@example.org', words: false }))).toBe('other-address')
   await db().session.updateMany({ data: { createdAt: fromNow(-16 * 60_000) } })
   expect(codeOf(await leave(ana))).toBe('sign-in-again')
   await db().session.updateMany({ data: { createdAt: fromNow(-14 * 60_000) } })

@@ -3,13 +3,13 @@ import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { assignModerator } from '#lib/events/moderators'
 import { setRole } from '#lib/people/commands'
-import { forgetMe } from '#lib/privacy/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { accepted, run } from '#tests/support/board'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 import { aLife, claimOf } from '#tests/support/life'
 
-const leave = (actor: Member) => forgetMe(actor, { email: actor.email, words: false })
+const leave = (actor: Member) => deleteOwnAccount(actor, { email: actor.email, words: false })
 
 it('includes all data about a person, and none about others', async () => {
   const { ana, bo } = await aLife()

@@ -4,7 +4,7 @@ import { queueWebhookDeliveries } from '#lib/events/commands-webhooks'
 import { removeGuest } from '#lib/events/guests/commands'
 import { newId } from '#lib/ids'
 import type { Tasks } from '#lib/jobs/queue'
-import { forgetMe } from '#lib/privacy/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { valued } from '#tests/support/factories'
 import { aLife } from '#tests/support/life'
@@ -24,7 +24,7 @@ it('tells webhooks about the seat that a deleted account gives up', async () => 
   const { ana, bo } = await aLife()
   const { id } = await db().rsvp.findFirstOrThrow({ where: { personId: ana.id } })
   await db().webhook.create({ data: { id: newId(), url: 'https://example.org', kinds: ['rsvp.changed'] } })
-  valued(await forgetMe(ana, { email: ana.email, words: false }))
+  valued(await deleteOwnAccount(ana, { email: ana.email, words: false }))
   // Only these jobs, so that nothing is sent.
   const jobs = await db().$queryRaw<{ payload: Tasks['tell-webhooks'] }[]>`
     SELECT payload FROM graphile_worker._private_jobs WHERE payload ->> 'kind' = 'rsvp.changed' ORDER BY id`

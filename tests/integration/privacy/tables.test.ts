@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { createSeries } from '#lib/events/series/commands'
 import { newId } from '#lib/ids'
 import { requestSubscription, setOwnSubscription } from '#lib/people/subscriptions/commands'
-import { forgetMe } from '#lib/privacy/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { afterDeletion, storedUntilDeletion } from '#lib/privacy/rules-after-deletion'
 import { retentionRules } from '#lib/privacy/rules-retention'
@@ -135,7 +135,7 @@ it('has every personal table in the download', async () => {
 
 it('deletes a person from every table, except what the privacy page says', async () => {
   const ana = await aPersonEverywhere()
-  valued(await forgetMe(ana, { email: ana.email, words: false }))
+  valued(await deleteOwnAccount(ana, { email: ana.email, words: false }))
   await runDueJobs()
   await deliver()
   await db().localMail.deleteMany()

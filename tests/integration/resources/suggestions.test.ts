@@ -2,7 +2,7 @@ import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { closeRateLimiters, limitExternalFetches } from '#lib/http/limits'
-import { forgetMe } from '#lib/privacy/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { addResource, declineUrl } from '#lib/resources/commands-resources'
 import { getLibrary, getNewUrls } from '#lib/resources/queries-library'
@@ -115,7 +115,7 @@ describe('a suggestion', () => {
     for (const { id } of await waiting()) valued(await approveSuggestion(olga, id))
     valued(await suggestResource(mia, said()))
     expect(valued(await getOwnData(mia)).suggestionsForTheLibrary).toMatchObject([{ url: 'https://example.org/tail' }])
-    valued(await forgetMe(mia, { email: mia.email, words: false }))
+    valued(await deleteOwnAccount(mia, { email: mia.email, words: false }))
     expect([await waiting(), (await getLibrary(visitor)).found]).toEqual([[], 1])
     expect(codeOf(await suggestResource(mia, said()))).toBe('sign-in-first')
   })

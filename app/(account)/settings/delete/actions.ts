@@ -6,13 +6,13 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { cookieName } from '#lib/http/cookies'
 import { paths } from '#lib/paths'
-import { forgetMe } from '#lib/privacy/commands'
+import { deleteOwnAccount } from '#lib/privacy/commands'
 import { forgetMeBody } from '#lib/privacy/schema'
 
 /** Deletes the signed-in person's account. */
 export async function deleteMe(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, forgetMeBody, {
-    command: forgetMe,
+    command: deleteOwnAccount,
     done: async () => {
       const jar = await cookies()
       jar.delete({ name: cookieName('session'), path: '/', secure: cookieName('').startsWith('__Host-') })
