@@ -45,7 +45,7 @@ export async function deleteOwnAccount(actor: Actor, input: { email: string; wor
 }
 
 /** Lets an organizer delete a person who asked for it. The audit log records which organizer did it. */
-export async function forgetPerson(
+export async function deletePersonAsOrganizer(
   actor: Actor,
   input: { personId: string; email: string; words: boolean },
 ): Promise<Result<null>> {

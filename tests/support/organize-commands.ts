@@ -40,7 +40,7 @@ import {
 } from '#lib/people/offers/commands-organizers'
 import { saveReportNoteAndStatus } from '#lib/people/reports'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
-import { forgetPerson } from '#lib/privacy/commands'
+import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
 import { addResource, editResource, removeResource } from '#lib/resources/commands-resources'
 import { entryBody, resourceBody } from '#lib/resources/schema'
@@ -331,7 +331,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   },
   forgetPerson: async () => {
     const { id: personId, email } = await aPerson('Mo')
-    const run = (actor: Actor) => forgetPerson(actor, { personId, email, words: false })
+    const run = (actor: Actor) => deletePersonAsOrganizer(actor, { personId, email, words: false })
     return { run, act: 'person-forgotten', subjectId: personId, again: 'no-such-person' }
   },
   addResource: async () => {

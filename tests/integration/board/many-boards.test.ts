@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { hideName } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { deleteOwnAccount, forgetPerson } from '#lib/privacy/commands'
+import { deleteOwnAccount, deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { aBoard, accepted, run } from '#tests/support/board'
 import { aMember, valued } from '#tests/support/factories'
 import { boardsAtOnce } from '#tests/support/statements'
@@ -48,14 +48,14 @@ it('deletes a person board by board, whether they or an organizer asked', async 
   await db().person.delete({ where: { id: olga.id } })
   const again = await aRegular()
   const asked = { ...wish, personId: again.ana.id }
-  expect(await boardsAtOnce(async () => valued(await forgetPerson(again.olga, asked)))).toBe(1)
+  expect(await boardsAtOnce(async () => valued(await deletePersonAsOrganizer(again.olga, asked)))).toBe(1)
   expect(await db().topic.count()).toBe(6)
   expect(await db().participant.count({ where: { name: 'Ana' } })).toBe(0)
 })
 
 it('changes nothing if the deletion is refused', async () => {
   const { olga, ana } = await aRegular()
-  await forgetPerson(olga, { personId: ana.id, email: 'other@example.org', words: true })
+  await deletePersonAsOrganizer(olga, { personId: ana.id, email: 'other@example.org', words: true })
   await db().session.deleteMany({ where: { personId: ana.id } })
   await deleteOwnAccount(ana, { email: ana.email, words: true })
   expect(await theirs(ana.id)).toBe(6)

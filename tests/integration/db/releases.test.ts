@@ -17,7 +17,7 @@ import { seriesBody } from '#lib/events/series/schema'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/commands'
 import { getNotes } from '#lib/notes/queries'
-import { forgetPerson } from '#lib/privacy/commands'
+import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { getBrokenLinks, getResourcePage, getWikiLinkPath } from '#lib/resources/mentions/queries'
 import { seedEmptySite } from '#lib/sample/seed'
 import { searchSite } from '#lib/search/queries'
@@ -149,7 +149,7 @@ it('ends open links in a restore, and still deletes a former address with its pe
   expect(await db().signInRequest.count({ where: { endedAt: null } })).toBe(0)
   expect(await tablesThatHold(url, 'sam@example.org')).toHaveProperty(['public."OutgoingMail"'])
   const { id: personId, email } = await db().person.findFirstOrThrow({ where: { name: 'Sam' } })
-  valued(await forgetPerson(organizer, { personId, email, words: false }))
+  valued(await deletePersonAsOrganizer(organizer, { personId, email, words: false }))
   expect(await tablesThatHold(url, 'sam@example.org')).toEqual({})
 })
 

@@ -11,7 +11,7 @@ import { createSeries } from '#lib/events/series/commands'
 import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-occurrences'
 import { seatRegulars, setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import { newId } from '#lib/ids'
-import { forgetPerson } from '#lib/privacy/commands'
+import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { aMember, codeOf, day, fromNow, valued } from '#tests/support/factories'
 import { jobs } from '#tests/support/mails'
 import { seriesInput } from '#tests/support/series'
@@ -143,7 +143,7 @@ it('leaves no broken rows when a person, an event or a series is deleted', async
   const ana = await aMember('Ana')
   valued(await setOwnRegularStatus(ana, id, 'on'))
   await seatAll(id)
-  valued(await forgetPerson(olga, { personId: ana.id, email: ana.email, words: true }))
+  valued(await deletePersonAsOrganizer(olga, { personId: ana.id, email: ana.email, words: true }))
   expect([await db().seriesRegular.count(), await db().rsvp.count()]).toEqual([0, 0])
   valued(await setOwnRegularStatus(olga, id, 'on'))
   await db().event.deleteMany()

@@ -7,7 +7,7 @@ import { migrationNames } from '#lib/db/migrate/migrations'
 import { importFile } from '#lib/import/commands'
 import type { ImportOptions } from '#lib/import/schema'
 import { removeSubscriber, setOwnSubscription } from '#lib/people/subscriptions/commands'
-import { deleteOwnAccount, forgetPerson } from '#lib/privacy/commands'
+import { deleteOwnAccount, deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { seedEmptySite } from '#lib/sample/seed'
 import { changeAddress } from '#tests/support/change-address'
 import { exported, type Files } from '#tests/support/community'
@@ -37,7 +37,7 @@ it('leaves deleted people and former addresses out of a list', async () => {
   const [names, { id: eventId }] = [['ana', 'bo', 'cy', 'di'], await anEvent()]
   for (const options of [{}, { eventId }]) await importList(names, options)
   await leave(ana)
-  valued(await forgetPerson(olga, { personId: bo.id, email: bo.email, words: false }))
+  valued(await deletePersonAsOrganizer(olga, { personId: bo.id, email: bo.email, words: false }))
   await setOwnSubscription(di, 'off')
   await changeAddress(cy, 'cy@new.example.org')
   await changeAddress(di, 'di@new.example.org')

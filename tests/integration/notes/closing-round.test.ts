@@ -6,7 +6,7 @@ import { draftNotesFromBoard, publishNotes, saveNotesDraft } from '#lib/notes/co
 import { mergeTypedWithSavedText } from '#lib/notes/editor'
 import { getNotesForEditor } from '#lib/notes/queries'
 import { textOfMissingItem } from '#lib/notes/rules-missing-items'
-import { forgetPerson } from '#lib/privacy/commands'
+import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { accepted, aMember, aTopic, joins, run, stranger, watch } from '#tests/support/board'
 import { actorOf, aMeeting } from '#tests/support/closed-meeting'
@@ -111,7 +111,7 @@ it('has a takeaway in its author’s data, and deletes it with them from board, 
     boards: [{ lines: [{ kind: 'takeaway', text: 'Clocks drift', topic: 'Closing round' }] }],
   })
   const { id: personId, email } = await db().person.findUniqueOrThrow({ where: { id: zora.personId } })
-  accepted(await forgetPerson(organizer, { personId, email, words: true }))
+  accepted(await deletePersonAsOrganizer(organizer, { personId, email, words: true }))
   await runDueJobs()
   expect(await draft()).not.toContain('drift')
   expect([await db().line.count(), await db().textVersion.count()]).toEqual([0, 0])

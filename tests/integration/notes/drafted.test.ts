@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { runBoardCommand } from '#lib/board/commands'
 import { db } from '#lib/db/client'
 import { draftNotesFromBoard, publishNotes, saveNotesDraft } from '#lib/notes/commands'
-import { forgetPerson } from '#lib/privacy/commands'
+import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { aBoard, aCommand, accepted, joins, aMember as onBoard, run } from '#tests/support/board'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { aMember, valued } from '#tests/support/factories'
@@ -65,7 +65,7 @@ async function aDraftWithZora() {
   expect(await draft()).toMatch(/> How do you cope\?.*Share a list \(Zora\)/s)
   const forget = async () => {
     const { id: personId, email } = await db().person.findUniqueOrThrow({ where: { id: zora.personId } })
-    valued(await forgetPerson(olga, { personId, email, words: true }))
+    valued(await deletePersonAsOrganizer(olga, { personId, email, words: true }))
     await runDueJobs()
   }
   return { olga, eventId, draft, forget }

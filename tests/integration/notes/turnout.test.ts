@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import type { Event, Person, Prisma } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { getTopicCount, getTurnout } from '#lib/notes/turnout'
-import { forgetPerson } from '#lib/privacy/commands'
+import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import * as board from '#tests/support/board'
 import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/factories'
 import { meetingRow } from '#tests/support/meeting'
@@ -106,7 +106,7 @@ it('no longer counts a person who was deleted', async () => {
   const { olga, ana, bo, rows } = await community()
   const [first, second] = [await held(60), await held(30)]
   await Promise.all([came(first, ana), came(second, ana), came(second, bo)])
-  valued(await forgetPerson(olga, { personId: ana.id, email: ana.email, words: false }))
+  valued(await deletePersonAsOrganizer(olga, { personId: ana.id, email: ana.email, words: false }))
   expect(await rows()).toMatchObject([
     { seats: 1, came: 1, people: null },
     { seats: 0, came: null, people: null },

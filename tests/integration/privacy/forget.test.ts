@@ -11,7 +11,7 @@ import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/ad
 import { saveProfile, setRole } from '#lib/people/commands'
 import { lockOffer, saveFirstOfferEmail } from '#lib/people/offers/store'
 import { purgeExpiredData } from '#lib/privacy/clean-up'
-import { deleteOwnAccount, forgetPerson } from '#lib/privacy/commands'
+import { deleteOwnAccount, deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { getDeletionStatus } from '#lib/privacy/queries'
 import { createSite } from '#lib/site/store'
 import { run, watch } from '#tests/support/board'
@@ -206,11 +206,11 @@ it('keeps the last organizer, even if all leave at once', async () => {
 it('lets organizers delete others, and logs it without the name', async () => {
   const { olga, bo, ana } = await aLife()
   const wish = { personId: ana.id, email: ana.email, words: false }
-  for (const other of [visitor, bo]) expect(codeOf(await forgetPerson(other, wish))).toBe('organizers-only')
-  expect(codeOf(await forgetPerson(olga, { ...wish, personId: olga.id }))).toBe('not-yourself')
-  expect(codeOf(await forgetPerson(olga, { ...wish, personId: newId() }))).toBe('no-such-person')
-  expect(codeOf(await forgetPerson(olga, { ...wish, email: bo.email }))).toBe('other-address')
-  const done = await Promise.all([forgetPerson(olga, wish), forgetPerson(olga, wish)])
+  for (const other of [visitor, bo]) expect(codeOf(await deletePersonAsOrganizer(other, wish))).toBe('organizers-only')
+  expect(codeOf(await deletePersonAsOrganizer(olga, { ...wish, personId: olga.id }))).toBe('not-yourself')
+  expect(codeOf(await deletePersonAsOrganizer(olga, { ...wish, personId: newId() }))).toBe('no-such-person')
+  expect(codeOf(await deletePersonAsOrganizer(olga, { ...wish, email: bo.email }))).toBe('other-address')
+  const done = await Promise.all([deletePersonAsOrganizer(olga, wish), deletePersonAsOrganizer(olga, wish)])
   expect(done.map(codeOf).sort()).toEqual(['no-such-person', 'ok'])
   await deliver()
   await db().localMail.deleteMany()
@@ -218,7 +218,9 @@ it('lets organizers delete others, and logs it without the name', async () => {
   const entries = await db().auditEntry.findMany({ where: { act: 'person-forgotten' } })
   expect(entries).toMatchObject([{ actorId: olga.id, subjectId: ana.id, detail: {} }])
   await db().person.update({ where: { id: olga.id }, data: { role: 'member' } })
-  expect(codeOf(await forgetPerson(olga, { personId: bo.id, email: bo.email, words: false }))).toBe('organizers-only')
+  expect(codeOf(await deletePersonAsOrganizer(olga, { personId: bo.id, email: bo.email, words: false }))).toBe(
+    'organizers-only',
+  )
 })
 
 it('leaves no data behind during concurrent activity', async () => {
