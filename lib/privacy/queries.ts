@@ -111,7 +111,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
  * What the "delete account" page shows: whether the sign-in is recent, and whether the person is the last organizer or
  * the site's contact. The deletion itself checks the first two again.
  */
-export async function getDeletionStatus(
+export async function getAccountDeletionEligibility(
   actor: Actor,
 ): Promise<{ recent: boolean; lastOrganizer: boolean; isContact: boolean }> {
   if (actor.kind !== 'member') return { recent: false, lastOrganizer: false, isContact: false }

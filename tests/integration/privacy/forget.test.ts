@@ -12,7 +12,7 @@ import { saveProfile, setRole } from '#lib/people/commands'
 import { lockOffer, saveFirstOfferEmail } from '#lib/people/offers/store'
 import { purgeExpiredData } from '#lib/privacy/clean-up'
 import { deleteOwnAccount, deletePersonAsOrganizer } from '#lib/privacy/commands'
-import { getDeletionStatus } from '#lib/privacy/queries'
+import { getAccountDeletionEligibility } from '#lib/privacy/queries'
 import { createSite } from '#lib/site/store'
 import { run, watch } from '#tests/support/board'
 import { databaseUrl } from '#tests/support/database'
@@ -270,7 +270,7 @@ it('removes the site’s contact address with the account that it belongs to', a
   await createSite(db(), { name: 'Tea Club', stage: 'ready', contactEmail: ana.email })
   valued(await leave(bo))
   expect(await db().site.findMany()).toMatchObject([{ contactEmail: ana.email, revision: 0 }])
-  expect((await getDeletionStatus(ana)).isContact).toBe(true)
+  expect((await getAccountDeletionEligibility(ana)).isContact).toBe(true)
   valued(await leave(ana))
   // A settings form that is still open can't bring the address back unnoticed.
   expect(await db().site.findMany()).toMatchObject([{ contactEmail: null, revision: 1 }])

@@ -10,7 +10,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
-import { getDeletionStatus } from '#lib/privacy/queries'
+import { getAccountDeletionEligibility } from '#lib/privacy/queries'
 import { deleteMe } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Delete my account', robots: { index: false } }
@@ -18,7 +18,7 @@ export const metadata: Metadata = { title: 'Delete my account', robots: { index:
 export default async function DeletePage({ searchParams }: PageProps<'/settings/delete'>): Promise<ReactNode> {
   if ((await currentActor()).kind === 'visitor' && (await searchParams).done) return <AccountDeletedPage />
   const actor = await requireMember(paths.forgetMe())
-  const { recent, lastOrganizer, isContact } = await getDeletionStatus(actor)
+  const { recent, lastOrganizer, isContact } = await getAccountDeletionEligibility(actor)
   return (
     <Page width="text">
       <PageHeader title="Delete my account" kicker={<span className="wrap-anywhere">{actor.email}</span>} />
