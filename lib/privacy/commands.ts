@@ -18,7 +18,7 @@ import { lockOrganizers, lockPerson } from '#lib/people/store'
 import { notify } from '#lib/realtime/port'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
 import { lockSite } from '#lib/site/store'
-import { isRecentSignIn, signInAgain } from './rules.ts'
+import { isRecentSignIn, recentSignInRequiredError } from './rules.ts'
 import * as store from './store-forget.ts'
 
 const wrongAddress = (message: string) => fail('invalid', 'other-address', message, { fields: { email: [message] } })
@@ -35,7 +35,7 @@ export async function deleteOwnAccount(actor: Actor, input: { email: string; wor
     const person = await store.lockForDeletion(tx, actor.id)
     const began = await store.readSessionStart(tx, actor.sessionId)
     if (!person || !began) return signInFirst()
-    if (!isRecentSignIn(began, await readDatabaseTime(tx))) return signInAgain()
+    if (!isRecentSignIn(began, await readDatabaseTime(tx))) return recentSignInRequiredError()
     if (person.email !== input.email) return wrongAddress('That’s not your email address. Type the one shown above.')
     return checkNotLastOrganizer(person, organizers)
   }

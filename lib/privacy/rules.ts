@@ -12,7 +12,7 @@ export function isRecentSignIn(signedInAt: Date, now: Date): boolean {
 }
 
 /** The refusal for a session that is too old to delete the account. */
-export function signInAgain(): ReturnType<typeof fail> {
+export function recentSignInRequiredError(): ReturnType<typeof fail> {
   return fail(
     'forbidden',
     'sign-in-again',
