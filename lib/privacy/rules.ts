@@ -32,7 +32,7 @@ type Topic = {
 /**
  * Returns a function that gives a topic's title for a person's data export. A hidden title is shown only to its author.
  */
-export function visibleTopicTitleFor(personId: string): (topic: Topic) => string {
+export function createExportTopicTitleGetter(personId: string): (topic: Topic) => string {
   return ({ title, status, hidden, author, carriedTopicId, board }) => {
     if (author.personId === personId) return title
     if (status === 'removed') return 'A topic that is no longer on the board'
