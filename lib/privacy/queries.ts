@@ -55,7 +55,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
       subscription,
       undeliverable,
     } = byAddress
-    const boards = await store.readBoards(tx, actor.id)
+    const boards = await store.readBoardParticipations(tx, actor.id)
     const records = await store.readBoardRecords(tx, actor.id)
     const titleOf = createExportTopicTitleGetter(actor.id)
     const carried = boards.flatMap(({ topics }) => topics.flatMap(({ carriedBoardId }) => carriedBoardId ?? []))

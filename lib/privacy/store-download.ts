@@ -118,7 +118,7 @@ export async function readNotesRequests(tx: Tx, addresses: readonly string[]) {
 }
 
 /** A person's activity on boards, one entry per board. */
-export async function readBoards(tx: Tx, personId: string) {
+export async function readBoardParticipations(tx: Tx, personId: string) {
   const author = { select: { personId: true } } as const
   const board = { select: { stage: true, topicsHidden: true } } as const
   const topic = { select: { title: true, status: true, hidden: true, carriedTopicId: true, author, board } } as const
