@@ -56,7 +56,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
       undeliverable,
     } = byAddress
     const boards = await store.readBoardParticipations(tx, actor.id)
-    const records = await store.readBoardRecords(tx, actor.id)
+    const records = await store.readPersonBoardContributions(tx, actor.id)
     const titleOf = createExportTopicTitleGetter(actor.id)
     const carried = boards.flatMap(({ topics }) => topics.flatMap(({ carriedBoardId }) => carriedBoardId ?? []))
     const meetings = await store.readEventsById(tx, carried)

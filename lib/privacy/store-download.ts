@@ -206,7 +206,10 @@ const topicsReadableBy = (personId: string) => ({
 })
 
 /** What a person did on each board, by board id. Hidden and removed action items are left out. */
-export async function readBoardRecords(tx: Tx, personId: string): Promise<ReadonlyMap<string, BoardRecord>> {
+export async function readPersonBoardContributions(
+  tx: Tx,
+  personId: string,
+): Promise<ReadonlyMap<string, BoardRecord>> {
   const mine = await tx.participant.findMany({ where: { personId }, select: { boardId: true, id: true } })
   const commands = await tx.boardCommand.findMany({
     where: { OR: mine.map(({ boardId, id }) => ({ boardId, participantId: id })) },
