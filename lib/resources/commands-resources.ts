@@ -25,7 +25,7 @@ export const resourceRow = ({ url, author, year, ...rest }: ResourceInput) => ({
 /**
  * Checks that no resource other than `ownId` has this URL. Locks the library until commit, so that the URL stays free.
  */
-export async function claimResourceUrl(tx: Tx, url: string, ownId?: string): Promise<Result<null>> {
+export async function lockAndCheckUrlIsFree(tx: Tx, url: string, ownId?: string): Promise<Result<null>> {
   await store.lockLibrary(tx)
   const found = await findResourceByUrl(tx, url)
   if (!found || found.id === ownId) return ok(null)
@@ -38,7 +38,7 @@ export async function addResource(actor: Actor, input: ResourceInput): Promise<R
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return transaction(async (tx) => {
     if (input.url) {
-      const claimed = await claimResourceUrl(tx, input.url)
+      const claimed = await lockAndCheckUrlIsFree(tx, input.url)
       if (!claimed.ok) return claimed
       await deleteSuggestionsByUrl(tx, input.url)
     }
@@ -67,7 +67,7 @@ export async function editResource(
     if (!before) return noSuchResource()
     // Check only a changed URL. Earlier releases allowed duplicate URLs, and those resources must stay editable.
     const [key, keyBefore] = await urlKeys(tx, [input.url ?? '', before.url ?? ''])
-    const claimed = input.url && key !== keyBefore ? await claimResourceUrl(tx, input.url, id) : ok(null)
+    const claimed = input.url && key !== keyBefore ? await lockAndCheckUrlIsFree(tx, input.url, id) : ok(null)
     if (!claimed.ok) return claimed
     if (!(await store.updateResource(tx, id, revision, resourceRow(input))))
       return editConflict('saved this resource', 'Check the marked fields: saving again replaces theirs with yours.')

@@ -10,7 +10,7 @@ import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { withoutTracking } from '#lib/tracking'
 import { libraryEditRefusal } from './commands-entries.ts'
-import { addResource, claimResourceUrl, resourceRow } from './commands-resources.ts'
+import { addResource, lockAndCheckUrlIsFree, resourceRow } from './commands-resources.ts'
 import { mayEditLibrary } from './policy.ts'
 import { guessKind } from './rules-kind.ts'
 import { type PageMetadata, parsePageMetadata, type Suggestion, type UrlLookup } from './rules-suggestions.ts'
@@ -27,7 +27,7 @@ export async function suggestResource(actor: Actor, input: SuggestionInput): Pro
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
     if (!(await lockPerson(tx, actor.id))) return signInFirst()
-    const claimed = await claimResourceUrl(tx, input.url)
+    const claimed = await lockAndCheckUrlIsFree(tx, input.url)
     if (!claimed.ok || (await findSuggestionByUrl(tx, input.url))) return claimed
     if ((await countSuggestions(tx, { personId: actor.id })) >= maxPendingSuggestions) {
       const message = `You have ${maxPendingSuggestions} suggestions waiting. Try again once an organizer has looked at them.`
