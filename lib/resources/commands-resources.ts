@@ -94,7 +94,7 @@ export async function mergeResource(actor: Actor, id: string, intoId: string): P
 }
 
 /** Dismisses a suggested URL, so that links on boards and in notes don't suggest it again. Idempotent. */
-export async function declineUrl(actor: Actor, url: string): Promise<Result<null>> {
+export async function dismissSuggestedUrl(actor: Actor, url: string): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return transaction(async (tx) => {
     const changes = [await deleteSuggestionsByUrl(tx, url), await store.addDeclinedUrl(tx, url)]

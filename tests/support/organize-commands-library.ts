@@ -3,7 +3,13 @@ import { hideName } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
-import { addResource, declineUrl, editResource, mergeResource, removeResource } from '#lib/resources/commands-resources'
+import {
+  addResource,
+  dismissSuggestedUrl,
+  editResource,
+  mergeResource,
+  removeResource,
+} from '#lib/resources/commands-resources'
 import { startLinkCheck, stopLinkCheck } from '#lib/resources/link-check'
 import { entryBody, resourceBody } from '#lib/resources/schema'
 import { approveSuggestion, suggestResource } from '#lib/resources/suggestions'
@@ -72,7 +78,7 @@ export const libraryCommands: Record<string, () => Promise<Case>> = {
     return { run: stopLinkCheck, act: 'link-check-stopped', subjectId: null, again: 'ok' }
   },
   declineUrl: async () => {
-    const run = (actor: Actor) => declineUrl(actor, 'https://example.org/aside')
+    const run = (actor: Actor) => dismissSuggestedUrl(actor, 'https://example.org/aside')
     return { run, act: 'address-declined', subjectId: null, again: 'ok' }
   },
   removeResource: async () => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Actor } from '#lib/auth/actor'
 import { getNewUrlsFromNotes } from '#lib/board/queries-links'
 import { db } from '#lib/db/client'
-import { declineUrl } from '#lib/resources/commands-resources'
+import { dismissSuggestedUrl } from '#lib/resources/commands-resources'
 import { aBoard, accepted, aMember, aTopic, run } from '#tests/support/board'
 
 const actorOf = (id: string, role: 'member' | 'organizer'): Actor => ({
@@ -61,12 +61,14 @@ it('leaves out declined addresses, and continues with the others', async () => {
   const { personId } = await db().session.findUniqueOrThrow({ where: { id: claim.sessionId ?? '' } })
   await write('https://example.org/shop and https://example.org/talk')
   const organizer = actorOf(personId, 'organizer')
-  for (let press = 0; press < 2; press++) accepted(await declineUrl(organizer, 'https://example.org/shop'))
+  for (let press = 0; press < 2; press++) accepted(await dismissSuggestedUrl(organizer, 'https://example.org/shop'))
   await write('Once more: https://example.org/shop')
   expect((await offered()).map(({ url }) => url)).toEqual(['https://example.org/talk'])
   expect(await db().auditEntry.count({ where: { act: 'address-declined' } })).toBe(1)
   const member = actorOf(personId, 'member')
-  expect(await declineUrl(member, 'https://example.org/talk')).toMatchObject({ failure: { kind: 'forbidden' } })
+  expect(await dismissSuggestedUrl(member, 'https://example.org/talk')).toMatchObject({
+    failure: { kind: 'forbidden' },
+  })
 })
 
 it('is for organizers', async () => {

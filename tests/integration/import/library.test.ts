@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { importFile } from '#lib/import/commands'
-import { declineUrl } from '#lib/resources/commands-resources'
+import { dismissSuggestedUrl } from '#lib/resources/commands-resources'
 import { getResourcePage } from '#lib/resources/mentions/queries'
 import { approveSuggestion, getSuggestions } from '#lib/resources/suggestions'
 import { aMember, valued } from '#tests/support/factories'
@@ -26,7 +26,7 @@ describe('a link that isn’t for the public', () => {
 
   it('stays away once it was dismissed', async () => {
     await run(json(hidden))
-    valued(await declineUrl(await aMember('Olga', 'organizer'), hidden.url))
+    valued(await dismissSuggestedUrl(await aMember('Olga', 'organizer'), hidden.url))
     expect((await run(json(hidden))).counts.known).toBe(1)
     await run(json({ ...hidden, url: `${hidden.url}/` }))
     expect(await db().suggestion.count()).toBe(0)

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { closeRateLimiters, limitExternalFetches } from '#lib/http/limits'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
-import { addResource, declineUrl } from '#lib/resources/commands-resources'
+import { addResource, dismissSuggestedUrl } from '#lib/resources/commands-resources'
 import { getLibrary, getNewUrls } from '#lib/resources/queries-library'
 import { suggestionBody } from '#lib/resources/schema'
 import {
@@ -96,7 +96,7 @@ describe('a suggestion', () => {
 
   it('is settled by dismissing it, by adding it with changes, and by an import', async () => {
     for (const name of ['a', 'b', 'c']) valued(await suggestResource(mia, said(`https://example.org/${name}`)))
-    valued(await declineUrl(olga, 'https://example.org/a'))
+    valued(await dismissSuggestedUrl(olga, 'https://example.org/a'))
     valued(await addResource(olga, { ...said('https://example.org/b'), title: 'Better' }))
     await aPaper('Imported', 'https://example.org/c')
     for (const { id } of await waiting()) valued(await approveSuggestion(olga, id))
@@ -125,7 +125,7 @@ it('suggests the links of published notes, and those of boards only if they are 
   const urls = ['noted', 'added', 'dismissed', 'suggested', 'new', 'new/'].map((name) => `https://example.org/${name}`)
   await notesOn('2026-04-01', `## Latency\n\n[The Tail](${urls[0]}) ${urls[1]} ${urls[2]}`)
   await aPaper('Added', `${urls[1]}?utm_source=x`)
-  valued(await declineUrl(olga, `${urls[2]}/`))
+  valued(await dismissSuggestedUrl(olga, `${urls[2]}/`))
   valued(await suggestResource(mia, said(urls[3])))
   expect(valued(await getSuggestions(olga)).ofNotes).toMatchObject([
     { url: urls[0], label: 'The Tail', topic: 'Latency' },

@@ -5,7 +5,7 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
-import { declineUrl } from '#lib/resources/commands-resources'
+import { dismissSuggestedUrl } from '#lib/resources/commands-resources'
 import { urlBody } from '#lib/resources/schema'
 import { approveSuggestion } from '#lib/resources/suggestions'
 
@@ -20,7 +20,7 @@ export async function approve(_before: FormState, form: FormData): Promise<FormS
 /** Dismisses a URL proposed for the library: a member's suggestion, or a link found in notes or on a board. */
 export async function setAside(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, urlBody, {
-    command: (actor, { url }) => declineUrl(actor, url),
+    command: (actor, { url }) => dismissSuggestedUrl(actor, url),
     done: () => redirectWithConfirmation(paths.organizeSuggestions(), 'set-aside'),
   })
 }
