@@ -59,7 +59,7 @@ async function checkLink(link: UncheckedLink, reach?: Partial<FetchLimits>): Pro
 const perPage = 50
 
 /** One page of the results of the latest check for dead links. Only for organizers. */
-export async function getLinkReport(actor: Actor, requestedPage = 1): Promise<Result<LinkReport>> {
+export async function getDeadLinkReport(actor: Actor, requestedPage = 1): Promise<Result<LinkReport>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const counts = await countChecks(db())
   const pages = Math.max(1, Math.ceil((counts.dead + counts.unknown) / perPage))

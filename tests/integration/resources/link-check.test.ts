@@ -8,7 +8,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { resolveHost } from '#lib/http/dns'
-import { checkLinks, getLinkReport, startLinkCheck, stopLinkCheck } from '#lib/resources/link-check'
+import { checkLinks, getDeadLinkReport, startLinkCheck, stopLinkCheck } from '#lib/resources/link-check'
 import { makeCertificate } from '#tests/support/certificate'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { jobs } from '#tests/support/mails'
@@ -28,7 +28,7 @@ async function checking(statuses: number[]) {
   for (const [at, status] of statuses.entries()) await aPaper(`Link ${at}`, `${url}/${status}/${at}`)
   await aPaper('Without a link')
   valued(await startLinkCheck(olga))
-  return { olga, asked, report: async () => valued(await getLinkReport(olga)) }
+  return { olga, asked, report: async () => valued(await getDeadLinkReport(olga)) }
 }
 
 it('lists dead links, until they are corrected or removed', async () => {
@@ -41,7 +41,7 @@ it('lists dead links, until they are corrected or removed', async () => {
   await db().resource.update({ where: { slug: 'link-0' }, data: { url: 'https://example.org/moved' } })
   await db().resource.delete({ where: { slug: 'link-1' } })
   expect(await report()).toMatchObject({ dead: 0, unknown: 2, links: [{ title: 'Link 2' }, { title: 'Link 3' }] })
-  expect(codeOf(await getLinkReport(await aMember('Mia')))).toBe('organizers-only')
+  expect(codeOf(await getDeadLinkReport(await aMember('Mia')))).toBe('organizers-only')
 })
 
 it('checks a few links per job, and can be stopped and started over', async () => {
@@ -89,7 +89,7 @@ it('tries failures again after a pause, and says why it could not check a link',
   expect(await next).toEqual([{ later: true }])
   names.flaky = '127.0.0.1'
   await checkLinks(reach)
-  const { links, ...counts } = valued(await getLinkReport(olga))
+  const { links, ...counts } = valued(await getDeadLinkReport(olga))
   expect(counts).toMatchObject({ checked: 6, dead: 1, unknown: 4 })
   expect(links.map(({ title, problem }) => `${title}: ${problem}`)).toEqual([
     'unknown: no-site',

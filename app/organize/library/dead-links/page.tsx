@@ -12,7 +12,7 @@ import { EmptyState } from '#components/ui/empty.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { formatDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
-import { getLinkReport } from '#lib/resources/link-check'
+import { getDeadLinkReport } from '#lib/resources/link-check'
 import { deadProblems } from '#lib/resources/view-link-check'
 import { currentSite } from '#lib/site/current'
 import { pageNumber } from '#lib/text'
@@ -26,7 +26,7 @@ export default async function DeadLinksPage({
 }: PageProps<'/organize/library/dead-links'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeDeadLinks())
   const asked = await searchParams
-  const report = await getLinkReport(actor, pageNumber.parse(asked.page))
+  const report = await getDeadLinkReport(actor, pageNumber.parse(asked.page))
   if (!report.ok) return refusedPage(report.failure)
   const { total, checked, lastAt, dead, links, page, pages } = report.value
   const { gone, unknown } = Object.groupBy(links, ({ problem }) =>
