@@ -10,7 +10,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { zoneName } from '#lib/date-format'
 import { paths } from '#lib/paths'
-import { getLinkedSiteTexts } from '#lib/resources/mentions/queries'
+import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
 import { getLibrary } from '#lib/resources/queries-library'
 import { currentSite } from '#lib/site/current'
 
@@ -26,7 +26,7 @@ export default async function AboutPage(): Promise<ReactNode> {
   const actor = await currentActor()
   const [site, texts, library] = await Promise.all([
     currentSite(),
-    getLinkedSiteTexts(actor),
+    getSiteTextsWithResolvedLinks(actor),
     getLibrary(actor, { kind: 'book' }),
   ])
   const books = library.found

@@ -8,7 +8,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
 import { countReportReaders } from '#lib/people/reports'
-import { getLinkedSiteTexts } from '#lib/resources/mentions/queries'
+import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
 
 export const metadata: Metadata = {
   title: 'Code of conduct',
@@ -20,7 +20,7 @@ export default async function ConductPage({ searchParams }: PageProps<'/conduct'
   const actor = await currentActor()
   const { draft: id, sent } = await searchParams
   const [texts, readers, draft] = await Promise.all([
-    getLinkedSiteTexts(actor),
+    getSiteTextsWithResolvedLinks(actor),
     countReportReaders(actor),
     currentFormDraft('report', id),
   ])

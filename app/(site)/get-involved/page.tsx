@@ -9,7 +9,7 @@ import { currentActor } from '#lib/auth/current-request'
 import { getEventsWithOpenRoles } from '#lib/events/roles/queries'
 import { paths } from '#lib/paths'
 import { getRequestedTalkTopics } from '#lib/people/offers/queries'
-import { getLinkedSiteTexts } from '#lib/resources/mentions/queries'
+import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/current'
 
 export const metadata: Metadata = {
@@ -22,7 +22,7 @@ export default async function GetInvolvedPage(): Promise<ReactNode> {
   const actor = await currentActor()
   const [site, texts, wanted] = await Promise.all([
     currentSite(),
-    getLinkedSiteTexts(actor),
+    getSiteTextsWithResolvedLinks(actor),
     getEventsWithOpenRoles(actor),
   ])
   return (

@@ -16,7 +16,7 @@ import { paths } from '#lib/paths'
 import { afterDeletion, storedUntilDeletion } from '#lib/privacy/rules-after-deletion'
 import { retentionRules } from '#lib/privacy/rules-retention'
 import { cookies } from '#lib/privacy/view'
-import { getLinkedSiteTexts } from '#lib/resources/mentions/queries'
+import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/current'
 import { joinWithOr } from '#lib/wording'
 
@@ -29,7 +29,11 @@ export const metadata: Metadata = {
 export default async function PrivacyPage(): Promise<ReactNode> {
   const actor = await currentActor()
   const providers = env().signInProviders.map(({ name }) => name)
-  const [site, texts, backups] = await Promise.all([currentSite(), getLinkedSiteTexts(actor), getBackupStatus(actor)])
+  const [site, texts, backups] = await Promise.all([
+    currentSite(),
+    getSiteTextsWithResolvedLinks(actor),
+    getBackupStatus(actor),
+  ])
   return (
     <Page>
       <PageHeader

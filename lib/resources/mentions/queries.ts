@@ -77,7 +77,7 @@ export async function suggestLinkTargets(_actor: Actor, typed: string): Promise<
 }
 
 /** The site’s longer texts, with their `[[links]]` resolved. */
-export async function getLinkedSiteTexts(actor: Actor): Promise<SiteTexts> {
+export async function getSiteTextsWithResolvedLinks(actor: Actor): Promise<SiteTexts> {
   const texts = Object.entries(await getSiteTexts(actor))
   const linked = texts.map(async ([key, text]) => [
     key,

@@ -7,9 +7,9 @@ import { linksIn } from '#lib/markdown/wiki'
 import {
   getBacklinks,
   getBrokenLinks,
-  getLinkedSiteTexts,
   getNextEventAcceptingTopics,
   getResourcePage,
+  getSiteTextsWithResolvedLinks,
 } from '#lib/resources/mentions/queries'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 import { aPage, aPaper, notesOn } from '#tests/support/mentions'
@@ -70,7 +70,7 @@ it('lists the pages and published events that link to a page', async () => {
 
 it('resolves links in the texts of the site', async () => {
   await Promise.all([aPage('Clocks'), about('[[Clocks]] [[none]]')])
-  expect(linksIn((await getLinkedSiteTexts(visitor)).about.tree)).toMatchObject([
+  expect(linksIn((await getSiteTextsWithResolvedLinks(visitor)).about.tree)).toMatchObject([
     { properties: { href: '/resources/clocks' } },
   ])
 })
