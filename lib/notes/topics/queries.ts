@@ -7,7 +7,7 @@ import { isFragmentLink, withHeadingLinks } from '#lib/markdown/headings'
 import { linksIn } from '#lib/markdown/wiki'
 import type { NotesView } from '#lib/notes/view'
 import { paths } from '#lib/paths'
-import { getBacklinks, getLinkedByTopic, resolveLinks } from '#lib/resources/mentions/queries'
+import { getBacklinks, getLibraryItemsLinkedByTopic, resolveLinks } from '#lib/resources/mentions/queries'
 import type { Backlinks } from '#lib/resources/mentions/view'
 import * as store from './store-read.ts'
 import { type TopicPage, topicText, withHeadingAnchors } from './view.ts'
@@ -28,7 +28,7 @@ export async function getTopic(
   const { subject: _subject, firstBlock: _first, blocks: _blocks, ...topic } = row
   const [tree, library, earlier, later, backlinks, covers] = await Promise.all([
     resolveLinks(actor, topicText(await blocksOf(row), topic.event.slug), { source: `notes:${topic.event.id}` }),
-    getLinkedByTopic(actor, topic.id),
+    getLibraryItemsLinkedByTopic(actor, topic.id),
     store.listSameSubjectDiscussions(db(), row, 'earlier', discussionsShown),
     store.listSameSubjectDiscussions(db(), row, 'later', discussionsShown),
     getBacklinks(actor, { kind: 'topic', id: topic.id }, page),

@@ -96,7 +96,7 @@ export async function getBacklinks(_actor: Actor, to: BacklinkTarget, page = 1):
 }
 
 /** The resources and pages that a topic of published notes links to. */
-export async function getLinkedByTopic(_actor: Actor, topicId: string): Promise<LibraryLink[]> {
+export async function getLibraryItemsLinkedByTopic(_actor: Actor, topicId: string): Promise<LibraryLink[]> {
   return listLinkedByTopic(db(), topicId, listLimits.linked)
 }
 
