@@ -13,7 +13,7 @@ import { getSiteTexts } from '#lib/site/queries'
 import type { SiteTexts } from '#lib/site/view'
 import * as store from './store.ts'
 import { type BacklinkTarget, listBacklinks, listBrokenLinks } from './store-backlinks.ts'
-import { listLinkedByTopic, listRelated } from './store-related.ts'
+import { listLinkedByTopic, listRelatedLibraryItems } from './store-related.ts'
 import {
   type Backlinks,
   type BrokenLink,
@@ -107,7 +107,7 @@ export async function getResourcePage(actor: Actor, slug: string, page = 1): Pro
   if (!resource) return null
   const [mentions, related] = await Promise.all([
     getBacklinks(actor, { kind: 'resource', id: resource.id }, page),
-    listRelated(db(), resource, listLimits.related),
+    listRelatedLibraryItems(db(), resource, listLimits.related),
   ])
   return { ...resource, mentions, related, mayEdit: mayEditLibrary(actor) }
 }

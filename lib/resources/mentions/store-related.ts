@@ -13,7 +13,11 @@ const columns = Prisma.sql`
  * Items related to a resource: first those mentioned in the same topics, then those that share its tags. A rare tag
  * counts more, and a very common one not at all.
  */
-export async function listRelated(tx: Tx, of: { id: string; tags: string[] }, limit: number): Promise<LibraryLink[]> {
+export async function listRelatedLibraryItems(
+  tx: Tx,
+  of: { id: string; tags: string[] },
+  limit: number,
+): Promise<LibraryLink[]> {
   const tagged = of.tags.slice(0, scanLimits.tags).map(
     (tag) => Prisma.sql`UNION ALL SELECT "id", 1.0 / count(*) OVER () FROM (
       (SELECT "id" FROM "Entry" WHERE "tagKeys" @> ARRAY[tag_key(${tag})] AND "status" = 'published' LIMIT ${scanLimits.perTag})
