@@ -13,7 +13,7 @@ import { getSiteTexts } from '#lib/site/queries'
 import type { SiteTexts } from '#lib/site/view'
 import * as store from './store.ts'
 import { type BacklinkTarget, listBacklinks, listBrokenLinks } from './store-backlinks.ts'
-import { listLinkedByTopic, listRelatedLibraryItems } from './store-related.ts'
+import { listLibraryItemsLinkedByTopic, listRelatedLibraryItems } from './store-related.ts'
 import {
   type Backlinks,
   type BrokenLink,
@@ -97,7 +97,7 @@ export async function getBacklinks(_actor: Actor, to: BacklinkTarget, page = 1):
 
 /** The resources and pages that a topic of published notes links to. */
 export async function getLibraryItemsLinkedByTopic(_actor: Actor, topicId: string): Promise<LibraryLink[]> {
-  return listLinkedByTopic(db(), topicId, listLimits.linked)
+  return listLibraryItemsLinkedByTopic(db(), topicId, listLimits.linked)
 }
 
 /** A resource by its slug, or by the slug of one merged into it. Null if not found. `page` paginates its mentions. */

@@ -35,7 +35,7 @@ export async function listRelatedLibraryItems(
 }
 
 /** The resources and pages that a topic links to, in the order of its text. */
-export async function listLinkedByTopic(tx: Tx, topicId: string, limit: number): Promise<LibraryLink[]> {
+export async function listLibraryItemsLinkedByTopic(tx: Tx, topicId: string, limit: number): Promise<LibraryLink[]> {
   return tx.$queryRaw<LibraryLink[]>`
     SELECT ${columns} FROM (
       SELECT coalesce("resourceId", "entryId") AS "id", min("position") AS "position" FROM "Mention"
