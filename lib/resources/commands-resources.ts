@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { type Tx, transaction } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
-import { findResourceByUrl, mergeMentions, urlKeys } from '#lib/resources/mentions/store'
+import { findResourceByUrl, mergeMentions, readNormalizedUrlKeys } from '#lib/resources/mentions/store'
 import { editConflict, fail, ok, type Result } from '#lib/result'
 import { librarySlugOf, numberedSlug } from '#lib/slugs'
 import { libraryEditRefusal } from './commands-entries.ts'
@@ -66,7 +66,7 @@ export async function editResource(
     const before = await store.readResource(tx, id)
     if (!before) return noSuchResource()
     // Check only a changed URL. Earlier releases allowed duplicate URLs, and those resources must stay editable.
-    const [key, keyBefore] = await urlKeys(tx, [input.url ?? '', before.url ?? ''])
+    const [key, keyBefore] = await readNormalizedUrlKeys(tx, [input.url ?? '', before.url ?? ''])
     const claimed = input.url && key !== keyBefore ? await lockAndCheckUrlIsFree(tx, input.url, id) : ok(null)
     if (!claimed.ok) return claimed
     if (!(await store.updateResource(tx, id, revision, resourceRow(input))))

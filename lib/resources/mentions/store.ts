@@ -8,7 +8,7 @@ import type { LinkNotInLibrary, LinkSource, LinkTarget } from './view.ts'
 import { withLinkTargets } from './view-links.ts'
 
 /** The normalized key of each URL, in the same order, or null if it isn't a web URL. Variants of a URL share a key. */
-export async function urlKeys(tx: Tx, urls: readonly string[]): Promise<(string | null)[]> {
+export async function readNormalizedUrlKeys(tx: Tx, urls: readonly string[]): Promise<(string | null)[]> {
   const rows = await tx.$queryRaw<{ key: string | null }[]>`
     SELECT url_key(url) AS "key" FROM unnest(${urls}::text[]) WITH ORDINALITY AS given(url, nth) ORDER BY nth`
   return rows.map(({ key }) => key)

@@ -9,7 +9,12 @@ import { db, transaction } from '#lib/db/client'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { getWikiLinkPath, resolveLinks, suggestLinkTargets } from '#lib/resources/mentions/queries'
-import { findResourceByUrl, listLinksNotInLibrary, mergeMentions, urlKeys } from '#lib/resources/mentions/store'
+import {
+  findResourceByUrl,
+  listLinksNotInLibrary,
+  mergeMentions,
+  readNormalizedUrlKeys,
+} from '#lib/resources/mentions/store'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { anEvent } from '#tests/support/factories'
 import { aPage, aPaper, notesOn, rewrite } from '#tests/support/mentions'
@@ -40,7 +45,7 @@ describe('the key of a URL', () => {
       'mailto:ana@example.org': null,
       'https://': null,
     }
-    expect(await urlKeys(db(), Object.keys(keys))).toEqual(Object.values(keys))
+    expect(await readNormalizedUrlKeys(db(), Object.keys(keys))).toEqual(Object.values(keys))
   })
 
   it('has room for the longest', async () => {
