@@ -6,7 +6,7 @@ import { findDeletedOrChangedAddresses, readSkipReasons } from '#lib/import/peop
 import { findImportedKeys, recordImportedKeys } from '#lib/import/store'
 import type { Progress } from '#lib/import/view'
 import { formerKeyRank, mergedKeyRank } from '#lib/resources/mentions/rules'
-import { upsertBindings } from '#lib/resources/mentions/store'
+import { upsertWikiLinkTargets } from '#lib/resources/mentions/store'
 import { findResources } from '#lib/resources/store-batch'
 import { fillInTagDefinitions } from '#lib/resources/tags'
 import { countWords } from '#lib/resources/view-entry'
@@ -91,7 +91,7 @@ async function writeCommunity(
   if (isNew(community.peopleKey)) await writePeople(tx, lists)
   await writeLibrary(tx, lists, advance)
   await writeEvents(tx, lists, advance)
-  await upsertBindings(tx, [
+  await upsertWikiLinkTargets(tx, [
     ...lists.texts.map(({ key, boundLinks }) => ({ source: `site:${key}` as const, boundLinks })),
     ...lists.pages.map(({ id, boundLinks }) => ({ source: `page:${id}` as const, boundLinks })),
     ...lists.events.map(({ id, boundLinks }) => ({ source: `event:${id}` as const, boundLinks })),

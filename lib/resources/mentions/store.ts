@@ -89,7 +89,7 @@ export async function findLinkedItemIds(tx: Tx, hrefs: readonly string[]): Promi
 }
 
 /** Imports the saved targets of each text's `[[links]]`. `boundLinks` maps a link's key to its target's id. */
-export async function upsertBindings(
+export async function upsertWikiLinkTargets(
   tx: Tx,
   texts: readonly { source: LinkSource; boundLinks: Record<string, string> }[],
 ): Promise<void> {
