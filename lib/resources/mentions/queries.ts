@@ -73,7 +73,7 @@ export async function getWikiLinkPath(_actor: Actor, name: string, eventId = '')
 /** Up to ten autocomplete suggestions for the text typed after `[[`. */
 export async function suggestLinkTargets(_actor: Actor, typed: string): Promise<LinkSuggestion[]> {
   const words = sanitizeName(typed).split(/\s+/).slice(0, 8)
-  return (await store.findTargetsByWords(db(), words, 10)).map(suggestionFor)
+  return (await store.searchLinkTargetsByTitle(db(), words, 10)).map(suggestionFor)
 }
 
 /** The site’s longer texts, with their `[[links]]` resolved. */

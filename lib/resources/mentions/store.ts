@@ -107,7 +107,7 @@ export async function upsertWikiLinkTargets(
  * pages, resources, notes and topics, latest first. `byTitle` is true if `[[title]]` is unambiguous: no text has a
  * different target saved for that title, and no other event has it.
  */
-export async function findTargetsByWords(
+export async function searchLinkTargetsByTitle(
   tx: Tx,
   words: readonly string[],
   limit: number,
