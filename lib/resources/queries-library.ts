@@ -53,7 +53,7 @@ const sumOf = (counts: ReadonlyMap<string, number>, kinds: readonly LibraryKind[
   kinds.reduce((sum, kind) => sum + (counts.get(kind) ?? 0), 0)
 
 /** The options for the library's filters: the most used tags, and all years. */
-export async function getLibraryChoices(_actor: Actor): Promise<LibraryChoices> {
+export async function getLibraryFilterOptions(_actor: Actor): Promise<LibraryChoices> {
   const [tags, years] = await Promise.all([listCommonTags(db(), tagsOffered), store.listYears(db())])
   return { tags, years }
 }

@@ -13,7 +13,7 @@ import { requireRequestContext } from '#lib/http/context'
 import { limitTypeaheadRequests } from '#lib/http/lookups'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
-import { getLibrary, getLibraryChoices } from '#lib/resources/queries-library'
+import { getLibrary, getLibraryFilterOptions } from '#lib/resources/queries-library'
 import { parseLibraryQuery } from '#lib/resources/schema-library'
 import { isFiltered, type LibraryFilters, libraryKinds } from '#lib/resources/view-library'
 import { type Filter, filterListBySearch } from '#lib/search/queries'
@@ -36,7 +36,10 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
   if (!listQuery) return notFoundPage('Our library has no section like that.')
   const actor = await currentActor()
   const search = await searchLibraryWithLimit(actor, listQuery.q ?? '')
-  const [library, choices] = await Promise.all([getLibrary(actor, listQuery, search?.ids), getLibraryChoices(actor)])
+  const [library, choices] = await Promise.all([
+    getLibrary(actor, listQuery, search?.ids),
+    getLibraryFilterOptions(actor),
+  ])
   const isEmpty = library.found === 0 && !isFiltered(listQuery)
   return (
     <Page>

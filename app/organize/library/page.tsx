@@ -12,7 +12,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty.tsx'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
-import { getLibrary, getLibraryChoices } from '#lib/resources/queries-library'
+import { getLibrary, getLibraryFilterOptions } from '#lib/resources/queries-library'
 import { parseLibraryQuery } from '#lib/resources/schema-library'
 import { countWaitingSuggestions } from '#lib/resources/suggestions'
 import { isFiltered } from '#lib/resources/view-library'
@@ -32,7 +32,7 @@ export default async function OrganizeLibraryPage({
   const search = await filterListBySearch(actor, listQuery.q ?? '', ['resource', 'page'])
   const [library, choices, waiting] = await Promise.all([
     getLibrary(actor, { ...listQuery, sort: listQuery.sort ?? 'added' }, search?.ids),
-    getLibraryChoices(actor),
+    getLibraryFilterOptions(actor),
     countWaitingSuggestions(actor),
   ])
   return (

@@ -4,7 +4,12 @@ import { db, transaction } from '#lib/db/client'
 import { paths } from '#lib/paths'
 import { addResource, editResource, mergeResource, removeResource } from '#lib/resources/commands-resources'
 import { findLinkTargets } from '#lib/resources/mentions/store'
-import { getLibrary, getLibraryChoices, getPossibleDuplicates, getResourceByUrl } from '#lib/resources/queries-library'
+import {
+  getLibrary,
+  getLibraryFilterOptions,
+  getPossibleDuplicates,
+  getResourceByUrl,
+} from '#lib/resources/queries-library'
 import { resourceBody } from '#lib/resources/schema'
 import { addManyResources, findResources, type NewResource } from '#lib/resources/store-batch'
 import type { LibraryFilters } from '#lib/resources/view-library'
@@ -43,7 +48,7 @@ describe('the list', () => {
       ],
     })
     expect(await titles({ year: 2026 })).toEqual(['Our page'])
-    expect(await getLibraryChoices(visitor)).toEqual({
+    expect(await getLibraryFilterOptions(visitor)).toEqual({
       tags: [
         { key: 'peer', name: 'peer', uses: 1 },
         { key: 'peer-to-peer', name: 'Peer to peer', uses: 4 },
