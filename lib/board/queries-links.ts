@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { readLinesWithUrls } from '#lib/board/store/links'
 import { urlsOfLine } from '#lib/board/view/links'
 import { db } from '#lib/db/client'
-import { getNewUrls } from '#lib/resources/queries-library'
+import { getUrlsUnknownToLibrary } from '#lib/resources/queries-library'
 import { ok, type Result } from '#lib/result'
 
 /** A URL found in a board's note, with the note's text, topic and event. */
@@ -16,7 +16,7 @@ export async function getNewUrlsFromNotes(actor: Actor): Promise<Result<UrlFromN
   const lines = await readLinesWithUrls(db(), maxLinesRead)
   const pasted = lines.flatMap(({ kind, ...line }) => urlsOfLine({ kind, ...line }).map((url) => ({ url, ...line })))
   const urls = pasted.map(({ url }) => url)
-  const fresh = await getNewUrls(actor, urls)
+  const fresh = await getUrlsUnknownToLibrary(actor, urls)
   if (!fresh.ok) return fresh
   const left = new Set(fresh.value)
   return ok(pasted.filter(({ url }) => left.delete(url)).slice(0, maxShown))

@@ -115,6 +115,6 @@ export async function getPossibleDuplicates(
 /**
  * Returns the URLs that aren't already in the library, dismissed, suggested or in published notes. For organizers only.
  */
-export async function getNewUrls(actor: Actor, urls: readonly string[]): Promise<Result<string[]>> {
+export async function getUrlsUnknownToLibrary(actor: Actor, urls: readonly string[]): Promise<Result<string[]>> {
   return mayEditLibrary(actor) ? ok(await listNewUrls(db(), urls)) : libraryEditRefusal()
 }

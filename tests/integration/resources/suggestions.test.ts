@@ -5,7 +5,7 @@ import { closeRateLimiters, limitExternalFetches } from '#lib/http/limits'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { addResource, dismissSuggestedUrl } from '#lib/resources/commands-resources'
-import { getLibrary, getNewUrls } from '#lib/resources/queries-library'
+import { getLibrary, getUrlsUnknownToLibrary } from '#lib/resources/queries-library'
 import { suggestionBody } from '#lib/resources/schema'
 import {
   approveSuggestion,
@@ -130,5 +130,5 @@ it('suggests the links of published notes, and those of boards only if they are 
   expect(valued(await getSuggestions(olga)).ofNotes).toMatchObject([
     { url: urls[0], label: 'The Tail', topic: 'Latency' },
   ])
-  expect(valued(await getNewUrls(olga, urls))).toEqual([urls[4]])
+  expect(valued(await getUrlsUnknownToLibrary(olga, urls))).toEqual([urls[4]])
 })
