@@ -170,7 +170,7 @@ async function unpublishEntry(actor: Actor, id: string): Promise<Result<{ slug: 
   return transaction(async (tx) => {
     const entry = await store.readEntry(tx, { id })
     if (!entry) return noSuchEntry()
-    if (!(await store.withdrawEntry(tx, id, await readDatabaseTime(tx)))) return notPublished()
+    if (!(await store.markLibraryPageUnpublished(tx, id, await readDatabaseTime(tx)))) return notPublished()
     await recordAuditEntry(tx, actor, { act: auditActionByIntent.withdraw, subject: 'library', subjectId: id })
     return ok({ slug: entry.slug })
   })

@@ -111,7 +111,7 @@ export async function findFreeEntrySlug(tx: Tx, id: string, wanted: string): Pro
 }
 
 /** Unpublishes a library page, without checking its revision. Returns false if it was not published. */
-export async function withdrawEntry(tx: Tx, id: string, now: Date): Promise<boolean> {
+export async function markLibraryPageUnpublished(tx: Tx, id: string, now: Date): Promise<boolean> {
   const data = { status: 'draft', revision: { increment: 1 }, updatedAt: now } as const
   return (await tx.entry.updateMany({ where: { id, status: 'published' }, data })).count === 1
 }
