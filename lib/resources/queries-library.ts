@@ -39,7 +39,10 @@ export async function getLibrary(
       offset: (page - 1) * perPage,
       limit: perPage,
     })
-  const [counts, requestedItems] = await Promise.all([store.countKinds(db(), which), read(filters.page ?? 1)])
+  const [counts, requestedItems] = await Promise.all([
+    store.countLibraryItemsByKind(db(), which),
+    read(filters.page ?? 1),
+  ])
   const kinds = libraryKindOrder.map((each) => ({ kind: each, count: counts.get(each) ?? 0 }))
   const found = sumOf(counts, kind ? [kind] : libraryKindOrder)
   const pages = Math.max(1, Math.ceil(found / perPage))
@@ -79,7 +82,7 @@ export async function getResources(
   const ids = url === undefined ? undefined : [(await findResourceByUrl(db(), url))?.id ?? []].flat()
   const which = { tag, year, discussed, ids, kinds: kind ? [kind] : resourceKindOrder }
   const [counts, items] = await Promise.all([
-    store.countKinds(db(), which),
+    store.countLibraryItemsByKind(db(), which),
     store.listLibraryItems(db(), which, sort, { offset: (page - 1) * limit, limit }),
   ])
   return { resources: items.map(withoutPage), total: sumOf(counts, which.kinds) }

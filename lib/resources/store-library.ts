@@ -71,7 +71,7 @@ export async function listLibraryItems(
 }
 
 /** The number of items of each kind. */
-export async function countKinds(tx: Tx, which: Selection): Promise<ReadonlyMap<string, number>> {
+export async function countLibraryItemsByKind(tx: Tx, which: Selection): Promise<ReadonlyMap<string, number>> {
   const rows = await tx.$queryRaw<{ kind: string; count: number }[]>`
     SELECT "kind", count(*)::int FROM ${resources(which)} GROUP BY "kind"
     UNION ALL SELECT 'page', count(*)::int FROM ${pages(which)}`
