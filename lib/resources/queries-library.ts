@@ -6,7 +6,7 @@ import { ok, type Result } from '#lib/result'
 import { libraryEditRefusal } from './commands-entries.ts'
 import { noSuchResource } from './commands-resources.ts'
 import { mayEditLibrary } from './policy.ts'
-import { listNewUrls, listPossibleDuplicates } from './store.ts'
+import { listPossibleDuplicates, listUrlsUnknownToLibrary } from './store.ts'
 import * as store from './store-library.ts'
 import { listCommonTags } from './tags.ts'
 import { type ManagedResource, resourceKindOrder } from './view.ts'
@@ -119,5 +119,5 @@ export async function getPossibleDuplicates(
  * Returns the URLs that aren't already in the library, dismissed, suggested or in published notes. For organizers only.
  */
 export async function getUrlsUnknownToLibrary(actor: Actor, urls: readonly string[]): Promise<Result<string[]>> {
-  return mayEditLibrary(actor) ? ok(await listNewUrls(db(), urls)) : libraryEditRefusal()
+  return mayEditLibrary(actor) ? ok(await listUrlsUnknownToLibrary(db(), urls)) : libraryEditRefusal()
 }

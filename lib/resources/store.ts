@@ -56,7 +56,7 @@ export async function addDeclinedUrl(tx: Tx, url: string): Promise<boolean> {
  * Returns the URLs that aren't already in the library, dismissed, suggested or in published notes. Of several variants
  * of one URL, it returns the first.
  */
-export async function listNewUrls(tx: Tx, urls: readonly string[]): Promise<string[]> {
+export async function listUrlsUnknownToLibrary(tx: Tx, urls: readonly string[]): Promise<string[]> {
   const rows = await tx.$queryRaw<{ url: string }[]>`
     SELECT DISTINCT ON (given."key") given."url"
     FROM (SELECT "url", "at", url_key("url") AS "key" FROM unnest(${urls}::text[]) WITH ORDINALITY AS u("url", "at")) given
