@@ -97,7 +97,7 @@ export async function mergeResource(actor: Actor, id: string, intoId: string): P
 export async function dismissSuggestedUrl(actor: Actor, url: string): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return transaction(async (tx) => {
-    const changes = [await deleteSuggestionsByUrl(tx, url), await store.addDeclinedUrl(tx, url)]
+    const changes = [await deleteSuggestionsByUrl(tx, url), await store.recordDismissedUrl(tx, url)]
     if (changes.includes(true)) await recordAuditEntry(tx, actor, { act: 'address-declined', subject: 'library' })
     return ok(null)
   })

@@ -48,7 +48,7 @@ export async function removeResource(tx: Tx, id: string): Promise<boolean> {
 }
 
 /** Records that organizers dismissed a suggested URL. Returns false if it was already recorded. */
-export async function addDeclinedUrl(tx: Tx, url: string): Promise<boolean> {
+export async function recordDismissedUrl(tx: Tx, url: string): Promise<boolean> {
   return (await tx.declinedAddress.createMany({ data: [{ url }], skipDuplicates: true })).count === 1
 }
 
