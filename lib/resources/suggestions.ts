@@ -166,7 +166,7 @@ export async function addManySuggestions(tx: Tx, items: readonly NewResource[]):
 }
 
 /** Deletes imported suggestions whose URL is now in the library. */
-export async function deleteSettledSuggestions(tx: Tx): Promise<void> {
+export async function deleteSuggestionsNowInLibrary(tx: Tx): Promise<void> {
   await tx.$executeRaw`
     DELETE FROM "Suggestion" s WHERE "personId" IS NULL AND EXISTS (SELECT FROM "Resource" WHERE "urlKey" = url_key(s."url"))`
 }

@@ -3,7 +3,7 @@ import type { PlannedResource, Verdict } from '#lib/import/model'
 import { guessKind } from '#lib/resources/rules-kind'
 import { urlBody } from '#lib/resources/schema'
 import { addManyResources, type NewResource } from '#lib/resources/store-batch'
-import { addManySuggestions, deleteSettledSuggestions } from '#lib/resources/suggestions'
+import { addManySuggestions, deleteSuggestionsNowInLibrary } from '#lib/resources/suggestions'
 
 /** Converts an imported link to the input for adding a resource to the library. */
 export function toResourceInput({ title, url, type, author, year, description, tags }: PlannedResource): NewResource {
@@ -29,5 +29,5 @@ export async function writeResources(tx: Tx, verdicts: readonly Verdict<PlannedR
   for (const [at, verdict] of open.entries())
     if (!saved[at]?.added) Object.assign(verdict, { outcome: 'repeated', note: 'Another link leads to the same page.' })
   if (waiting.length > 0) await addManySuggestions(tx, rowsOf(waiting))
-  await deleteSettledSuggestions(tx)
+  await deleteSuggestionsNowInLibrary(tx)
 }
