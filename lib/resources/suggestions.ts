@@ -59,7 +59,11 @@ const byImports = { personId: null }
  * Looks up a URL in the library and in suggestions, or else fetches its page to prefill the form. If the fetch fails,
  * the form starts empty.
  */
-export async function lookUpUrl(actor: Actor, typed: string, reach?: Partial<FetchLimits>): Promise<Result<UrlLookup>> {
+export async function lookUpUrlForSuggestionForm(
+  actor: Actor,
+  typed: string,
+  reach?: Partial<FetchLimits>,
+): Promise<Result<UrlLookup>> {
   if (actor.kind !== 'member') return signInFirst()
   const parsed = urlBody.safeParse({ url: typed })
   if (!parsed.success) return fail('invalid', 'bad-address', parsed.error.issues[0]?.message ?? '')

@@ -8,7 +8,7 @@ import { OwnSuggestions } from '#components/resources/suggestion-lists.tsx'
 import { UrlLookupForm, UrlLookupNotice } from '#components/resources/url-lookup-form.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import { getOwnSuggestions, lookUpUrl } from '#lib/resources/suggestions'
+import { getOwnSuggestions, lookUpUrlForSuggestionForm } from '#lib/resources/suggestions'
 import { suggest } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Suggest a link', robots: { index: false } }
@@ -17,7 +17,10 @@ export default async function SuggestPage({ searchParams }: PageProps<'/suggest'
   const { url, done } = await searchParams
   const typed = typeof url === 'string' ? url : ''
   const actor = await requireMember(paths.suggest(typed))
-  const [found, waiting] = await Promise.all([typed ? lookUpUrl(actor, typed) : null, getOwnSuggestions(actor)])
+  const [found, waiting] = await Promise.all([
+    typed ? lookUpUrlForSuggestionForm(actor, typed) : null,
+    getOwnSuggestions(actor),
+  ])
   return (
     <Page width="text" className="group/organize">
       <SuccessNotice done={done} />

@@ -11,7 +11,7 @@ import {
   approveSuggestion,
   getOwnSuggestions,
   getSuggestions,
-  lookUpUrl,
+  lookUpUrlForSuggestionForm,
   maxPendingSuggestions,
   suggestResource,
 } from '#lib/resources/suggestions'
@@ -39,7 +39,7 @@ describe('looking up an address', () => {
 
   it('fills in title and author', async () => {
     const url = `${(await aBlog()).url}/tea`
-    expect(valued(await lookUpUrl(mia, url, onlyLoopback))).toEqual({
+    expect(valued(await lookUpUrlForSuggestionForm(mia, url, onlyLoopback))).toEqual({
       ...{ is: 'new', read: true },
       values: { url, kind: 'article', title: 'Tea', author: 'Ana', year: '' },
     })
@@ -48,10 +48,10 @@ describe('looking up an address', () => {
   it('leaves the form empty for an error page, for a private address, and after too many', async () => {
     const [missing, blog] = [await aBlog(404), await aBlog()]
     const empty = { is: 'new', read: false, values: { title: '' } }
-    expect(valued(await lookUpUrl(mia, missing.url, onlyLoopback))).toMatchObject(empty)
-    expect(valued(await lookUpUrl(mia, blog.url))).toMatchObject(empty)
+    expect(valued(await lookUpUrlForSuggestionForm(mia, missing.url, onlyLoopback))).toMatchObject(empty)
+    expect(valued(await lookUpUrlForSuggestionForm(mia, blog.url))).toMatchObject(empty)
     while ((await limitExternalFetches(mia.id)).ok);
-    expect(valued(await lookUpUrl(mia, blog.url, onlyLoopback))).toMatchObject(empty)
+    expect(valued(await lookUpUrlForSuggestionForm(mia, blog.url, onlyLoopback))).toMatchObject(empty)
     expect(blog.asked).toEqual([])
   })
 
@@ -59,9 +59,10 @@ describe('looking up an address', () => {
     const { url, asked } = await aBlog()
     await aPaper('Tea', `${url}/tea`)
     valued(await suggestResource(mia, said(`${url}/tail`)))
-    const look = (actor: Member, path: string) => lookUpUrl(actor, `${url}${path}?utm_source=x`, onlyLoopback)
-    expect(codeOf(await lookUpUrl(visitor, url, onlyLoopback))).toBe('sign-in-first')
-    expect(codeOf(await lookUpUrl(mia, 'tea', onlyLoopback))).toBe('bad-address')
+    const look = (actor: Member, path: string) =>
+      lookUpUrlForSuggestionForm(actor, `${url}${path}?utm_source=x`, onlyLoopback)
+    expect(codeOf(await lookUpUrlForSuggestionForm(visitor, url, onlyLoopback))).toBe('sign-in-first')
+    expect(codeOf(await lookUpUrlForSuggestionForm(mia, 'tea', onlyLoopback))).toBe('bad-address')
     expect(valued(await look(mia, '/tea'))).toEqual({ is: 'in-library', slug: 'tea', title: 'Tea' })
     expect(valued(await look(await aMember('Sam'), '/tail'))).toEqual({ is: 'suggested' })
     expect(valued(await look(olga, '/tail'))).toMatchObject({ values: { title: 'The Tail at Scale', tags: 'latency' } })

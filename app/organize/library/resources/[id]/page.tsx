@@ -17,7 +17,7 @@ import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getResourceForEditor } from '#lib/resources/queries'
 import { getPossibleDuplicates } from '#lib/resources/queries-library'
-import { lookUpUrl } from '#lib/resources/suggestions'
+import { lookUpUrlForSuggestionForm } from '#lib/resources/suggestions'
 import { searchText } from '#lib/text'
 import { mergeInto, takeAway, writeResource } from './actions.ts'
 
@@ -86,7 +86,7 @@ export default async function EditResourcePage({
 /** The form for a new resource. `title` is the link's text in the notes, used if the page at `url` can't be fetched. */
 async function NewResource({ actor, url, title }: { actor: Member; url: unknown; title: string }): Promise<ReactNode> {
   const typed = typeof url === 'string' ? url : ''
-  const found = typed ? await lookUpUrl(actor, typed) : null
+  const found = typed ? await lookUpUrlForSuggestionForm(actor, typed) : null
   const known = found?.ok && found.value.is === 'new' ? found.value.values : null
   const values = { id: 'new', kind: 'article', ...known, title: known?.title || title }
   const form = (
