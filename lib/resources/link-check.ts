@@ -6,7 +6,13 @@ import { enqueueJob } from '#lib/jobs/queue'
 import { ok, type Result } from '#lib/result'
 import { libraryEditRefusal } from './commands-entries.ts'
 import { mayEditLibrary } from './policy.ts'
-import { type DeadLink, deadProblems, type LinkProblem, type LinkReport, problemOf } from './view-link-check.ts'
+import {
+  classifyLinkProblem,
+  type DeadLink,
+  deadProblems,
+  type LinkProblem,
+  type LinkReport,
+} from './view-link-check.ts'
 
 /** How many links one job checks. They are checked in parallel, so that the job doesn't hold up queued emails. */
 const batchSize = 8
@@ -49,8 +55,8 @@ export async function checkLinks(reach?: Partial<FetchLimits>): Promise<void> {
 async function checkLink(link: UncheckedLink, reach?: Partial<FetchLimits>): Promise<void> {
   const timeout = link.again ? { timeoutMs: retrySettings.timeoutMs } : {}
   const problem = await fetchExternalPage(link.url, { ...timeout, ...reach, maxBytes: 0 }).then(
-    ({ status }) => problemOf(status),
-    (error: { code?: unknown }) => problemOf(String(error.code)),
+    ({ status }) => classifyLinkProblem(status),
+    (error: { code?: unknown }) => classifyLinkProblem(String(error.code)),
   )
   const final = link.again || problem === null || problem === 'gone' || problem === 'private'
   await saveCheck(db(), link, { problem, final })

@@ -28,7 +28,7 @@ const errorCodes: [RegExp, LinkProblem][] = [
 ]
 
 /** Classifies an HTTP status or a network error code as a link problem. Null if the link works. */
-export function problemOf(outcome: number | string): LinkProblem | null {
+export function classifyLinkProblem(outcome: number | string): LinkProblem | null {
   if (typeof outcome === 'string') return errorCodes.find(([codes]) => codes.test(outcome))?.[1] ?? 'silent'
   if (outcome === 404 || outcome === 410) return 'gone'
   // Many sites reject bots with 401, 403, 429 or a custom status but work in a browser, so those count as working.

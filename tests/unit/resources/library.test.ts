@@ -5,7 +5,7 @@ import { parsePageMetadata } from '#lib/resources/rules-suggestions'
 import { resourceBody } from '#lib/resources/schema'
 import { parseLibraryQuery } from '#lib/resources/schema-library'
 import { isResourceKind } from '#lib/resources/view'
-import { deadProblems, problemOf } from '#lib/resources/view-link-check'
+import { classifyLinkProblem, deadProblems } from '#lib/resources/view-link-check'
 import { resources } from '#prisma/seed/resources'
 
 describe('the kinds', () => {
@@ -120,6 +120,6 @@ it.each([
   ['private', false, ['NOT_PUBLIC']],
   ['silent', false, ['ECONNRESET', 'HPE_HEADER_OVERFLOW', 'undefined']],
 ] as const)('finds the problem %s of a link, dead: %s', (problem, dead, outcomes) => {
-  for (const outcome of outcomes) expect(problemOf(outcome), String(outcome)).toBe(problem)
+  for (const outcome of outcomes) expect(classifyLinkProblem(outcome), String(outcome)).toBe(problem)
   expect(deadProblems.some((one) => one === problem)).toBe(dead)
 })
