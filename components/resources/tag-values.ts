@@ -1,6 +1,6 @@
 import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
-import { curveStages, stageOf, type TagView } from '#lib/resources/view-tags'
+import { curveStages, parseAdoptionStage, type TagView } from '#lib/resources/view-tags'
 
 export function tagFormValuesOf({ key, definition, source, stage, revision }: TagView): FormValues {
   return { tag: key, definition, source: source ?? '', stage: stage ?? '', revision: String(revision) }
@@ -14,7 +14,7 @@ export function mergeTagEdit(typed: FormValues, saved: FormValues): Conflict {
     saved,
     (name, value) => {
       if (name !== 'stage') return null
-      const stage = stageOf(value)
+      const stage = parseAdoptionStage(value)
       return stage ? `“${curveStages[stage].name}”` : 'unknown'
     },
   )

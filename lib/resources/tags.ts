@@ -9,7 +9,14 @@ import { mayEditLibrary } from './policy.ts'
 import type { TagInput } from './schema-tags.ts'
 import { listLibraryItems } from './store-library.ts'
 import { type LibraryKind, libraryKindOrder, libraryKinds } from './view-library.ts'
-import { type CurveStage, type Discussion, stageOf, type TagItem, type TagPage, type TagView } from './view-tags.ts'
+import {
+  type CurveStage,
+  type Discussion,
+  parseAdoptionStage,
+  type TagItem,
+  type TagPage,
+  type TagView,
+} from './view-tags.ts'
 
 /** Saves a tag's definition and its stage on the adoption curve. Fails if the tag has changed since `revision`. */
 export async function saveTag(actor: Actor, name: string, input: TagInput): Promise<Result<null>> {
@@ -72,7 +79,10 @@ export async function getTags(
 
 const itemColumns = { key: true, name: true, stage: true, uses: true } as const
 
-const withStage = <Row extends { stage: string | null }>({ stage, ...row }: Row) => ({ ...row, stage: stageOf(stage) })
+const withStage = <Row extends { stage: string | null }>({ stage, ...row }: Row) => ({
+  ...row,
+  stage: parseAdoptionStage(stage),
+})
 
 /** A tag by any of its spellings; null if there is none. */
 async function readTag(tx: Tx, name: string): Promise<TagView | null> {
