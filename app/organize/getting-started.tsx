@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { SetupChecklist } from '#components/sample/checklist.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
-import { getFirstSteps } from '#lib/sample/first-steps'
+import { getSetupChecklist } from '#lib/sample/first-steps'
 import { currentSite } from '#lib/site/current'
 import { hideChecklist } from './actions.ts'
 
@@ -12,6 +12,6 @@ export async function GettingStarted(): Promise<ReactNode> {
   const { stage } = await currentSite()
   if (stage === 'empty') redirect(paths.welcome())
   if (stage !== 'starting') return null
-  const done = await getFirstSteps(await currentActor())
+  const done = await getSetupChecklist(await currentActor())
   return done && <SetupChecklist done={done} hide={hideChecklist} />
 }

@@ -6,7 +6,7 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 export type FirstSteps = { event: boolean; people: boolean; email: boolean }
 
 /** The state of the setup checklist; null once it is hidden, and for anyone but organizers. */
-export async function getFirstSteps(actor: Actor): Promise<FirstSteps | null> {
+export async function getSetupChecklist(actor: Actor): Promise<FirstSteps | null> {
   if (!isOrganizer(actor)) return null
   const [steps = null] = await db().$queryRaw<FirstSteps[]>`
     SELECT EXISTS (SELECT 1 FROM "Event" WHERE "overAt" > "createdAt") AS "event",

@@ -10,7 +10,7 @@ import { setBackupService } from '#lib/db/backup/port'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { sendTestMail } from '#lib/mail/commands'
-import { getFirstSteps, hideFirstSteps } from '#lib/sample/first-steps'
+import { getSetupChecklist, hideFirstSteps } from '#lib/sample/first-steps'
 import { ensureNextMeeting } from '#lib/sample/next-meeting'
 import { seedEmptySite, seedSample } from '#lib/sample/seed'
 import { getSetupFormData, startCommunity } from '#lib/sample/welcome'
@@ -105,7 +105,7 @@ it('checks off the first steps until an organizer hides them', async () => {
   valued(await start(olga, false))
   valued(await sendTestMail(olga))
   await anEvent({ startsAt: new Date('2023-04-06T01:00Z'), endsAt: new Date('2023-04-06T02:00Z') })
-  expect(await getFirstSteps(olga)).toEqual({ event: false, people: false, email: false })
+  expect(await getSetupChecklist(olga)).toEqual({ event: false, people: false, email: false })
   await deliver()
   await anEvent()
   const now = new Date()
@@ -113,8 +113,8 @@ it('checks off the first steps until an organizer hides them', async () => {
     data: { id: newId(), email: 'sam@example.org', source: 'home', askedAt: now, confirmedAt: now },
   })
   expect(codeOf(await hideFirstSteps(visitor))).toBe('organizers-only')
-  expect(await getFirstSteps(visitor)).toBeNull()
-  expect(await getFirstSteps(olga)).toEqual({ event: true, people: true, email: true })
+  expect(await getSetupChecklist(visitor)).toBeNull()
+  expect(await getSetupChecklist(olga)).toEqual({ event: true, people: true, email: true })
   valued(await hideFirstSteps(olga))
-  expect(await getFirstSteps(olga)).toBeNull()
+  expect(await getSetupChecklist(olga)).toBeNull()
 })
