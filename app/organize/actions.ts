@@ -5,11 +5,11 @@ import { redirect } from 'next/navigation'
 import type { FormState } from '#components/organize/form-state.ts'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
-import { hideFirstSteps } from '#lib/sample/first-steps'
+import { hideSetupChecklist } from '#lib/sample/first-steps'
 
 /** Hides the checklist of a new community. */
 export async function hideChecklist(): Promise<FormState> {
-  const hidden = await runAction(hideFirstSteps)
+  const hidden = await runAction(hideSetupChecklist)
   if (!hidden.ok) return { failure: hidden.failure, values: {} }
   refresh()
   redirect(paths.organize())

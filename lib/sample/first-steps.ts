@@ -17,7 +17,7 @@ export async function getSetupChecklist(actor: Actor): Promise<FirstSteps | null
 }
 
 /** Hides the setup checklist for all organizers. Idempotent. */
-export async function hideFirstSteps(actor: Actor): Promise<Result<null>> {
+export async function hideSetupChecklist(actor: Actor): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('hide the checklist')
   await db().site.updateMany({ where: { stage: 'starting' }, data: { stage: 'ready' } })
   return ok(null)

@@ -10,7 +10,7 @@ import { setBackupService } from '#lib/db/backup/port'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { sendTestMail } from '#lib/mail/commands'
-import { getSetupChecklist, hideFirstSteps } from '#lib/sample/first-steps'
+import { getSetupChecklist, hideSetupChecklist } from '#lib/sample/first-steps'
 import { ensureNextMeeting } from '#lib/sample/next-meeting'
 import { seedEmptySite, seedSample } from '#lib/sample/seed'
 import { getSetupFormData, startCommunity } from '#lib/sample/welcome'
@@ -112,9 +112,9 @@ it('checks off the first steps until an organizer hides them', async () => {
   await db().subscription.create({
     data: { id: newId(), email: 'sam@example.org', source: 'home', askedAt: now, confirmedAt: now },
   })
-  expect(codeOf(await hideFirstSteps(visitor))).toBe('organizers-only')
+  expect(codeOf(await hideSetupChecklist(visitor))).toBe('organizers-only')
   expect(await getSetupChecklist(visitor)).toBeNull()
   expect(await getSetupChecklist(olga)).toEqual({ event: true, people: true, email: true })
-  valued(await hideFirstSteps(olga))
+  valued(await hideSetupChecklist(olga))
   expect(await getSetupChecklist(olga)).toBeNull()
 })
