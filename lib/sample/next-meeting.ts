@@ -37,7 +37,7 @@ const minLeadTimeMs = 86_400_000
  * one gets guests and topics, unless someone has used its board. Idempotent. Does nothing in production or without the
  * sample.
  */
-export async function ensureNextMeeting(now: Date = new Date()): Promise<void> {
+export async function scheduleUpcomingSampleEvents(now: Date = new Date()): Promise<void> {
   if (env().mode !== 'local') return
   await transaction(async (tx) => {
     await store.lockSite(tx)

@@ -15,7 +15,7 @@ import { readMigrations } from '#lib/db/migrate/migrations'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { createSession } from '#lib/people/store'
-import { ensureNextMeeting } from '#lib/sample/next-meeting'
+import { scheduleUpcomingSampleEvents } from '#lib/sample/next-meeting'
 import { seedSample } from '#lib/sample/seed'
 import { databaseUrl } from '#tests/support/database'
 import { fingerprint } from '#tests/support/dump'
@@ -42,7 +42,7 @@ async function fill(): Promise<void> {
   await seedSample()
   const name = 'Zoë\t\\N\\.\r\n\u2028"quoted", 日本 \\'
   const zoe = await db().person.create({ data: { id: newId(), email: 'zoe@example.org', name } })
-  await ensureNextMeeting()
+  await scheduleUpcomingSampleEvents()
   const { id: seriesId } = await db().series.findFirstOrThrow()
   await db().seriesRegular.create({ data: { seriesId, personId: zoe.id } })
   const bytes = Uint8Array.from([0, 10, 92, 46, 255])

@@ -13,7 +13,7 @@ import { getFeed } from '#lib/notes/queries-feeds'
 import { signInLocally } from '#lib/people/commands'
 import { listEntries } from '#lib/resources/queries'
 import { getResources } from '#lib/resources/queries-library'
-import { ensureNextMeeting } from '#lib/sample/next-meeting'
+import { scheduleUpcomingSampleEvents } from '#lib/sample/next-meeting'
 import { hasNoCommunity } from '#lib/sample/queries'
 import { seedEmptySite, seedSample } from '#lib/sample/seed'
 import { searchSite } from '#lib/search/queries'
@@ -144,7 +144,7 @@ it('has guests at each made-up event: new and returning ones, most of whom came 
 
 it('says in feeds and calendars that it is a sample, and sends its guests no email', async () => {
   await seedSample()
-  await ensureNextMeeting()
+  await scheduleUpcomingSampleEvents()
   const feed = await getFeed(visitor)
   expect(feed.name).toBe('Distributed Systems Coffee Chat (sample)')
   const unmarked = feed.items.filter(({ url, text }) => url.includes('/events/') && !text.includes(sampleEventNotice))
@@ -165,10 +165,10 @@ it('says in feeds and calendars that it is a sample, and sends its guests no ema
 
 it('is idempotent, also in another month', async () => {
   await seedSample(new Date('2026-06-20T12:00:00Z'))
-  await ensureNextMeeting(now)
+  await scheduleUpcomingSampleEvents(now)
   const before = await fingerprint(databaseUrl)
   await seedSample()
-  await ensureNextMeeting(now)
+  await scheduleUpcomingSampleEvents(now)
   expect(await fingerprint(databaseUrl)).toEqual(before)
 })
 
@@ -191,7 +191,7 @@ it('creates one community when two processes load it at once', async () => {
   await Promise.all([1, 2, 3].map(() => seedSample(now)))
   // Early in a month two months could have the next event, so the second process must not add another.
   const early = new Date('2026-12-01T12:00:00Z')
-  await Promise.all([1, 2, 3, 4, 5, 6].map(() => ensureNextMeeting(early)))
+  await Promise.all([1, 2, 3, 4, 5, 6].map(() => scheduleUpcomingSampleEvents(early)))
   expect(await db().event.count()).toBe(events.length + meetings.length + 3)
   expect(await db().notes.count()).toBe(1 + meetings.length)
   expect(await db().topic.count({ where: { board: { stage: 'before' } } })).toBe(topics.length)
@@ -199,7 +199,7 @@ it('creates one community when two processes load it at once', async () => {
 
 it('adds three second Thursdays, one in person, and the next with guests and a board that regular commands fill', async () => {
   await seedSample(now)
-  await ensureNextMeeting(now)
+  await scheduleUpcomingSampleEvents(now)
   const meeting = await db().event.findFirstOrThrow({ where: { date: '2026-12-10' } })
   expect(meeting).toMatchObject({
     slug: '2026-12-10-distributed-systems-chat-04',
@@ -229,7 +229,7 @@ it('chooses the month by the time that is left, also over the turn of the year',
     ['2026-12-11T02:00:00Z', '2027-01-14'], // once it has begun
     ['2026-12-31T12:00:00Z', '2027-01-14'],
   ] as const) {
-    await ensureNextMeeting(new Date(at))
+    await scheduleUpcomingSampleEvents(new Date(at))
     expect((await monthly())[0], at).toMatchObject({ date })
     await db().series.deleteMany()
     await db().event.deleteMany({ where: { date: { gte: date } } })
@@ -238,11 +238,11 @@ it('chooses the month by the time that is left, also over the turn of the year',
 
 it('adds no event if three are planned, and skips a month whose event was canceled', async () => {
   await seedSample(now)
-  await ensureNextMeeting(now)
-  await ensureNextMeeting(now)
+  await scheduleUpcomingSampleEvents(now)
+  await scheduleUpcomingSampleEvents(now)
   expect(await monthly()).toHaveLength(3)
   await db().event.updateMany({ where: { date: '2026-12-10' }, data: { status: 'cancelled' } })
-  await ensureNextMeeting(new Date('2026-12-01T12:00:00Z'))
+  await scheduleUpcomingSampleEvents(new Date('2026-12-01T12:00:00Z'))
   expect(await monthly()).toMatchObject([
     { status: 'cancelled' },
     { date: '2027-01-14', status: 'published', _count: { rsvps: 15 } },
@@ -253,12 +253,12 @@ it('adds no event if three are planned, and skips a month whose event was cancel
 
 it('gives the next month guests and topics on a site of an earlier release, within its seats', async () => {
   await seedSample(now)
-  await ensureNextMeeting(now)
+  await scheduleUpcomingSampleEvents(now)
   await db().event.deleteMany({ where: { date: { gt: '2026-12-10' } } })
   await db().series.updateMany({ data: { ahead: 1, capacity: 10 } })
   await db().person.updateMany({ where: { name: { in: [...guestNames] } }, data: { name: 'Gone' } })
   await db().$executeRaw`UPDATE "Person" SET "email" = "id" || '@example.org' WHERE "name" = 'Gone'`
-  await ensureNextMeeting(new Date('2026-12-20T12:00:00Z'))
+  await scheduleUpcomingSampleEvents(new Date('2026-12-20T12:00:00Z'))
   const [, next, ...later] = await monthly()
   expect([next, later]).toMatchObject([{ date: '2027-01-14', mode: 'online', _count: { rsvps: 10 } }, []])
   expect(await db().topic.count({ where: { boardId: next?.id ?? '' } })).toBe(topics.length)
@@ -266,7 +266,7 @@ it('gives the next month guests and topics on a site of an earlier release, with
 
 it("creates a community from its name once, without the sample's events", async () => {
   await seedEmptySite('Tea Chat')
-  await ensureNextMeeting(now)
+  await scheduleUpcomingSampleEvents(now)
   expect(await getSite(visitor)).toMatchObject({ name: 'Tea Chat', board: { votesEach: 3 } })
   expect((await getSiteTexts(visitor)).format.markdown).toContain('Lean Coffee')
   expect([await db().event.count(), await db().person.count(), await db().resource.count()]).toEqual([0, 0, 0])
@@ -280,7 +280,7 @@ it('refuses to load in production', async () => {
   setEnv({ ...local, mode: 'production' })
   try {
     await expect(seedSample()).rejects.toThrow('cannot be loaded in production')
-    await ensureNextMeeting(now)
+    await scheduleUpcomingSampleEvents(now)
   } finally {
     setEnv(local)
   }
@@ -289,6 +289,6 @@ it('refuses to load in production', async () => {
 
 it('does not date the next event’s last change in the future, since feeds show it', async () => {
   await seedSample()
-  await ensureNextMeeting()
+  await scheduleUpcomingSampleEvents()
   expect(await db().event.count({ where: { updatedAt: { gt: new Date(Date.now() + 60_000) } } })).toBe(0)
 })

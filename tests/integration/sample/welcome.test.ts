@@ -11,7 +11,7 @@ import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { sendTestMail } from '#lib/mail/commands'
 import { getSetupChecklist, hideSetupChecklist } from '#lib/sample/first-steps'
-import { ensureNextMeeting } from '#lib/sample/next-meeting'
+import { scheduleUpcomingSampleEvents } from '#lib/sample/next-meeting'
 import { seedEmptySite, seedSample } from '#lib/sample/seed'
 import { getSetupFormData, startCommunity } from '#lib/sample/welcome'
 import { getSite, getSiteTexts } from '#lib/site/queries'
@@ -69,7 +69,7 @@ it('makes one first organizer of a local site that has only a name', async () =>
 
 it('replaces the sample after a backup, and does not bring it back', async () => {
   await seedSample()
-  await ensureNextMeeting()
+  await scheduleUpcomingSampleEvents()
   valued(await sendTestMail(await aMember('Olga', 'organizer')))
   await db().site.updateMany({ data: { logoVersion: 4 } })
   const logo = await sharp({ create: { width: 9, height: 9, channels: 3, background: 'red' } })
@@ -85,7 +85,7 @@ it('replaces the sample after a backup, and does not bring it back', async () =>
   expect(await getSite(visitor)).toMatchObject({ tagline: '', contactEmail: null, logoVersion: 5 })
 
   await anEvent({ slug: '2023-04-06-coffee-chat-01', status: 'draft' })
-  await ensureNextMeeting()
+  await scheduleUpcomingSampleEvents()
   expect(await db().series.count()).toBe(0)
 })
 

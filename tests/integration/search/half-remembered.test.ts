@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { ensureNextMeeting } from '#lib/sample/next-meeting'
+import { scheduleUpcomingSampleEvents } from '#lib/sample/next-meeting'
 import { seedSample } from '#lib/sample/seed'
 import { searchSite } from '#lib/search/queries'
 import { accepted } from '#tests/support/board'
@@ -13,7 +13,7 @@ async function firstThree(typed: string, now: Date): Promise<string[]> {
 
 it('has the answer among the first three for 36 of 40 half-remembered queries', async () => {
   await seedSample(askedAt)
-  await ensureNextMeeting(askedAt)
+  await scheduleUpcomingSampleEvents(askedAt)
   const missed: string[] = []
   for (const [typed, meant] of halfRemembered)
     if (!(await firstThree(typed, askedAt)).includes(meant)) missed.push(typed)
