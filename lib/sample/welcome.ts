@@ -47,7 +47,7 @@ export async function getSetupFormData(actor: Actor, local: boolean, tx: Tx = db
  * Sets up an empty site, or replaces the sample after a backup. All or nothing. Returns a session if the organizer is new.
  * `logo` is the uploaded file, which may be empty.
  */
-export async function startCommunity(
+export async function setUpCommunity(
   actor: Actor,
   input: NewCommunity & { logo: Bytes },
   { local, userAgent }: { local: boolean; userAgent: string },

@@ -12,7 +12,7 @@ import { requireLocalRequest } from '#lib/http/local'
 import { runActionWithFile } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { newCommunity } from '#lib/sample/schema'
-import { startCommunity } from '#lib/sample/welcome'
+import { setUpCommunity } from '#lib/sample/welcome'
 import { readUpload } from '#lib/site/pictures/queries'
 
 /** Creates the community, signs in its first organizer if needed, and redirects to the Organize pages. */
@@ -21,7 +21,7 @@ export async function start(_before: FormState, form: FormData): Promise<FormSta
   const client = { local: requireLocalRequest().ok, userAgent: (await headers()).get('user-agent') ?? '' }
   const started = await runActionWithFile(async (actor) => {
     const input = parse(newCommunity, values)
-    return input.ok ? startCommunity(actor, { ...input.value, logo: await readUpload(form, 'logo') }, client) : input
+    return input.ok ? setUpCommunity(actor, { ...input.value, logo: await readUpload(form, 'logo') }, client) : input
   })
   if (!started.ok) return { failure: started.failure, values }
   const { sessionId } = started.value

@@ -13,7 +13,7 @@ import { sendTestMail } from '#lib/mail/commands'
 import { getSetupChecklist, hideSetupChecklist } from '#lib/sample/first-steps'
 import { scheduleUpcomingSampleEvents } from '#lib/sample/next-meeting'
 import { seedEmptySite, seedSample } from '#lib/sample/seed'
-import { getSetupFormData, startCommunity } from '#lib/sample/welcome'
+import { getSetupFormData, setUpCommunity } from '#lib/sample/welcome'
 import { getSite, getSiteTexts } from '#lib/site/queries'
 import { databaseUrl } from '#tests/support/database'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
@@ -32,7 +32,7 @@ const form = {
   logo: new Uint8Array(),
 }
 const start = (actor: Actor, local: boolean, change: Partial<typeof form> = {}) =>
-  startCommunity(actor, { ...form, ...change }, { local, userAgent: '' })
+  setUpCommunity(actor, { ...form, ...change }, { local, userAgent: '' })
 
 let folder: string
 beforeEach(() => {
