@@ -37,7 +37,7 @@ const phrases = new RegExp(
 const searchableStopWords = new Set(['go', 'talk'])
 
 /** The keywords of a text normalized by `foldText`: its words without filler and stop words. */
-export function withoutFiller(text: string): string[] {
+export function withoutFillerWords(text: string): string[] {
   const words = text.replace(phrases, '').split(' ')
   return words.filter(
     (word) => word !== '' && !fillers.has(word) && (searchableStopWords.has(word) || !isCommonWord(word)),

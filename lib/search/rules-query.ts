@@ -1,6 +1,6 @@
 import { fail, ok, type Result } from '#lib/result'
 import { maxQueryLength } from './rules.ts'
-import { kindsForWord, withoutFiller } from './rules-filler.ts'
+import { kindsForWord, withoutFillerWords } from './rules-filler.ts'
 import { type Calendar, extractTimes, type TimeExpression, timeHints } from './rules-time.ts'
 import {
   acronymTokensOf,
@@ -92,7 +92,7 @@ function parseUnquotedWords(text: string, needsWords: boolean): Pick<Query, 'ter
   const words = parseSearchWords(spaced)
   const { times, rest } = extractTimes(words.map(({ key }) => key).join(' '))
   const all = rest.split(' ').filter(Boolean)
-  const keywords = withoutFiller(rest)
+  const keywords = withoutFillerWords(rest)
   // “Go” with a capital letter is always the programming language.
   if (!keywords.includes('go') && words.some(({ typed }) => /^G[oO]$/.test(typed))) keywords.push('go')
   const isSentence = keywords.length < all.length || times.some((time) => time.words.includes(' '))
