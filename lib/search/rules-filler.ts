@@ -1,7 +1,7 @@
 // Filler words, which people type around what they are looking for: “that paper somebody mentioned”.
 
 import { isCommonWord } from './rules.ts'
-import { indexedAs, itemKinds, kinds } from './rules-kinds.ts'
+import { indexKindValuesOf, itemKinds, kinds } from './rules-kinds.ts'
 
 const fillers = new Set(
   `again ago am anybody anyone anything because before after being between but during find forget forgot guess he her here
@@ -62,7 +62,7 @@ const kindWords: readonly (readonly [words: string, kinds: readonly string[]])[]
 
 const kindsByWord = new Map([
   ...kindWords.flatMap(([words, named]) => words.split(' ').map((word) => [word, named] as const)),
-  ...itemKinds.flatMap((kind) => kinds[kind].words.map((word) => [word, indexedAs(kind)] as const)),
+  ...itemKinds.flatMap((kind) => kinds[kind].words.map((word) => [word, indexKindValuesOf(kind)] as const)),
 ])
 
 /** The kinds of items that a lowercase search word such as “paper” or “papers” refers to. */

@@ -38,6 +38,6 @@ export function kindsWhere(test: (kind: Kind) => unknown): ItemKind[] {
 }
 
 /** The values of `kind` in the index for this kind. The site's own pages are indexed as `about`, but shown as pages. */
-export function indexedAs(kind: ItemKind): string[] {
+export function indexKindValuesOf(kind: ItemKind): string[] {
   return kind === 'page' ? [kind, 'about'] : [kind]
 }

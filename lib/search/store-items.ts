@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { type ItemKind, indexedAs, kindsWhere } from './rules-kinds.ts'
+import { type ItemKind, indexKindValuesOf, kindsWhere } from './rules-kinds.ts'
 import type { Query } from './rules-query.ts'
 import type { Calendar } from './rules-time.ts'
 import { anyWordQuery, type Hint, type Term } from './rules-words.ts'
@@ -153,7 +153,7 @@ const lookups = [
 ]
 
 const kindFilterOf = (kinds: readonly ItemKind[]) =>
-  anyWordQuery(kinds.flatMap(indexedAs).map((kind) => `kind:${kind}`))
+  anyWordQuery(kinds.flatMap(indexKindValuesOf).map((kind) => `kind:${kind}`))
 
 /** SQL query: up to `most` matches in no particular order, as candidates for scoring. */
 export function candidatesSql(query: Query, who: Searcher, compiled: string, most: number): Prisma.Sql {

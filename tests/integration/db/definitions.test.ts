@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { buildMigration, readSqlDefinitions, type Script } from '#lib/db/migrate/definitions'
 import { diffSchema } from '#lib/db/migrate/diff'
-import { indexedAs, itemKinds } from '#lib/search/rules-kinds'
+import { indexKindValuesOf, itemKinds } from '#lib/search/rules-kinds'
 import { databaseUrl } from '#tests/support/database'
 import { emptyDatabase } from '#tests/support/other-database'
 import { rowsOf } from '#tests/support/rows'
@@ -15,7 +15,7 @@ it('has migrations for all of prisma/schema and prisma/sql, and for nothing else
 
 it('indexes exactly the kinds that the search lists', () => {
   const indexed = files.flatMap(([, sql]) => [...sql.matchAll(/item\."kind" := '(\w+)'/g)].map(([, kind]) => kind))
-  expect(new Set(indexed)).toEqual(new Set(itemKinds.flatMap(indexedAs)))
+  expect(new Set(indexed)).toEqual(new Set(itemKinds.flatMap(indexKindValuesOf)))
 })
 
 it('writes new, changed and removed definitions around the changes to tables', async () => {
