@@ -33,7 +33,7 @@ export const kinds: Readonly<Record<ItemKind, Kind>> = {
 }
 
 /** The kinds of searchable items whose settings satisfy a predicate. */
-export function kindsWhere(test: (kind: Kind) => unknown): ItemKind[] {
+export function filterSearchableKinds(test: (kind: Kind) => unknown): ItemKind[] {
   return itemKinds.filter((kind) => test(kinds[kind]))
 }
 

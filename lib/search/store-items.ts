@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { type ItemKind, indexKindValuesOf, kindsWhere } from './rules-kinds.ts'
+import { filterSearchableKinds, type ItemKind, indexKindValuesOf } from './rules-kinds.ts'
 import type { Query } from './rules-query.ts'
 import type { Calendar } from './rules-time.ts'
 import { anyWordQuery, type Hint, type Term } from './rules-words.ts'
@@ -120,7 +120,7 @@ const isSecret = Prisma.sql`(s."kind" = 'topic' AND (s."ownerId", s."id") IN (
  */
 const isVisibleSql = ({ organizer, member }: Searcher) => Prisma.sql`
   ${organizer ? Prisma.sql`true` : Prisma.sql`s."public" AND (e."id" IS NULL OR e."status" <> 'draft') AND NOT ${isSecret}`}
-  AND ${member ? Prisma.sql`true` : Prisma.sql`NOT ${isOfKind(kindsWhere(({ seenBy }) => seenBy !== 'everyone'))}`}`
+  AND ${member ? Prisma.sql`true` : Prisma.sql`NOT ${isOfKind(filterSearchableKinds(({ seenBy }) => seenBy !== 'everyone'))}`}`
 
 /** SQL condition: a date is within the limits of the query. */
 const isWithinDates = ({ before, after }: Query, date: Prisma.Sql) => Prisma.sql`
@@ -148,8 +148,8 @@ export const maxRanked = 300
 
 /** The groups of kinds that share one index lookup, each with the number of matches to score. */
 const lookups = [
-  [kindsWhere(({ numerous }) => !numerous), 4 * maxRanked] as const,
-  ...kindsWhere(({ numerous }) => numerous).map((kind) => [[kind], maxRanked] as const),
+  [filterSearchableKinds(({ numerous }) => !numerous), 4 * maxRanked] as const,
+  ...filterSearchableKinds(({ numerous }) => numerous).map((kind) => [[kind], maxRanked] as const),
 ]
 
 const kindFilterOf = (kinds: readonly ItemKind[]) =>
@@ -179,7 +179,7 @@ function newestItemsSql(query: Query, who: Searcher, most: number): Prisma.Sql[]
     FROM (${events}) e,
       LATERAL (
         SELECT ${columns} FROM "SearchItem" s
-        WHERE ${isOfKind(kindsWhere(({ date }) => date === 'event'))} AND s."ownerId" = e."id" AND ${isVisibleSql(who)}
+        WHERE ${isOfKind(filterSearchableKinds(({ date }) => date === 'event'))} AND s."ownerId" = e."id" AND ${isVisibleSql(who)}
         ORDER BY s."kind", s."id" LIMIT ${most}) s
     ORDER BY e."date" DESC, s."kind", s."id" LIMIT ${most})`
   const mentioned = Prisma.sql`(
@@ -188,7 +188,7 @@ function newestItemsSql(query: Query, who: Searcher, most: number): Prisma.Sql[]
   // Uses the same collation as the index.
   const date = Prisma.sql`s."day" COLLATE "C"`
   const { after } = query
-  const ofTheirOwn = kindsWhere((kind) => kind.date === 'own').map(
+  const ofTheirOwn = filterSearchableKinds((kind) => kind.date === 'own').map(
     (kind) => Prisma.sql`(
     SELECT ${columns}, s."day" AS "date"
     FROM "SearchItem" s, (SELECT NULL::uuid AS "id", NULL::"EventStatus" AS "status") e
