@@ -1,7 +1,7 @@
 import { fail, ok, type Result } from '#lib/result'
 import { maxQueryLength } from './rules.ts'
 import { kindsForWord, withoutFillerWords } from './rules-filler.ts'
-import { type Calendar, extractTimes, type TimeExpression, timeHints } from './rules-time.ts'
+import { type Calendar, extractTimeExpressions, type TimeExpression, timeHints } from './rules-time.ts'
 import {
   acronymTokensOf,
   anyWordQuery,
@@ -90,7 +90,7 @@ function filterQueryOf(field: string, value: string): string {
 function parseUnquotedWords(text: string, needsWords: boolean): Pick<Query, 'terms' | 'times' | 'isSentence'> {
   const { runs, rest: spaced } = splitUnspaced(text)
   const words = parseSearchWords(spaced)
-  const { times, rest } = extractTimes(words.map(({ key }) => key).join(' '))
+  const { times, rest } = extractTimeExpressions(words.map(({ key }) => key).join(' '))
   const all = rest.split(' ').filter(Boolean)
   const keywords = withoutFillerWords(rest)
   // “Go” with a capital letter is always the programming language.

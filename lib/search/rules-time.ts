@@ -54,7 +54,7 @@ const phrases = [
 )
 
 /** Extracts the time expressions from folded text, and returns the remaining text too. */
-export function extractTimes(text: string): { times: TimeExpression[]; rest: string } {
+export function extractTimeExpressions(text: string): { times: TimeExpression[]; rest: string } {
   const times: TimeExpression[] = []
   let rest = text
   for (const phrase of phrases) {
