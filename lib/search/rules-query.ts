@@ -1,7 +1,7 @@
 import { fail, ok, type Result } from '#lib/result'
 import { maxQueryLength } from './rules.ts'
 import { kindsForWord, withoutFillerWords } from './rules-filler.ts'
-import { type Calendar, extractTimeExpressions, type TimeExpression, timeHints } from './rules-time.ts'
+import { type Calendar, extractTimeExpressions, scoredDateTokensOf, type TimeExpression } from './rules-time.ts'
 import {
   acronymTokensOf,
   anyWordQuery,
@@ -67,7 +67,7 @@ export function resolveTimeExpressions(query: Query, calendar: Calendar): Query 
   const term: Term = {
     ...emptyTerm,
     ...{ typed, whole: literal, start: literal, spelled: times.flatMap(({ name, year }) => name ?? year ?? []) },
-    ...timeHints(times, calendar, hintWeight.time(isSentence)),
+    ...scoredDateTokensOf(times, calendar, hintWeight.time(isSentence)),
   }
   // Put the time term first, because the last term is matched as a prefix: the user may still be typing it.
   return { ...query, times: [], terms: [term, ...query.terms] }

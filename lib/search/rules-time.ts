@@ -152,7 +152,7 @@ function dateTokensOf(time: TimeExpression, calendar: Calendar): DateTokens {
 }
 
 /** The index's date tokens for these time expressions, with their scores. `worth` is the likeliest meaning's score. */
-export function timeHints(
+export function scoredDateTokensOf(
   times: readonly TimeExpression[],
   calendar: Calendar,
   worth: number,
