@@ -1,6 +1,6 @@
 import { fail, ok, type Result } from '#lib/result'
 import { isCommonWord } from '#lib/search/rules'
-import { foldText } from '#lib/search/rules-words'
+import { normalizeSearchText } from '#lib/search/rules-words'
 
 /** A question as an organizer wrote it. Without choices, guests answer in their own words. */
 export type WrittenQuestion = { text: string; choices: string[]; required?: true }
@@ -100,7 +100,7 @@ export function mergeEditedQuestions(before: readonly Question[], text: string):
 
 /** The stems of a text's meaningful words, so that "allergy" matches "allergies". */
 function wordStemsOf(text: string): string[] {
-  const words = foldText(text)
+  const words = normalizeSearchText(text)
     .split(' ')
     .filter((word) => word !== '' && !isCommonWord(word))
   return words.map((word) => word.replace(/s$/, '').slice(0, 5))

@@ -1,6 +1,6 @@
 import type { TokenScope } from '#lib/auth/token'
 import { fail, ok, type Result } from '#lib/result'
-import { foldText } from '#lib/search/rules-words'
+import { normalizeSearchText } from '#lib/search/rules-words'
 import { formatCount } from '#lib/wording'
 
 /** The refusal for an event that does not exist or that the actor may not see. */
@@ -151,7 +151,7 @@ export function mayLinkActForGuest(given: {
 
 /** Whether the name typed with an email address differs from its owner's name, which suggests a different person. */
 export function differsFromAccountName(person: { name: string }, typed: string): boolean {
-  return person.name !== '' && typed !== '' && foldText(person.name) !== foldText(typed)
+  return person.name !== '' && typed !== '' && normalizeSearchText(person.name) !== normalizeSearchText(typed)
 }
 
 /** The scope of an RSVP link's token: one event and one email address. A new `generation` revokes it. */

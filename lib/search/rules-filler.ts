@@ -36,7 +36,7 @@ const phrases = new RegExp(
 /** Stop words that are still searched for: Go is a programming language, and a talk is a kind of resource. */
 const searchableStopWords = new Set(['go', 'talk'])
 
-/** The keywords of a text normalized by `foldText`: its words without filler and stop words. */
+/** The keywords of a text normalized by `normalizeSearchText`: its words without filler and stop words. */
 export function withoutFillerWords(text: string): string[] {
   const words = text.replace(phrases, '').split(' ')
   return words.filter(

@@ -6,7 +6,7 @@ import {
   acronymTokensOf,
   anyWordQuery,
   emptyTerm,
-  foldText,
+  normalizeSearchText,
   parseSearchWords,
   splitUnspaced,
   splitUnspacedWords,
@@ -19,7 +19,7 @@ import {
 } from './rules-words.ts'
 
 /**
- * The size limit of a normalized search word, in bytes. PostgreSQL rejects a word of 2 KB, and `foldText` makes some
+ * The size limit of a normalized search word, in bytes. PostgreSQL rejects a word of 2 KB, and `normalizeSearchText` makes some
  * scripts, such as Korean, several times as long.
  */
 const maxFoldedBytes = 2_000
@@ -147,7 +147,7 @@ export function parseSearchQuery(text: string): Result<Query> {
   const excludedRuns: string[] = []
   for (const { groups = {} } of partsOf(text)) {
     const found = groups.phrase ?? groups.word ?? ''
-    const folded = foldText(found)
+    const folded = normalizeSearchText(found)
     if (folded === '') continue
     if (new TextEncoder().encode(folded).length > maxFoldedBytes)
       return fail('invalid', 'too-long', 'That’s too long to search for. Try a few words.')

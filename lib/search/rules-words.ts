@@ -42,7 +42,7 @@ const letters: Readonly<Record<string, string>> = { ø: 'o', ł: 'l', đ: 'd', �
 /**
  * Converts text to lower case without accents and punctuation, as the SQL function `search_fold` does for the index.
  */
-export function foldText(text: string): string {
+export function normalizeSearchText(text: string): string {
   return text
     .toWellFormed()
     .normalize('NFKD')
@@ -57,10 +57,10 @@ export function foldText(text: string): string {
 
 /** The words of a text in lower case, without accents and punctuation. */
 export function wordsOf(text: string): string[] {
-  return foldText(text).split(' ').filter(Boolean)
+  return normalizeSearchText(text).split(' ').filter(Boolean)
 }
 
-/** A `tsquery` for any of these words. They must have no quotes or backslashes (see `foldText`): nothing is escaped. */
+/** A `tsquery` for any of these words. They must have no quotes or backslashes (see `normalizeSearchText`): nothing is escaped. */
 export function anyWordQuery(words: readonly string[], end = ''): string {
   return `(${words.map((word) => `'${word}'${end}`).join(' | ')})`
 }
@@ -104,7 +104,7 @@ export function unspacedTextTerm(run: string): Term {
 /** A word of a search. `key` is its normalized form, with `_` for punctuation inside it, as in `vue_js`. */
 export type Word = { key: string; typed: string; isName: boolean }
 
-/** Names such as C++ that `foldText` would garble, with the words that SQL's `search_names` indexes for them. */
+/** Names such as C++ that `normalizeSearchText` would garble, with the words that SQL's `search_names` indexes for them. */
 const names: readonly [RegExp, string][] = [
   [/^c\+\+$/i, 'cplusplus'],
   [/^([a-z])#$/i, '$1sharp'],

@@ -1,6 +1,6 @@
 import { paths } from '#lib/paths'
 import type { ItemKind } from './rules-kinds.ts'
-import { foldText, unspacedScripts } from './rules-words.ts'
+import { normalizeSearchText, unspacedScripts } from './rules-words.ts'
 import type { Excerpt, SearchResult } from './schema.ts'
 
 /** A row of the index, with the event that a topic or notes belong to. */
@@ -127,6 +127,6 @@ export function createMatcher(
   const pieces = new RegExp(`(${literal})|${unspacedScripts}|(?:(?!${unspacedScripts})[\\p{L}\\p{M}\\p{N}])+`, 'giu')
   return (text) =>
     [...text.matchAll(pieces)]
-      .filter(([piece, needle]) => needle !== undefined || isMatch(foldText(piece)))
+      .filter(([piece, needle]) => needle !== undefined || isMatch(normalizeSearchText(piece)))
       .map(({ 0: piece, index }) => ({ index, length: piece.length }))
 }

@@ -2,7 +2,7 @@ import { isEndedByOrganizer, type RsvpState } from '#lib/events/guests/rules'
 import { noSuchEvent } from '#lib/events/rules'
 import { waitlistClosesMs } from '#lib/events/seats/rules'
 import { fail, ok, type Result } from '#lib/result'
-import { foldText } from '#lib/search/rules-words'
+import { normalizeSearchText } from '#lib/search/rules-words'
 
 /**
  * The time from which check-in grants a seat even if the event is full. The waitlist has closed by then, so no one else
@@ -41,15 +41,15 @@ export function checkInRefusedError(isOrganizer: boolean): ReturnType<typeof fai
  */
 export function matchesSearch(text: string, typed: string): boolean {
   // Unicode counts the apostrophes in names like Kaʻiulani as letters.
-  const wordsOf = (any: string) => foldText(any).replace(/[ʹ-ʿ]/g, '').split(' ')
+  const wordsOf = (any: string) => normalizeSearchText(any).replace(/[ʹ-ʿ]/g, '').split(' ')
   const letters = wordsOf(text).join('')
   return wordsOf(typed).every((word) => letters.includes(word))
 }
 
 /** Whether two names have a word in common, as "Ana" and "Ana Ruiz" do. */
 export function haveCommonNamePart(one: string, other: string): boolean {
-  const words = foldText(one).split(' ')
-  return foldText(other)
+  const words = normalizeSearchText(one).split(' ')
+  return normalizeSearchText(other)
     .split(' ')
     .some((word) => words.includes(word))
 }
