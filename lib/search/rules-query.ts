@@ -8,7 +8,7 @@ import {
   emptyTerm,
   normalizeSearchText,
   parseSearchWords,
-  splitUnspaced,
+  separateUnspacedScripts,
   splitUnspacedWords,
   type Term,
   unspacedTextTerm,
@@ -88,7 +88,7 @@ function filterQueryOf(field: string, value: string): string {
 
 /** Parses a search's unquoted words and drops filler words. If all are filler and `needsWords` is set, keeps them. */
 function parseUnquotedWords(text: string, needsWords: boolean): Pick<Query, 'terms' | 'times' | 'isSentence'> {
-  const { runs, rest: spaced } = splitUnspaced(text)
+  const { runs, rest: spaced } = separateUnspacedScripts(text)
   const words = parseSearchWords(spaced)
   const { times, rest } = extractTimeExpressions(words.map(({ key }) => key).join(' '))
   const all = rest.split(' ').filter(Boolean)
@@ -152,7 +152,7 @@ export function parseSearchQuery(text: string): Result<Query> {
     if (new TextEncoder().encode(folded).length > maxFoldedBytes)
       return fail('invalid', 'too-long', 'That’s too long to search for. Try a few words.')
     const field = groups.field?.toLowerCase()
-    const { runs, rest } = splitUnspaced(found)
+    const { runs, rest } = separateUnspacedScripts(found)
     const list = wordsOf(rest)
     if (field === 'before' || field === 'after') {
       if (!/^\d{4}(?:-\d\d(?:-\d\d)?)?$/.test(found))

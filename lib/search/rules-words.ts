@@ -72,7 +72,7 @@ export const unspacedScripts =
 const unspacedRun = new RegExp(`${unspacedScripts}+`, 'gu')
 
 /** Splits a text into the runs of scripts that are written without spaces, such as Japanese, and the rest. */
-export function splitUnspaced(text: string): { runs: string[]; rest: string } {
+export function separateUnspacedScripts(text: string): { runs: string[]; rest: string } {
   const composed = text.toWellFormed().normalize('NFKC')
   return { runs: composed.match(unspacedRun) ?? [], rest: composed.replace(unspacedRun, ' ') }
 }
