@@ -8,6 +8,7 @@ import {
   emptyTerm,
   normalizeSearchText,
   parseSearchWords,
+  searchTermOfWord,
   separateUnspacedScripts,
   splitUnspacedWords,
   type Term,
@@ -15,7 +16,6 @@ import {
   type Word,
   withAcronymTokens,
   wordsOf,
-  wordTerm,
 } from './rules-words.ts'
 
 /**
@@ -99,7 +99,10 @@ function parseUnquotedWords(text: string, needsWords: boolean): Pick<Query, 'ter
   const kept = new Set(needsWords && keywords.length + times.length + runs.length === 0 ? all : keywords)
   const termOf = (word: Word): Term => {
     const marks = kindsForWord(word.key).map((kind) => `kind:${kind}`)
-    const term = { ...wordTerm(word), hints: marks.length > 0 ? [{ marks, worth: hintWeight.kind(isSentence) }] : [] }
+    const term = {
+      ...searchTermOfWord(word),
+      hints: marks.length > 0 ? [{ marks, worth: hintWeight.kind(isSentence) }] : [],
+    }
     // A word with several capitals, such as DDIA or PoEAA, also matches the initials of titles. Other words are tried
     // as initials only if no item contains them.
     return /[A-Z].*[A-Z]/.test(word.typed) ? withAcronymTokens(term, acronymTokensOf(term).slice(0, 1)) : term
@@ -166,7 +169,7 @@ export function parseSearchQuery(text: string): Result<Query> {
     else {
       quotedRuns.push(...runs.map(unspacedTextTerm))
       if (list.length > 0) phrases.push(phraseOf(list))
-      phraseTerms.push(...parseSearchWords(rest).map(wordTerm))
+      phraseTerms.push(...parseSearchWords(rest).map(searchTermOfWord))
     }
   }
   const { terms, times, isSentence } = parseUnquotedWords(sentence.join(' '), phrases.length + quotedRuns.length === 0)

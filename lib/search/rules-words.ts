@@ -151,7 +151,7 @@ function spellingsOf(word: string): string[] {
  * The term for a word. It matches by stem and, from three letters on, as a prefix. `vue.js` matches both of its parts,
  * or `vuejs`.
  */
-export function wordTerm({ key, typed, isName }: Word): Term {
+export function searchTermOfWord({ key, typed, isName }: Word): Term {
   const parts = key.split('_')
   const keywords = parts.filter((part) => !isCommonWord(part))
   const joined = parts.join('')
