@@ -190,7 +190,7 @@ export function withAcronymTokens(term: Term, marks: readonly string[]): Term {
 }
 
 /** Replaces a mistyped term with one that matches any of these corrections. */
-export function correctedTerm(term: Term, words: readonly string[]): Term {
+export function withTypoCorrections(term: Term, words: readonly string[]): Term {
   return { ...term, whole: anyWordQuery(words), start: anyWordQuery(words), spelled: words, plain: null }
 }
 

@@ -3,7 +3,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { Query } from './rules-query.ts'
-import { acronymTokensOf, correctedTerm, type Term, typoCandidates, withAcronymTokens } from './rules-words.ts'
+import { acronymTokensOf, type Term, typoCandidates, withAcronymTokens, withTypoCorrections } from './rules-words.ts'
 import { forceTrigramIndex, resetPlannerSettings } from './store.ts'
 import {
   allOf,
@@ -77,7 +77,7 @@ async function correctTerms(tx: Tx, query: Query, terms: readonly CountedTerm[])
     const words = await findTypoCorrections(tx, term.plain ?? '')
     const marks = await filterIndexed(tx, acronymTokensOf(term))
     if (words.length + marks.length > 0)
-      guesses.set(term, withAcronymTokens(words.length > 0 ? correctedTerm(term, words) : term, marks))
+      guesses.set(term, withAcronymTokens(words.length > 0 ? withTypoCorrections(term, words) : term, marks))
   }
   await resetPlannerSettings(tx)
   if (guesses.size === 0) return terms
