@@ -18,10 +18,10 @@ import {
   matchCountSql,
   maxRanked,
   nothingFound,
-  queryOf,
   readRankedItems,
   type Searcher,
   termScoreSql,
+  tsqueryOfTerm,
 } from './store-items.ts'
 
 /** How many terms of a search are looked up at most, and how many of them are checked for typos. */
@@ -40,7 +40,7 @@ type CountedTerm = CompiledTerm & { count: number; isGuess: boolean }
 /** Counts the items that have each term as a whole word, or else as a prefix. */
 async function countTerms(tx: Tx, query: Query, who: Searcher, terms: readonly CompiledTerm[]): Promise<CountedTerm[]> {
   // Ignores the query’s filters, since a word that occurs in other kinds or years is not a typo.
-  const count = (term: CompiledTerm) => matchCountSql({ ...query, before: null, after: null }, who, queryOf(term))
+  const count = (term: CompiledTerm) => matchCountSql({ ...query, before: null, after: null }, who, tsqueryOfTerm(term))
   const counts = terms.map((term) => Prisma.sql`coalesce(nullif(${count(asWholeWordTerm(term))}, 0), ${count(term)})`)
   const [row] = await tx.$queryRaw<{ counts: number[] }[]>`SELECT ARRAY[${Prisma.join(counts)}] AS "counts"`
   return terms.map((term, at) => ({ ...term, count: row?.counts[at] ?? 0, isGuess: false }))
@@ -98,8 +98,8 @@ function weightOf({ count, isGuess }: CountedTerm): number {
  * items with all common words, or all but one, are looked up separately.
  */
 function partialMatchQueries(terms: readonly CountedTerm[]): string[] {
-  const rare = terms.filter(({ count }) => count < maxRanked).map(queryOf)
-  const common = terms.filter(({ count }) => count >= maxRanked).map((term) => queryOf(asWholeWordTerm(term)))
+  const rare = terms.filter(({ count }) => count < maxRanked).map(tsqueryOfTerm)
+  const common = terms.filter(({ count }) => count >= maxRanked).map((term) => tsqueryOfTerm(asWholeWordTerm(term)))
   const allButOne = common.length > 2 ? common.slice(0, maxDropped).map((_, at) => allOf(common.toSpliced(at, 1))) : []
   return [...new Set([anyOf(rare), allOf(common), ...allButOne, anyOf(common)])].filter(Boolean)
 }

@@ -31,7 +31,7 @@ export function asWholeWordTerm<T extends CompiledTerm>(term: T): T {
 /**
  * The `tsquery` for a term. It matches the term's words, or one of its metadata tokens (`hints`), such as `kind:paper`.
  */
-export function queryOf({ words, hints }: CompiledTerm): string {
+export function tsqueryOfTerm({ words, hints }: CompiledTerm): string {
   return anyOf([words, ...hints.map(({ marks }) => anyWordQuery(marks))])
 }
 
@@ -233,7 +233,7 @@ export async function readRankedItems(
   const { stems, terms } = compiled
   const starts = [...stems.map((stem) => ` ${stem}`), ...terms.flatMap(({ needle }) => needle?.toLowerCase() ?? [])]
   const lacking = optional.map(
-    (term) => Prisma.sql`CASE WHEN NOT ${matchesQuerySql(queryOf(term))} THEN ${term.typed} END`,
+    (term) => Prisma.sql`CASE WHEN NOT ${matchesQuerySql(tsqueryOfTerm(term))} THEN ${term.typed} END`,
   )
   const items = await tx.$queryRaw<FoundItem[]>`
     SELECT s."kind", s."id", s."label", s."address", s."title", coalesce(e."date", s."day") AS "date", s."mentioned", s."public",
@@ -269,7 +269,7 @@ export async function findItems(
   if (found.items.length > 0) return found
   // Count instead of using `LIMIT 1`, which would make the planner scan the table, expecting an early match.
   const exists = async (list: readonly CompiledTerm[]) => {
-    const count = matchCountSql(query, who, allOf([...list.map(queryOf), phrases, marks]))
+    const count = matchCountSql(query, who, allOf([...list.map(tsqueryOfTerm), phrases, marks]))
     return (await tx.$queryRaw<unknown[]>`SELECT 1 WHERE ${count} > 0`).length > 0
   }
   const isPastTheEnd = page[0] > 0 && (await exists(finished))
@@ -289,7 +289,7 @@ async function findByCompiledQuery(
   page: PageRange,
 ): Promise<FoundItems> {
   const { terms, phrases, marks } = compiled
-  const words = allOf([...terms.map(queryOf), phrases])
+  const words = allOf([...terms.map(tsqueryOfTerm), phrases])
   if (!words && !marks)
     return readRankedItems(
       tx,
@@ -314,7 +314,7 @@ export async function listMatchingIds(
   { terms, phrases, marks }: CompiledQuery,
   who: Searcher,
 ): Promise<string[]> {
-  const compiled = allOf([...terms.map(queryOf), phrases, marks])
+  const compiled = allOf([...terms.map(tsqueryOfTerm), phrases, marks])
   const rows = await tx.$queryRaw<
     { id: string }[]
   >`SELECT s."id" ${matchingRowsSql(query, who, matchesQuerySql(compiled))}`
