@@ -21,7 +21,7 @@ const hasWords = ({ terms, phraseTerms }: Query) => terms.length + phraseTerms.l
 async function parseSearch(text: string, now: Date): Promise<Result<Query>> {
   const query = parseSearchQuery(text)
   if (!query.ok || query.value.times.length === 0) return query
-  const calendar = await store.readReferenceDates(db(), now)
+  const calendar = await store.readTimeZoneAndEventDateRange(db(), now)
   return ok(resolveTimeExpressions(query.value, { ...calendar, today: dayOf(now, calendar.timeZone) }))
 }
 

@@ -322,7 +322,7 @@ export async function listMatchingIds(
 }
 
 /** The site’s time zone, and the days of the first and the latest event that has begun. */
-export async function readReferenceDates(tx: Tx, now: Date): Promise<Omit<Calendar, 'today'>> {
+export async function readTimeZoneAndEventDateRange(tx: Tx, now: Date): Promise<Omit<Calendar, 'today'>> {
   const site = await tx.site.findFirst({ select: { timeZone: true } })
   const where = { status: 'published', startsAt: { lte: now } } as const
   const { _min, _max } = await tx.event.aggregate({ where, _min: { date: true }, _max: { date: true } })
