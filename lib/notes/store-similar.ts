@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { DiscussedTitle } from '#lib/search/rules'
-import { forceTrigramIndex, isSimilarTitle, similarityOf } from '#lib/search/store'
+import { forceTrigramIndex, isSimilarTitle, titleSimilaritySql } from '#lib/search/store'
 
 /** The status of a board’s event; null if there is none. */
 export async function readBoardEventStatus(
@@ -29,7 +29,7 @@ export async function findSimilarBoardTopics(
     WHERE "boardId" = ${boardId}::uuid AND NOT hidden AND status NOT IN ('removed', 'merged') AND ${isSimilarTitle(title, words)}
       AND ("carriedTopicId" IS NOT NULL OR NOT EXISTS (
         SELECT 1 FROM "Board" b WHERE b.id = "boardId" AND b."topicsHidden" AND b.stage = 'before'))
-    ORDER BY ${similarityOf(title, words)} DESC, position LIMIT ${limit}`
+    ORDER BY ${titleSimilaritySql(title, words)} DESC, position LIMIT ${limit}`
 }
 
 /** A topic from an earlier event with published notes. `date` is the day of the event (YYYY-MM-DD). */
@@ -63,7 +63,7 @@ export async function findSimilarPastTopics(
   await forceTrigramIndex(tx)
   return tx.$queryRaw<DiscussedTopicMatch[]>`
     SELECT title, date, slug FROM (
-      SELECT DISTINCT ON ("eventId") *, ${similarityOf(title, words)} AS likeness
+      SELECT DISTINCT ON ("eventId") *, ${titleSimilaritySql(title, words)} AS likeness
       FROM (${discussedTopicsSql(isSimilarTitle(title, words))}) found
       WHERE "eventId" <> ${exceptEventId}::uuid
       ORDER BY "eventId", likeness DESC, title

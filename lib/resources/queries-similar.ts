@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { isSimilarTitle, similarityOf } from '#lib/search/store'
+import { isSimilarTitle, titleSimilaritySql } from '#lib/search/store'
 
 /** Resources and published library pages whose title is similar to these words. */
 export async function getSimilarInLibrary(_actor: Actor, words: string, limit: number): Promise<LibraryHit[]> {
@@ -22,5 +22,5 @@ async function findInLibrary(tx: Tx, words: string, limit: number): Promise<Libr
       SELECT title, NULL AS entry, url, kind FROM "Resource"
     ) library
     WHERE ${isSimilarTitle(title, words)}
-    ORDER BY ${similarityOf(title, words)} DESC, title, entry, url LIMIT ${limit}`
+    ORDER BY ${titleSimilaritySql(title, words)} DESC, title, entry, url LIMIT ${limit}`
 }

@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { forceTrigramIndex, isSimilarTitle, similarityOf } from '#lib/search/store'
+import { forceTrigramIndex, isSimilarTitle, titleSimilaritySql } from '#lib/search/store'
 import { type ManagedResource, type ResourceFields, resourceKindOf, type SavedResource } from './view.ts'
 
 const columns = { slug: true, title: true, url: true, kind: true, author: true, year: true, line: true } as const
@@ -84,7 +84,7 @@ export async function listPossibleDuplicates(
   const rows = await tx.$queryRaw<ManagedResource[]>`
     SELECT "id", "slug", "title", "url", "kind", "author", "year", "line", "tags" FROM "Resource" r
     WHERE r."id" <> ${id}::uuid AND (${isSame} OR ${isSimilarTitle(title, words)})
-    ORDER BY (${isSame}) IS TRUE DESC, ${similarityOf(title, words)} DESC, r."id" LIMIT ${limit}`
+    ORDER BY (${isSame}) IS TRUE DESC, ${titleSimilaritySql(title, words)} DESC, r."id" LIMIT ${limit}`
   return rows.map((row) => ({ ...row, kind: resourceKindOf(row.kind) }))
 }
 

@@ -15,7 +15,7 @@ export function isSimilarTitle(title: Prisma.Sql, words: string): Prisma.Sql {
 }
 
 /** SQL expression: the similarity from 0 to 1, for sorting. */
-export function similarityOf(title: Prisma.Sql, words: string): Prisma.Sql {
+export function titleSimilaritySql(title: Prisma.Sql, words: string): Prisma.Sql {
   return Prisma.sql`(word_similarity(${words}, ${title}) + similarity(${words}, ${title})) / 2`
 }
 
