@@ -71,7 +71,7 @@ export function keywordsSql(text: Prisma.Sql): Prisma.Sql {
 }
 
 /** Finds the `words` that are one typo away from a `known` word, and returns the pairs. */
-export function typosIn(words: readonly string[], known: readonly string[]): { typo: string; word: string }[] {
+export function findTypoPairs(words: readonly string[], known: readonly string[]): { typo: string; word: string }[] {
   const all = new Set(known)
   return words.flatMap((typo) =>
     typoCandidates(typo).flatMap((word) => (word !== typo && all.has(word) ? [{ typo, word }] : [])),

@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { keywordsSql, typosIn } from '#lib/search/store'
+import { findTypoPairs, keywordsSql } from '#lib/search/store'
 import type { TalkMatch } from './view.ts'
 
 /** How many of the latest talk offers, and of the latest talk requests, are compared. */
@@ -44,7 +44,7 @@ async function readTypos(offerId: string | null): Promise<{ typo: string; word: 
   const rows = await db().$queryRaw<{ word: string; learns: boolean }[]>`
     WITH ${talksCtes(offerId)} SELECT DISTINCT "word", "learns" FROM "asked"`
   const of = (side: boolean) => rows.flatMap((row) => (row.learns === side ? row.word : []))
-  return typosIn(of(true), of(false)).flatMap(({ typo, word }) => [
+  return findTypoPairs(of(true), of(false)).flatMap(({ typo, word }) => [
     { typo, word },
     { typo: word, word: typo },
   ])
