@@ -9,7 +9,7 @@ import { resolveLinks, suggestLinkTargets } from '#lib/resources/mentions/querie
 import { mayEditLibrary } from '#lib/resources/policy'
 import { readEntry } from '#lib/resources/store-entries'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import { type Bytes, preparePicture } from '#lib/site/pictures/queries'
+import { type Bytes, resizePictureForStorage } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
 import { getSite } from '#lib/site/queries'
 import { compareTexts, type DiffBlock, mergeTexts, type TextHistory, type VersionItem } from '#lib/site/rules-versions'
@@ -101,7 +101,7 @@ export async function restoreVersion(
 export async function uploadPicture(actor: Actor, ref: TextRef, bytes: Bytes): Promise<Result<string>> {
   const text = await loadEditableText(db(), actor, ref)
   if (!text.ok) return text
-  const picture = await preparePicture(bytes)
+  const picture = await resizePictureForStorage(bytes)
   if (!picture.ok) return picture
   const id = await transaction((tx) => createPicture(tx, { ...picture.value, fromEditor: true }))
   return ok(paths.storedPicture(id))

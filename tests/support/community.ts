@@ -8,7 +8,7 @@ import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
 import { upsertEntry } from '#lib/resources/commands-entries'
 import { fillInTagDefinitions } from '#lib/resources/tags'
-import { preparePicture } from '#lib/site/pictures/queries'
+import { resizePictureForStorage } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
 import { createSite, saveLogo, saveSiteText } from '#lib/site/store'
 import { accepted, aGuest, aTopic, run } from '#tests/support/board'
@@ -43,7 +43,7 @@ const drawing = (background: string) =>
     .toBuffer()
 
 async function aPicture(color: string): Promise<string> {
-  return createPicture(db(), valued(await preparePicture(Uint8Array.from(await drawing(color)))))
+  return createPicture(db(), valued(await resizePictureForStorage(Uint8Array.from(await drawing(color)))))
 }
 
 const summary = (markdown: string) => ({

@@ -10,7 +10,7 @@ import { parse } from '#lib/http/handler/parse'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
 import type { Result } from '#lib/result'
 import { type Failure, ok, organizersOnly } from '#lib/result'
-import { preparePicture, readUpload } from '#lib/site/pictures/queries'
+import { readUpload, resizePictureForStorage } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
 import { questionsFromRows } from './rules.ts'
 import type { CoverAndVenue } from './schema.ts'
@@ -32,7 +32,7 @@ export async function readEventForm(
     const bytes = await readUpload(form, name)
     if (bytes.length === 0) continue
     const stored = await runActionWithFile(async (actor) => {
-      const picture = mayEditEvents(actor) ? await preparePicture(bytes) : organizersOnly('manage events')
+      const picture = mayEditEvents(actor) ? await resizePictureForStorage(bytes) : organizersOnly('manage events')
       return picture.ok ? ok(await createPicture(db(), { ...picture.value, fromEditor: true })) : picture
     })
     if (stored.ok) Object.assign(values, { [`${name}Id`]: stored.value, [`${name}Removed`]: 'no' })

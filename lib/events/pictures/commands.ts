@@ -5,7 +5,7 @@ import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent, noSuchSeries } from '#lib/events/rules'
 import { lockOccurrences, lockSeries, markSettingsOverridden } from '#lib/events/series/store'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { type Bytes, preparePicture } from '#lib/site/pictures/queries'
+import { type Bytes, resizePictureForStorage } from '#lib/site/pictures/queries'
 import { noPicture } from '#lib/site/pictures/rules'
 import { createPicture, type NewPicture } from '#lib/site/pictures/store'
 import type { CoverAction, CoverOwner } from './schema.ts'
@@ -17,7 +17,7 @@ export type PictureInput = { bytes: Bytes; alt: string }
 
 /** Converts an uploaded picture; null if none was uploaded. */
 export async function convertUploadedPicture(bytes: Bytes): Promise<Result<NewPicture | null>> {
-  return bytes.length === 0 ? ok(null) : preparePicture(bytes)
+  return bytes.length === 0 ? ok(null) : resizePictureForStorage(bytes)
 }
 
 /**

@@ -3,7 +3,7 @@ import type { Tx } from '#lib/db/client'
 import { picturePlaceholder } from '#lib/import/markdown/convert'
 import type { Item, Problem, Source } from '#lib/import/model'
 import { paths } from '#lib/paths'
-import { preparePicture } from '#lib/site/pictures/queries'
+import { resizePictureForStorage } from '#lib/site/pictures/queries'
 import { maxPictureBytes } from '#lib/site/pictures/rules'
 import { createPicture } from '#lib/site/pictures/store'
 import { updateMarkdownFields } from './titles.ts'
@@ -16,7 +16,7 @@ export function makePictureSaver(tx: Tx, source: Source, problems: Problem[]): (
   async function save(path: string): Promise<string | null> {
     const file = files.get(path)
     const picture =
-      file && file.size <= maxPictureBytes ? await preparePicture(new Uint8Array(await file.read())) : null
+      file && file.size <= maxPictureBytes ? await resizePictureForStorage(new Uint8Array(await file.read())) : null
     if (picture?.ok) return paths.storedPicture(await createPicture(tx, picture.value))
     problems.push({
       file: path,

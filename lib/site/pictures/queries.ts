@@ -95,7 +95,7 @@ export async function measureLightness(picture: Sharp): Promise<{ lightness: num
 }
 
 /** Makes the stored sizes of an uploaded picture. */
-export async function preparePicture(bytes: Bytes): Promise<Result<NewPicture>> {
+export async function resizePictureForStorage(bytes: Bytes): Promise<Result<NewPicture>> {
   return convertPicture(bytes, 'picture', async ({ open, upright, hasAlpha }) => {
     // Decodes once for both sizes, because decoding is the slowest step.
     const { data, info } = await upright()

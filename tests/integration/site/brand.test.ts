@@ -6,7 +6,7 @@ import { env } from '#lib/env'
 import { eventCard } from '#lib/events/mail-parts'
 import { renderMail } from '#lib/mail/layout'
 import { saveLogo, saveSiteSettings } from '#lib/site/commands'
-import { preparePicture } from '#lib/site/pictures/queries'
+import { resizePictureForStorage } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
 import { getSite } from '#lib/site/queries'
 import { siteSettings } from '#lib/site/schema'
@@ -25,7 +25,7 @@ const filled = async (width: number, height: number, background: string) =>
   )
 
 const aCover = async (width: number, height: number) =>
-  createPicture(db(), valued(await preparePicture(await filled(width, height, '#0f0'))))
+  createPicture(db(), valued(await resizePictureForStorage(await filled(width, height, '#0f0'))))
 
 async function brandSite(): Promise<void> {
   const olga = await aMember('Olga', 'organizer')

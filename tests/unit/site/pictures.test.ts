@@ -1,6 +1,6 @@
 import sharp, { type Sharp } from 'sharp'
 import { expect, it } from 'vitest'
-import { copyPicture, preparePicture } from '#lib/site/pictures/queries'
+import { copyPicture, resizePictureForStorage } from '#lib/site/pictures/queries'
 import { pictureTypeOf, srcsetOf } from '#lib/site/pictures/rules'
 import type { NewPicture } from '#lib/site/pictures/store'
 import { promptly } from '#tests/support/fuzz'
@@ -10,7 +10,7 @@ const canvas = (width: number, height: number, background = '#a06050') =>
 const bytesOf = async (picture: Sharp) => Uint8Array.from(await picture.toBuffer())
 
 async function prepared(bytes: Uint8Array<ArrayBuffer>): Promise<NewPicture> {
-  const made = await preparePicture(bytes)
+  const made = await resizePictureForStorage(bytes)
   if (!made.ok) throw new Error(made.failure.message)
   return made.value
 }
@@ -56,11 +56,11 @@ it('names the cause if a picture cannot be read', async () => {
       },
     }).jpeg(),
   )
-  expect(await preparePicture(photo.slice(0, photo.length / 2))).toMatchObject({
+  expect(await resizePictureForStorage(photo.slice(0, photo.length / 2))).toMatchObject({
     failure: { code: 'not-a-picture', fields: { picture: [/damaged/] } },
   })
   const heic = Uint8Array.from(Buffer.from('\0\0\0\u0018ftypheic\0\0\0\0mif1heic'))
-  expect(await preparePicture(heic)).toMatchObject({ failure: { message: expect.stringContaining('HEIC') } })
+  expect(await resizePictureForStorage(heic)).toMatchObject({ failure: { message: expect.stringContaining('HEIC') } })
 })
 
 it('tells AVIF from HEIC by all formats that a file names', () => {
