@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { fileResponse } from '#lib/http/stored-file'
-import { copyPicture } from '#lib/site/pictures/queries'
+import { convertPictureToPngOrJpeg } from '#lib/site/pictures/queries'
 import { getLogo } from '#lib/site/queries'
 
 const copyKinds = ['icon', 'app', 'banner'] as const
@@ -15,7 +15,7 @@ export async function GET(request: Request): Promise<Response> {
     if (!logo) return noLogo()
     const { searchParams } = new URL(request.url)
     const kind = copyKinds.find((name) => name === searchParams.get('as'))
-    const { bytes, type } = kind ? await copyPicture(logo.bytes, kind) : logo
+    const { bytes, type } = kind ? await convertPictureToPngOrJpeg(logo.bytes, kind) : logo
     const caching = searchParams.get('v') === String(logo.version) ? 'forever' : 'revalidate'
     return fileResponse(request, { bytes, type, version: `${kind ?? 'logo'}-${logo.version}`, caching })
   } catch (error) {

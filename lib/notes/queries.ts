@@ -10,7 +10,7 @@ import { excerptOf } from '#lib/markdown/excerpt'
 import { pictureIdOf } from '#lib/markdown/links'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
-import { copyPicture, type PictureCopy } from '#lib/site/pictures/queries'
+import { convertPictureToPngOrJpeg, type PictureCopy } from '#lib/site/pictures/queries'
 import { storedSlug } from '#lib/slugs'
 import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
 import { checkMayEditNotes } from './queries-editors.ts'
@@ -61,7 +61,7 @@ export async function getNotes(actor: Actor, slug: string): Promise<NotesView | 
 /** A photo as JPEG, for link previews; null if the actor may not see it. */
 export async function getPhotoAsJpeg(actor: Actor, { url }: { url: string }): Promise<PictureCopy | null> {
   const picture = await getPicture(actor, pictureIdOf(url), 'large')
-  return picture && copyPicture(picture.bytes, 'cover')
+  return picture && convertPictureToPngOrJpeg(picture.bytes, 'cover')
 }
 
 async function buildRecapPost({ event, notes }: store.EventWithNotes, came: number | null): Promise<string | null> {

@@ -4,7 +4,7 @@ import { organizersOnly, type Result } from '#lib/result'
 import {
   type Bytes,
   convertPicture,
-  copyPicture,
+  convertPictureToPngOrJpeg,
   darkBackground,
   measureLightness,
   type PictureCopy,
@@ -46,5 +46,5 @@ async function addBackgroundIfLight(open: SharpConstructor, bytes: Buffer): Prom
 /** The logo for a link preview; null if there is none. */
 export async function getPreviewLogo(actor: Actor): Promise<PictureCopy | null> {
   const logo = await getLogo(actor)
-  return logo && copyPicture(logo.bytes, 'banner')
+  return logo && convertPictureToPngOrJpeg(logo.bytes, 'banner')
 }

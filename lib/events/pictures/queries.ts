@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { isId } from '#lib/ids'
 import { lruCache } from '#lib/lru'
-import { type Bytes, copyPicture, type PictureCopy } from '#lib/site/pictures/queries'
+import { type Bytes, convertPictureToPngOrJpeg, type PictureCopy } from '#lib/site/pictures/queries'
 import type { PictureSize, PictureView } from '#lib/site/pictures/rules'
 import { readPicture } from '#lib/site/pictures/store'
 import type { CoverOwner } from './schema.ts'
@@ -58,7 +58,8 @@ export async function getCoverImage(
   const event = await getCovers(actor, eventId)
   if (!event) return null
   const version = (event.cover?.url ?? generatedCoverUrl(coverSpecOf(event))).split('/').at(-1) ?? ''
-  if (!event.cover) return { ...(await copyPicture(getGeneratedCover(coverSpecOf(event)), 'drawing')), version }
+  if (!event.cover)
+    return { ...(await convertPictureToPngOrJpeg(getGeneratedCover(coverSpecOf(event)), 'drawing')), version }
   const picture = await getPicture(actor, version, 'large')
-  return picture && { ...(await copyPicture(picture.bytes, 'cover')), version }
+  return picture && { ...(await convertPictureToPngOrJpeg(picture.bytes, 'cover')), version }
 }

@@ -135,7 +135,7 @@ export type PictureCopy = { bytes: Bytes; type: string; width: number; height: n
 const copyCache = lruCache<Promise<PictureCopy>>(32)
 
 /** A stored picture as PNG or JPEG, on white. */
-export function copyPicture(bytes: Bytes, kind: keyof typeof copies): Promise<PictureCopy> {
+export function convertPictureToPngOrJpeg(bytes: Bytes, kind: keyof typeof copies): Promise<PictureCopy> {
   const key = createHash('sha256').update(kind).update(bytes).digest('base64')
   return copyCache(key, () => drawCopy(bytes, kind))
 }

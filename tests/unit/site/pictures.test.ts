@@ -1,6 +1,6 @@
 import sharp, { type Sharp } from 'sharp'
 import { expect, it } from 'vitest'
-import { copyPicture, resizePictureForStorage } from '#lib/site/pictures/queries'
+import { convertPictureToPngOrJpeg, resizePictureForStorage } from '#lib/site/pictures/queries'
 import { pictureTypeOf, srcsetOf } from '#lib/site/pictures/rules'
 import type { NewPicture } from '#lib/site/pictures/store'
 import { promptly } from '#tests/support/fuzz'
@@ -89,7 +89,7 @@ it.each([
   ['banner', 1, 288, { format: 'png', width: 1, height: 96 }],
 ] as const)('makes the %s copy of %i x %i pixels', async (kind, width, height, expected) => {
   const stored = await bytesOf(canvas(width, height).webp())
-  const { bytes } = await promptly(() => copyPicture(stored, kind))
+  const { bytes } = await promptly(() => convertPictureToPngOrJpeg(stored, kind))
   expect(await sharp(bytes).metadata()).toMatchObject(expected)
 })
 
