@@ -6,7 +6,7 @@ import { noSuchEvent, noSuchSeries } from '#lib/events/rules'
 import { lockOccurrences, lockSeries, markSettingsOverridden } from '#lib/events/series/store'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { type Bytes, resizePictureForStorage } from '#lib/site/pictures/queries'
-import { noPicture } from '#lib/site/pictures/rules'
+import { noPictureChosenError } from '#lib/site/pictures/rules'
 import { createPicture, type NewPicture } from '#lib/site/pictures/store'
 import type { CoverAction, CoverOwner } from './schema.ts'
 import * as store from './store.ts'
@@ -30,7 +30,7 @@ export async function saveCover(actor: Actor, owner: CoverOwner, { bytes, alt }:
   if (!picture.ok) return picture
   return changeCover(actor, owner, async (tx, before) => {
     const coverId = picture.value ? await createPicture(tx, picture.value) : before.coverId
-    return coverId === null ? noPicture('picture') : ok({ coverId, coverAlt: alt })
+    return coverId === null ? noPictureChosenError('picture') : ok({ coverId, coverAlt: alt })
   })
 }
 

@@ -65,7 +65,7 @@ const refuse = (use: PictureUse, kind: 'invalid' | 'too-large', code: string, me
 
 /** Returns a picture's type. Refuses files that are too large or are not pictures. */
 export function checkPicture(bytes: Uint8Array, use: PictureUse): Result<PictureType> {
-  if (bytes.length === 0) return noPicture(use)
+  if (bytes.length === 0) return noPictureChosenError(use)
   if (bytes.length > maxPictureBytes) return refuse(use, 'too-large', `${use}-too-large`, pictureTooLarge)
   const type = pictureTypeOf(bytes)
   if (type) return ok(type)
@@ -81,7 +81,7 @@ export function checkPicture(bytes: Uint8Array, use: PictureUse): Result<Picture
 }
 
 /** The refusal if no picture was chosen. */
-export function noPicture(use: PictureUse): Result<never> {
+export function noPictureChosenError(use: PictureUse): Result<never> {
   return refuse(use, 'invalid', `no-${use}`, 'Choose a picture first.')
 }
 
