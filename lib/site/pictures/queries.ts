@@ -3,7 +3,6 @@ import type { Sharp, SharpConstructor } from 'sharp'
 import { lruCache } from '#lib/lru'
 import { ok, type Result } from '#lib/result'
 import {
-  brokenPicture,
   checkPicture,
   checkPictureMemory,
   checkPictureSize,
@@ -11,6 +10,7 @@ import {
   maxPicturePixels,
   type PictureUse,
   pictureSides,
+  unreadablePictureError,
 } from './rules.ts'
 import type { NewPicture } from './store.ts'
 
@@ -63,7 +63,7 @@ async function convert<T>(bytes: Bytes, use: PictureUse, draw: (upload: Upload) 
       open(bytes, { ...options, limitInputPixels: maxPicturePixels, autoOrient: true }).timeout(decodeTimeout)
     return ok(await draw({ open, upright, hasAlpha }))
   } catch {
-    return brokenPicture(use)
+    return unreadablePictureError(use)
   }
 }
 

@@ -86,7 +86,7 @@ export function noPictureChosenError(use: PictureUse): Result<never> {
 }
 
 /** The refusal for a picture that cannot be decoded. */
-export function brokenPicture(use: PictureUse): Result<never> {
+export function unreadablePictureError(use: PictureUse): Result<never> {
   return refuse(
     use,
     'invalid',
