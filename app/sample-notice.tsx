@@ -3,11 +3,11 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { requireLocalRequest } from '#lib/http/local'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
-import { isSample } from '#lib/site/queries'
+import { isSampleCommunity } from '#lib/site/queries'
 
 /** A banner that says the site shows sample data. On localhost, it links to starting a real community. */
 export async function SampleNotice(): Promise<ReactNode> {
-  if (!isSample(await currentSite())) return null
+  if (!isSampleCommunity(await currentSite())) return null
   return (
     <aside aria-label="Sample" className="bg-surface/60 px-3 py-1.5 text-center text-fine">
       This is a sample<span className="max-sm:hidden"> community, with made-up guests and monthly events</span>.{' '}

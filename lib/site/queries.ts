@@ -16,7 +16,7 @@ export async function getSite(_actor: Actor): Promise<SiteView> {
 /**
  * Whether the site shows the sample community. Only in local mode: sample data restored in production counts as real.
  */
-export function isSample({ stage }: Pick<SiteView, 'stage'>): boolean {
+export function isSampleCommunity({ stage }: Pick<SiteView, 'stage'>): boolean {
   return stage === 'sample' && env().mode === 'local'
 }
 
@@ -25,7 +25,7 @@ export function isSample({ stage }: Pick<SiteView, 'stage'>): boolean {
  * show the notice that pages do.
  */
 export function externalSiteName(site: Pick<SiteView, 'name' | 'stage'>): string {
-  return isSample(site) ? `${site.name} (sample)` : site.name
+  return isSampleCommunity(site) ? `${site.name} (sample)` : site.name
 }
 
 /** The site’s longer texts. All but the code of conduct can be empty. */
