@@ -12,7 +12,7 @@ import { env } from '#lib/env'
 import { requireRequestContext } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
-import { externalSiteName } from '#lib/site/queries'
+import { siteNameWithSampleSuffix } from '#lib/site/queries'
 import { accentProperties } from '#lib/site/rules-accent'
 import { defaultSite } from '#lib/site/view'
 import { fontVariables } from './fonts.ts'
@@ -24,7 +24,7 @@ export async function generateMetadata(): Promise<Metadata> {
   const { name, tagline, logoVersion } = site
   return {
     metadataBase: new URL(env().siteUrl),
-    title: { default: externalSiteName(site), template: titlePattern(externalSiteName(site)) },
+    title: { default: siteNameWithSampleSuffix(site), template: titlePattern(siteNameWithSampleSuffix(site)) },
     description: tagline,
     ...linkPreviewMetadata(name, {
       url: paths.picture(),

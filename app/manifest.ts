@@ -2,7 +2,7 @@ import type { MetadataRoute } from 'next'
 import { connection } from 'next/server'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
-import { externalSiteName } from '#lib/site/queries'
+import { siteNameWithSampleSuffix } from '#lib/site/queries'
 
 /** The web app manifest, which lets phones add the site to the home screen with the community's name. */
 export default async function manifest(): Promise<MetadataRoute.Manifest> {
@@ -11,7 +11,7 @@ export default async function manifest(): Promise<MetadataRoute.Manifest> {
   const { name, tagline, logoVersion } = site
   return {
     id: '/',
-    name: externalSiteName(site),
+    name: siteNameWithSampleSuffix(site),
     short_name: homeScreenName(name),
     ...(tagline && { description: tagline }),
     start_url: '/',

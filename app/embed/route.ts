@@ -3,13 +3,13 @@ import { env } from '#lib/env'
 import { getUpcomingEvents } from '#lib/events/queries-lists'
 import { embeddedEventCount, renderEmbedPage } from '#lib/events/view-embed'
 import { feedResponse } from '#lib/http/feed'
-import { externalSiteName, getSite } from '#lib/site/queries'
+import { getSite, siteNameWithSampleSuffix } from '#lib/site/queries'
 
 /** The next events, for an iframe on another site. It is a route and not a page, so that it has no scripts. */
 export function GET(request: Request): Promise<Response> {
   return feedResponse(request, async () => {
     const [site, events] = await Promise.all([getSite(visitor), getUpcomingEvents(visitor, embeddedEventCount)])
-    const named = { ...site, name: externalSiteName(site) }
+    const named = { ...site, name: siteNameWithSampleSuffix(site) }
     const theme = new URL(request.url).searchParams.get('theme')
     return {
       type: 'text/html; charset=utf-8',

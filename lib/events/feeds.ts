@@ -7,7 +7,7 @@ import type { Prisma } from '#lib/db/generated/client'
 import { guestState, type RsvpState } from '#lib/events/guests/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { findCalendarOwner } from '#lib/people/calendar'
-import { externalSiteName, getSite } from '#lib/site/queries'
+import { getSite, siteNameWithSampleSuffix } from '#lib/site/queries'
 import { joinUrlOf } from './join.ts'
 import { calendarDescriptionOf, calendarEvent, calendarOrganizerOf, eventUrl } from './queries-calendar.ts'
 import { eventForSeatMode, joinDetailsOf, joinLink } from './rules.ts'
@@ -17,7 +17,7 @@ import { placeLabel } from './view.ts'
 /** The iCalendar feed of all public events. It never contains details for guests only, such as the link to join. */
 export async function getPublicCalendar(actor: Actor): Promise<string> {
   const [site, events] = await Promise.all([getSite(actor), listPublicEvents(calendarSpan(new Date()))])
-  const name = externalSiteName(site)
+  const name = siteNameWithSampleSuffix(site)
   const entries = events.map((event) => feedEntryOf(event, name, { sequence: event.sequence }))
   return toCalendarFeed(name, entries, calendarOrganizerOf(name))
 }

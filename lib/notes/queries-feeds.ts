@@ -3,7 +3,7 @@ import { env } from '#lib/env'
 import { getEventNewsFeedItems, getEventSitemapEntries } from '#lib/events/feeds'
 import { paths } from '#lib/paths'
 import { getResourceSlugs, listEntries } from '#lib/resources/queries'
-import { externalSiteName, getSite } from '#lib/site/queries'
+import { getSite, siteNameWithSampleSuffix } from '#lib/site/queries'
 import { listLatestNotes, listNotesForSitemap, listTopicsForSitemap } from './store-feed.ts'
 import { excerptOf, topicTitlesOf } from './view.ts'
 import type { FeedItem, FeedView, SitemapPage } from './view-feed.ts'
@@ -32,7 +32,7 @@ export async function getFeed(actor: Actor): Promise<FeedView> {
   // Sort notes by when they were published, not by when they were imported or edited.
   const timeOf = ({ publishedAt, updatedAt }: FeedItem) => (publishedAt ?? updatedAt).getTime()
   const latest = items.toSorted((a, b) => timeOf(b) - timeOf(a)).slice(0, maxFeedItems)
-  return { name: externalSiteName(site), about: site.tagline, home: siteUrl + paths.home(), items: latest }
+  return { name: siteNameWithSampleSuffix(site), about: site.tagline, home: siteUrl + paths.home(), items: latest }
 }
 
 /** All public pages for the sitemap, the most important first. */

@@ -24,7 +24,7 @@ export function isSampleCommunity({ stage }: Pick<SiteView, 'stage'>): boolean {
  * The site’s name for link previews, feeds and calendars. Adds "(sample)" for the sample community, because these don't
  * show the notice that pages do.
  */
-export function externalSiteName(site: Pick<SiteView, 'name' | 'stage'>): string {
+export function siteNameWithSampleSuffix(site: Pick<SiteView, 'name' | 'stage'>): string {
   return isSampleCommunity(site) ? `${site.name} (sample)` : site.name
 }
 
