@@ -13,7 +13,7 @@ import { requireRequestContext } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import { siteNameWithSampleSuffix } from '#lib/site/queries'
-import { accentProperties } from '#lib/site/rules-accent'
+import { accentCssVariablesOf } from '#lib/site/rules-accent'
 import { defaultSite } from '#lib/site/view'
 import { fontVariables } from './fonts.ts'
 import './globals.css'
@@ -73,7 +73,7 @@ export default async function RootLayout({ children }: { children: ReactNode }):
     <html
       lang="en"
       className={fontVariables}
-      style={accent ? accentProperties(accent) : undefined}
+      style={accent ? accentCssVariablesOf(accent) : undefined}
       {...(theme !== 'system' && { 'data-theme': theme })}
     >
       <head>

@@ -5,7 +5,7 @@ import { setFieldValue, watchField } from '#components/editor/field-value.ts'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { CountDots } from '#components/ui/dots.tsx'
 import { Field, type FieldProps } from '#components/ui/field.tsx'
-import { accentProperties, defaultAccent } from '#lib/site/rules-accent'
+import { accentCssVariablesOf, defaultAccent } from '#lib/site/rules-accent'
 
 const swatches = {
   Cobalt: defaultAccent,
@@ -59,7 +59,7 @@ export function AccentColorField({
           <div
             aria-hidden="true"
             data-theme="inherit"
-            style={accentProperties(color)}
+            style={accentCssVariablesOf(color)}
             className="flex items-center gap-3 noscript:hidden"
           >
             <span className={`${buttonClass({ size: 'small' })} pointer-events-none`}>Save a seat</span>

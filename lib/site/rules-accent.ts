@@ -54,7 +54,7 @@ export function accentShades(accent: string | null): { light: Shades; dark: Shad
 }
 
 /** The CSS custom properties that override the accent colors of components/ui/tokens.css. */
-export function accentProperties(accent: string): Record<string, string> {
+export function accentCssVariablesOf(accent: string): Record<string, string> {
   return Object.fromEntries(
     Object.entries(accentShades(accent)).flatMap(([theme, shades]) =>
       Object.entries(shades).map(([shade, color]) => [`--accent-${theme}-${shade}`, color]),

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { accentProperties, accentShades } from '#lib/site/rules-accent'
+import { accentCssVariablesOf, accentShades } from '#lib/site/rules-accent'
 
 type Oklch = [number, number, number]
 
@@ -141,7 +141,7 @@ describe.each([
 })
 
 it('uses every shade of the accent color, and keeps a readable color as it is', () => {
-  const properties = accentProperties('#be123c')
+  const properties = accentCssVariablesOf('#be123c')
   const used = readFileSync('components/ui/tokens.css', 'utf8').match(/--accent-(?:light|dark)-[a-z]+/g)
   expect(used?.toSorted()).toEqual(Object.keys(properties).toSorted())
   expect(properties['--accent-light-rim']).toBe('#be123c')
