@@ -4,7 +4,7 @@ import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from './rules-timeboxes.ts'
 const range = (what: string, least: number, most: number) => `${what} can be ${least} to ${most} seconds.`
 
 /** The schema for a board's duration setting: whole seconds, from `least` up to an hour. */
-export function boardSeconds(what: string, least: number): z.ZodInt {
+export function boardDurationSchema(what: string, least: number): z.ZodInt {
   const error = range(what, least, 3600)
   return z.int(error).min(least, error).max(3600, error)
 }
@@ -35,7 +35,7 @@ const rules = {
       'Who can join. `guests`: anyone who gives a name. `code`: people with the board’s code or an RSVP. `members`: members. `rsvps`: only people with an RSVP.',
     ),
   ladder: z
-    .array(boardSeconds('A timebox', 5), 'List the timeboxes.')
+    .array(boardDurationSchema('A timebox', 5), 'List the timeboxes.')
     .min(1, 'A topic needs a timebox.')
     .max(maxTimeboxes, `A topic can have up to ${maxTimeboxes} timeboxes.`)
     .describe('The timeboxes of a topic, in seconds. The last one repeats.'),

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { findUrls, missingUrlMessage, withCleanUrls } from '#lib/markdown/urls'
-import { boardRuleChanges, boardSeconds } from '#lib/site/schema-board'
+import { boardDurationSchema, boardRuleChanges } from '#lib/site/schema-board'
 import { hasVisibleText, id, label, prose } from '#lib/text'
 import { MAX_TABLES } from './state.ts'
 
@@ -131,7 +131,7 @@ export const boardCommand = z.discriminatedUnion(
         .describe('The phase that the sender saw. The command is refused if the board is in another phase by now.'),
     }),
     plainCommand('reopen'),
-    z.strictObject({ id, type: z.literal('start-clock'), seconds: boardSeconds('The time', 10) }),
+    z.strictObject({ id, type: z.literal('start-clock'), seconds: boardDurationSchema('The time', 10) }),
     z.strictObject({ id, type: z.literal('stop-clock'), clockId: expectedId }),
     z.strictObject({ id, type: z.literal('change-settings'), settings: boardRuleChanges }),
     plainCommand('lock-board'),
