@@ -20,7 +20,7 @@ import {
   listVersions,
   type OwnAutosaves,
   readBoardDrafts,
-  readRevision,
+  readTextAtRevision,
   readUnsaved,
   readVersion,
   setAutosavesAside,
@@ -184,7 +184,7 @@ export async function mergeTypedWithSavedText(
   const text = await loadEditableText(db(), actor, ref)
   if (!text.ok) return text
   const { owner, saved } = text.value
-  const base = owner && (await readRevision(db(), owner, typed.revision))
+  const base = owner && (await readTextAtRevision(db(), owner, typed.revision))
   const { fromTyped, fromVersion } = await readWithdrawnLineFilters(text.value)
   const mine = fromTyped(typed.markdown)
   if (base === null) return ok({ markdown: mine, changes: compareTexts(mine, saved), outcome: 'separate' })

@@ -33,7 +33,7 @@ async function deleteAllButLatest(tx: Tx, where: Prisma.TextVersionWhereInput, c
 }
 
 /** The text as of a revision, or the latest text without `revision`. Null if that version is no longer stored. */
-export function readRevision(
+export function readTextAtRevision(
   tx: Tx,
   owner: VersionOwner,
   revision?: number,
@@ -71,7 +71,7 @@ export async function saveVersion(
   text: SavedText,
   authorId: string | null,
 ): Promise<void> {
-  const latest = await readRevision(tx, owner)
+  const latest = await readTextAtRevision(tx, owner)
   if (latest?.markdown === text.markdown && latest.fromBoard === (text.fromBoard ?? false)) return
   await createVersions(tx, [{ ...text, ...owner }], authorId)
   await deleteAllButLatest(tx, { ...owner, formId: null }, maxVersions)
