@@ -18,12 +18,12 @@ import {
   deleteAutosaves,
   hasVersion,
   listVersions,
+  markAutosavesNotToResume,
   type OwnAutosaves,
   readBoardDrafts,
   readTextAtRevision,
   readUnsaved,
   readVersion,
-  setAutosavesAside,
   type VersionOwner,
 } from '#lib/site/store-versions'
 import { loadNotesForEditor } from './commands.ts'
@@ -76,7 +76,7 @@ export async function clearAutosaves(actor: Actor, ref: TextRef, own: OwnAutosav
     if (!text.ok) return text
     const { owner, editorId } = text.value
     await deleteAutosaves(tx, editorId, own)
-    if (owner) await setAutosavesAside(tx, owner, editorId)
+    if (owner) await markAutosavesNotToResume(tx, owner, editorId)
     return ok(null)
   })
 }

@@ -84,7 +84,7 @@ export async function deleteAutosaves(tx: Tx, authorId: string, { formId, resume
 }
 
 /** Sets aside a person's autosaves of a text, so that the editor opens with the saved text. */
-export async function setAutosavesAside(tx: Tx, owner: VersionOwner, authorId: string): Promise<void> {
+export async function markAutosavesNotToResume(tx: Tx, owner: VersionOwner, authorId: string): Promise<void> {
   await tx.textVersion.updateMany({ where: { ...owner, authorId, formId: { not: null } }, data: { setAside: true } })
 }
 
